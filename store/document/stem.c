@@ -130,7 +130,7 @@ static bool ends_with(struct fc_span word, const char *ending, size_t before)
 
 /* The length of an ending that would keep a plural from getting its singular's stem:
  * "exportaciones", whose singular has lost its accent, "lugares", whose singular looks like a verb,
- * "parkeerplaatsen", whose singular looks like a plural, and "Lehrerinnen". */
+ * "parkeerplaatsen", whose singular looks like a plural, "Lehrerinnen" and "Ampeln". */
 static size_t plural_ending(int language, struct fc_span word)
 {
     if (language == SPANISH)
@@ -139,7 +139,7 @@ static size_t plural_ending(int language, struct fc_span word)
                    ? 2
                    : 0;
     if (language == GERMAN)
-        return ends_with(word, "erinnen", 3) ? 5 : 0;
+        return ends_with(word, "erinnen", 3) ? 5 : ends_with(word, "eln", 3);
     return language == DUTCH && ends_with(word, "tsen", 3) ? 2 : 0;
 }
 

@@ -48,7 +48,7 @@ struct concept {
 struct word {
     uint64_t hash, terms; /* of its stems, and of its index terms */
     uint32_t text, concept, language, line;
-    bool loose;
+    bool loose, variant;
 };
 struct form {
     uint32_t text, languages, small;
@@ -179,10 +179,15 @@ static void add_word(struct table *table, struct concept *concept, int language,
     }
     uint64_t looked_up = fc_concept_hash(fc_span(terms.text, terms.len));
     uint64_t hash = fc_concept_hash(fc_span(stems.text, stems.len));
-    for (uint32_t i = concept->first; i < table->word_count; i++)
-        if (table->words[i].language == (uint32_t)language && table->words[i].terms == looked_up &&
-            table->words[i].hash == hash)
-            return; /* another form of it */
+    bool variant = false;
+    for (uint32_t i = concept->first; i < table->word_count; i++) {
+        const struct word *other = &table->words[i];
+        if (other->language != (uint32_t)language || other->terms != looked_up)
+            continue;
+        if (other->hash == hash && stems.words > 1)
+            return; /* phrases are looked up by their stems alone */
+        variant = true;
+    }
     if (table->word_count == WORDS_MAX || concept->count == CONCEPT_WORDS_MAX) {
         fault(table, table->file, table->line, "too many words: ", text);
         return;
@@ -195,6 +200,7 @@ static void add_word(struct table *table, struct concept *concept, int language,
         .language = (uint32_t)language,
         .line = table->line,
         .loose = loose,
+        .variant = variant,
     };
     concept->count++;
 }
@@ -309,7 +315,7 @@ static void check_words(struct table *table, const struct word *word, const stru
 {
     char text[2 * UINT8_MAX];
     if (other->language != word->language || other->concept == word->concept ||
-        (word->loose && other->loose) ||
+        (word->loose && other->loose) || word->variant || other->variant ||
         table->concepts[word->concept].specific != table->concepts[other->concept].specific ||
         !is_same(text_of(table, word->text), text_of(table, other->text)))
         return;
@@ -487,7 +493,7 @@ static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[F
         const struct word *word = &table->words[i];
         put(out, word->text, 3);
         put(out, word->concept, 2);
-        put(out, word->language | (uint32_t)word->loose << 7, 1);
+        put(out, word->language | (uint32_t)word->loose << 7 | (uint32_t)word->variant << 6, 1);
     }
     for (uint32_t i = 0; i < table->stem_slots; i++) {
         put(out, table->stems[i], 3);

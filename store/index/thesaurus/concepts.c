@@ -74,8 +74,9 @@ static void read_word(uint32_t number, struct fc_concept_word *out)
     const uint8_t *row = row_of(FC_CONCEPTS_WORDS, number);
     *out = (struct fc_concept_word){.text = text_at(row),
                                     .concept = number16(row + 3),
-                                    .language = row[5] & 0x7f,
-                                    .loose = row[5] >> 7};
+                                    .language = row[5] & 0x3f,
+                                    .loose = row[5] >> 7,
+                                    .variant = row[5] >> 6 & 1};
 }
 
 bool fc_concept_word(uint16_t concept, uint32_t number, struct fc_concept_word *out)
@@ -153,7 +154,7 @@ bool fc_concept_phrase_may_be(const struct fc_concept_phrase *phrase, int langua
     const uint8_t *row;
     while ((word = fc_concept_number(row = row_of(FC_CONCEPTS_STEMS, slot))) > 0) {
         if (row[3] == (uint8_t)fc_concept_mark(hash) &&
-            (row_of(FC_CONCEPTS_WORDS, word - 1)[5] & 0x7f) == (uint8_t)language)
+            (row_of(FC_CONCEPTS_WORDS, word - 1)[5] & 0x3f) == (uint8_t)language)
             return true;
         slot = slot + 1 < slots ? slot + 1 : 0;
     }

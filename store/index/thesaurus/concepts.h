@@ -27,7 +27,8 @@ struct fc_concept_word {
     struct fc_span text; /* as written */
     uint16_t concept;
     uint8_t language;
-    bool loose; /* ambiguous: counts only beside a word of its field */
+    bool loose;   /* ambiguous: counts only beside a word of its field */
+    bool variant; /* has an earlier word's index terms: it serves only to recognise a query */
 };
 
 uint16_t fc_concept_count(void);

@@ -34,7 +34,7 @@ static enum fc_err gather(struct fc_run *run, uint16_t concept, bool loose,
     for (uint32_t i = 0; err == FC_OK && fc_concept_word(concept, i, &word); i++) {
         struct fc_docs *tiers[FC_TIERS] = {0};
         struct fc_phrase_stems terms;
-        if (word.loose != loose)
+        if (word.loose != loose || word.variant)
             continue;
         if (run->query->declined_count > 0 && is_declined(run, word.text))
             continue;
@@ -158,7 +158,7 @@ enum fc_err fc_run_broader(struct fc_run *run, uint16_t concept, uint16_t broade
     for (uint32_t i = 0; fc_concept_word(concept, i, &word); i++)
         missing &= ~(1u << word.language);
     for (uint32_t i = 0; missing && err == FC_OK && fc_concept_word(broader, i, &word); i++)
-        if (!word.loose && missing & 1u << word.language)
+        if (!word.loose && !word.variant && missing & 1u << word.language)
             err = fc_run_synonym(run, &word, typed, unit);
     return err;
 }

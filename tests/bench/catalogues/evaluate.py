@@ -9,7 +9,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 SHOWN = 10
-SETS = ("tuning", "held-out", "second", "third", "fourth", "fifth", "sixth")
+SETS = ("tuning", "held-out", "second", "third", "fourth", "fifth", "sixth", "seventh")
 
 
 def run(args, home, *words):

@@ -1570,7 +1570,7 @@ food prices:
   bg: цени на храните, цени на хранителни стоки, поскъпване на храните
   cs: ceny potravin, zdražování potravin
   da: fødevarepriser, madpriser
-  de: Lebensmittelpreise
+  de: Lebensmittelpreise, Brotpreis
   el: τιμές τροφίμων, καλάθι του νοικοκυριού, τιμές σουπερμάρκετ
   en: food prices, grocery prices, price of food, supermarket prices
   es: precios de los alimentos, precio de la comida
@@ -1585,7 +1585,7 @@ food prices:
   lv: pārtikas cenas
   mt: prezzijiet tal-ikel
   nl: voedselprijzen, boodschappenprijzen
-  pl: ceny żywności, ceny jedzenia, ceny w sklepach
+  pl: ceny żywności, ceny jedzenia, ceny w sklepach, ceny chleba
   pt: preços dos alimentos, preço da comida
   ro: prețurile alimentelor, preț alimente
   sk: ceny potravín, zdražovanie potravín

@@ -112,7 +112,7 @@ online payment:
   bg: онлайн плащане, електронно плащане, мобилно плащане, плащане с телефон, плащане с карта, виртуален ПОС
   cs: online platba, platební brána, mobilní platba, platby online, platba kartou online, placení mobilem, mobilních plateb
   da: onlinebetaling, betalingsløsning, mobilbetaling, MobilePay, PayPal, Apple Pay, betale på nettet
-  de: Online-Bezahlung, Zahlungsanbieter, mobiles Bezahlen, Payment, PayPal, Online-Zahlung, Apple Pay
+  de: Online-Bezahlung, Zahlungsanbieter, mobiles Bezahlen, Payment, PayPal, Online-Zahlung, Apple Pay, Onlinezahlungen
   el: ηλεκτρονική πληρωμή, πληρωμή μέσω κινητού, online πληρωμή, πληρωμές με κάρτα, IRIS
   en: online payment, payment gateway, mobile payment, e-payment, PayPal, pay online, Stripe
   es: pago en línea, pasarela de pago, pago móvil, Bizum, PayPal, pago online, Stripe
@@ -1462,7 +1462,7 @@ public budget:
   bg: държавен бюджет, общински бюджет, бюджет, бюджетен, бюджетни
   cs: rozpočet, státní rozpočet, rozpočet obce, rozpočtový, rozpočty
   da: budget, kommunebudget, finanslov, budgetter, offentlige finanser, kommunens budget
-  de: öffentlicher Haushalt, Haushaltsplan, Bundeshaushalt, Kommunalfinanzen, Stadthaushalt, Gemeindehaushalt
+  de: öffentlicher Haushalt, Haushaltsplan, Bundeshaushalt, Kommunalfinanzen, Stadthaushalt, Gemeindehaushalt, Haushaltsdaten, Stadtfinanzen
   el: προϋπολογισμός, κρατικός προϋπολογισμός, προϋπολογισμός δήμου
   en: public budget, budget, municipal budget, public finances, government budget, state budget, budgets
   es: presupuesto, presupuestos públicos, presupuesto municipal, presupuestos generales, cuentas públicas
@@ -1477,7 +1477,7 @@ public budget:
   lv: budžets, valsts budžets, pašvaldības budžets
   mt: baġit, finanzi pubbliċi, budget
   nl: begroting, rijksbegroting, gemeentebegroting, overheidsfinanciën, miljoenennota, overheidsbegroting
-  pl: budżet, budżet państwa, budżet gminy, finanse publiczne
+  pl: budżet, budżet państwa, budżet gminy, finanse publiczne, finanse gminy
   pt: orçamento, orçamento do Estado, orçamento municipal, OE, orçamento público
   ro: buget, buget de stat, buget local, buget public
   sk: rozpočet, štátny rozpočet, rozpočet obce, rozpočtový
@@ -1543,7 +1543,7 @@ subsidy:
   bg: субсидия, безвъзмездна помощ, финансиране на проекти, грант, безвъзмездни средства
   cs: dotace, granty, finanční podpora, dotační, příspěvek, příspěvku
   da: tilskud, støtteordning, støttemidler, ?støtte, ?pulje, ?fonde, søge tilskud
-  de: Förderung, Fördermittel, Zuschuss, Subvention, Fördergelder
+  de: Förderung, Fördermittel, Zuschuss, Subvention, Fördergelder, Beihilfen
   el: επιδότηση, επιχορήγηση, χρηματοδοτικά προγράμματα, χρηματοδότηση, ενίσχυση, επιδοτούμενα προγράμματα
   en: subsidy, grant, funding, funding programme, financial support
   es: subvención, subvenciones, ayudas públicas, ayudas económicas, ?ayudas, subsidio
@@ -1612,7 +1612,7 @@ EU funds:
   lv: ?ES fondi, struktūrfondi, Eiropas fondi
   mt: fondi tal-UE, fondi strutturali, fondi Ewropej, fondi tal-Unjoni
   nl: Europese fondsen, EU-subsidies, structuurfondsen, EFRO, Europese subsidie, ESF, EU-fondsen
-  pl: fundusze europejskie, fundusze unijne, fundusze strukturalne, dotacje unijne, środki unijne, fundusze UE, KPO
+  pl: fundusze europejskie, fundusze unijne, fundusze strukturalne, dotacje unijne, środki unijne, fundusze UE, KPO, projekty unijne
   pt: fundos europeus, fundos estruturais, FEDER, PRR, Portugal 2030, fundo social europeu, FSE
   ro: fonduri europene, fonduri structurale, PNRR, fond european, fonduri UE, Start-Up Nation
   sk: eurofondy, fondy EÚ, štrukturálne fondy, európske fondy, plán obnovy
@@ -1705,7 +1705,7 @@ fraud:
   bg: измама, финансова измама, корупция, измамник, корупционен, измамници
   cs: podvod, finanční podvod, korupce, podvodník, korupční, šmejdi, podvodníci
   da: svindel, svig, bedrageri, korruption, svindler, snyd, bedrager
-  de: Betrug, Finanzbetrug, Korruption, Abzocke
+  de: Betrug, Finanzbetrug, Korruption, Abzocke, Betrugsfälle
   el: απάτη, οικονομική απάτη, διαφθορά, απατεώνας
   en: financial fraud, embezzlement, corruption, fraud, fraudster, swindle
   es: fraude financiero, estafa, corrupción, fraude, timo, corrupto
@@ -2140,7 +2140,7 @@ tax relief:
   de: Steuervergünstigung, Steuerfreibetrag, steuerlich absetzbar
   el: φορολογική ελάφρυνση, έκπτωση φόρου, φοροαπαλλαγή, φοροελαφρύνσεις, επιστροφή φόρου
   en: tax relief, tax credit, tax deduction, tax exemption, tax break, tax incentive, tax allowance
-  es: deducción fiscal, desgravación, exención fiscal, crédito fiscal, deducciones, desgravar, bonificación fiscal
+  es: deducción fiscal, desgravación, exención fiscal, crédito fiscal, deducciones, desgravar, bonificación fiscal, bonificaciones, bonificaciones fiscales
   et: maksusoodustus, tulumaksuvabastus, maksuvabastus, maksusoodustused
   fi: verovähennys, verohelpotus, kotitalousvähennys, verovähennykset, matkakuluvähennys, verohelpotuksen, kotitalousvähennyksen
   fr: crédit d'impôt, déduction fiscale, exonération fiscale, CIR, réduction d'impôt, crédits d'impôt, niche fiscale

@@ -197,7 +197,7 @@ historical map:
   de: historische Karte, alte Karten, Altkarten
   el: ιστορικός χάρτης, παλαιοί χάρτες, παλιοί χάρτες
   en: historical map, old maps, antique map
-  es: mapa histórico, cartografía histórica, mapas antiguos
+  es: mapa histórico, cartografía histórica, mapas antiguos, planos antiguos
   et: ajalooline kaart, vanad kaardid, vanad kaardid Eestist, ajaloolised kaardid
   fi: historiallinen kartta, vanhat kartat
   fr: carte ancienne, cartes anciennes, carte historique
@@ -420,7 +420,7 @@ street name:
   ga: sráidainm, ainmneacha sráide, uimhir tí
   hr: naziv ulice, imena ulica, kućni broj, ulice u gradu, popis ulica
   hu: utcanév, utcanevek, utcajegyzék, házszám, utcajegyzékek, közterületnév, házszámok
-  it: nome della via, toponomastica stradale, elenco vie, numero civico, nomi delle vie, nomi delle strade, stradario vie
+  it: nome della via, toponomastica stradale, elenco vie, numero civico, nomi delle vie, nomi delle strade, stradario vie, toponomastica
   lt: gatvės pavadinimas, gatvių pavadinimai, namo numeris, gatvių sąrašas
   lv: ielas nosaukums, ielu nosaukumi, mājas numurs, ielu saraksts
   mt: isem it-triq, ismijiet tat-toroq
@@ -799,11 +799,11 @@ city district:
   ga: comharsanacht, ceantar cathrach, comharsanachtaí
   hr: gradska četvrt, kvart, mjesni odbor, četvrt
   hu: városrész, kerület, városnegyed, kerületek, lakótelep, városnegyedek
-  it: quartiere, rione, quartieri, circoscrizione, municipi di Roma, zone della città
+  it: quartiere, rione, quartieri, circoscrizione, municipi di Roma, zone della città, NIL, nuclei di identità locale
   lt: seniūnija, mikrorajonas, miesto rajonas, kvartalas
   lv: apkaime, pilsētas rajons, mikrorajons
   mt: kwartier, viċinat, viċinati, lokalità, lokalitajiet
-  nl: wijk, ?buurt, stadsdeel, wijken, stadswijk, deelgemeente
+  nl: wijk, ?buurt, stadsdeel, wijken, stadswijk, deelgemeente, buurtindeling, wijkindeling, buurtgrenzen
   pl: dzielnica, osiedle, dzielnice, ?rejon
   pt: bairro, freguesia, bairros, vizinhança, zona da cidade
   ro: cartier, ?sector, cartiere, sectoare, zonă din oraș
@@ -1468,18 +1468,18 @@ zoning plan:
   de: Bebauungsplan, Flächennutzungsplan, Bauleitplan, Bauland, B-Plan, Flächenwidmungsplan, Baugebiet
   el: πολεοδομικό σχέδιο, ρυμοτομικό σχέδιο, όροι δόμησης, σχέδιο πόλης, συντελεστής δόμησης, πολεοδομικά σχέδια
   en: zoning plan, development plan, local plan, building regulations plan, zoning map
-  es: plan general de ordenación urbana, PGOU, zonificación, plan parcial, ?plan general, PGOM, calificación urbanística
+  es: plan general de ordenación urbana, PGOU, zonificación, plan parcial, ?plan general, PGOM, calificación urbanística, calificación del suelo, plan general urbano, planeamiento
   et: detailplaneering, üldplaneering, planeeringud
   fi: asemakaava, yleiskaava, kaavoitus, kaava, kaavamuutos, osayleiskaava, kaavoituksen
   fr: plan local d'urbanisme, PLU, zonage d'urbanisme, zonage, POS, zone constructible
   ga: plean forbartha, criosú, plean forbartha contae, pleananna forbartha, criosaithe
   hr: prostorni plan, urbanistički plan uređenja, detaljni plan uređenja, GUP, UPU, lokacijska informacija
   hu: szabályozási terv, településrendezési terv, építési szabályzat, HÉSZ, helyi építési szabályzat, rendezési terv
-  it: piano regolatore, piano regolatore generale, PRG, piano urbanistico, PGT, PUG, zonizzazione
+  it: piano regolatore, piano regolatore generale, PRG, piano urbanistico, PGT, PUG, zonizzazione, PUC, piano di governo del territorio
   lt: detalusis planas, bendrasis planas, detalieji planai
   lv: detālplānojums, teritorijas plānojums, zonējums, apbūves noteikumi
   mt: pjan lokali, żonazzjoni
-  nl: bestemmingsplan, omgevingsplan, ruimtelijk uitvoeringsplan, bestemmingsplannen, RUP, gewestplan
+  nl: bestemmingsplan, omgevingsplan, ruimtelijk uitvoeringsplan, bestemmingsplannen, RUP, gewestplan, BPA, bijzonder plan van aanleg
   pl: miejscowy plan zagospodarowania, plan miejscowy, MPZP, plan ogólny, plan zagospodarowania, plan zagospodarowania przestrzennego, ?WZ
   pt: plano diretor municipal, PDM, plano de pormenor, zonamento, planta de ordenamento, plano de urbanização
   ro: plan urbanistic general, PUG, plan urbanistic zonal, PUZ, planuri urbanistice, zonare, PUD

@@ -576,7 +576,7 @@ building permit:
   de: Baugenehmigung, Bauantrag, Baubewilligung, Bauamt
   el: οικοδομική άδεια, άδεια δόμησης, πολεοδομία άδεια, e-άδειες
   en: building permit, planning permission, planning application, building permission, planning consent
-  es: licencia de obras, licencia urbanística, permiso de construcción, licencia de obra, declaración responsable, licencia de construcción
+  es: licencia de obras, licencia urbanística, permiso de construcción, licencia de obra, declaración responsable, licencia de construcción, obra mayor, obras mayores, permisos de obra
   et: ehitusluba, ehitusload, ehitusteatis
   fi: rakennuslupa, rakentamislupa, rakennusluvat, rakennusvalvonta, Lupapiste, toimenpidelupa, rakentamisluvan
   fr: permis de construire, autorisation d'urbanisme, déclaration préalable, déclaration de travaux
@@ -588,7 +588,7 @@ building permit:
   lv: būvatļauja, būvprojekts, BIS
   mt: permess tal-bini, permess tal-ippjanar, permess tal-bini PA, applikazzjoni tal-ippjanar
   nl: bouwvergunning, omgevingsvergunning, bouwaanvraag, verbouwen vergunning
-  pl: pozwolenie na budowę, pozwolenie budowlane, zgłoszenie budowy
+  pl: pozwolenie na budowę, pozwolenie budowlane, zgłoszenie budowy, decyzje budowlane
   pt: licença de construção, alvará de construção, licença de obras, comunicação prévia, licença de habitação
   ro: autorizație de construire, autorizații de construire, autorizație de construcție, autorizație casă
   sk: stavebné povolenie, stavebný úrad, ohlásenie stavby
@@ -1178,7 +1178,7 @@ drinking fountain:
   ga: fuarán uisce, scairdeán uisce
   hr: javna česma, ?pitka, fontana, slavina u gradu, zdenci
   hu: ivókút, szökőkút, ivókutak, közkút, szökőkutak, közkutak
-  it: fontanella, fontana, casa dell'acqua
+  it: fontanella, fontana, casa dell'acqua, vedovelle, nasoni
   lt: geriamojo vandens kolonėlė, fontanas
   lv: dzeramā ūdens krāns, strūklaka
   mt: funtana tal-ilma, funtana
@@ -1303,7 +1303,7 @@ street furniture:
   bg: градско обзавеждане, пейка
   cs: městský mobiliář, lavička, laviček
   da: byinventar, bænk, gadeinventar, siddebænk, parkbænk
-  de: Stadtmobiliar, Straßenmobiliar, Sitzbank, Parkbank
+  de: Stadtmobiliar, Straßenmobiliar, Sitzbank, Parkbank, Stadtmöbel
   el: αστικός εξοπλισμός, παγκάκι
   en: street furniture, bench, public bench, bus shelter
   es: mobiliario urbano, banco público, marquesina, bancos de calle
@@ -1465,10 +1465,10 @@ integration of immigrants:
   bg: интеграция на мигранти, интеграция на чужденци
   cs: integrace cizinců, integrační kurz
   da: integration af indvandrere, integrationsindsats
-  de: Integration von Zugewanderten, Integrationskurs, Migrationsberatung
+  de: Integration von Zugewanderten, Integrationskurs, Migrationsberatung, Integrationskurse
   el: ένταξη μεταναστών, κοινωνική ένταξη, ένταξη προσφύγων
   en: integration of immigrants, integration of migrants, integration course, help for immigrants, migrant support, newcomers
-  es: integración de inmigrantes, integración social, inclusión de inmigrantes, arraigo social, arraigo
+  es: integración de inmigrantes, integración social, inclusión de inmigrantes, arraigo social, arraigo, cursos de integración
   et: lõimumine, sisserändajate lõimumine, kohanemine, lõimumise, kohanemise
   fi: kotoutuminen, kotouttaminen, kotoutumiskoulutus, kotoutua, kotoutumisen, kotouttamisen
   fr: intégration des immigrés, intégration des étrangers, étranger en France, OFII, cours d'intégration
@@ -1480,7 +1480,7 @@ integration of immigrants:
   lv: imigrantu integrācija, sabiedrības integrācija
   mt: integrazzjoni tal-migranti
   nl: inburgering, integratie van migranten, inburgeringsexamen
-  pl: integracja cudzoziemców, integracja migrantów
+  pl: integracja cudzoziemców, integracja migrantów, kursy integracyjne
   pt: integração de imigrantes, integração de migrantes, aulas para imigrantes, apoio a migrantes, apoio a imigrantes
   ro: integrarea migranților, integrarea străinilor, integrare imigranți, cursuri pentru refugiați
   sk: integrácia cudzincov, integrácia migrantov
@@ -1627,7 +1627,7 @@ teacher:
   bg: учител, преподавател, учителка, даскал
   cs: učitel, pedagog, učitelka, kantor, učitelek
   da: lærer, underviser, lærermangel, pædagog
-  de: Lehrer, Lehrkraft, Lehrkräfte, Lehrerin, Lehrkräftemangel, Lehrermangel
+  de: Lehrer, Lehrkraft, Lehrkräfte, Lehrerin, Lehrkräftemangel, Lehrermangel, Lehrerinnen, Lehrerstellen
   el: δάσκαλος, καθηγητής, αναπληρωτές
   en: teacher, teaching staff, schoolteacher
   es: profesor, docente, profesorado, maestro
@@ -1681,7 +1681,7 @@ adult education:
   bg: образование за възрастни, учене през целия живот, курсове за възрастни, вечерно училище, преквалификация
   cs: vzdělávání dospělých, celoživotní učení, kurzy pro dospělé, rekvalifikace, univerzita třetího věku
   da: voksenuddannelse, efteruddannelse, livslang læring, aftenskole, VUC, omskoling
-  de: Erwachsenenbildung, Weiterbildung, Volkshochschule, lebenslanges Lernen, VHS, Umschulung
+  de: Erwachsenenbildung, Weiterbildung, Volkshochschule, lebenslanges Lernen, VHS, Umschulung, Volkshochschulkurse
   el: εκπαίδευση ενηλίκων, δια βίου μάθηση, ΚΔΒΜ
   en: adult education, lifelong learning, continuing education, evening classes, further education, continuous learning
   es: educación de adultos, formación continua, formación permanente, escuela de adultos, clases para adultos, formación para el empleo, reciclaje profesional
@@ -1708,7 +1708,7 @@ university:
   bg: университет, висше училище, висше образование, ВУЗ, факултет, висше
   cs: univerzita, vysoká škola, fakulta, VŠ, vejška
   da: universitet, videregående uddannelse, højskole, universiteter, fakultet, professionshøjskole, universitetsuddannelse
-  de: Universität, Hochschule, Fachhochschule, Fakultät, Uni, FH
+  de: Universität, Hochschule, Fachhochschule, Fakultät, Uni, FH, Hochschulstatistik
   el: πανεπιστήμιο, ανώτατη εκπαίδευση, ΑΕΙ, πανεπιστήμια, τριτοβάθμια εκπαίδευση, πανεπιστημιακός, ΤΕΙ
   en: university, higher education, faculty, uni, college
   es: universidad, educación superior, universitario, facultad, facultades, campus
@@ -1723,7 +1723,7 @@ university:
   lv: universitāte, augstskola, augstākā izglītība, koledža, RTU, LU
   mt: università, edukazzjoni għolja, universitajiet
   nl: universiteit, hogeschool, hoger onderwijs, hbo, faculteit
-  pl: uniwersytet, uczelnia, szkoła wyższa, szkolnictwo wyższe, politechnika, akademia, wyższa uczelnia
+  pl: uniwersytet, uczelnia, szkoła wyższa, szkolnictwo wyższe, politechnika, akademia, wyższa uczelnia, uczelnie wyższe
   pt: universidade, ensino superior, universitário, faculdade, politécnico, campus
   ro: universitate, învățământ superior, facultate, universitar, universitate de stat
   sk: univerzita, vysoká škola, fakulta, VŠ, výška
@@ -1735,7 +1735,7 @@ student:
   bg: студент, студентски, студентка
   cs: student, studenti vysokých škol, studentka, vysokoškolák, studentek, vysokoškoláci
   da: studerende, universitetsstuderende, studenter, studiestart
-  de: Student, Studierende, Studentenzahl, Studentin
+  de: Student, Studierende, Studentenzahl, Studentin, Studentinnen
   el: φοιτητής, φοιτητές, σπουδαστής, φοιτητικός
   en: student, students, university student, undergraduates, ?study
   es: estudiante, estudiantes universitarios, alumno universitario
@@ -1776,7 +1776,7 @@ degree programme:
   lt: studijų programa, bakalauras, magistrantūra, studijos, magistras
   lv: studiju programma, bakalaurs, maģistrs, studijas, maģistrantūra, doktorantūra
   mt: kors universitarju, lawrja, degree, masters, dottorat
-  nl: opleiding, studierichting, bacheloropleiding, masteropleiding, bachelor, master, ?studie, studieaanbod
+  nl: opleiding, studierichting, bacheloropleiding, masteropleiding, bachelor, master, ?studie, studieaanbod, onderwijsaanbod
   pl: kierunek studiów, studia, dyplom, studiów, kierunki studiów, magister, licencjat, oferta studiów
   pt: curso superior, licenciatura, mestrado, graduação, pós-graduação, doutoramento, graduações
   ro: program de studii, licență universitară, masterat, diplomă, licență facultate, doctorat
@@ -1816,7 +1816,7 @@ scholarship:
   bg: стипендия
   cs: stipendium
   da: stipendium, legat, ?SU, stipendier, studielån
-  de: Stipendium, BAföG, Studienförderung, Stipendien
+  de: Stipendium, BAföG, Studienförderung, Stipendien, Stipendienanträge
   el: υποτροφία, υποτροφίες, ΙΚΥ, Erasmus
   en: scholarship, student grant, student loan, fellowship, bursary
   es: ?beca, becas, becas de estudio, becas universitarias, becas MEC
@@ -1831,7 +1831,7 @@ scholarship:
   lv: stipendija, studiju kredīts, Erasmus
   mt: boroż ta' studju, skolarxip, borża ta' studju, skolarxips, stipendju, Erasmus
   nl: studiebeurs, ?beurs, studiefinanciering, studietoelage, DUO, studiebeurzen
-  pl: stypendium, stypendia, kredyt studencki, stypendiów
+  pl: stypendium, stypendia, kredyt studencki, stypendiów, pomoc materialna dla studentów
   pt: bolsa de estudo, bolsas, bolseiro, bolsa de mérito, bolsa universitária
   ro: ?bursă, burse studenți, burse, bursă de merit, bursă socială, burse școlare
   sk: štipendium, štipendiá, štipendií
@@ -1873,7 +1873,7 @@ e-learning:
   de: E-Learning, Lernplattform, Onlinekurs, Fernunterricht, Moodle, Online-Kurs, Online-Lernen
   el: ηλεκτρονική μάθηση, εξ αποστάσεως εκπαίδευση, τηλεκπαίδευση, e-learning, Moodle, τηλεκπαίδευση σχολείου, online μαθήματα
   en: e-learning, online course, distance learning, LMS, elearning, MOOC, online learning
-  es: aprendizaje en línea, teleformación, formación online, aula virtual, elearning, cursos online, clases online
+  es: aprendizaje en línea, teleformación, formación online, aula virtual, elearning, cursos online, clases online, campus virtual
   et: e-õpe, kaugõpe, veebikursus, e-kursus, Moodle, distantsõpe, veebikoolitus
   fi: verkko-opetus, etäopetus, verkkokurssi, oppimisalusta, Moodle, e-learning, verkko-oppiminen
   fr: formation en ligne, apprentissage en ligne, enseignement à distance, MOOC, elearning, cours en ligne, formation à distance
@@ -1897,7 +1897,7 @@ course:
   bg: курс, семинар, квалификационен курс, обучения, уъркшоп, лекция
   cs: kurz, školení, seminář, workshop, školit, přednáška, přednášek
   da: kursus, seminar, kurser, workshop, foredrag, kursusudbyder
-  de: ?Kurs, Schulung, Seminar, Fortbildung, Kurse, Workshop, Lehrgang
+  de: ?Kurs, Schulung, Seminar, Fortbildung, Kurse, Workshop, Lehrgang, Kursangebot
   el: σεμινάριο, επιμόρφωση, σεμινάρια, μαθήματα, κύκλος μαθημάτων, workshop
   en: course, training course, seminar, ?workshop, ?classes, training
   es: ?curso, cursillo, seminario, cursos de formación, ?talleres, taller formativo
@@ -2113,7 +2113,7 @@ scientist:
   bg: учен, изследовател
   cs: vědec, výzkumník, vědci, výzkumníci, badatel
   da: forsker, videnskabsmand, videnskabskvinde, videnskabsmænd
-  de: Wissenschaftler, Forscher, Forschende, Wissenschaftlerin, Forscherin
+  de: Wissenschaftler, Forscher, Forschende, Wissenschaftlerin, Forscherin, Forscherinnen
   el: επιστήμονας, ερευνητής
   en: scientist, researcher, researchers
   es: investigador, científicos
@@ -2140,7 +2140,7 @@ scientific publication:
   bg: научна публикация, научна статия, научно списание, докторат, дисертация, дипломна работа
   cs: vědecká publikace, odborný článek, vědecký časopis, vědecké články, disertace, diplomka, diplomová práce
   da: videnskabelig artikel, forskningspublikation, tidsskriftsartikel, ph.d.-afhandling, afhandling, videnskabelige artikler, tidsskriftsartikler
-  de: wissenschaftliche Publikation, Fachartikel, Fachzeitschrift, Dissertation, ?Paper, Doktorarbeit, ?Studie
+  de: wissenschaftliche Publikation, Fachartikel, Fachzeitschrift, Dissertation, ?Paper, Doktorarbeit, ?Studie, Zeitschriftenartikel
   el: επιστημονική δημοσίευση, επιστημονικό άρθρο, διδακτορική διατριβή, διατριβή
   en: scientific publication, journal article, research paper, thesis, scientific articles, academic papers, scientific journal
   es: publicación científica, artículo científico, tesis doctoral, publicaciones científicas, revista científica, tesis
@@ -2548,7 +2548,7 @@ disability:
   de: Behinderung, Menschen mit Behinderung, Schwerbehinderung, behindert, Schwerbehindertenausweis, Inklusion
   el: αναπηρία, άτομα με αναπηρία, ΑΜΕΑ, αναπηρίες, επίδομα αναπηρίας
   en: disability, disabled people, people with disabilities, handicap
-  es: discapacidad, personas con discapacidad, discapacitado, minusvalía, certificado de discapacidad, invalidez
+  es: discapacidad, personas con discapacidad, discapacitado, minusvalía, certificado de discapacidad, invalidez, minusválidos
   et: puue, puudega inimesed, invaliid, puuded, töövõime hindamine, töövõimetoetus, töövõimetoetused
   fi: vammaisuus, vammaiset, vammaispalvelut, vammainen, liikuntarajoitteinen, invalidi, vammaisuuden
   fr: handicap, personnes handicapées, MDPH, AAH, invalidité
@@ -2599,7 +2599,7 @@ older people:
   bg: възрастни хора, стари хора, възрастни, стари, трета възраст
   cs: senioři, senior, starší lidé, staří lidé
   da: ældre, seniorer, gamle mennesker, ældre borgere
-  de: Senioren, ältere Menschen, Rentnerinnen, Seniorin
+  de: Senioren, ältere Menschen, Rentnerinnen, Seniorin, Seniorenanteil
   el: ηλικιωμένοι, τρίτη ηλικία, γέροι
   en: older people, elderly, seniors, old people, senior citizens
   es: personas mayores, tercera edad, ?mayores, ancianos, mayores de 65
@@ -2626,17 +2626,17 @@ homelessness:
   bg: бездомност, бездомни хора, кризисен център, бездомник, бездомни
   cs: bezdomovectví, lidé bez domova, azylový dům, bezdomovec, bezdomovci, noclehárna, nocleháren
   da: hjemløshed, hjemløse, herberg, hjemløs, hjemløseherberg, bolig til hjemløse
-  de: Obdachlosigkeit, Wohnungslosigkeit, Obdachlosenunterkunft
+  de: Obdachlosigkeit, Wohnungslosigkeit, Obdachlosenunterkunft, Wohnungslose, Obdachlose
   el: αστεγία, άστεγοι, υπνωτήριο
   en: homelessness, homeless people, homeless shelter, rough sleepers
-  es: sinhogarismo, personas sin hogar, albergue social, sintecho, indigentes
+  es: sinhogarismo, personas sin hogar, albergue social, sintecho, indigentes, sin techo
   et: kodutus, kodutud, öömaja
   fi: asunnottomuus, asunnottomat, asunnoton, koditon, asunnottomuuden, kodittoman
   fr: sans abri, sans domicile fixe, SDF, hébergement d'urgence, 115
   ga: easpa dídine, daoine gan dídean, gan dídean
   hr: beskućništvo, beskućnici, prihvatilište, beskućnik
   hu: hajléktalanság, hajléktalan, hajléktalanszálló, hajléktalanok
-  it: senzatetto, senza fissa dimora, ?dormitorio, clochard, barbone
+  it: senzatetto, senza fissa dimora, ?dormitorio, clochard, barbone, senza dimora
   lt: benamystė, benamiai, nakvynės namai
   lv: bezpajumtniecība, bezpajumtnieki, patversme, naktspatversme
   mt: persuni bla dar, nuqqas ta' dar, homeless, shelter għal persuni
@@ -2680,10 +2680,10 @@ volunteering:
   bg: доброволчество, доброволец, доброволци, доброволен, доброволческа кауза, доброволни
   cs: dobrovolnictví, dobrovolník, dobrovolníci, dobrovolný, pomáhat
   da: frivilligt arbejde, frivillig, frivilligcenter, blive frivillig, frivilligcentre
-  de: Ehrenamt, Freiwilligenarbeit, Freiwillige, bürgerschaftliches Engagement, Freiwilligendienst, freiwillig helfen
+  de: Ehrenamt, Freiwilligenarbeit, Freiwillige, bürgerschaftliches Engagement, Freiwilligendienst, freiwillig helfen, Ehrenamtliche
   el: εθελοντισμός, εθελοντής, εθελοντικός, εθελοντική εργασία
   en: volunteering, volunteer, voluntary work, charity work
-  es: voluntariado, voluntario, hacer voluntariado
+  es: voluntariado, voluntario, hacer voluntariado, voluntarios
   et: vabatahtlik tegevus, vabatahtlik
   fi: vapaaehtoistyö, vapaaehtoinen, vapaaehtoiset, vapaaehtoistoiminta, talkoot
   fr: bénévolat, bénévole, volontariat, service civique, volontaire, faire du bénévolat
@@ -2707,17 +2707,17 @@ association:
   bg: сдружение, неправителствена организация, НПО, фондация, асоциация, сдружения, благотворителна организация
   cs: spolek, nezisková organizace, nadace, spolky, neziskovky, nadační, NNO
   da: forening, frivillig organisation, NGO, velgørende forening, foreningsliv
-  de: Verein, gemeinnützige Organisation, Stiftung, ?Verband, NGO, gemeinnütziger Verein
+  de: Verein, gemeinnützige Organisation, Stiftung, ?Verband, NGO, gemeinnütziger Verein, Vereinsregister, Vereinsverzeichnis
   el: σύλλογος, μη κυβερνητική οργάνωση, ΜΚΟ, ?ίδρυμα, σωματείο, οργάνωση, ΜΚΟ οργάνωση
   en: ?association, NGO, charity, ?foundation, NGOs, voluntary organisation
-  es: asociación, ONG, entidad sin ánimo de lucro, fundación, asociaciones, ONGs, entidades sociales
+  es: asociación, ONG, entidad sin ánimo de lucro, fundación, asociaciones, ONGs, entidades sociales, entidades ciudadanas, registro de asociaciones
   et: mittetulundusühing, MTÜ, vabaühendus, sihtasutus, ühing, selts
   fi: yhdistys, järjestö, kansalaisjärjestö, säätiö, yhdistykset, ?seura
   fr: ?association, ONG, association loi 1901, fondation, loi 1901
   ga: cumann, eagraíocht neamhrialtasach, carthanas, cumainn, carthanais, eagraíochtaí, eagraíocht
   hr: udruga, nevladina organizacija, zaklada, humanitarna organizacija
   hu: egyesület, civil szervezet, alapítvány, egyesületek, civil szervezetek, civilek
-  it: ?associazione, ONG, terzo settore, fondazione, onlus
+  it: ?associazione, ONG, terzo settore, fondazione, onlus, albo associazioni, associazionismo, associazioni di promozione sociale, organizzazioni di volontariato
   lt: asociacija, nevyriausybinė organizacija, NVO, labdara, draugija
   lv: biedrība, nevalstiskā organizācija, NVO, nodibinājums, ?fonds
   mt: għaqda, għaqda mhux governattiva, NGO, fondazzjoni, NGOs, organizzazzjoni, assoċjazzjoni
@@ -2818,7 +2818,7 @@ domestic violence:
   de: häusliche Gewalt, Gewalt gegen Frauen, Frauenhaus
   el: ενδοοικογενειακή βία, έμφυλη βία, κακοποίηση γυναικών, κακοποίηση
   en: domestic violence, violence against women, gender-based violence, domestic abuse, abused women, women's refuge
-  es: violencia de género, violencia doméstica, violencia machista, maltrato, malos tratos, 016, violencia contra la mujer
+  es: violencia de género, violencia doméstica, violencia machista, maltrato, malos tratos, 016, violencia contra la mujer, mujeres maltratadas
   et: perevägivald, lähisuhtevägivald, perevägivalla, lähisuhtevägivalla
   fi: lähisuhdeväkivalta, perheväkivalta, turvakoti, lähisuhdeväkivallan, perheväkivallan
   fr: violence conjugale, violences faites aux femmes, violence domestique, violences familiales, femme battue, 3919
@@ -2953,7 +2953,7 @@ school catchment area:
   de: Schulbezirk, Schulsprengel, Einzugsgebiet der Schule, Sprengel
   el: σχολική περιφέρεια
   en: school catchment area, school district
-  es: zona escolar, área de influencia escolar, zonificación escolar, colegio que corresponde
+  es: zona escolar, área de influencia escolar, zonificación escolar, colegio que corresponde, zonas escolares, zonas de escolarización
   et: kooli teeninduspiirkond, koolipiirkond, koolipiirkonna
   fi: oppilaaksiottoalue, koulupiiri
   fr: carte scolaire, secteur scolaire, sectorisation scolaire, école de secteur
@@ -3007,7 +3007,7 @@ technology transfer:
   de: Technologietransfer, Wissenstransfer
   el: μεταφορά τεχνολογίας, μεταφορά γνώσης
   en: technology transfer, knowledge transfer
-  es: transferencia de tecnología, transferencia de conocimiento
+  es: transferencia de tecnología, transferencia de conocimiento, OTRI
   et: tehnosiire, teadmussiire
   fi: teknologian siirto, tietämyksen siirto
   fr: transfert de technologie, transfert de connaissances, valorisation de recherche, SATT

@@ -949,7 +949,7 @@ health insurance:
   bg: здравно осигуряване, здравна каса, НЗОК, здравни осигуровки, допълнително здравно осигуряване
   cs: zdravotní pojištění, zdravotní pojišťovna, VZP, pojišťovny zdravotní, zdravotko, zdravotních pojišťoven
   da: sygesikring, sundhedsforsikring, sygeforsikring, gult kort, sygesikringsbevis
-  de: Krankenversicherung, Krankenkasse, Gesundheitskarte, AOK, krankenversichert
+  de: Krankenversicherung, Krankenkasse, Gesundheitskarte, AOK, krankenversichert, Krankenversicherer
   el: ασφάλιση υγείας, ΕΟΠΥΥ, ασφάλεια υγείας, ιδιωτική ασφάλεια υγείας
   en: health insurance, sickness insurance, medical insurance, private health insurance, sickness fund
   es: seguro de enfermedad, seguro médico, seguro de salud, ?mutua, mutualidad
@@ -2275,7 +2275,7 @@ occupational health:
   de: Arbeitsschutz, Arbeitsmedizin, Betriebsarzt, Arbeitsunfall, Arbeitssicherheit, Berufsgenossenschaft
   el: υγεία και ασφάλεια στην εργασία, ιατρική της εργασίας, ασφάλεια στην εργασία, ιατρός εργασίας, τεχνικός ασφαλείας, εργατικό ατύχημα
   en: occupational health, safety at work, occupational accident, health and safety, workplace accident, work accident, occupational safety
-  es: salud laboral, prevención de riesgos laborales, accidente de trabajo, accidente laboral, riesgos laborales, PRL
+  es: salud laboral, prevención de riesgos laborales, accidente de trabajo, accidente laboral, riesgos laborales, PRL, siniestralidad laboral
   et: töötervishoid, tööohutus, tööõnnetus, töökeskkond, tööõnnetused, töökeskkonnaspetsialist, töötervishoiu
   fi: työterveys, työturvallisuus, työtapaturma, työterveyshuolto, työsuojelu, työturvallisuuskortti, työterveyden
   fr: santé au travail, médecine du travail, accident du travail, sécurité au travail

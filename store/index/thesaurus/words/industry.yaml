@@ -787,7 +787,7 @@ engineering:
   bg: инженерство, инженерингови услуги, инженер, проектант, инженерен, инженерни
   cs: inženýrství, projekční kancelář, inženýr, konstruktér, projektant
   da: ingeniørarbejde, rådgivende ingeniør, ingeniør, rådgivende ingeniørfirma, ingeniørfirma
-  de: Ingenieurwesen, Ingenieurbüro, Konstruktionsbüro, Ingenieur, Engineering, Konstruktion
+  de: Ingenieurwesen, Ingenieurbüro, Konstruktionsbüro, Ingenieur, Engineering, Konstruktion, Ingenieurwissenschaften
   el: μηχανικός, ?μηχανική, τεχνικό γραφείο, μελετητής, μηχανολόγος
   en: engineering, engineer, engineering office, engineers, engineering firm
   es: ingeniería, ingeniero, oficina técnica
@@ -1462,10 +1462,10 @@ renovation:
   bg: саниране, ремонт на сгради, обновяване на сгради, ремонт на апартамент, ремонт на къща, реновиране
   cs: rekonstrukce budov, renovace, modernizace budov, rekonstrukce, rekonstrukce bytu, opravy domu, rekonstruovat
   da: renovering, istandsættelse, bygningsrenovering, renovere, ombygning
-  de: Renovierung, Gebäudesanierung, Modernisierung, Sanierung, renovieren, sanieren, Umbau
+  de: Renovierung, Gebäudesanierung, Modernisierung, Sanierung, renovieren, sanieren, Umbau, Umbauten
   el: ανακαίνιση, ανακαίνιση κτιρίων, ανακαινίσεις, ανακαίνιση σπιτιού
   en: renovation, building refurbishment, retrofit, refurbishment, home improvement
-  es: rehabilitación de edificios, reforma de vivienda, renovación de edificios, ?reformas, reforma integral, rehabilitar
+  es: rehabilitación de edificios, reforma de vivienda, renovación de edificios, ?reformas, reforma integral, rehabilitar, rehabilitación de fachadas
   et: renoveerimine, hoone rekonstrueerimine, renoveerima, remont korteris, korteri remont, siseviimistlus, renoveerimise
   fi: peruskorjaus, remontti, korjausrakentaminen, remontoida, putkiremontti, saneeraus, peruskorjauksen
   fr: rénovation, réhabilitation de bâtiments, travaux de rénovation, travaux maison, réhabilitation

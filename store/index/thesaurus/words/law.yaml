@@ -1948,7 +1948,7 @@ company register:
   bg: търговски регистър, регистър на юридическите лица, справка за фирма, ТР
   cs: obchodní rejstřík, rejstřík firem, ARES, justice.cz, živnostenský rejstřík, výpis z rejstříku
   da: virksomhedsregister, CVR, selskabsregister, selskabsregistre
-  de: Handelsregister, Unternehmensregister, Firmenbuch, Handelsregisterauszug, Firmenregister
+  de: Handelsregister, Unternehmensregister, Firmenbuch, Handelsregisterauszug, Firmenregister, Gewerberegister
   el: εμπορικό μητρώο, ΓΕΜΗ, μητρώο επιχειρήσεων, ΓΕΜΗ αριθμός, στοιχεία εταιρείας
   en: company register, commercial register, business register, companies house, company registry, trade register, register a company
   es: registro mercantil, registro de empresas, CIF de empresa, denominación social

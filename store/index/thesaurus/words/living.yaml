@@ -1192,22 +1192,22 @@ restaurant:
   bg: ресторант, заведение за хранене, кафене, механа, пицария, заведение, заведения
   cs: restaurace, kavárna, hospoda, pivnice, restaurační, pizzerie, kaváren
   da: restaurant, café, spisested, spise ude, værtshus, pizzeria
-  de: Restaurant, Gaststätte, Café, Gastronomie, Gasthaus, Wirtshaus, essen gehen
+  de: Restaurant, Gaststätte, Café, Gastronomie, Gasthaus, Wirtshaus, essen gehen, Sternerestaurants
   el: εστιατόριο, ταβέρνα, καφετέρια, εστιατόρια, καφενείο, εστίαση, σουβλατζίδικο
   en: restaurant, café, ?pub, catering, ?bar, takeaway
-  es: restaurante, cafetería, bar, hostelería, tapas, café bar
+  es: restaurante, cafetería, bar, hostelería, tapas, café bar, dónde comer
   et: restoran, kohvik, toitlustus, catering, toitlustaja, lõunapakkumine, lõunapakkumise
   fi: ravintola, kahvila, ruokapaikka, lounas, pizzeria, lounaan
   fr: restaurant, restauration, resto, brasserie restaurant, café restaurant
   ga: bialann, teach tábhairne, teach caifé, bialanna, teach itheacháin, bia amuigh
   hr: restoran, kafić, ugostiteljstvo, konoba, pizzeria, gostionica
   hu: étterem, kávézó, vendéglátás, vendéglő, éttermek, pizzéria, étkezde
-  it: ristorante, bar, ristorazione, trattoria, pizzeria, caffetteria, trattorie, pubblici esercizi
+  it: ristorante, bar, ristorazione, trattoria, pizzeria, caffetteria, trattorie, pubblici esercizi, somministrazione di alimenti e bevande, somministrazione alimenti, esercizi di somministrazione
   lt: restoranas, kavinė, maitinimo įstaiga, dienos pietūs, maitinimas, picerija
   lv: restorāns, kafejnīca, ēdināšanas uzņēmums, krodziņš, ēdināšana, picērija, pusdienas
   mt: ristorant, kafetterija, restaurant, take away, bar
-  nl: restaurant, café, horeca, eetcafé, uit eten, eetgelegenheid, brasserie
-  pl: restauracja, kawiarnia, gastronomia, jadłodajnia, bar, pizzeria, catering
+  nl: restaurant, café, horeca, eetcafé, uit eten, eetgelegenheid, brasserie, horecazaken
+  pl: restauracja, kawiarnia, gastronomia, jadłodajnia, bar, pizzeria, catering, gdzie zjeść, lokale gastronomiczne, bary mleczne, punkty gastronomiczne
   pt: restaurante, restauração, cafetaria, tasca, cafés e bares
   ro: restaurant, cafenea, alimentație publică, pizzerie, bistro
   sk: reštaurácia, kaviareň, pohostinstvo, krčma, pizzeria, kaviarne, bar
@@ -1219,7 +1219,7 @@ nightlife:
   bg: нощен живот, нощен клуб, бар, дискотека, клубове
   cs: noční život, noční klub, bar, diskotéka, kluby
   da: natteliv, natklub, diskotek, bar, pub, byen om aftenen
-  de: Nachtleben, Diskothek, Nachtclub, Kneipe, Disco, ?Club
+  de: Nachtleben, Diskothek, Nachtclub, Kneipe, Disco, ?Club, Nachtlokale
   el: νυχτερινή ζωή, νυχτερινό κέντρο, κλαμπ, μπαρ, μπουζούκια
   en: nightlife, night club, disco, nightclub, ?clubs
   es: vida nocturna, ocio nocturno, discoteca, pubs, salir de noche, salir de fiesta
@@ -1786,10 +1786,10 @@ opening hours:
   bg: работно време, часове на отваряне, отворено, до колко работи, отворено в неделя
   cs: otevírací doba, provozní doba, úřední hodiny, otevřeno, kdy mají otevřeno, otevírací hodiny
   da: åbningstider, åbningstid, åbent, åbner, lukket, åben søndag
-  de: Öffnungszeiten, Sprechzeiten, geöffnet, ?offen
+  de: Öffnungszeiten, Sprechzeiten, geöffnet, ?offen, Ladenöffnung
   el: ώρες λειτουργίας, ωράριο λειτουργίας, ωράριο, ανοιχτά τώρα, ωράριο καταστημάτων
   en: opening hours, opening times, office hours, open today, open sunday, closing time, business hours
-  es: horario de apertura, horario de atención, ?horarios, abierto hoy, abierto domingo, hora de cierre
+  es: horario de apertura, horario de atención, ?horarios, abierto hoy, abierto domingo, hora de cierre, horarios comerciales
   et: lahtiolekuajad, avatud, lahtioleku aeg, tööajad, kellaajad
   fi: aukioloajat, aukioloaika, auki, avoinna, aukiolo, suljettu
   fr: horaires d'ouverture, heures d'ouverture, ?horaires, ouvert dimanche, ?ouvert
@@ -2002,17 +2002,17 @@ trade union:
   bg: профсъюз, синдикат, стачка, КНСБ, Подкрепа
   cs: odbory, odborová organizace, stávka, odborář, stávkovat, stávek
   da: fagforening, fagforbund, strejke, overenskomst
-  de: Gewerkschaft, Streik, Tarifvertrag, Betriebsrat, Tariflohn
+  de: Gewerkschaft, Streik, Tarifvertrag, Betriebsrat, Tariflohn, Gewerkschaftsmitglieder
   el: συνδικάτο, συνδικαλιστική οργάνωση, απεργία, απεργίες, σωματείο εργαζομένων, ΓΣΕΕ
   en: trade union, ?strike, collective agreement, ?unions
-  es: sindicato, huelga, convenio colectivo, sindical, CCOO
+  es: sindicato, huelga, convenio colectivo, sindical, CCOO, liberados sindicales
   et: ametiühing, streik, kollektiivleping, streigid
   fi: ammattiliitto, lakko, työehtosopimus, TES, ammattiyhdistys, työehtosopimuksen, ammattiyhdistyksen
   fr: syndicat, grève, convention collective, CGT
   ga: ceardchumann, stailc, comhaontú comhchoiteann, ceardchumainn, stailceanna
   hr: sindikat, štrajk, kolektivni ugovor, štrajkati, sindikalni
   hu: szakszervezet, sztrájk, kollektív szerződés, szakszervezetek, sztrájkok, sztrájkolni
-  it: sindacato, sciopero, contratto collettivo, sindacati, CCNL, sindacale
+  it: sindacato, sciopero, contratto collettivo, sindacati, CCNL, sindacale, permessi sindicali
   lt: profesinė sąjunga, streikas, kolektyvinė sutartis, profsąjunga
   lv: arodbiedrība, streiks, koplīgums
   mt: trejdunjin, unjin, strajk, ftehim kollettiv, unions, GWU
@@ -2110,7 +2110,7 @@ kindergarten:
   bg: детска градина, ясла, детски ясли, забавачка
   cs: mateřská škola, školka, jesle, mateřinka, MŠ, školek, mateřinek
   da: børnehave, vuggestue, daginstitution, dagpleje, børnehaveplads, børnehavepladser, børnehaver
-  de: Kindergarten, Kita, Kinderbetreuung, ?Krippe, Kindertagesstätte, Kitaplatz
+  de: Kindergarten, Kita, Kinderbetreuung, ?Krippe, Kindertagesstätte, Kitaplatz, Kitas
   el: νηπιαγωγείο, παιδικός σταθμός, βρεφονηπιακός σταθμός, παιδικός σταθμός ΕΣΠΑ, προσχολική αγωγή
   en: kindergarten, nursery, childcare, preschool, day care, nursery school, daycare
   es: guardería, escuela infantil, jardín de infancia, educación infantil, preescolar, parvulario, plaza de guardería
@@ -2179,7 +2179,7 @@ family benefits:
   lv: ģimenes valsts pabalsts, bērna kopšanas pabalsts, vecāku pabalsts, bērna piedzimšanas pabalsts, maternitātes pabalsts, paternitātes pabalsts, pabalsts bērnam
   mt: allowance tat-tfal, benefiċċji tal-familja, leave tal-ġenituri, children's allowance, leave tal-maternità, maternity leave, bonus tat-twelid
   nl: kinderbijslag, ouderschapsverlof, zwangerschapsverlof, kindgebonden budget, kindergeld, kinderopvangtoeslag, Groeipakket
-  pl: świadczenia rodzinne, 500 plus, 800 plus, urlop rodzicielski, 800+, becikowe, macierzyński
+  pl: świadczenia rodzinne, 500 plus, 800 plus, urlop rodzicielski, 800+, becikowe, macierzyński, zasiłki rodzinne
   pt: abono de família, licença parental, prestações familiares, licença de maternidade, licença de paternidade, abono, abono pré-natal
   ro: alocație pentru copii, concediu parental, indemnizație creștere copil, alocație, alocații copii, concediu de maternitate, indemnizație de creștere
   sk: prídavok na dieťa, rodičovský príspevok, materská dovolenka, prídavky, rodičovská, materská, príspevok pri narodení
@@ -2827,7 +2827,7 @@ hairdresser:
   lv: frizētava, frizieris, skaistumkopšanas salons, manikīrs, skaistumkopšana, bārddzinis
   mt: parrukkier, barbier, salon tas-sbuħija, hairdresser, barber, manicure, beauty salon
   nl: kapper, schoonheidssalon, barbier, kapsalon, haar knippen, nagelstudio
-  pl: fryzjer, salon kosmetyczny, salon fryzjerski, fryzjerzy, kosmetyczka, manicure, barber
+  pl: fryzjer, salon kosmetyczny, salon fryzjerski, fryzjerzy, kosmetyczka, manicure, barber, zakłady fryzjerskie
   pt: cabeleireiro, barbearia, salão de beleza, barbeiro, esteticista, manicure
   ro: coafor, frizerie, salon de înfrumusețare, coafeză, coafor bărbați, manichiură, saloane de înfrumusețare
   sk: kaderníctvo, holičstvo, kozmetický salón, kaderník, holič, manikúra, barber
@@ -3139,7 +3139,7 @@ seniors' centre:
   de: Seniorenzentrum, Seniorentreff, Begegnungsstätte
   el: ΚΑΠΗ, λέσχη φιλίας
   en: seniors' centre, senior club, day centre
-  es: centro de mayores, hogar del jubilado
+  es: centro de mayores, hogar del jubilado, hogares del jubilado
   et: päevakeskus, eakate päevakeskus
   fi: seniorikeskus, eläkeläiskerho, päiväkeskus, seniorikeskuksen, päiväkeskuksen
   fr: club seniors, foyer restaurant, club du troisième âge

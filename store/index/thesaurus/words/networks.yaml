@@ -463,7 +463,7 @@ mobile mast:
   bg: базова станция, мобилна антена, клетъчна кула, антени на оператори
   cs: základnová stanice, vysílač mobilní sítě, BTS, stožár
   da: mobilmast, basisstation, antennemast, mobilantenne, telemast
-  de: Mobilfunkmast, Mobilfunkstandort, Basisstation, Funkmast, Handymast, Sendemast
+  de: Mobilfunkmast, Mobilfunkstandort, Basisstation, Funkmast, Handymast, Sendemast, Mobilfunkantenne, Sendemasten
   el: σταθμός βάσης, κεραία κινητής τηλεφωνίας, κεραίες κινητής
   en: mobile mast, cell tower, base station, phone mast, 5G mast, 5G antenna
   es: antena de telefonía, estación base, torre de telefonía, antena 5G, antenas móviles, repetidor

@@ -847,7 +847,7 @@ small business:
   bg: малко предприятие, малки и средни предприятия, МСП, малка фирма, малък бизнес, микропредприятие, ЕТ
   cs: malá firma, malé a střední podniky, MSP, drobný podnikatel, mikropodnik, malý podnikatel, živnostníci
   da: lille virksomhed, små og mellemstore virksomheder, SMV, små virksomheder, mindre virksomhed, enkeltmandsvirksomhed
-  de: Kleinunternehmen, Mittelstand, KMU, kleine Firma, kleine Unternehmen, Kleinbetrieb
+  de: Kleinunternehmen, Mittelstand, KMU, kleine Firma, kleine Unternehmen, Kleinbetrieb, Mittelständler
   el: μικρή επιχείρηση, μικρομεσαίες επιχειρήσεις, ΜΜΕ, μικρομεσαίοι
   en: small business, SME, small and medium-sized enterprises, SMEs, small company, small firms, micro business
   es: pequeña empresa, pyme, pymes, autónomo, microempresa, pequeña y mediana empresa, pequeño negocio
@@ -874,9 +874,9 @@ large company:
   bg: голямо предприятие, корпорация, международна компания, голяма фирма, концерн, големи компании, акционерно дружество
   cs: velký podnik, korporace, nadnárodní společnost, velká firma, koncern
   da: stor virksomhed, koncern, multinational virksomhed, storvirksomhed, enterprise
-  de: Großunternehmen, Konzern, multinationales Unternehmen, Konzerne, Großkonzern, Enterprise
+  de: Großunternehmen, Konzern, multinationales Unternehmen, Konzerne, Großkonzern, Enterprise, Großbetrieb, Großbetriebe
   el: μεγάλη επιχείρηση, πολυεθνική εταιρεία, όμιλος εταιρειών, πολυεθνική
-  en: large company, corporation, multinational, big company
+  en: large company, corporation, multinational, big company, large enterprise
   es: gran empresa, multinacional, grupo empresarial, grandes empresas, corporación, gran compañía, corporaciones
   et: suurettevõte, kontsern, korporatsioon, suurettevõtted, suurfirma
   fi: suuryritys, konserni, monikansallinen yritys, suuryritykset, konsernit, enterprise
@@ -884,12 +884,12 @@ large company:
   ga: cuideachta mhór, corparáid, cuideachta ilnáisiúnta, cuideachtaí móra
   hr: veliko poduzeće, korporacija, multinacionalna tvrtka, velike tvrtke, velika firma, koncern
   hu: nagyvállalat, konszern, multinacionális cég, nagyvállalatok, multi, enterprise
-  it: grande impresa, multinazionale, gruppo aziendale, grande azienda
+  it: grande impresa, multinazionale, gruppo aziendale, grande azienda, grandi imprese
   lt: didelė įmonė, korporacija, tarptautinė įmonė, stambus verslas, koncernas
   lv: lielais uzņēmums, korporācija, starptautisks uzņēmums, lielie uzņēmumi, koncerns
   mt: kumpanija kbira, multinazzjonali, kumpaniji kbar, multinational
-  nl: grootbedrijf, concern, multinational, grote bedrijven, grootbedrijven, enterprise
-  pl: duże przedsiębiorstwo, korporacja, koncern, duże firmy, wielka firma
+  nl: grootbedrijf, concern, multinational, grote bedrijven, grootbedrijven, enterprise, grote ondernemingen
+  pl: duże przedsiębiorstwo, korporacja, koncern, duże firmy, wielka firma, duże przedsiębiorstwa
   pt: grande empresa, multinacional, grupo empresarial, corporação, grande grupo, multinacionais
   ro: companie mare, corporație, multinațională, corporații, firmă mare
   sk: veľký podnik, korporácia, nadnárodná spoločnosť, veľká firma, koncern, korporácií
@@ -2577,7 +2577,7 @@ parking fee:
   bg: такса за паркиране, цена на паркиране
   cs: parkovné, cena parkování
   da: parkeringstakst, pris for parkering, p-takst, parkeringspriser, parkeringsbillet, betale parkering
-  de: Parkgebühren, Parktarif, Parkschein, Parkkosten, Parkuhr, Parkticket
+  de: Parkgebühren, Parktarif, Parkschein, Parkkosten, Parkuhr, Parkticket, Parkeinnahmen
   el: τέλος στάθμευσης, τιμή πάρκινγκ
   en: parking fee, parking charges, parking tariff
   es: tarifa de aparcamiento, precio del parking

@@ -2380,7 +2380,7 @@ emergency plan:
   bg: авариен план, план за действие при бедствия
   cs: havarijní plán, krizový plán, nouzový plán, krizové plány
   da: beredskabsplan, nødplan
-  de: Einsatzplan, Alarmplan, Krisenplan, Katastrophenplan
+  de: Einsatzplan, Alarmplan, Krisenplan, Katastrophenplan, Katastrophenschutzplan, Notfallpläne
   el: σχέδιο έκτακτης ανάγκης, σχέδιο αντιμετώπισης κρίσεων
   en: emergency plan, crisis plan, emergency preparedness, preparedness
   es: plan de emergencia, preparación para emergencias, plan de autoprotección
@@ -2556,7 +2556,7 @@ unexploded ordnance:
   lt: nesprogusi amunicija, sprogmenys, išminavimas, bomba, minos
   lv: nesprāgusi munīcija, sprāgstvielas, atmīnēšana, bumba, mīnas, spridzeklis
   mt: munizzjon mhux splodut, splussivi, bomba
-  nl: niet-ontplofte explosieven, explosieven, explosievenopruiming
+  nl: niet-ontplofte explosieven, explosieven, explosievenopruiming, niet gesprongen explosieven
   pl: niewybuch, materiały wybuchowe, rozminowanie, bomba, saper, niewypał, mina
   pt: engenho explosivo, explosivos, munições por explodir
   ro: muniție neexplodată, explozivi, deminare

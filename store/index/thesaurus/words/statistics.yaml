@@ -59,7 +59,7 @@ population:
   bg: население, жители, брой на населението, колко жители, население на България, популация
   cs: obyvatelstvo, populace, počet obyvatel, obyvatelé, kolik obyvatel
   da: befolkning, folketal, indbyggere, befolkningstal, indbyggertal
-  de: Bevölkerung, Einwohner, Einwohnerzahl, Bevölkerungsstand, Bevölkerungszahl
+  de: Bevölkerung, Einwohner, Einwohnerzahl, Bevölkerungsstand, Bevölkerungszahl, Einwohnerstatistik
   el: πληθυσμός, κάτοικοι, πληθυσμιακός
   en: population, inhabitants, residents, how many people, number of inhabitants
   es: población, habitantes, número de habitantes, cuántos habitantes, cifra de población
@@ -140,7 +140,7 @@ population forecast:
   bg: прогноза за населението, демографска прогноза
   cs: populační prognóza, demografická prognóza
   da: befolkningsfremskrivning, befolkningsprognose
-  de: Bevölkerungsprognose, Bevölkerungsvorausberechnung
+  de: Bevölkerungsprognose, Bevölkerungsvorausberechnung, Einwohnerprognose, Einwohnervorausberechnung
   el: πληθυσμιακές προβολές, πρόβλεψη πληθυσμού
   en: population forecast, population projection
   es: proyección de población, previsión demográfica
@@ -221,10 +221,10 @@ birth:
   bg: раждания, раждаемост, новородени, раждане на дете
   cs: narození, porodnost, živě narození, novorozenec, narozené děti, novorozenci
   da: fødsler, fødselsrate, nyfødte, født, fødselsdato, dåbsattest
-  de: Geburten, Geburt, Geburtenrate, Geburtsurkunde, geboren, Neugeborene, Geburtenzahlen
+  de: Geburten, Geburt, Geburtenrate, Geburtsurkunde, geboren, Neugeborene, Geburtenzahlen, Geburtenrückgang
   el: γεννήσεις, γεννητικότητα, γέννηση, γέννα στατιστικά, υπογεννητικότητα
   en: births, birth, birth rate, fertility rate, born, newborns, births per year
-  es: nacimientos, natalidad, tasa de natalidad, fecundidad, nacer, bebés nacidos
+  es: nacimientos, natalidad, tasa de natalidad, fecundidad, nacer, bebés nacidos, nacidos
   et: sünnid, sündimus, sündimuskordaja, sünniaasta, sündide arv
   fi: syntyneet, syntyvyys, elävänä syntyneet, syntymä, syntynyt, vastasyntynyt, syntymäpäivä
   fr: naissances, naissance, natalité, taux de fécondité, naître, taux de natalité, nés
@@ -248,7 +248,7 @@ death:
   bg: смъртност, умирания, починали, умрели, смърт
   cs: úmrtí, úmrtnost, zemřelí, smrt, zemřít
   da: dødsfald, dødelighed, døde, dødsattest, dødstal, afdøde
-  de: Sterbefälle, Tod, Sterblichkeit, Todesfälle, gestorben, Tote, Verstorbene
+  de: Sterbefälle, Tod, Sterblichkeit, Todesfälle, gestorben, Tote, Verstorbene, Sterbezahlen
   el: θάνατοι, θνησιμότητα, θάνατος, θάνατος στατιστικά, αποβιώσεις
   en: deaths, mortality, mortality rate, death, dead, died, fatalities
   es: defunciones, mortalidad, muerte, fallecidos, tasa de mortalidad
@@ -290,7 +290,7 @@ life expectancy:
   lv: paredzamais mūža ilgums, vidējais mūža ilgums
   mt: stennija tal-għomor, tul ta' ħajja mistenni
   nl: levensverwachting
-  pl: oczekiwana długość życia, średnia długość życia, trwanie życia
+  pl: oczekiwana długość życia, średnia długość życia, trwanie życia, długość życia
   pt: esperança de vida, tábuas de mortalidade
   ro: speranța de viață, speranța de viață la naștere
   sk: stredná dĺžka života, očakávaná dĺžka života
@@ -572,7 +572,7 @@ poverty:
   bg: бедност, риск от бедност, социално изключване, беден, бедни, мизерия
   cs: chudoba, riziko chudoby, sociální vyloučení, chudý, bída
   da: fattigdom, lavindkomst, social udstødelse, fattig, børnefattigdom
-  de: Armut, Armutsgefährdung, soziale Ausgrenzung, ?arm, arme Menschen, Kinderarmut
+  de: Armut, Armutsgefährdung, soziale Ausgrenzung, ?arm, arme Menschen, Kinderarmut, Arme
   el: φτώχεια, κίνδυνος φτώχειας, κοινωνικός αποκλεισμός, φτωχός, όριο φτώχειας
   en: poverty, risk of poverty, social exclusion, deprivation, poor, poor people, poverty line
   es: pobreza, riesgo de pobreza, exclusión social, pobre, AROPE, umbral de pobreza
@@ -586,8 +586,8 @@ poverty:
   lt: skurdas, skurdo rizika, socialinė atskirtis, skurstantys, neturtas
   lv: nabadzība, nabadzības risks, sociālā atstumtība, nabadzīgs, trūcīgs
   mt: faqar, riskju ta' faqar, esklużjoni soċjali, foqra, fqir
-  nl: armoede, armoederisico, sociale uitsluiting, arm, armoedegrens, arme gezinnen, armoederisico's
-  pl: ubóstwo, zagrożenie ubóstwem, wykluczenie społeczne, bieda, biedny, ubogi
+  nl: armoede, armoederisico, sociale uitsluiting, arm, armoedegrens, arme gezinnen, armoederisico's, kansarmoede
+  pl: ubóstwo, zagrożenie ubóstwem, wykluczenie społeczne, bieda, biedny, ubogi, ubodzy
   pt: pobreza, risco de pobreza, exclusão social, pobre, limiar de pobreza
   ro: sărăcie, risc de sărăcie, excluziune socială, pragul sărăciei
   sk: chudoba, riziko chudoby, sociálne vylúčenie, chudobný, bieda
@@ -1606,10 +1606,10 @@ population ageing:
   bg: застаряване на населението
   cs: stárnutí populace, stárnutí obyvatelstva
   da: aldring, aldrende befolkning
-  de: alternde Bevölkerung, Altersquotient, Bevölkerungsalterung
+  de: alternde Bevölkerung, Altersquotient, Bevölkerungsalterung, Überalterung
   el: γήρανση πληθυσμού
   en: population ageing, old-age dependency ratio
-  es: envejecimiento de la población, índice de envejecimiento
+  es: envejecimiento de la población, índice de envejecimiento, envejecimiento
   et: rahvastiku vananemine, rahvastiku vananemise
   fi: väestön ikääntyminen, huoltosuhde, huoltosuhteen
   fr: vieillissement de la population, indice de vieillissement
@@ -1648,7 +1648,7 @@ infant mortality:
   lv: zīdaiņu mirstība
   mt: mortalità tat-trabi
   nl: zuigelingensterfte, kindersterfte
-  pl: umieralność niemowląt
+  pl: umieralność niemowląt, śmiertelność niemowląt
   pt: mortalidade infantil
   ro: mortalitate infantilă
   sk: dojčenská úmrtnosť

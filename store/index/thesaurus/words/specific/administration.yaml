@@ -61,7 +61,7 @@ absenteeism:
   see: sick leave
 
 traffic fine:
-  de: Bußgeld, Strafzettel, Knöllchen, Bußgelder, Verkehrsstrafe, Verwarnungsgeld, Bußgeldeinnahmen, Parkverstöße
+  de: Bußgeld, Strafzettel, Knöllchen, Bußgelder, Verkehrsstrafe, Verwarnungsgeld, Bußgeldeinnahmen, Parkverstöße, Verkehrsbußgelder
   en: traffic fine, parking fine
   es: multa, multa de tráfico, sanciones de tráfico
   fr: amende, contravention, amendes routières
@@ -283,7 +283,7 @@ senior official:
 administrative staff:
   de: Verwaltungspersonal, Verwaltungsmitarbeiter
   en: administrative staff
-  es: personal de administración, personal administrativo, PTGAS, personal de administración y servicios
+  es: personal de administración, personal administrativo, PTGAS, personal de administración y servicios, ?PAS
   fr: personnel administratif
   it: personale amministrativo, personale tecnico amministrativo
   nl: administratief personeel

@@ -21,13 +21,13 @@ expenditure:
   see: public spending, public budget
 
 municipal property:
-  de: Liegenschaften, städtisches Eigentum, städtische Immobilien, städtische Grundstücke, Gemeindeeigentum, Gemeindevermögen
+  de: Liegenschaften, städtisches Eigentum, städtische Immobilien, städtische Grundstücke, Gemeindeeigentum, Gemeindevermögen, Immobilienbesitz, städtische Gebäude, kommunale Immobilien
   en: municipal property, public property
-  es: patrimonio municipal, bienes inmuebles, inmuebles municipales, inventario de bienes, bienes municipales
+  es: patrimonio municipal, bienes inmuebles, inmuebles municipales, inventario de bienes, bienes municipales, edificios municipales
   fr: patrimoine immobilier
   it: patrimonio immobiliare, immobili comunali, immobili pubblici, beni immobili, immobili di proprietà, patrimonio comunale, inventario beni
-  nl: stadseigendom, eigendommen, gemeentelijk vastgoed, stadspatrimonium, gemeentelijk eigendom
-  pl: mienie komunalne, nieruchomości gminne, majątek gminy, majątek miasta, mienie
+  nl: stadseigendom, eigendommen, gemeentelijk vastgoed, stadspatrimonium, gemeentelijk eigendom, stadsgebouwen, gemeentelijke eigendommen
+  pl: mienie komunalne, nieruchomości gminne, majątek gminy, majątek miasta, mienie, nieruchomości miejskie, grunty gminne
   see: real estate, public building
 
 local tax:
@@ -167,17 +167,17 @@ property auction:
   fr: vente aux enchères immobilière
   it: aste di vendita, aste immobiliari, alienazioni
   nl: openbare verkoop
-  pl: licytacja nieruchomości, sprzedaż nieruchomości gminnych
+  pl: licytacja nieruchomości, sprzedaż nieruchomości gminnych, przetargi na nieruchomości
   see: auction, municipal property
 
 price list:
-  de: Preisliste, Preisverzeichnis
+  de: Preisliste, Preisverzeichnis, Baupreisliste
   en: price list
   es: lista de precios, base de precios
   fr: bordereau de prix
-  it: prezzario, elenco prezzi, listino
+  it: prezzario, elenco prezzi, listino, prezziario
   nl: prijslijst
-  pl: cennik
+  pl: cennik, cennik robót budowlanych
   see: price
 
 wholesale price:

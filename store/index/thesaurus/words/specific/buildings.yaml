@@ -182,9 +182,9 @@ densification:
   pl: dogęszczanie zabudowy
 
 scaffolding:
-  de: Baugerüst
+  de: Baugerüst, Gerüste
   en: scaffolding
-  es: andamio
+  es: andamio, andamios
   fr: échafaudage
   it: ponteggio, impalcatura
   nl: bouwsteiger

@@ -163,7 +163,7 @@ strike:
 disability pension:
   de: Erwerbsminderungsrente, Invalidenrente, Invaliditätsrente
   en: disability pension
-  es: pensión de invalidez, pensión de incapacidad
+  es: pensión de invalidez, pensión de incapacidad, incapacidad permanente
   fr: pension d'invalidité
   it: pensioni di invalidità
   nl: invaliditeitsuitkering
@@ -251,7 +251,7 @@ Christmas market:
   see: market, street market
 
 pavement café:
-  de: Außengastronomie, Biergarten, Schanigarten, Schanigärten, Freisitze
+  de: Außengastronomie, Biergarten, Schanigarten, Schanigärten, Freisitze, Straßencafés, Straßencafé
   en: pavement café, outdoor seating
   es: terrazas de hostelería, veladores, terrazas de bares, ?terrazas
   fr: terrasse de café
@@ -287,7 +287,7 @@ orchard:
   fr: verger
   it: frutteto
   nl: boomgaard
-  pl: sad owocowy
+  pl: sad owocowy, sady
   see: fruit
 
 local produce:
@@ -303,11 +303,11 @@ local produce:
 quarry:
   de: Steinbruch, Kiesgrube
   en: quarry
-  es: cantera
+  es: cantera, graveras
   fr: carrière de pierre
-  it: attività estrattive
-  nl: steengroeve
-  pl: kamieniołom, żwirownia
+  it: attività estrattive, cave, piano cave
+  nl: steengroeve, groeve, ontginningsgebied
+  pl: kamieniołom, żwirownia, kamieniołomy
   see: mining
 
 land value:

@@ -151,12 +151,12 @@ music school:
   see: school, music
 
 library loan:
-  de: Ausleihe, Ausleihen, Buchausleihe, Entleihungen, Ausleihzahlen
+  de: Ausleihe, Ausleihen, Buchausleihe, Entleihungen, Ausleihzahlen, Buchausleihen, Bücherausleihen, meistgeliehene, ausgeliehene Bücher
   en: library loan
-  es: préstamos bibliotecas, préstamo de libros, préstamos bibliotecarios, préstamo domiciliario, libros prestados
+  es: préstamos bibliotecas, préstamo de libros, préstamos bibliotecarios, préstamo domiciliario, libros prestados, libros más prestados
   fr: prêts bibliothèque
-  it: prestiti biblioteche, biblioteche prestiti, prestito librario, libri prestati
-  nl: uitleningen, ontleningen
+  it: prestiti biblioteche, biblioteche prestiti, prestito librario, libri prestati, prestiti librari, più prestati, prestito bibliotecario
+  nl: uitleningen, ontleningen, uitgeleend
   pl: wypożyczenia
   see: library
 
@@ -359,7 +359,7 @@ art school:
   see: music school
 
 after-school care:
-  de: Hort, Nachmittagsbetreuung, Ganztagsbetreuung, Horte, Hortplätze, Schulkindbetreuung
+  de: Hort, Nachmittagsbetreuung, Ganztagsbetreuung, Horte, Hortplätze, Schulkindbetreuung, Hortplatz
   en: after-school care
   fr: périscolaire
   it: doposcuola, post scuola
@@ -370,7 +370,7 @@ after-school care:
 school street:
   de: Schulstraße, Schulweg
   en: school street
-  es: camino escolar, calle escolar
+  es: camino escolar, calle escolar, caminos escolares
   fr: rue scolaire
   it: strada scolastica
   nl: schoolstraat, schoolstraten, schoolroute, schoolomgeving

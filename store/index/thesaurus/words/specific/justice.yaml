@@ -371,7 +371,7 @@ clear-up rate:
   pl: wykrywalność
 
 confiscation:
-  de: Beschlagnahme, beschlagnahmte
+  de: Beschlagnahme, beschlagnahmte, beschlagnahmt, konfisziert, konfiszierte
   en: confiscation, confiscated
   es: decomiso, incautación, incautados, confiscados
   fr: confiscation

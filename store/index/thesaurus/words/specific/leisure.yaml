@@ -1,12 +1,12 @@
 # Sport, tourism and culture: narrow subjects of open data portals. See ../../compile.c.
 
 dog park:
-  de: Hundewiese, Hundeauslauf, Hundeauslaufgebiet, Hundezone, Hundefreilauf
+  de: Hundewiese, Hundeauslauf, Hundeauslaufgebiet, Hundezone, Hundefreilauf, Hundeauslauffläche, Hundeauslaufflächen, Hundefreilauffläche
   en: dog park, off-leash area
   es: área canina, parque para perros, pipicán, pipicanes
   fr: parc canin, caniparc
   it: area cani, area sgambamento, sgambamento, sgambatura, aree per cani
-  nl: hondenloopzone, hondenlosloopgebied, hondenweide, losloopzone, hondenuitlaatplaats, losloopgebied, hondenuitlaatgebied, hondenlosloopzone, hondenlosloopzones, hondenlosloopweide, hondenspeelweide
+  nl: hondenloopzone, hondenlosloopgebied, hondenweide, losloopzone, hondenuitlaatplaats, losloopgebied, hondenuitlaatgebied, hondenlosloopzone, hondenlosloopzones, hondenlosloopweide, hondenspeelweide, uitlaatplaats, uitrengebied
   pl: wybieg dla psów, psie parki, psi park
   see: dog, park
 
@@ -81,13 +81,13 @@ funfair:
   see: festival
 
 street market:
-  de: Wochenmarkt, Wochenmärkte, Straßenmarkt
+  de: Wochenmarkt, Wochenmärkte, Straßenmarkt, Markttage
   en: street market, weekly market, farmers' market
-  es: mercadillo, mercado semanal
+  es: mercadillo, mercado semanal, días de mercado
   fr: marché hebdomadaire, marché de plein air
-  it: mercato settimanale, mercati settimanali, mercato rionale, mercati rionali
-  nl: weekmarkt, openbare markt, ambulante handel
-  pl: targowisko, bazar
+  it: mercato settimanale, mercati settimanali, mercato rionale, mercati rionali, mercati su aree pubbliche, mercati comunali
+  nl: weekmarkt, openbare markt, ambulante handel, marktdagen, warenmarkt
+  pl: targowisko, bazar, dni targowe
   see: market
 
 bakery:
@@ -115,13 +115,13 @@ pub:
   en: pub, café
   es: cafetería, bares
   fr: café, bistrot
-  it: caffetteria
+  it: caffetteria, bar
   nl: café, cafés, kroeg
-  pl: kawiarnia, pub
+  pl: kawiarnia, pub, knajpa, knajpy
   see: restaurant, nightlife
 
 shopping street:
-  de: Einkaufsstraße
+  de: Einkaufsstraße, Geschäftsstraßen
   en: shopping street, high street
   es: calle comercial
   fr: rue commerçante
@@ -450,7 +450,7 @@ toy library:
   see: toy
 
 petting zoo:
-  de: Streichelzoo, Kinderbauernhof
+  de: Streichelzoo, Kinderbauernhof, Lehrbauernhof, Lehrbauernhöfe
   en: petting zoo, city farm
   es: granja escuela
   fr: ferme pédagogique

@@ -103,11 +103,11 @@ full-time equivalent:
 staffing plan:
   de: Stellenplan
   en: staffing plan
-  es: relación de puestos de trabajo
+  es: relación de puestos de trabajo, RPT
   fr: tableau des effectifs
   it: dotazione organica, pianta organica, fabbisogno del personale
   nl: personeelsformatie, personeelskader, formatieplaatsen
-  pl: plan etatów, etaty
+  pl: plan etatów, etaty, etaty w urzędzie
 
 pay scale:
   de: Gehaltstabelle, Entgeltgruppe

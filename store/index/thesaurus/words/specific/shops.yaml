@@ -364,7 +364,7 @@ franchise:
   pl: franczyza
 
 historic shop:
-  de: Traditionsgeschäft
+  de: Traditionsgeschäft, historische Läden, Traditionsgeschäfte
   en: historic shop
   es: comercio histórico, comercios centenarios
   fr: commerce historique

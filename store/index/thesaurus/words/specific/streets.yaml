@@ -3,10 +3,10 @@
 house number:
   de: Hausnummer
   en: house number
-  es: número de portal, número de policía
+  es: número de portal, número de policía, números de portal, portales números, numeración de calles
   fr: numéro de voirie
-  it: numero civico, numeri civici, ?civici
-  nl: huisnummer
+  it: numero civico, numeri civici, ?civici, numerazione civica, accessi esterni
+  nl: huisnummer, adrespunt, adrespunten, adresposities
   pl: numer domu, numery domów, punkty adresowe
   see: address
 
@@ -331,7 +331,7 @@ parking guidance:
   see: parking occupancy
 
 vehicle towing:
-  de: Abschleppen, abgeschleppte Fahrzeuge, abgeschleppte Autos, abgeschleppt
+  de: Abschleppen, abgeschleppte Fahrzeuge, abgeschleppte Autos, abgeschleppt, abgeschleppte
   en: vehicle towing
   es: grúa municipal, coches retirados grúa, coches retirados, vehículos retirados, depósito de vehículos, retirada de vehículos
   fr: fourrière
@@ -357,7 +357,7 @@ home zone:
   fr: zone de rencontre
   it: zona residenziale
   nl: woonerf, woonerven, speelstraat
-  pl: strefa zamieszkania
+  pl: strefa zamieszkania, ulice do zabawy
   see: speed limit
 
 speed bump:

@@ -110,7 +110,7 @@ carriageway:
   pl: jezdnia
 
 roadside verge:
-  de: Straßenbegleitgrün, Straßenrand
+  de: Straßenbegleitgrün, Straßenrand, Grünstreifen
   en: roadside verge, road verge
   es: arcén
   fr: accotement
@@ -187,7 +187,7 @@ flower bed:
   es: parterre, macizo de flores
   fr: massif fleuri
   it: aiuola, aiuole
-  nl: bloemperk
+  nl: bloemperk, plantvak, bloembed
   pl: rabata kwiatowa, kwietnik
 
 planter box:
@@ -410,7 +410,7 @@ mileage:
   pl: przebieg pojazdu
 
 car wash:
-  de: Waschanlage, Autowäsche
+  de: Waschanlage, Autowäsche, Autowaschanlagen
   en: car wash
   es: lavado de coches
   fr: station de lavage
@@ -455,7 +455,7 @@ helmet:
   pl: kask
 
 drink driving:
-  de: Trunkenheit am Steuer, Alkoholunfall
+  de: Trunkenheit am Steuer, Alkoholunfall, Alkoholkontrollen
   en: drink driving, drunk driving
   es: alcoholemia, controles de alcoholemia
   fr: alcool au volant
@@ -482,9 +482,9 @@ roadkill:
   pl: kolizje ze zwierzętami
 
 bicycle theft:
-  de: Fahrraddiebstahl
+  de: Fahrraddiebstahl, gestohlene Fahrräder
   en: bicycle theft, bike theft
-  es: robo de bicicletas
+  es: robo de bicicletas, bicicletas robadas
   fr: vol de vélo
   it: furto di biciclette
   nl: fietsdiefstal, fietsendiefstal
@@ -497,7 +497,7 @@ car theft:
   fr: vol de voiture
   it: furto d'auto
   nl: autodiefstal
-  pl: kradzież samochodu
+  pl: kradzież samochodu, kradzieże aut
 
 mountain bike:
   de: Mountainbike, MTB

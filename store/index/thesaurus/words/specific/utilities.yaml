@@ -143,7 +143,7 @@ bin bag:
   fr: sac poubelle
   it: sacco per rifiuti
   nl: vuilniszak, huisvuilzak
-  pl: worek na śmieci
+  pl: worek na śmieci, worki na śmieci
   see: waste container
 
 garbage truck:
@@ -303,12 +303,12 @@ fire engine:
   see: fire brigade
 
 firebreak:
-  de: Brandschneise
+  de: Brandschneise, Waldbrandschutzstreifen
   en: firebreak
-  es: franja cortafuegos
-  fr: coupure de combustible
-  it: viale tagliafuoco
-  nl: brandsingel
+  es: franja cortafuegos, áreas cortafuegos, fajas cortafuegos
+  fr: coupure de combustible, coupe-feu
+  it: viale tagliafuoco, viali tagliafuoco, fasce tagliafuoco
+  nl: brandsingel, brandgang
   pl: pas przeciwpożarowy
 
 arson:
@@ -330,9 +330,9 @@ false alarm:
   pl: fałszywy alarm
 
 warning siren:
-  de: Sirene
+  de: Sirene, Warnsirenen
   en: warning siren, siren
-  es: sirena de alerta
+  es: sirena de alerta, sirenas de aviso
   fr: sirène d'alerte
   it: sirena di allarme
   nl: sirene
@@ -340,11 +340,11 @@ warning siren:
   see: public warning
 
 assembly point:
-  de: Notfalltreffpunkt
+  de: Notfalltreffpunkt, Sammelplätze Notfall
   en: assembly point
-  es: punto de reunión
+  es: punto de reunión, puntos de encuentro emergencia
   fr: point de rassemblement
-  it: area di attesa, punto di raccolta emergenza
+  it: area di attesa, punto di raccolta emergenza, aree di attesa, aree di emergenza
   nl: verzamelplaats
   pl: miejsce zbiórki
   see: evacuation

@@ -102,7 +102,7 @@ telecare:
   see: home care
 
 sheltered workshop:
-  de: Behindertenwerkstatt
+  de: Behindertenwerkstatt, geschützte Werkstätten
   en: sheltered workshop
   es: centro especial de empleo, centros ocupacionales, centro ocupacional
   fr: atelier protégé
@@ -356,7 +356,7 @@ university of the third age:
   pl: uniwersytet trzeciego wieku
 
 voluntary service:
-  de: Freiwilligendienst
+  de: Freiwilligendienst, Zivildienst
   en: voluntary service
   es: servicio de voluntariado
   fr: service civique

@@ -42,12 +42,13 @@ static void words_mean_concepts(void **state)
         {NULL, "hotel in Berlin", "hotel|-|Berlin"},
         {NULL, "lugares de culto", "place of worship|-|place of worship"},
         {NULL, "Lehrerinnen", "teacher"},
+        {NULL, "voluntario", "volunteering"}, /* listed behind a word with the same stem */
         {NULL, "baz danych", "database|database"},
         {"de", "die", "?"}, /* nothing else is there to look for */
         {"de", "Speicher Frankreich", "data storage|France"},
         /* In its own language only. */
         {NULL, "Kitas in Antwerpen", "kindergarten|-|Antwerp"}, /* no Lithuanian stop word */
-        {NULL, "baseny", "swimming pool"},                   /* no form of Czech "báseň" */
+        {NULL, "baseny", "swimming pool"},                      /* no form of Czech "báseň" */
         {"de", "Gift", "poisoning"},
         {"en", "gift", "gift"},
         {"es", "datos", "?"}, /* which are dates in Lithuanian */

@@ -310,7 +310,7 @@ static void an_ambiguous_word_gives_partial_hits(void **state)
     struct world *world = *state;
     publish(world, "x:1", "nl", "Zandbak", "");
     publish(world, "x:2", "nl", "Bomen", "");
-    expect(world, "piaskownice", "~x:1 name:Zandbak/related;");
+    expect(world, "piaskownica", "~x:1 name:Zandbak/related;");
 }
 
 static int set_up(void **state)

@@ -1733,15 +1733,15 @@ environmental permit:
   en: environmental permit
   es: autorización ambiental, licencia ambiental
   fr: autorisation environnementale
-  it: autorizzazione ambientale, autorizzazione integrata ambientale
+  it: autorizzazione ambientale, autorizzazione integrata ambientale, AUA, autorizzazione unica ambientale
   nl: milieuvergunning
-  pl: pozwolenie zintegrowane, decyzja środowiskowa
+  pl: pozwolenie zintegrowane, decyzja środowiskowa, pozwolenia środowiskowe
   see: permit
 
 demolition permit:
-  de: Abbruchgenehmigung
+  de: Abbruchgenehmigung, Abrissgenehmigung
   en: demolition permit
-  es: licencia de derribo
+  es: licencia de derribo, licencia de demolición
   fr: permis de démolir
   it: permesso di demolizione
   nl: sloopvergunning, sloopmelding
@@ -3621,7 +3621,7 @@ grant amount:
   see: subsidy
 
 association grants:
-  de: Vereinsförderung, Zuschüsse Vereine
+  de: Vereinsförderung, Zuschüsse Vereine, Vereinszuschüsse, Vereinszuschuss
   en: association grants
   es: subvenciones a asociaciones, ayudas a asociaciones
   fr: subventions aux associations

@@ -1021,7 +1021,7 @@ disabled transport:
   fr: transport adapté, transport PMR
   it: trasporto disabili
   nl: aangepast vervoer, doelgroepenvervoer
-  pl: transport osób niepełnosprawnych
+  pl: transport osób niepełnosprawnych, przewóz niepełnosprawnych
 
 new registrations:
   de: Neuzulassung, Neuwagen, Erstzulassung, Autozulassungen
@@ -1951,13 +1951,13 @@ picnic table:
   see: bench
 
 dog waste bin:
-  de: Hundekotbeutelspender, Hundetoilette
+  de: Hundekotbeutelspender, Hundetoilette, Hundekotstation
   en: dog waste bin, dog bag dispenser, poo bags
   es: dispensador de bolsas caninas, sanecan
   fr: canisette, sacs à déjections canines
   it: cestini per deiezioni canine
   nl: hondenpoepbak, hondenpoepzakjes, hondentoilet
-  pl: kosze na psie odchody
+  pl: kosze na psie odchody, woreczki na psie odchody
   see: litter bin
 
 letter box:

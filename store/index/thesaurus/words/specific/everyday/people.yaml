@@ -2097,16 +2097,16 @@ year group:
   fr: niveau de classe
   it: anno di corso
   nl: leerjaar, leerjaren
-  pl: poziom klasy
+  pl: poziom klasy, rok studiów
 
 grammar school:
-  de: Gymnasium, Gymnasien
+  de: Gymnasium, Gymnasien, Gymnasiasten
   en: grammar school, academic secondary school
   es: bachillerato
   fr: lycée général
   it: liceo, licei
   nl: vwo, atheneum, algemeen secundair onderwijs
-  pl: liceum, licea, liceum ogólnokształcące
+  pl: liceum, licea, liceum ogólnokształcące, licealiści, liceów
   see: secondary school
 
 upper secondary:
@@ -2132,7 +2132,7 @@ comprehensive school:
 vocational school:
   de: Berufsschule, berufliche Schule, berufsbildende Schule, Berufskolleg
   en: vocational school, trade school
-  es: centro de formación profesional, ciclos formativos
+  es: centro de formación profesional, ciclos formativos, grado medio
   fr: lycée professionnel
   it: istituto professionale
   nl: beroepsschool, mbo, beroepssecundair onderwijs
@@ -2225,9 +2225,9 @@ school closure:
   pl: likwidacja szkół
 
 pupil-teacher ratio:
-  de: Schüler-Lehrer-Relation, Betreuungsrelation
+  de: Schüler-Lehrer-Relation, Betreuungsrelation, Betreuungsverhältnis
   en: pupil-teacher ratio, student-staff ratio
-  es: alumnos por profesor
+  es: alumnos por profesor, estudiantes por profesor
   fr: taux d'encadrement
   it: rapporto studenti docenti
   nl: leerling-leraarratio
@@ -2273,7 +2273,7 @@ homework:
   pl: praca domowa
 
 school marks:
-  de: Schulnoten, Notendurchschnitt, ?Noten
+  de: Schulnoten, Notendurchschnitt, ?Noten, Notenverteilung
   en: school marks, grades, grade point average
   es: calificaciones, nota media
   fr: notes scolaires
@@ -2328,7 +2328,7 @@ educational disadvantage:
   es: educación compensatoria
   fr: éducation prioritaire
   it: povertà educativa
-  nl: onderwijsachterstand, onderwijskansarmoede
+  nl: onderwijsachterstand, onderwijskansarmoede, indicatorleerlingen, achterstandsleerlingen
   pl: nierówności edukacyjne
 
 enrolment rate:
@@ -2501,7 +2501,7 @@ university department:
   fr: département universitaire
   it: dipartimenti universitari
   nl: vakgroep
-  pl: ?katedra
+  pl: ?katedra, katedry uczelni
   see: faculty
 
 dean:
@@ -2523,7 +2523,7 @@ academic senate:
   pl: senat uczelni
 
 university staff:
-  de: Hochschulpersonal
+  de: Hochschulpersonal, Unimitarbeiter, Uni Personal, Universitätspersonal
   en: university staff
   es: personal universitario
   fr: personnel universitaire
@@ -2592,7 +2592,7 @@ habilitation:
 research fellowship:
   de: Forschungsstipendium
   en: research fellowship, research fellow
-  es: beca de investigación, contrato predoctoral
+  es: beca de investigación, contrato predoctoral, personal investigador en formación
   fr: bourse de recherche
   it: assegni di ricerca, assegnisti
   nl: onderzoeksbeurs
@@ -2609,23 +2609,23 @@ staff mobility:
   pl: mobilność pracowników
 
 incoming students:
-  de: Gaststudierende
+  de: Gaststudierende, Gaststudenten, Incoming Studenten, Incomings
   en: incoming students
-  es: estudiantes entrantes, movilidad entrante
+  es: estudiantes entrantes, movilidad entrante, movilidad de entrada, estudiantes recibidos
   fr: mobilité entrante
-  it: studenti in entrata, mobilità in ingresso
+  it: studenti in entrata, mobilità in ingresso, incoming
   nl: inkomende studenten
   pl: studenci przyjeżdżający
   see: student exchange
 
 outgoing students:
-  de: Outgoing-Studierende
+  de: Outgoing-Studierende, Outgoing, Outgoings
   en: outgoing students
-  es: estudiantes salientes, movilidad saliente
+  es: estudiantes salientes, movilidad saliente, movilidad de salida, estudiantes enviados
   fr: mobilité sortante
-  it: studenti in uscita, mobilità in uscita
+  it: studenti in uscita, mobilità in uscita, outgoing
   nl: uitgaande studenten
-  pl: studenci wyjeżdżający
+  pl: studenci wyjeżdżający, wyjazdy studentów
   see: student exchange
 
 partner university:
@@ -2639,13 +2639,13 @@ partner university:
   see: student exchange
 
 university applicants:
-  de: Studienbewerber
+  de: Studienbewerber, Studienbewerbungen, Studienplatzbewerber, Bewerber Uni
   en: university applicants, university applications
-  es: preinscripción, demanda universitaria
+  es: preinscripción, demanda universitaria, preinscritos, solicitudes de preinscripción
   fr: candidatures étudiantes, Parcoursup
-  it: preiscrizioni
+  it: preiscrizioni, domande di ammissione
   nl: studieaanmeldingen
-  pl: kandydaci na studia, rekrutacja na studia
+  pl: kandydaci na studia, rekrutacja na studia, kandydatów na studia, chętni na studia
   see: school enrolment
 
 part-time study:
@@ -2667,23 +2667,23 @@ full-time study:
   pl: studia stacjonarne, studia dzienne
 
 long-term students:
-  de: Langzeitstudierende
+  de: Langzeitstudierende, Langzeitstudenten
   en: long-term students
   es: estudiantes rezagados
   fr: étudiants en retard
-  it: fuori corso
+  it: fuori corso, fuoricorso
   nl: langstudeerders
   pl: studenci przedłużający studia
   see: length of studies
 
 change of course:
-  de: Studienfachwechsel, Fachwechsel
+  de: Studienfachwechsel, Fachwechsel, Studiengangwechsel, Hochschulwechsel, Studienwechsel
   en: change of course
   es: cambio de estudio, traslado de expediente
   fr: réorientation
   it: passaggi di corso
   nl: studieswitch
-  pl: zmiana kierunku studiów
+  pl: zmiana kierunku studiów, zmiana kierunku
 
 elective course:
   de: Wahlfach, Wahlpflichtfach
@@ -2692,7 +2692,7 @@ elective course:
   fr: matière optionnelle
   it: insegnamento a scelta
   nl: keuzevak
-  pl: przedmiot fakultatywny
+  pl: przedmiot fakultatywny, przedmioty obieralne, przedmioty do wyboru
   see: taught subject
 
 final project:
@@ -2712,7 +2712,7 @@ thesis supervisor:
   fr: directeur de thèse
   it: relatore di tesi
   nl: ?promotor, scriptiebegeleider
-  pl: promotor pracy
+  pl: promotor pracy, promotorzy
   see: thesis
 
 doctoral school:
@@ -2745,13 +2745,13 @@ alumni:
   see: graduate
 
 student satisfaction:
-  de: Studierendenzufriedenheit, Studierendenbefragung
+  de: Studierendenzufriedenheit, Studierendenbefragung, Studentenzufriedenheit, Studentenbefragung
   en: student satisfaction, student survey
   es: satisfacción del alumnado, satisfacción de los estudiantes
   fr: satisfaction des étudiants
   it: opinione degli studenti, soddisfazione studenti
   nl: studenttevredenheid, studentenenquête
-  pl: satysfakcja studentów
+  pl: satysfakcja studentów, zadowolenie studentów
   see: teaching evaluation
 
 student loan:
@@ -2779,9 +2779,9 @@ fee waiver:
   en: fee waiver, tuition waiver
   es: exención de matrícula
   fr: exonération des droits d'inscription
-  it: esonero tasse
+  it: esonero tasse, esoneri tasse, esonero totale, no tax area
   nl: vrijstelling collegegeld
-  pl: zwolnienie z czesnego
+  pl: zwolnienie z czesnego, zwolnienia z czesnego
   see: tuition fee
 
 university canteen:
@@ -2840,7 +2840,7 @@ university ranking:
   pl: ranking uczelni
 
 academic calendar:
-  de: Semestertermine
+  de: Semestertermine, Semesterferien, Vorlesungszeit
   en: academic calendar
   es: calendario académico
   fr: calendrier universitaire
@@ -2889,9 +2889,9 @@ research area:
 research contract:
   de: Auftragsforschung
   en: research contract, contract research
-  es: contrato de investigación
+  es: contrato de investigación, artículo 83
   fr: contrat de recherche
-  it: contratti di ricerca
+  it: contratti di ricerca, conto terzi
   nl: contractonderzoek
   pl: badania zlecone
 
@@ -2962,7 +2962,7 @@ STEM subjects:
   pl: kierunki ścisłe
 
 law studies:
-  de: Rechtswissenschaft, Jurastudium
+  de: Rechtswissenschaft, Jurastudium, Jurastudenten, Jura
   en: law studies, law degree
   es: grado en derecho
   fr: études de droit
@@ -4300,7 +4300,7 @@ school choice:
   see: school enrolment
 
 school recommendation:
-  de: Schullaufbahnempfehlung, Übergangsquote
+  de: Schullaufbahnempfehlung, Übergangsquote, Schulempfehlung, Grundschulempfehlung
   en: school recommendation
   es: consejo orientador
   fr: avis d'orientation
@@ -4477,7 +4477,7 @@ university funding:
   en: university funding
   es: financiación universitaria
   fr: financement des universités
-  it: finanziamento degli atenei
+  it: finanziamento degli atenei, FFO, fondo di finanziamento ordinario
   nl: financiering hoger onderwijs
   pl: finanse uczelni
   see: education spending

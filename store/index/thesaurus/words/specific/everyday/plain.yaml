@@ -1296,13 +1296,13 @@ threshold:
   pl: wartość graniczna, próg
 
 exceedance:
-  de: Überschreitung
+  de: Überschreitung, Grenzwertüberschreitung
   en: exceedance
   es: superación
   fr: dépassement
   it: superamento
   nl: overschrijding
-  pl: przekroczenie
+  pl: przekroczenie, przekroczenia norm
 
 quality:
   general: true

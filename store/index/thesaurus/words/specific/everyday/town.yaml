@@ -2182,11 +2182,11 @@ swimming lessons:
   see: swimming pool
 
 beach club:
-  de: Strandbad
+  de: Strandbad, Strandkonzession
   en: beach club
-  es: chiringuito
+  es: chiringuito, concesiones de playa
   fr: concession de plage
-  it: stabilimento balneare, concessioni demaniali marittime, concessioni balneari
+  it: stabilimento balneare, concessioni demaniali marittime, concessioni balneari, demanio marittimo
   nl: strandpaviljoen, strandtent
   pl: bar plażowy
   see: bathing place
@@ -4564,13 +4564,13 @@ renovation grant:
   see: renovation, housing subsidy
 
 rent paid:
-  de: Mietausgaben, angemietete, Anmietungen, Mietaufwand
+  de: Mietausgaben, angemietete, Anmietungen, Mietaufwand, gezahlte Mieten
   en: rent paid, leased premises
-  es: inmuebles arrendados, gastos de alquiler
+  es: inmuebles arrendados, gastos de alquiler, alquileres pagados
   fr: loyers versés
   it: fitti passivi, locazioni passive, canoni passivi, canoni versati, canoni di locazione
   nl: huuruitgaven, gehuurde panden
-  pl: wydatki na najem
+  pl: wydatki na najem, czynsze płacone
   see: rent
 
 origin of tourists:
