@@ -1,0 +1,39 @@
+/* Background scrubbing of the store (store/verify/scrub.h): a check of its pages on another thread,
+ * then one short step of the pass per event loop iteration. */
+#ifndef FC_NODE_DAEMON_TASKS_SCRUBBING_H
+#define FC_NODE_DAEMON_TASKS_SCRUBBING_H
+
+#include <pthread.h>
+#include <stdatomic.h>
+
+#include "node/state/config/log.h"
+#include "store/verify/scrub.h"
+
+struct fc_scrubbing { /* set the first two members, and zero the others */
+    struct fc_replica *replica;
+    const struct fc_log *log;
+    uint64_t wanted, started, finished; /* numbers of passes */
+    uint64_t succeeded;                 /* the last that did */
+    enum fc_err failure;                /* of the last that did not */
+    struct fc_scrub *pass;              /* NULL: none is running */
+    uint64_t started_us, next_us;
+    bool checking; /* `checker` has to be joined */
+    pthread_t checker;
+    atomic_bool checked;
+    enum fc_err check_result;
+};
+void fc_scrubbing_finish(struct fc_scrubbing *scrubbing); /* gives a running pass up */
+
+/* Asks for everything that has been removed so far to be erased, and returns a ticket (never 0).
+ * Costs nothing if nothing was removed. */
+uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing);
+/* FC_E_AGAIN: not done yet. FC_OK: erased. Otherwise the pass failed, which was logged, and is not
+ * repeated without a new request (fc_scrub_error_text). */
+FC_MUST_USE enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket);
+
+/* When the next step is due; UINT64_MAX: there is nothing to do. */
+uint64_t fc_scrubbing_due_us(const struct fc_scrubbing *scrubbing);
+/* Runs a step if one is due. `long_reader`: a backup or a verification is running. */
+void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long_reader);
+
+#endif
