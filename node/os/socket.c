@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/time.h>
 #include <sys/un.h>
 #include <unistd.h>
 
@@ -20,6 +21,12 @@ static enum fc_err address(const char *path, struct sockaddr_un *out)
 
 enum fc_err fc_socket_connect(const char *path, int *fd)
 {
+    return fc_socket_connect_within(path, 0, fd);
+}
+
+enum fc_err fc_socket_connect_within(const char *path, unsigned timeout_s, int *fd)
+{
+    const struct timeval timeout = {.tv_sec = timeout_s};
     struct sockaddr_un at;
     *fd = -1;
     enum fc_err err = address(path, &at);
@@ -30,10 +37,14 @@ enum fc_err fc_socket_connect(const char *path, int *fd)
     if (*fd < 0) {
         return FC_E_IO;
     }
-    if (connect(*fd, (struct sockaddr *)&at, sizeof at) == 0) {
+    if (setsockopt(*fd, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout) == 0 &&
+        setsockopt(*fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout) == 0 &&
+        connect(*fd, (struct sockaddr *)&at, sizeof at) == 0) {
         return FC_OK;
     }
-    err = errno == ENOENT || errno == ECONNREFUSED ? FC_E_MISSING : FC_E_IO;
+    err = errno == ENOENT || errno == ECONNREFUSED ? FC_E_MISSING
+          : errno == EAGAIN                        ? FC_E_AGAIN
+                                                   : FC_E_IO;
     int saved = errno;
     close(*fd);
     *fd = -1;
@@ -90,7 +101,7 @@ static enum fc_err send_all(int fd, const uint8_t *at, size_t len)
             continue;
         }
         if (sent <= 0) {
-            return FC_E_CLOSED;
+            return sent < 0 && errno == EAGAIN ? FC_E_AGAIN : FC_E_CLOSED;
         }
         at += sent;
         len -= (size_t)sent;
@@ -114,7 +125,7 @@ static enum fc_err receive_all(int fd, uint8_t *at, size_t len)
             continue;
         }
         if (got <= 0) {
-            return FC_E_CLOSED;
+            return got < 0 && errno == EAGAIN ? FC_E_AGAIN : FC_E_CLOSED;
         }
         at += got;
         len -= (size_t)got;

@@ -9,6 +9,9 @@
 FC_MUST_USE enum fc_err fc_socket_listen(const char *path, int *fd);
 /* FC_E_MISSING nobody listens there; FC_E_IO, FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_socket_connect(const char *path, int *fd);
+/* The same, but connecting, and each later send and receive, fails with FC_E_AGAIN after waiting
+ * for `timeout_s` seconds; 0: never. */
+FC_MUST_USE enum fc_err fc_socket_connect_within(const char *path, unsigned timeout_s, int *fd);
 /* The process at the other end runs as our user or as root. */
 bool fc_socket_trusted(int fd);
 

@@ -6,6 +6,7 @@
 #include "node/cmd/general/status_hubs.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/health/key_report.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/os/clock.h"
@@ -183,7 +184,8 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     fc_status_revocation_print(bootstrap);
     printf("%s%s%s", strcmp(word, "in sync") == 0 ? fc_cli_green(cli) : fc_cli_bold(cli), word,
            fc_cli_plain(cli));
-    if (status->running && status->core.open > 0) {
+    if (status->running && status->core.open > 0 &&
+        status->health.membership == FC_MEMBERSHIP_MEMBER) {
         printf(" with %u of %u peers", status->core.in_sync_with, status->core.open);
         if (status->core.synced_ms) {
             printf(", last %s ago",
@@ -193,6 +195,8 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
             printf(", fetching %u feeds", status->core.loading);
         }
     }
+    if (status->running && !fc_show_ready(status))
+        printf("; not ready");
     printf("\n");
     clock_text(status);
     troubles_text(status);
@@ -232,11 +236,12 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
 
 struct input {
     bool check;
+    struct fc_buf keys; /* the report on keys that cannot sign */
 };
 
 static const struct fc_option status_options[] = {
     {"check", 'c', NULL,
-     "Print nothing; exit with 1 while the node is catching up, 6 if it is not running",
+     "Print nothing; exit with 1 if the node is not ready, 6 if it is stopped or frozen",
      FC_FLAG(check)},
     {0}};
 
@@ -262,10 +267,12 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_show_status_members(json, &status);
         fc_status_bootstrap_json(json, bootstrap);
         fc_status_hubs_json(json, &hubs);
+        fc_key_report_json(json, fc_buf_span(&input->keys));
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
     status_text(cli, &status, bootstrap);
+    fc_key_report_print(fc_buf_span(&input->keys));
     fc_status_hubs_print(&hubs);
     return FC_EXIT_OK;
 }
@@ -273,16 +280,20 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
 static enum fc_exit status(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     struct fc_status_bootstrap bootstrap;
+    struct input *input = ctx;
+    if (!input->check)
+        fc_key_report_fetch(client, &input->keys);
     fc_status_bootstrap_fetch(client, &bootstrap);
     enum fc_exit result = print_status(cli, client, ctx, &bootstrap);
     fc_status_bootstrap_finish(&bootstrap);
+    fc_buf_finish(&input->keys);
     return result;
 }
 
 static enum fc_exit run_status(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, status);
+    return fc_client_probe(cli, argc, argv, &input, status);
 }
 
 const struct fc_command fc_command_status = {
@@ -360,7 +371,7 @@ static enum fc_exit peers(struct fc_cli *cli, struct fc_client *client, void *in
 
 static enum fc_exit run_peers(struct fc_cli *cli, int argc, char **argv)
 {
-    return fc_client_run(cli, argc, argv, NULL, peers);
+    return fc_client_probe(cli, argc, argv, NULL, peers);
 }
 
 const struct fc_command fc_command_peers = {

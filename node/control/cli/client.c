@@ -22,6 +22,7 @@ enum {
     BUSY_WAIT_MS = 20000,
     BUSY_PAUSE_MS = 100,
     BUSY_TELL_MS = 1000, /* who waits longer hears why */
+    PROBE_TIMEOUT_S = 10,
     LOCK_WAIT_MS = 10000,
     LOCK_PAUSE_MS = 20
 };
@@ -33,6 +34,8 @@ struct fc_client {
     struct fc_thesaurus_slot *thesaurus;
     struct fc_service service;
     struct fc_buf request, response;
+    unsigned timeout_s; /* how long the daemon may stay silent; 0: for ever */
+    bool timed_out;
     char text[1025];
 };
 
@@ -154,8 +157,10 @@ static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
     }
     for (;;) {
         char *path = fc_home_path(&cli->home, "fedcat.sock");
-        enum fc_err err = path ? fc_socket_connect(path, &client->fd) : FC_E_NOMEM;
+        enum fc_err err =
+            path ? fc_socket_connect_within(path, client->timeout_s, &client->fd) : FC_E_NOMEM;
         free(path);
+        client->timed_out = err == FC_E_AGAIN;
         if (err != FC_E_MISSING) {
             return err;
         }
@@ -176,8 +181,18 @@ enum fc_err fc_client_open(struct fc_cli *cli, struct fc_client **out)
     return fc_client_open_damaged(cli, &damage, out);
 }
 
-enum fc_err fc_client_open_damaged(struct fc_cli *cli, struct fc_lmdb_damage *damage,
-                                   struct fc_client **out)
+static enum fc_exit report_timeout(struct fc_cli *cli)
+{
+    fc_cli_warn(cli,
+                "the node in %s has not responded for %d seconds: it is frozen or overloaded; see "
+                "its log, and restart it if this lasts",
+                cli->home.path, PROBE_TIMEOUT_S);
+    cli->status = FC_EXIT_BUSY;
+    return cli->status;
+}
+
+static enum fc_err open_client(struct fc_cli *cli, struct fc_lmdb_damage *damage,
+                               unsigned timeout_s, struct fc_client **out)
 {
     *out = NULL;
     struct fc_client *client = calloc(1, sizeof *client);
@@ -185,13 +200,16 @@ enum fc_err fc_client_open_damaged(struct fc_cli *cli, struct fc_lmdb_damage *da
     if (client) {
         client->fd = -1;
         client->cli = cli;
+        client->timeout_s = timeout_s;
         err = reach(cli, damage, client);
     }
     if (err == FC_E_MISSING && fc_home_turn_to_system(&cli->home)) {
         err = reach(cli, damage, client);
     }
     if (err != FC_OK) {
-        if (!fc_journal_error_print(cli, err, damage)) {
+        if (client && client->timed_out) {
+            report_timeout(cli);
+        } else if (!fc_journal_error_print(cli, err, damage)) {
             explain(cli, err);
         }
         fc_client_close(client);
@@ -199,6 +217,12 @@ enum fc_err fc_client_open_damaged(struct fc_cli *cli, struct fc_lmdb_damage *da
     }
     *out = client;
     return FC_OK;
+}
+
+enum fc_err fc_client_open_damaged(struct fc_cli *cli, struct fc_lmdb_damage *damage,
+                                   struct fc_client **out)
+{
+    return open_client(cli, damage, 0, out);
 }
 
 void fc_client_close(struct fc_client *client)
@@ -236,6 +260,21 @@ enum fc_exit fc_client_run(struct fc_cli *cli, int argc, char **argv, void *inpu
     return status;
 }
 
+enum fc_exit fc_client_probe(struct fc_cli *cli, int argc, char **argv, void *input,
+                             enum fc_exit (*work)(struct fc_cli *cli, struct fc_client *client,
+                                                  void *input))
+{
+    struct fc_lmdb_damage damage = {.repair = false};
+    struct fc_client *client = NULL;
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, input);
+    if (status == FC_EXIT_OK)
+        status = open_client(cli, &damage, PROBE_TIMEOUT_S, &client) == FC_OK
+                     ? work(cli, client, input)
+                     : cli->status;
+    fc_client_close(client);
+    return status;
+}
+
 bool fc_client_running(const struct fc_client *client)
 {
     return client->fd >= 0;
@@ -259,10 +298,13 @@ static enum fc_err ask(struct fc_client *client)
                                          fc_clock_wall_ms(), &client->response);
         return client->response.len ? fc_buf_check(&client->response) : err;
     }
-    enum fc_err err = fc_socket_send(client->fd, fc_buf_span(&client->request));
-    return err == FC_OK
-               ? fc_socket_receive(client->fd, FC_RESPONSE_BYTES_MAX + 4096, &client->response)
-               : err;
+    /* After a timeout, a late response would be taken for that to the next request. */
+    enum fc_err err =
+        client->timed_out ? FC_E_AGAIN : fc_socket_send(client->fd, fc_buf_span(&client->request));
+    if (err == FC_OK)
+        err = fc_socket_receive(client->fd, FC_RESPONSE_BYTES_MAX + 4096, &client->response);
+    client->timed_out = err == FC_E_AGAIN;
+    return err;
 }
 
 /* People at a terminal; a program gets the answer alone. *told: it was said already. */
@@ -450,6 +492,8 @@ enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, 
                             const char *what)
 {
     errno = 0; /* the fault was at the other end, or is in the text */
+    if (client && client->timed_out)
+        return report_timeout(cli);
     if (client && client->text[0]) {
         return fc_cli_fail(cli, err, "%s: %s", what, client->text);
     }

@@ -23,6 +23,12 @@ FC_MUST_USE enum fc_exit fc_client_begin(struct fc_cli *cli, int argc, char **ar
 FC_MUST_USE enum fc_exit fc_client_run(struct fc_cli *cli, int argc, char **argv, void *input,
                                        enum fc_exit (*work)(struct fc_cli *cli,
                                                             struct fc_client *client, void *input));
+/* The same for commands that check on the node: calls fail if the daemon stays silent for ten
+ * seconds, and fc_client_fail then reports that. */
+FC_MUST_USE enum fc_exit fc_client_probe(struct fc_cli *cli, int argc, char **argv, void *input,
+                                         enum fc_exit (*work)(struct fc_cli *cli,
+                                                              struct fc_client *client,
+                                                              void *input));
 void fc_client_close(struct fc_client *client); /* NULL is fine */
 bool fc_client_running(const struct fc_client *client);
 /* An opened store's service, to set its progress callback; NULL for a running node. */

@@ -50,7 +50,13 @@ enum fc_err fc_client_charter(struct fc_client *client, uint64_t version, struct
 enum fc_err fc_client_status(struct fc_client *client, struct fc_message_status *out)
 {
     struct fc_unpack in;
-    enum fc_err err = fc_client_call(client, FC_VERB_STATUS, NULL, &in);
+    enum fc_err err = fc_client_call(client, FC_VERB_HEALTH, NULL, &in);
+    if (err == FC_OK) {
+        fc_health_get_status(&in, out);
+        return fc_unpack_end(&in);
+    }
+    if (err == FC_E_FORMAT) /* the daemon is of an earlier release */
+        err = fc_client_call(client, FC_VERB_STATUS, NULL, &in);
     if (err == FC_OK) {
         fc_message_get_status(&in, out);
         err = fc_unpack_end(&in);

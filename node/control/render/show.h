@@ -33,9 +33,11 @@ const char *fc_show_op(enum fc_op_kind kind);
 void fc_show_head_json(struct fc_json *json, const char *key, const struct fc_record *record,
                        const struct fc_head *head, struct fc_ops *ops);
 
-/* The answer to "in sync?": "in sync", "catching up", "no peers", "not running". */
+/* The answer to "in sync?": "in sync", "catching up", "no peers", "not a member", "not running". */
 const char *fc_show_sync(const struct fc_message_status *status);
-/* A node that runs stands where its peers stand, or has none to stand by. */
+/* Why the node should not get requests, in a few words; NULL if it is ready. A node that loses its
+ * peers stays ready, but one that has not been in sync since it started is not. */
+const char *fc_show_unready(const struct fc_message_status *status);
 bool fc_show_ready(const struct fc_message_status *status);
 const char *fc_show_peer_state(enum fc_peer_state state);
 void fc_show_status_json(struct fc_json *json, const struct fc_message_status *status);

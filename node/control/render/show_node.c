@@ -7,6 +7,10 @@ const char *fc_show_sync(const struct fc_message_status *status)
     if (!status->running) {
         return "not running";
     }
+    if (status->health.membership == FC_MEMBERSHIP_REVOKED ||
+        (status->health.membership == FC_MEMBERSHIP_NONE && status->core.open > 0)) {
+        return "not a member";
+    }
     if (status->core.open == 0) {
         return "no peers";
     }
@@ -29,10 +33,25 @@ static const char *clock_name(enum fc_clock_view view)
     return "?";
 }
 
-bool fc_show_ready(const struct fc_message_status *status)
+const char *fc_show_unready(const struct fc_message_status *status)
 {
     const struct fc_core_status *core = &status->core;
-    return status->running && core->loading == 0 && (core->in_sync_with > 0 || core->open == 0);
+    if (!status->running)
+        return "not running";
+    if (status->health.membership == FC_MEMBERSHIP_REVOKED)
+        return "revoked";
+    if (status->health.membership == FC_MEMBERSHIP_NONE)
+        return "not admitted";
+    if (core->loading > 0 || (core->open > 0 && core->in_sync_with == 0))
+        return "catching up";
+    if (core->open == 0 && core->synced_ms == 0 && status->health.expects_peers)
+        return "never in sync";
+    return NULL;
+}
+
+bool fc_show_ready(const struct fc_message_status *status)
+{
+    return !fc_show_unready(status);
 }
 
 static const char *witness_name(enum fc_witness_view view)
@@ -101,6 +120,7 @@ void fc_show_status_members(struct fc_json *json, const struct fc_message_status
     fc_json_span(json, "program", status->version);
     fc_json_bool(json, "running", status->running);
     fc_json_text(json, "sync", fc_show_sync(status));
+    fc_json_bool(json, "ready", fc_show_ready(status));
     fc_json_hash(json, "federation", &status->federation);
     fc_json_span(json, "charter", status->charter_name);
     fc_json_uint(json, "charter_version", status->charter_version);

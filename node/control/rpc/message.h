@@ -4,6 +4,7 @@
 #define FC_NODE_CONTROL_RPC_MESSAGE_H
 
 #include "net/core/core.h"
+#include "node/control/health/health.h"
 #include "node/control/rpc/held_back.h"
 #include "store/base/pack.h"
 #include "store/replica/replica.h"
@@ -104,6 +105,7 @@ struct fc_message_status {
     uint64_t ending_total;   /* of the participants hosted here; the first ones are below */
     uint32_t ending_count;
     struct fc_message_ending endings[FC_MESSAGE_ENDINGS_MAX];
+    struct fc_health health; /* only in the response to HEALTH */
 };
 void fc_message_put_status(struct fc_buf *out, const struct fc_message_status *in);
 void fc_message_get_status(struct fc_unpack *in, struct fc_message_status *out);

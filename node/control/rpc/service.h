@@ -87,6 +87,9 @@ enum {
                                                    H(key)]...]]: what came since that the query    \
                                                    finds; of another epoch: from now on */         \
     X(BOOTSTRAP_REPORT, bootstrap_report, 29, false) /* [] -> [JSON or empty, revocation or nil] */\
+    X(HEALTH, health, 40, false)                /* [] -> [membership, expects peers, STATUS] */    \
+    X(KEY_PROBLEMS, key_problems, 41, false)    /* [] -> [[reason, key name, participant,          \
+                                                   its name]...] */                                \
     X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
 /* clang-format on */
 
@@ -113,6 +116,7 @@ struct fc_service {
     uint64_t started_ms;        /* 0: does not run */
     struct fc_core_clock clock; /* as of late */
     enum fc_err store_fault;    /* why the store takes no writes just now; FC_OK: it does */
+    bool expects_peers;         /* it knows of other nodes that run, or have run */
     bool changed;               /* set by a handler that took something in */
     void (*progress)(void *ctx, uint64_t done, uint64_t total); /* of a verify; or NULL */
     void *progress_ctx;

@@ -99,6 +99,7 @@ void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service 
         .operator_id = service->operator_id,
         .started_ms = service->started_ms,
         .clock = service->clock,
+        .expects_peers = service->expects_peers,
         .store_fault = service->store_fault,
     };
     snapshots->left_us = now_us;

@@ -225,6 +225,8 @@ static void notify(struct fc_daemon *d, uint64_t now_us)
         fc_core_get_status(d->core, &status);
         if (d->service.store_fault != FC_OK) {
             fc_notify("STATUS=cannot write to the store: %s", fc_err_text(d->service.store_fault));
+        } else if (fc_health_of(&d->service).membership != FC_MEMBERSHIP_MEMBER) {
+            fc_notify("STATUS=not a member of the federation: see fedcat status");
         } else {
             fc_notify("STATUS=in sync with %u of %u peers, fetching %u feeds", status.in_sync_with,
                       status.open, status.loading);
@@ -248,6 +250,7 @@ static void tell_http(struct fc_daemon *d)
     if (d->front.http) {
         leave_snapshot(d);
         struct fc_message_status status = {.running = true,
+                                           .health = fc_health_of(&d->service),
                                            .core = fc_snapshots_last(d->snapshots)->core};
         fc_http_committed(d->front.http, fc_replica_arrival_mark(d->replica),
                           fc_show_sync(&status));
@@ -311,6 +314,7 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
         network = network || fds[i].revents;
     }
     read_signals(d);
+    d->service.expects_peers = fc_bootstrapper_expects_peers(&d->boot);
     if (fc_daemon_see_off(d) && (d->reread || d->next_config)) {
         fc_daemon_reread(d);
     }

@@ -1,4 +1,5 @@
 #include "node/daemon/tasks/bootstrapper.h"
+#include "node/state/home/revocation.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -175,6 +176,29 @@ void fc_bootstrapper_run(struct fc_bootstrapper *boot, uint64_t now_us)
 bool fc_bootstrapper_is_empty(const struct fc_bootstrapper *boot)
 {
     return boot->configured.node_count + boot->file.node_count + boot->seed_count == 0;
+}
+
+bool fc_bootstrapper_expects_peers(const struct fc_bootstrapper *boot)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(boot->service->replica);
+    const struct fc_key *self = &boot->service->node_key;
+    const struct fc_bootfile *source;
+    const char *name;
+    for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
+        struct fc_node node;
+        fc_ledger_node_at(ledger, i, &node);
+        if (node.descriptor && !fc_key_eq(&node.key, self))
+            return true;
+    }
+    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != NULL; i++)
+        for (uint32_t j = 0; j < source->node_count; j++)
+            if (!fc_key_eq(&source->nodes[j].key, self) &&
+                !fc_revocation_of_node(ledger, &source->nodes[j].key))
+                return true;
+    for (uint32_t i = 0; i < boot->seed_count; i++)
+        if (boot->seeds[i].peers.node_count == 0)
+            return true;
+    return false;
 }
 
 void fc_bootstrapper_finish(struct fc_bootstrapper *boot)

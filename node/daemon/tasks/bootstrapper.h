@@ -33,6 +33,9 @@ void fc_bootstrapper_reload(struct fc_bootstrapper *boot, const struct fc_config
 void fc_bootstrapper_run(struct fc_bootstrapper *boot, uint64_t now_us);
 /* Whether there is neither a peer to dial nor a seed to ask. */
 bool fc_bootstrapper_is_empty(const struct fc_bootstrapper *boot);
+/* Whether another node runs or has run, as far as this one can tell. Nodes that were only admitted
+ * do not count: a founder must stay ready for its first member to join through it. */
+bool fc_bootstrapper_expects_peers(const struct fc_bootstrapper *boot);
 /* The sources of peers and their names, in the order of the list; NULL after the last. */
 const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *boot, uint32_t index,
                                                  const char **name);

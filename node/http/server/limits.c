@@ -135,5 +135,6 @@ void fc_http_get_stats(struct fc_http *http, struct fc_http_stats *stats)
     stats->asked = load(&http->stats.asked);
     stats->throttled = load(&http->stats.throttled);
     stats->bytes_out = load(&http->stats.bytes_out);
+    stats->tls_end_ms = http->stats.tls_end_ms;
     stats->waiting = fc_http_waiters_count(http->waiters);
 }

@@ -8,6 +8,7 @@
 
 #include "node/http/server/inside.h"
 #include "node/http/server/listen.h"
+#include "node/http/server/tls_expiry.h"
 #include "node/os/clock.h"
 
 enum {
@@ -68,6 +69,8 @@ static enum fc_err read_pems(struct fc_http *http, char *fault, size_t fault_byt
     }
     enum fc_err err =
         fc_http_pem_read(config->tls_certificate, &http->certificate, fault, fault_bytes);
+    if (err == FC_OK)
+        http->stats.tls_end_ms = fc_tls_expiry_ms(http->certificate);
     return err == FC_OK ? fc_http_pem_read(config->tls_key, &http->key, fault, fault_bytes) : err;
 }
 

@@ -50,6 +50,7 @@ void fc_http_destroy(struct fc_http *http); /* NULL is fine; stops first */
 struct fc_http_stats {
     uint64_t answers[6]; /* by first digit of the status; 0: none, the connection ended */
     uint64_t connections, waiting, asked, throttled, bytes_out;
+    uint64_t tls_end_ms; /* when the certificate in use expires; 0: no TLS */
 };
 void fc_http_get_stats(struct fc_http *http, struct fc_http_stats *stats);
 

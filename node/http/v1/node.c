@@ -9,6 +9,7 @@
 #include "node/http/v1/openapi.h"
 #include "node/http/v1/sources.h"
 #include "node/http/v1/v1.h"
+#include "node/state/home/key_problems.h"
 
 static const char text_plain[] = "text/plain; charset=utf-8";
 
@@ -27,7 +28,7 @@ static bool read_status(struct fc_http_call *call, enum fc_err code, struct fc_s
         return false;
     }
     fc_unpack_init(&in, body);
-    fc_message_get_status(&in, status);
+    fc_health_get_status(&in, status);
     if (fc_unpack_end(&in) != FC_OK) {
         fc_http_fail_err(call, FC_E_FORMAT, "the node's response cannot be read");
         return false;
@@ -49,7 +50,7 @@ static void then_status(struct fc_http_call *call, enum fc_err code, struct fc_s
 
 static void get_status(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_STATUS, then_status);
+    fc_http_look(call, FC_VERB_HEALTH, then_status);
 }
 
 static void then_ready(struct fc_http_call *call, enum fc_err code, struct fc_span text,
@@ -60,7 +61,7 @@ static void then_ready(struct fc_http_call *call, enum fc_err code, struct fc_sp
     if (!read_status(call, code, text, body, &status)) {
         return;
     }
-    const char *word = fc_show_sync(&status);
+    const char *word = fc_show_ready(&status) ? fc_show_sync(&status) : fc_show_unready(&status);
     fc_buf_append(&line, word, strlen(word));
     fc_buf_append(&line, "\n", 1);
     fc_http_reply(call, fc_show_ready(&status) ? 200 : 503, text_plain, &line);
@@ -68,7 +69,7 @@ static void then_ready(struct fc_http_call *call, enum fc_err code, struct fc_sp
 
 static void get_ready(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_STATUS, then_ready);
+    fc_http_look(call, FC_VERB_HEALTH, then_ready);
 }
 
 static void then_peers(struct fc_http_call *call, enum fc_err code, struct fc_span text,
@@ -172,6 +173,10 @@ static void catalogue_metrics(struct fc_buf *out, const struct fc_message_status
 static void network_metrics(struct fc_buf *out, const struct fc_message_status *status)
 {
     const struct fc_core_status *core = &status->core;
+    metric(out, "fedcat_ready", "gauge", "1 while /readyz responds with 200.",
+           fc_show_ready(status));
+    metric(out, "fedcat_operator_revoked", "gauge", "1 while this node's operator is revoked.",
+           status->health.membership == FC_MEMBERSHIP_REVOKED);
     metric(out, "fedcat_open_peers", "gauge", "Peers with an open session.", core->open);
     metric(out, "fedcat_dialling_peers", "gauge", "Peers being dialled.", core->dialling);
     metric(out, "fedcat_in_sync_peers", "gauge",
@@ -203,6 +208,22 @@ static void network_metrics(struct fc_buf *out, const struct fc_message_status *
            "Nodes whose checkpoints differ from this node's state.", status->witness_count);
 }
 
+static void count_problem(void *ctx, const struct fc_key_problem *problem)
+{
+    ((uint64_t *)ctx)[problem->reason]++;
+}
+
+static void key_metrics(struct fc_buf *out, const struct fc_home *home, struct fc_replica *replica)
+{
+    uint64_t counts[FC_KEY_REASON_COUNT] = {0};
+    if (fc_key_problems_each(home, replica, count_problem, counts) != FC_OK)
+        return;
+    family(out, "fedcat_unusable_keys", "gauge", "Feed keys that the node cannot sign with.");
+    for (int i = FC_KEY_REASON_NONE + 1; i < FC_KEY_REASON_COUNT; i++)
+        say(out, "fedcat_unusable_keys{reason=\"%s\"} %" PRIu64 "\n",
+            fc_key_reason_name((enum fc_key_reason)i), counts[i]);
+}
+
 static void http_metrics(struct fc_buf *out, const struct fc_http_stats *stats)
 {
     family(out, "fedcat_http_responses_total", "counter", "HTTP responses, by status class.");
@@ -218,6 +239,8 @@ static void http_metrics(struct fc_buf *out, const struct fc_http_stats *stats)
            "HTTP requests rejected by the rate limit per IP address.", stats->throttled);
     metric(out, "fedcat_http_sent_bytes_total", "counter", "Bytes sent in HTTP response bodies.",
            stats->bytes_out);
+    time_metric(out, "fedcat_tls_certificate_end_timestamp_seconds",
+                "Expiry time of the TLS certificate in use; 0 without TLS.", stats->tls_end_ms);
 }
 
 /* What process_* is by convention, from the kernel. */
@@ -255,6 +278,7 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
            "Entries not yet merged into the index, which searches scan one by one.",
            fc_replica_index_waiting(replica));
     network_metrics(&out, &status);
+    key_metrics(&out, fc_http_home(call), replica);
     http_metrics(&out, &stats);
     fc_api_source_metrics(fc_http_home(call), &out);
     process_metrics(&out, status.started_ms);
@@ -263,7 +287,7 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
 
 static void get_metrics(struct fc_http_call *call)
 {
-    fc_http_look(call, FC_VERB_STATUS, then_metrics);
+    fc_http_look(call, FC_VERB_HEALTH, then_metrics);
 }
 
 /* -- what there is ----------------------------------------------------------------------------- */

@@ -315,6 +315,26 @@ enum fc_err fc_counter_open_after(const char *key_path, const struct fc_key *key
     return FC_OK;
 }
 
+bool fc_counter_peek(const char *key_path, const struct fc_key *key, struct fc_counter_state *out)
+{
+    struct fc_counter counter = {.key = *key};
+    bool found = false;
+    for (unsigned i = 0; i < 2; i++) {
+        char *path = counter_path(key_path, i);
+        counter.fd[i] = path ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+        free(path);
+        if (counter.fd[i] < 0)
+            break; /* the second file is no counter without the first */
+        struct fc_counter_state claim = claim_of(&counter, i);
+        close(counter.fd[i]);
+        if (claim.serial != UINT64_MAX && (!found || claim.serial > out->serial)) {
+            *out = claim;
+            found = true;
+        }
+    }
+    return found;
+}
+
 void fc_counter_close(struct fc_counter *counter)
 {
     if (!counter) {

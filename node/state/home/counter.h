@@ -31,6 +31,9 @@ FC_MUST_USE enum fc_err fc_counter_open(const char *key_path, const struct fc_ke
 FC_MUST_USE enum fc_err fc_counter_open_after(const char *key_path, const struct fc_key *key,
                                               const struct fc_hash *stored,
                                               struct fc_counter **counter);
+/* What the counter claims to have signed last, without the delta. Takes no lock and verifies no
+ * checksum: for reports, never for signing. False if the counter is missing or unreadable. */
+bool fc_counter_peek(const char *key_path, const struct fc_key *key, struct fc_counter_state *out);
 void fc_counter_close(struct fc_counter *counter); /* NULL is fine */
 const struct fc_counter_state *fc_counter_state(const struct fc_counter *counter);
 

@@ -1,0 +1,71 @@
+#include "node/control/health/health.h"
+
+#include "node/control/rpc/call.h"
+#include "node/state/home/key_problems.h"
+#include "node/state/home/revocation.h"
+
+struct fc_health fc_health_of(const struct fc_service *service)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
+    struct fc_health health = {.expects_peers = service->expects_peers};
+    struct fc_node node;
+    if (fc_ledger_node(ledger, &service->node_key, &node) != FC_OK)
+        health.membership = fc_revocation_of_node(ledger, &service->node_key)
+                                ? FC_MEMBERSHIP_REVOKED
+                                : FC_MEMBERSHIP_NONE;
+    return health;
+}
+
+enum fc_err fc_service_health(struct fc_call *call)
+{
+    struct fc_health health = fc_health_of(call->service);
+    fc_pack_array(&call->body, 3);
+    fc_pack_uint(&call->body, health.membership);
+    fc_pack_uint(&call->body, health.expects_peers);
+    return fc_service_status(call);
+}
+
+void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out)
+{
+    struct fc_health health = {0};
+    fc_unpack_array(in, 3, 3);
+    health.membership = (enum fc_membership)fc_unpack_uint(in, FC_MEMBERSHIP_REVOKED);
+    health.expects_peers = fc_unpack_uint(in, 1) == 1;
+    fc_message_get_status(in, out);
+    out->health = health;
+    /* The daemon remembers the operator that it once had. */
+    if (health.membership == FC_MEMBERSHIP_NONE)
+        out->operator_id = (struct fc_hash){{0}};
+}
+
+struct problem_list {
+    struct fc_buf items;
+    uint32_t count;
+};
+
+static void put_problem(void *ctx, const struct fc_key_problem *problem)
+{
+    struct problem_list *list = ctx;
+    fc_pack_array(&list->items, 4);
+    fc_pack_uint(&list->items, problem->reason);
+    fc_pack_bin(&list->items, fc_span_str(problem->key_name));
+    fc_message_put_hash(&list->items, &problem->participant);
+    fc_pack_bin(&list->items, problem->name);
+    list->count++;
+}
+
+enum fc_err fc_service_key_problems(struct fc_call *call)
+{
+    struct problem_list list = {0};
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK)
+        err = fc_key_problems_each(call->service->home, call->replica, put_problem, &list);
+    if (err == FC_OK)
+        err = fc_buf_check(&list.items);
+    if (err == FC_OK) {
+        fc_pack_array(&call->body, list.count);
+        fc_buf_append(&call->body, list.items.data, list.items.len);
+    }
+    fc_buf_finish(&list.items);
+    return err;
+}

@@ -1,0 +1,27 @@
+/* What readiness depends on besides the peers' state: whether the node is a member, and whether it
+ * has anybody to synchronise with. */
+#ifndef FC_NODE_CONTROL_HEALTH_HEALTH_H
+#define FC_NODE_CONTROL_HEALTH_HEALTH_H
+
+#include "store/base/pack.h"
+
+/* The numbers are sent over the control socket. */
+enum fc_membership {
+    FC_MEMBERSHIP_MEMBER,
+    FC_MEMBERSHIP_NONE, /* not admitted yet, retired, or its certificate lapsed in a rotation */
+    FC_MEMBERSHIP_REVOKED,
+};
+
+struct fc_health { /* all zero if the daemon is too old to report it */
+    enum fc_membership membership;
+    bool expects_peers; /* false in a federation of one node */
+};
+
+struct fc_service;
+struct fc_health fc_health_of(const struct fc_service *service);
+
+/* Reads the response to FC_VERB_HEALTH: a status with its `health`. Errors stick to `in`. */
+struct fc_message_status;
+void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out);
+
+#endif

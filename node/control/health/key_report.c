@@ -1,0 +1,81 @@
+#include "node/control/health/key_report.h"
+
+#include "node/os/terminal.h"
+#include "node/state/home/key_problems.h"
+
+enum { KEYS_SHOWN = 16, NAME_COLUMNS = 60 };
+
+struct row {
+    enum fc_key_reason reason;
+    char file[sizeof "keys/feed-.key" + FC_HOME_NAME_BYTES_MAX];
+    struct fc_hash participant;
+    struct fc_span name;
+};
+
+void fc_key_report_fetch(struct fc_client *client, struct fc_buf *report)
+{
+    struct fc_unpack in;
+    if (fc_client_call(client, FC_VERB_KEY_PROBLEMS, NULL, &in) == FC_OK)
+        fc_buf_append(report, in.data, in.len);
+}
+
+static uint32_t open_report(struct fc_unpack *in, struct fc_span report)
+{
+    fc_unpack_init(in, report);
+    return report.len ? fc_unpack_array(in, 0, UINT32_MAX) : 0;
+}
+
+static bool read_row(struct fc_unpack *in, struct row *row)
+{
+    fc_unpack_array(in, 4, 4);
+    row->reason = (enum fc_key_reason)fc_unpack_uint(in, FC_KEY_REASON_COUNT - 1);
+    struct fc_span key_name = fc_unpack_bin(in, FC_TEXT_BYTES_MAX);
+    row->participant = fc_message_get_hash(in);
+    row->name = fc_unpack_bin(in, FC_TEXT_BYTES_MAX);
+    if (in->err != FC_OK)
+        return false;
+    snprintf(row->file, sizeof row->file, "keys/feed-%.*s.key", (int)key_name.len,
+             (const char *)key_name.data);
+    return true;
+}
+
+void fc_key_report_print(struct fc_span report)
+{
+    struct fc_unpack in;
+    struct row row;
+    uint32_t count = open_report(&in, report);
+    for (uint32_t i = 0; i < count && i < KEYS_SHOWN && read_row(&in, &row); i++) {
+        printf("cannot sign ");
+        if (row.name.len) {
+            printf("for ");
+            fc_terminal_put(stdout, row.name, NAME_COLUMNS, false);
+            printf(" ");
+        }
+        printf("with ");
+        fc_terminal_put(stdout, fc_span_str(row.file), sizeof row.file, false);
+        printf(":\n            %s\n", fc_key_reason_text(row.reason));
+    }
+    if (count > KEYS_SHOWN)
+        printf("            and %u other keys, which --json lists\n", count - KEYS_SHOWN);
+}
+
+void fc_key_report_json(struct fc_json *json, struct fc_span report)
+{
+    struct fc_unpack in;
+    struct row row;
+    uint32_t count = open_report(&in, report);
+    fc_json_array(json, "unusable_keys");
+    for (uint32_t i = 0; i < count && read_row(&in, &row); i++) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "file", row.file);
+        if (fc_hash_is_zero(&row.participant))
+            fc_json_null(json, "participant");
+        else
+            fc_json_hash(json, "participant", &row.participant);
+        fc_json_span(json, "name", row.name);
+        fc_json_text(json, "reason", fc_key_reason_name(row.reason));
+        fc_json_text(json, "message", fc_key_reason_text(row.reason));
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}

@@ -1,0 +1,14 @@
+/* The part of `status` on feed keys that cannot sign. */
+#ifndef FC_NODE_CONTROL_HEALTH_KEY_REPORT_H
+#define FC_NODE_CONTROL_HEALTH_KEY_REPORT_H
+
+#include "node/control/cli/client.h"
+#include "store/json/json.h"
+
+/* Appends the node's report, or nothing if the daemon is too old to make one. */
+void fc_key_report_fetch(struct fc_client *client, struct fc_buf *report);
+void fc_key_report_print(struct fc_span report);
+/* Adds the member `unusable_keys` to an open object. */
+void fc_key_report_json(struct fc_json *json, struct fc_span report);
+
+#endif

@@ -1,0 +1,167 @@
+#include "node/state/home/key_problems.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/state/home/counter.h"
+#include "node/state/home/keyfile.h"
+
+static const struct {
+    const char *name, *text;
+} reasons[FC_KEY_REASON_COUNT] = {
+    [FC_KEY_REASON_NONE] = {"none", ""},
+    [FC_KEY_REASON_UNREADABLE] = {"unreadable", "the key file is damaged, or has the wrong owner "
+                                                "or mode; fedcat key list shows which"},
+    [FC_KEY_REASON_REPLACED] = {"replaced", "the key was replaced on another machine; publish "
+                                            "there, and move this file out of keys/"},
+    [FC_KEY_REASON_CONTESTED] = {"contested", "the key signed two versions with the same number; "
+                                              "replace it with fedcat recover"},
+    [FC_KEY_REASON_NO_COUNTER] = {"no_counter", "its signing counter is missing or damaged; "
+                                                "replace the key with fedcat recover"},
+    [FC_KEY_REASON_COUNTER_BEHIND] = {"counter_behind",
+                                      "the feed has versions that were not signed here, so the key "
+                                      "was copied; replace it with fedcat recover"},
+    [FC_KEY_REASON_FEED_BEHIND] = {"feed_behind",
+                                   "the key has signed versions that this node lacks; wait for "
+                                   "peers to send them, or replace the key with fedcat recover"},
+    [FC_KEY_REASON_SEALED] = {"sealed", "the key is passphrase-protected, so the node signs no "
+                                        "heartbeats or checkpoints, and publish asks for it"},
+};
+
+const char *fc_key_reason_name(enum fc_key_reason reason)
+{
+    return reasons[reason].name;
+}
+
+const char *fc_key_reason_text(enum fc_key_reason reason)
+{
+    return reasons[reason].text;
+}
+
+struct local_key {
+    struct fc_key key; /* first, for compare_keys; zero if the file is unreadable */
+    size_t index;      /* of its name */
+    char *path;
+    bool sealed;
+    struct fc_participant owner; /* without a certificate if none names the key */
+    bool current, successor_here;
+};
+
+static int compare_keys(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct fc_key));
+}
+
+static int compare_indexes(const void *a, const void *b)
+{
+    const struct local_key *x = a, *y = b;
+    return (x->index > y->index) - (x->index < y->index);
+}
+
+/* `keys` is sorted by key. A participant that uses a key now outranks one that used it before. */
+static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, size_t count)
+{
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type != FC_RECORD_CERTIFICATE)
+            continue;
+        struct local_key *local =
+            bsearch(&held->certificate.feed_key, keys, count, sizeof *keys, compare_keys);
+        struct fc_participant owner;
+        if (!local || local->current ||
+            fc_ledger_participant(ledger, &held->certificate.participant, &owner) != FC_OK ||
+            owner.revocation)
+            continue;
+        const struct fc_key *current = &owner.certificate->certificate.feed_key;
+        local->owner = owner;
+        local->current = fc_key_eq(current, &local->key);
+        local->successor_here = bsearch(current, keys, count, sizeof *keys, compare_keys) != NULL;
+    }
+}
+
+/* Mirrors the checks that fc_author_sign makes before it signs. */
+static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
+                                            const struct fc_participant *owner,
+                                            const struct fc_counter_state *last)
+{
+    uint16_t incarnation = owner->certificate->certificate.incarnation;
+    fc_version stored = 0;
+    struct fc_hash hash = {{0}};
+    if (fc_replica_highest_head(replica, &owner->id, &stored, &hash) != FC_OK)
+        stored = 0;
+    if (last->serial == 0 || fc_version_incarnation(last->version) < incarnation) {
+        bool unused = stored == 0 || fc_version_incarnation(stored) < incarnation;
+        return unused ? FC_KEY_REASON_NONE : FC_KEY_REASON_COUNTER_BEHIND;
+    }
+    if (stored > last->version || (stored == last->version && !fc_hash_eq(&hash, &last->head_hash)))
+        return FC_KEY_REASON_COUNTER_BEHIND;
+    /* The counter has a copy of the last version, so one missing version does no harm. */
+    bool behind = stored + 1 < last->version && fc_version_seq(last->version) > 1;
+    return behind ? FC_KEY_REASON_FEED_BEHIND : FC_KEY_REASON_NONE;
+}
+
+static enum fc_key_reason diagnose(struct fc_replica *replica, const struct local_key *local)
+{
+    struct fc_counter_state last;
+    if (fc_key_is_zero(&local->key))
+        return FC_KEY_REASON_UNREADABLE;
+    if (!local->owner.certificate)
+        return FC_KEY_REASON_NONE;
+    if (!local->current)
+        return local->successor_here ? FC_KEY_REASON_NONE : FC_KEY_REASON_REPLACED;
+    if (local->owner.contested)
+        return FC_KEY_REASON_CONTESTED;
+    if (!fc_counter_peek(local->path, &local->key, &last))
+        return FC_KEY_REASON_NO_COUNTER;
+    enum fc_key_reason reason = compare_with_feed(replica, &local->owner, &last);
+    return reason == FC_KEY_REASON_NONE && local->sealed ? FC_KEY_REASON_SEALED : reason;
+}
+
+static enum fc_err read_keys(const struct fc_home *home, char **names, struct local_key *keys,
+                             size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        struct fc_keyfile file;
+        keys[i].index = i;
+        enum fc_err err = fc_home_key_path(home, "feed", names[i], &keys[i].path);
+        if (err == FC_E_NOMEM)
+            return err;
+        if (err == FC_OK && fc_keyfile_read(keys[i].path, &file) == FC_OK) {
+            keys[i].key = file.public_key;
+            keys[i].sealed = file.sealed;
+        }
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *replica,
+                                 void (*visit)(void *ctx, const struct fc_key_problem *problem),
+                                 void *ctx)
+{
+    char **names = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_home_keys(home, "feed", &names, &count);
+    if (err != FC_OK)
+        return err == FC_E_NOMEM ? err : FC_OK;
+    struct local_key *keys = calloc(count + 1, sizeof *keys);
+    err = keys ? read_keys(home, names, keys, count) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        qsort(keys, count, sizeof *keys, compare_keys);
+        find_owners(fc_replica_ledger(replica), keys, count);
+        qsort(keys, count, sizeof *keys, compare_indexes);
+    }
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        struct fc_key_problem problem = {.reason = diagnose(replica, &keys[i]),
+                                         .key_name = names[i],
+                                         .participant = keys[i].owner.id};
+        if (keys[i].owner.certificate)
+            problem.name = keys[i].owner.certificate->certificate.name;
+        if (problem.reason != FC_KEY_REASON_NONE)
+            visit(ctx, &problem);
+    }
+    for (size_t i = 0; keys && i < count; i++)
+        free(keys[i].path);
+    free(keys);
+    fc_home_names_free(names, count);
+    return err;
+}
