@@ -36,7 +36,7 @@ static enum fc_err settle_content(struct fc_change *change, const struct fc_entr
     struct fc_replica *replica = change->replica;
     bool withheld;
     enum fc_err err = fc_replica_withheld(replica, replica->txn, &change->row->feed.participant,
-                                          &entry->key_hash, &entry->commitment, &withheld);
+                                          entry, &withheld);
     *frame = (struct fc_span){0};
     entry->state = withheld ? FC_CONTENT_REFUSED : FC_CONTENT_MISSING;
     if (err != FC_OK || withheld)

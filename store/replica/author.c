@@ -2,6 +2,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/sorted.h"
+#include "store/ledger/rules.h"
+
 #include "store/replica/packing.h"
 
 /* One delta in the making. */
@@ -50,6 +53,9 @@ static enum fc_err look_at_put(struct work *work, struct fc_op *op, const struct
                                    .salt_secret = author->salt_secret,
                                    .key_hash = op->key_hash,
                                    .plain = content->bytes};
+    struct fc_hash subject = fc_rule_subject(op->key, &op->key_hash);
+    packing->last_lift =
+        fc_ledger_ruling(work->replica->ledger, &author->participant, &subject).last_lift;
     if (!old)
         return FC_OK;
     packing->old = *old;
@@ -200,6 +206,24 @@ static enum fc_err start_head(struct work *work, const struct fc_replica_row *ro
 
 /* -- signing ----------------------------------------------------------------------------------- */
 
+/* Leaves blocked contents out of what the signer stores in its counter file and sends to peers. */
+static void drop_blocked(struct work *work)
+{
+    const struct fc_author *author = work->author;
+    const struct fc_ledger *ledger = work->replica->ledger;
+    uint32_t kept = 0;
+    if (!fc_ledger_has_rules(ledger, &author->participant))
+        return;
+    for (uint32_t i = 0; i < work->packed_count; i++) {
+        const struct fc_hash *key_hash = &work->packed[i].key_hash;
+        size_t at =
+            fc_lower_bound(j, work->op_count, fc_hash_cmp(&author->ops[j].key_hash, key_hash) < 0);
+        if (!fc_ledger_block(ledger, &author->participant, author->ops[at].key, key_hash))
+            work->packed[kept++] = work->packed[i];
+    }
+    work->packed_count = kept;
+}
+
 static enum fc_err sign_head(struct work *work, struct fc_record *record)
 {
     const struct fc_author *author = work->author;
@@ -235,6 +259,7 @@ static enum fc_err author_marked(struct work *work, struct fc_change *change)
     head->root = root.hash;
     head->entries = feed->entries;
     head->bytes = feed->bytes;
+    drop_blocked(work);
     err = sign_head(work, &record);
     if (err == FC_OK)
         err = fc_replica_hold(work->replica, change->row, &record, head, fc_buf_span(&work->ops),

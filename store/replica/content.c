@@ -4,6 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/ledger/rules.h"
+#include "store/record/part.h"
+
 struct fc_local_key fc_takedown_key(const struct fc_hash *participant,
                                     const struct fc_hash *key_hash)
 {
@@ -14,16 +17,40 @@ struct fc_local_key fc_takedown_key(const struct fc_hash *participant,
     return key;
 }
 
-enum fc_err fc_replica_withheld(struct fc_replica *replica, struct fc_txn *txn,
-                                const struct fc_hash *participant, const struct fc_hash *key_hash,
-                                const struct fc_hash *commitment, bool *withheld)
+/* The governors' block or takedown that covers the entry, or NULL. */
+static const struct fc_held *governed_by(const struct fc_replica *replica,
+                                         const struct fc_hash *participant,
+                                         const struct fc_entry *entry)
 {
-    *withheld = fc_ledger_takedown(replica->ledger, participant, key_hash, commitment) != NULL;
+    const struct fc_held *block =
+        fc_ledger_block(replica->ledger, participant, entry->key, &entry->key_hash);
+    return block ? block
+                 : fc_ledger_takedown(replica->ledger, participant, &entry->key_hash,
+                                      &entry->commitment);
+}
+
+/* This node's takedown of the entry or, for a part, of its main entry. FC_E_MISSING. */
+static enum fc_err local_reason(struct fc_txn *txn, const struct fc_hash *participant,
+                                const struct fc_entry *entry, struct fc_span *reason)
+{
+    struct fc_local_key key = fc_takedown_key(participant, &entry->key_hash);
+    enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), reason);
+    if (err != FC_E_MISSING || !fc_part_is(entry->key))
+        return err;
+    struct fc_hash whole = fc_rule_subject(entry->key, &entry->key_hash);
+    key = fc_takedown_key(participant, &whole);
+    return fc_kv_get(txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), reason);
+}
+
+enum fc_err fc_replica_withheld(struct fc_replica *replica, struct fc_txn *txn,
+                                const struct fc_hash *participant, const struct fc_entry *entry,
+                                bool *withheld)
+{
+    *withheld = governed_by(replica, participant, entry) != NULL;
     if (*withheld || replica->takedowns_local == 0)
         return FC_OK;
-    struct fc_local_key key = fc_takedown_key(participant, key_hash);
-    struct fc_span value;
-    enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), &value);
+    struct fc_span reason;
+    enum fc_err err = local_reason(txn, participant, entry, &reason);
     *withheld = err == FC_OK;
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -39,25 +66,24 @@ bool fc_replica_withholds(const struct fc_replica *replica)
 
 enum fc_err fc_replica_takedown_reason(struct fc_replica *replica,
                                        const struct fc_hash *participant,
-                                       const struct fc_hash *key_hash,
-                                       const struct fc_hash *commitment, struct fc_buf *reason,
+                                       const struct fc_entry *entry, struct fc_buf *reason,
                                        struct fc_hash *record)
 {
-    const struct fc_held *held =
-        fc_ledger_takedown(replica->ledger, participant, key_hash, commitment);
+    const struct fc_held *held = governed_by(replica, participant, entry);
     if (held) {
+        struct fc_rule rule;
+        fc_rule_read(held->takedown.reason, &rule);
         *record = held->record.hash;
-        fc_buf_append(reason, held->takedown.reason.data, held->takedown.reason.len);
+        fc_buf_append(reason, rule.reason.data, rule.reason.len);
         return fc_buf_check(reason);
     }
-    struct fc_local_key key = fc_takedown_key(participant, key_hash);
     struct fc_replica_read read;
     struct fc_span value;
     *record = (struct fc_hash){{0}};
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    err = fc_kv_get(read.txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), &value);
+    err = local_reason(read.txn, participant, entry, &value);
     if (err == FC_OK) {
         fc_buf_append(reason, value.data, value.len);
         err = fc_buf_check(reason);
@@ -285,13 +311,42 @@ enum fc_err fc_replica_content_settle(struct fc_replica *replica, struct fc_repl
     bool withheld = false;
     enum fc_err err = fc_entry_get(replica->txn, row->feed.generation, key_hash, &hold, &entry);
     if (err == FC_OK)
-        err = fc_replica_withheld(replica, replica->txn, &row->feed.participant, key_hash,
-                                  &entry.commitment, &withheld);
+        err = fc_replica_withheld(replica, replica->txn, &row->feed.participant, &entry, &withheld);
     if (err == FC_OK && withheld != (entry.state == FC_CONTENT_REFUSED))
         err = reset_content(replica, row, key_hash,
                             withheld ? FC_CONTENT_REFUSED : FC_CONTENT_MISSING);
     fc_buf_finish(&hold);
     return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_replica_contents_settle(struct fc_replica *replica, struct fc_replica_row *row)
+{
+    static const struct fc_hash first;
+    struct fc_buf changed = {0}; /* H(key) of each; rows are written after the scan */
+    struct fc_entry_key from = fc_entry_key(row->feed.generation, &first);
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(replica->txn, FC_TABLE_ENTRY, fc_span(from.b, sizeof from.b), 4);
+    struct fc_hash key_hash;
+    while (fc_kv_scan_next(&scan)) {
+        struct fc_entry entry;
+        bool withheld = false;
+        memcpy(key_hash.b, scan.key.data + 4, sizeof key_hash.b);
+        if (fc_entry_parse(&key_hash, scan.value, &entry) != FC_OK)
+            continue; /* fc_replica_verify reports it */
+        scan.err =
+            fc_replica_withheld(replica, replica->txn, &row->feed.participant, &entry, &withheld);
+        if (withheld != (entry.state == FC_CONTENT_REFUSED))
+            fc_buf_append(&changed, key_hash.b, sizeof key_hash.b);
+    }
+    enum fc_err err = fc_kv_scan_end(&scan);
+    if (err == FC_OK)
+        err = fc_buf_check(&changed);
+    for (size_t at = 0; at < changed.len && err == FC_OK; at += sizeof key_hash.b) {
+        memcpy(key_hash.b, changed.data + at, sizeof key_hash.b);
+        err = fc_replica_content_settle(replica, row, &key_hash);
+    }
+    fc_buf_finish(&changed);
+    return err;
 }
 
 static bool want_of(struct fc_replica *replica, struct fc_span key, struct fc_span value,

@@ -209,7 +209,7 @@ static enum fc_err put_item(struct fc_load *load, struct fc_replica_row *row,
                              .state = FC_CONTENT_MISSING};
     bool withheld;
     enum fc_err err = fc_replica_withheld(load->replica, load->replica->txn, &row->feed.participant,
-                                          &item->key_hash, &item->commitment, &withheld);
+                                          &entry, &withheld);
     if (err != FC_OK)
         return err;
     if (withheld)

@@ -18,6 +18,12 @@ static void make_salt(const struct fc_packing *packing, uint8_t salt[FC_SALT_BYT
                     fc_span(packing->key_hash.b, sizeof packing->key_hash.b));
     if (secret)
         from = fc_hash2("fedcat.salt.1", fc_span(from.b, sizeof from.b), packing->plain);
+    if (packing->last_lift > 0) { /* a new commitment, which earlier takedowns do not cover */
+        uint8_t serial[8];
+        fc_put_be64(serial, packing->last_lift);
+        from = fc_hash2("fedcat.salt.1", fc_span(from.b, sizeof from.b),
+                        fc_span(serial, sizeof serial));
+    }
     memcpy(salt, from.b, FC_SALT_BYTES);
 }
 

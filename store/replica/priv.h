@@ -244,11 +244,10 @@ FC_MUST_USE enum fc_err fc_replica_deletes_reset(struct fc_replica *replica,
 /* Keeps as many as FC_DELETES_KEPT allows. */
 FC_MUST_USE enum fc_err fc_replica_deletes_trim(struct fc_replica *replica,
                                                 struct fc_replica_row *row);
-/* Whether a takedown, of governors or of this node, covers a content. */
+/* Whether a block or a takedown, of governors or of this node, covers a content. */
 FC_MUST_USE enum fc_err fc_replica_withheld(struct fc_replica *replica, struct fc_txn *txn,
                                             const struct fc_hash *participant,
-                                            const struct fc_hash *key_hash,
-                                            const struct fc_hash *commitment, bool *withheld);
+                                            const struct fc_entry *entry, bool *withheld);
 /* Checks a content against size and commitment and gives the frame to keep, which lies in the
  * content or in replica->frame. FC_E_SIGNATURE when it does not match. */
 FC_MUST_USE enum fc_err fc_replica_content_check(struct fc_replica *replica,
@@ -267,6 +266,9 @@ FC_MUST_USE enum fc_err fc_replica_content_commit(struct fc_replica *replica,
 FC_MUST_USE enum fc_err fc_replica_content_settle(struct fc_replica *replica,
                                                   struct fc_replica_row *row,
                                                   const struct fc_hash *key_hash);
+/* The same for every entry of the feed: parts cannot be found by their main entry's H(key). */
+FC_MUST_USE enum fc_err fc_replica_contents_settle(struct fc_replica *replica,
+                                                   struct fc_replica_row *row);
 
 /* -- changes ---------------------------------------------------------------------------------- */
 
@@ -303,7 +305,7 @@ FC_MUST_USE enum fc_err fc_replica_row_start(struct fc_replica *replica,
 void fc_load_transaction_ended(struct fc_replica *replica, bool committed);
 bool fc_load_uses_generation(const struct fc_replica *replica, uint32_t generation);
 void fc_load_forget_all(struct fc_replica *replica);
-/* What is staged heeds a takedown that comes, or is lifted, meanwhile. */
+/* What is staged heeds a takedown that comes, or is lifted, meanwhile. NULL: all keys. */
 FC_MUST_USE enum fc_err fc_load_settle_takedown(struct fc_replica *replica,
                                                 const struct fc_hash *participant,
                                                 const struct fc_hash *key_hash);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/ledger/frozen.h"
+#include "store/ledger/rules.h"
 
 static struct fc_local_key pin_key(const struct fc_hash *charter)
 {
@@ -67,23 +68,30 @@ static enum fc_err settle_feed(struct fc_replica *replica, const struct fc_hash 
     return err == FC_OK ? fc_indexes_settle(replica, feed->generation, aside) : err;
 }
 
-static enum fc_err settle_row(void *ctx, const struct fc_replica_row *row)
-{
-    return settle_feed(ctx, &row->feed.participant);
-}
-
+/* `key_hash` NULL: all entries of the feed. */
 static enum fc_err settle_takedown(struct fc_replica *replica, const struct fc_hash *participant,
                                    const struct fc_hash *key_hash)
 {
     struct fc_replica_row row;
     enum fc_err err = fc_replica_row_get(replica, participant, &row);
     if (err == FC_OK)
-        err = fc_replica_content_settle(replica, &row, key_hash);
+        err = key_hash ? fc_replica_content_settle(replica, &row, key_hash)
+                       : fc_replica_contents_settle(replica, &row);
     else if (err == FC_E_MISSING)
         return fc_load_settle_takedown(replica, participant, key_hash);
     if (err == FC_OK)
         err = fc_replica_row_store(replica, &row);
     return err == FC_OK ? fc_load_settle_takedown(replica, participant, key_hash) : err;
+}
+
+/* Blocks are applied here too: an earlier release stored them without effect. */
+static enum fc_err settle_row(void *ctx, const struct fc_replica_row *row)
+{
+    struct fc_replica *replica = ctx;
+    enum fc_err err = settle_feed(replica, &row->feed.participant);
+    if (err == FC_OK && fc_ledger_has_rules(replica->ledger, &row->feed.participant))
+        err = settle_takedown(replica, &row->feed.participant, NULL);
+    return err;
 }
 
 enum fc_err fc_replica_settle(struct fc_replica *replica)
@@ -102,6 +110,13 @@ static enum fc_err settle_all(struct fc_replica *replica)
         if (held->record.type == FC_RECORD_TAKEDOWN)
             err = settle_takedown(replica, &held->takedown.participant, &held->takedown.key);
     }
+    /* A feed in its first full sync has no row yet. */
+    for (size_t i = 0; i < fc_ledger_participant_count(replica->ledger) && err == FC_OK; i++) {
+        struct fc_participant one;
+        fc_ledger_participant_at(replica->ledger, i, &one);
+        if (replica->loads && fc_ledger_has_rules(replica->ledger, &one.id))
+            err = fc_load_settle_takedown(replica, &one.id, NULL);
+    }
     return err;
 }
 
@@ -109,10 +124,12 @@ static enum fc_err settle(struct fc_replica *replica, const struct fc_record *re
                           const struct fc_ledger_change *change)
 {
     struct fc_takedown takedown;
+    struct fc_rule rule;
     if (change->charter)
         return settle_all(replica);
     if (record->type == FC_RECORD_TAKEDOWN && fc_takedown_parse(record, &takedown) == FC_OK)
-        return settle_takedown(replica, &takedown.participant, &takedown.key);
+        return settle_takedown(replica, &takedown.participant,
+                               fc_rule_read(takedown.reason, &rule) ? NULL : &takedown.key);
     if (!fc_hash_is_zero(&change->participant))
         return settle_feed(replica, &change->participant);
     return FC_OK;
@@ -198,5 +215,5 @@ enum fc_err fc_replica_takedown_local(struct fc_replica *replica, const struct f
         return err;
     if (on != held)
         replica->takedowns_local += on ? 1 : (uint64_t)-1;
-    return settle_takedown(replica, participant, key_hash);
+    return settle_takedown(replica, participant, NULL);
 }

@@ -5,8 +5,7 @@
 #include "node/state/home/expiry.h"
 #include "node/state/home/keyfile.h"
 
-/* The public keys of all local feed keys; NULL if there are none or out of memory. */
-static struct fc_key *read_keys(const struct fc_home *home, size_t *count)
+struct fc_key *fc_service_feed_keys(const struct fc_home *home, size_t *count)
 {
     char **names = NULL;
     size_t name_count = 0;
@@ -40,7 +39,7 @@ uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
         if (one.revocation || !fc_expiry_soon(certificate->not_after_ms, now_ms))
             continue;
         if (!keys) /* read the files only when needed */
-            keys = read_keys(service->home, &key_count);
+            keys = fc_service_feed_keys(service->home, &key_count);
         bool here = false;
         for (size_t j = 0; j < key_count && !here; j++)
             here = fc_key_eq(&keys[j], &certificate->feed_key);

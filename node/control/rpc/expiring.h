@@ -10,4 +10,7 @@
 uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
                             struct fc_message_ending out[FC_MESSAGE_ENDINGS_MAX]);
 
+/* The public keys of all local feed keys; free the result. NULL: out of memory. */
+struct fc_key *fc_service_feed_keys(const struct fc_home *home, size_t *count);
+
 #endif

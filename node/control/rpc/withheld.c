@@ -7,8 +7,8 @@ void fc_withheld_read(struct fc_replica *replica, const struct fc_hash *particip
 {
     struct fc_buf reason = {0};
     *out = (struct fc_withheld){.known = false};
-    enum fc_err err = fc_replica_takedown_reason(replica, participant, &entry->key_hash,
-                                                 &entry->commitment, &reason, &out->record);
+    enum fc_err err =
+        fc_replica_takedown_reason(replica, participant, entry, &reason, &out->record);
     if (err == FC_OK) {
         out->known = true;
         snprintf(out->reason, sizeof out->reason, "%.*s", (int)reason.len,

@@ -21,4 +21,8 @@ char *fc_withheld_text(struct fc_replica *replica, const struct fc_hash *partici
                        const struct fc_entry *entry, char out[FC_WITHHELD_BYTES],
                        struct fc_hash *record);
 
+struct fc_home;
+/* The number of blocked entries of participants whose feed keys are in `home`. */
+uint64_t fc_blocked_entries(struct fc_replica *replica, const struct fc_home *home);
+
 #endif

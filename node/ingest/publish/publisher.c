@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/control/cli/blocks.h"
 #include "node/control/cli/passphrase.h"
 #include "node/os/clock.h"
 #include "node/state/config/config.h"
@@ -227,6 +228,9 @@ void fc_publisher_close(struct fc_publisher *publisher)
                     "the clock was ahead. Governors can restart the feed; see fedcat status",
                     fc_date_text(until_ms, until));
     }
+    if (publisher->sent_puts) {
+        fc_blocks_warn(publisher->cli, publisher->client, &publisher->participant);
+    }
     if (publisher->own) {
         fc_author_key_finish(&publisher->key);
     }
@@ -410,6 +414,7 @@ enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op
                               uint32_t op_count, const struct fc_content *contents,
                               uint32_t content_count, uint32_t *changed)
 {
+    publisher->sent_puts = publisher->sent_puts || content_count > 0;
     struct fc_buf batch = {0};
     *changed = 0;
     pack_batch(publisher, ops, op_count, contents, content_count, &batch);

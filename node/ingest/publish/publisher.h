@@ -19,6 +19,7 @@ struct fc_publisher {
     struct fc_author_key key; /* open when `own` */
     fc_version version;       /* of the last delta; 0: nothing was signed yet in this run */
     uint64_t not_active;      /* entries that got another content and are still revoked, ended... */
+    bool sent_puts;           /* documents were sent in this run */
     char full[200];           /* which quota an entry did not fit into, and what helps; "" */
 };
 
@@ -48,7 +49,7 @@ FC_MUST_USE enum fc_err fc_publisher_key_path(struct fc_cli *cli,
 FC_MUST_USE enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
                                           const struct fc_publisher_options *options,
                                           struct fc_publisher *out);
-/* Says so when others hold back what was signed. */
+/* Says so when others hold back what was signed, or when entries are blocked. */
 void fc_publisher_close(struct fc_publisher *publisher);
 /* Until when they do, for the feed is dated ahead; 0: they do not, or nothing was signed. */
 uint64_t fc_publisher_held_until(struct fc_publisher *publisher);

@@ -1,0 +1,107 @@
+#include "node/control/cli/blocks.h"
+
+/* A node of an earlier release refuses a verb that it does not know. */
+static bool is_unknown_verb(enum fc_err err)
+{
+    return err == FC_E_FORMAT || err == FC_E_VERSION || err == FC_E_BOUND || err == FC_E_ARG;
+}
+
+static void put_hash_or_nil(struct fc_buf *out, const struct fc_hash *hash)
+{
+    if (hash)
+        fc_message_put_hash(out, hash);
+    else
+        fc_pack_nil(out);
+}
+
+static void get_block(struct fc_unpack *in, struct fc_block *block)
+{
+    fc_unpack_array(in, 8, 8);
+    block->participant = fc_message_get_hash(in);
+    block->key_hash = fc_message_get_hash(in);
+    block->record = fc_message_get_hash(in);
+    block->name = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
+    block->key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
+    block->reason = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
+    block->serial = fc_unpack_uint(in, FC_NUMBER_MAX);
+    block->lifted = fc_unpack_uint(in, 1) == 1;
+}
+
+/* Reads the start of a page and returns its number of items. */
+static uint32_t page_begin(struct fc_unpack *in)
+{
+    fc_unpack_array(in, 2, 2);
+    return fc_unpack_array(in, 0, UINT32_MAX);
+}
+
+enum fc_err fc_client_blocks(struct fc_client *client, const struct fc_hash *participant,
+                             bool hosted, fc_block_each *each, void *ctx)
+{
+    enum fc_err err = FC_OK;
+    uint64_t seen = 0;
+    for (bool more = true; more && err == FC_OK;) {
+        struct fc_buf arguments = {0};
+        struct fc_unpack in;
+        fc_pack_array(&arguments, 3);
+        put_hash_or_nil(&arguments, participant);
+        fc_pack_uint(&arguments, hosted);
+        fc_pack_uint(&arguments, seen);
+        err = fc_client_call(client, FC_VERB_BLOCKS, &arguments, &in);
+        if (err != FC_OK)
+            return is_unknown_verb(err) ? FC_OK : err;
+        for (uint32_t left = page_begin(&in); left > 0 && err == FC_OK; left--, seen++) {
+            struct fc_block block;
+            get_block(&in, &block);
+            err = in.err == FC_OK ? each(ctx, &block) : in.err;
+        }
+        more = fc_unpack_uint(&in, 1) == 1;
+        err = err == FC_OK ? fc_unpack_end(&in) : err;
+    }
+    return err;
+}
+
+enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *participant,
+                              const struct fc_hash *key_hash, enum fc_covered which,
+                              enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
+                              void *ctx)
+{
+    struct fc_message_entry entry = {0};
+    enum fc_err err = FC_OK;
+    for (bool more = true, first = true; more && err == FC_OK; first = false) {
+        struct fc_buf arguments = {0};
+        struct fc_unpack in;
+        fc_pack_array(&arguments, 4);
+        fc_message_put_hash(&arguments, participant);
+        put_hash_or_nil(&arguments, which == FC_COVERED_BLOCKED ? NULL : key_hash);
+        fc_pack_uint(&arguments, which != FC_COVERED_ENTRY);
+        put_hash_or_nil(&arguments, first ? NULL : &entry.entry.key_hash);
+        err = fc_client_call(client, FC_VERB_COVERED, &arguments, &in);
+        if (err != FC_OK)
+            return is_unknown_verb(err) ? FC_E_VERSION : err;
+        for (uint32_t left = page_begin(&in); left > 0 && err == FC_OK; left--) {
+            fc_message_get_entry(&in, &entry);
+            err = in.err == FC_OK ? each(ctx, &entry) : in.err;
+        }
+        more = fc_unpack_uint(&in, 1) == 1;
+        err = err == FC_OK ? fc_unpack_end(&in) : err;
+    }
+    return err;
+}
+
+static enum fc_err warn(void *ctx, const struct fc_block *block)
+{
+    if (!block->lifted && block->key.len > 0)
+        fc_cli_warn(ctx,
+                    "%.*s was taken down by the governors (%.*s): every version of it is withheld "
+                    "until they lift the block",
+                    (int)block->key.len, (const char *)block->key.data,
+                    block->reason.len ? (int)block->reason.len : 15,
+                    block->reason.len ? (const char *)block->reason.data : "no reason given");
+    return FC_OK;
+}
+
+void fc_blocks_warn(struct fc_cli *cli, struct fc_client *client, const struct fc_hash *participant)
+{
+    /* A node that went away has been reported by the command already. */
+    (void)!fc_client_blocks(client, participant, false, warn, cli);
+}

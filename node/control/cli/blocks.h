@@ -1,0 +1,37 @@
+/* Client for blocked keys: asks the node with BLOCKS and COVERED (node/control/rpc/blocked.c). */
+#ifndef FC_NODE_CONTROL_CLI_BLOCKS_H
+#define FC_NODE_CONTROL_CLI_BLOCKS_H
+
+#include "node/control/cli/client.h"
+
+/* A block in force, or a lifted one whose document the node still lacks. */
+struct fc_block {
+    struct fc_hash participant, key_hash, record;
+    struct fc_span name;   /* of the participant */
+    struct fc_span key;    /* empty if the feed has no such entry */
+    struct fc_span reason; /* without the rule's tag */
+    uint64_t serial;
+    bool lifted;
+};
+typedef enum fc_err fc_block_each(void *ctx, const struct fc_block *block);
+
+/* In order of participant and H(key); with `hosted`, only of participants whose feed key is in the
+ * node's home. Spans are valid during the callback, which makes no calls. A node of an earlier
+ * release has no blocks. */
+FC_MUST_USE enum fc_err fc_client_blocks(struct fc_client *client,
+                                         const struct fc_hash *participant /* or NULL */,
+                                         bool hosted, fc_block_each *each, void *ctx);
+
+enum fc_covered { FC_COVERED_ENTRY, FC_COVERED_PARTS, FC_COVERED_BLOCKED };
+/* The entry with this H(key), its parts, or all entries of the feed that blocks cover (`key_hash`
+ * is ignored). The callback makes no calls. FC_E_VERSION: the node is of an earlier release. */
+FC_MUST_USE enum fc_err fc_client_covered(
+    struct fc_client *client, const struct fc_hash *participant, const struct fc_hash *key_hash,
+    enum fc_covered which, enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
+    void *ctx);
+
+/* Warns about each of the participant's entries that a block withholds. */
+void fc_blocks_warn(struct fc_cli *cli, struct fc_client *client,
+                    const struct fc_hash *participant);
+
+#endif
