@@ -175,7 +175,7 @@ function header() {
         themeButton())));
 }
 
-const syncTones = { "in sync": "good", "catching up": "warn", "no peers": "warn", "not running": "bad" };
+const syncTones = { "in sync": "good", "catching up": "warn", "no peers": "warn", "not a member": "bad", "not running": "bad" };
 async function footer() {
   const foot = document.getElementById("foot");
   const links = [siteLinks, h("a", { href: "/help" }, t("nav.help")), h("a", { href: "/v1/openapi.json" }, t("foot.api"))];
