@@ -31,6 +31,7 @@ static size_t read_serial(struct fc_span text, uint64_t *serial)
 static void read_statement(struct fc_span text, struct fc_rule *rule)
 {
     struct fc_span section = fc_span_str(statements[FC_RULE_SECTION]);
+    rule->statement = text;
     rule->kind = FC_RULE_UNKNOWN;
     if (fc_span_eq(text, fc_span_str(statements[FC_RULE_BLOCK]))) {
         rule->kind = FC_RULE_BLOCK;

@@ -17,6 +17,7 @@ enum fc_rule_kind {
 struct fc_rule {
     enum fc_rule_kind kind;
     uint64_t serial;        /* 1 to FC_NUMBER_MAX */
+    struct fc_span statement; /* as it was written; the writer ignores it */
     struct fc_span section; /* its name, for FC_RULE_SECTION */
     struct fc_span reason;  /* without the tag */
 };

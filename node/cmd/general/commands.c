@@ -47,6 +47,7 @@
     ROW(cosign)                                                                                    \
     ROW(submit)                                                                                    \
     ROW(revoke)                                                                                    \
+    ROW(blocks)                                                                                    \
     ROW(takedown)                                                                                  \
     ROW(recover)                                                                                   \
     ROW(log)                                                                                       \

@@ -8,6 +8,7 @@
 #include "node/cmd/quorum/review.h"
 #include "node/cmd/quorum/signing.h"
 #include "node/cmd/quorum/summary.h"
+#include "node/cmd/rules/entry_preview.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/cli/prompt.h"
 
@@ -54,7 +55,8 @@ static void check(struct argp_state *state)
 
 /* -- choosing ---------------------------------------------------------------------------------- */
 
-static void show(const struct fc_review *review, const struct fc_ledger *ledger)
+static void show(const struct fc_cli *cli, const struct fc_review *review,
+                 const struct fc_ledger *ledger)
 {
     char hex[65];
     printf("%zu to review\n", review->count);
@@ -63,6 +65,9 @@ static void show(const struct fc_review *review, const struct fc_ledger *ledger)
         fc_hex(item->id.b, 32, hex);
         printf("\n%zu  %.*s  ", i + 1, ID_DIGITS, hex);
         fc_summary_print(&item->parsed, ledger, stdout);
+        fc_entry_preview_record(cli, &item->parsed, stdout);
+        if (strcmp(item->what, "takedown") == 0)
+            puts("    a new version of a blocked key: nodes of earlier releases still show it");
         if (item->tally.have > 0)
             printf("    signed by %u of %u%s\n", item->tally.have, item->tally.need,
                    item->signed_here ? ", including you" : "");
@@ -251,6 +256,8 @@ static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const 
     status = fc_review_file(cli, path, ledger, review);
     if (status == FC_EXIT_OK || status == FC_EXIT_MISSING)
         status = fc_review_applications(cli, ledger, review);
+    if (status == FC_EXIT_OK)
+        status = fc_review_blocked(cli, ledger, review);
     return status == FC_EXIT_OK ? fc_review_ending(cli, ledger, review) : status;
 }
 
@@ -288,7 +295,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     enum fc_exit status = gather(cli, input, path, ledger, &review);
     fc_review_count(&review, ledger, own->keys, own->count);
     if (status == FC_EXIT_OK && !cli->json)
-        show(&review, ledger);
+        show(cli, &review, ledger);
     if (status == FC_EXIT_OK)
         status = choose(cli, input, own, &review);
     for (size_t i = 0; i < review.count; i++) {

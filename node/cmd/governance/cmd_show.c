@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/rules/entry_preview.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "store/os/file.h"
@@ -53,6 +54,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
             fc_record_json(json, NULL, &file.records[i], ledger);
         else
             fc_record_print(&file.records[i], ledger, stdout);
+        if (!cli->json)
+            fc_entry_preview_record(cli, &file.records[i], stdout);
     }
     fc_json_end(json);
     if (cli->json)

@@ -1,19 +1,24 @@
 #include <string.h>
 
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/rules/entry_preview.h"
+#include "node/cmd/rules/takedowns.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "store/ledger/rules.h"
 
 /* `takedown`: one content dropped and refused, everywhere by governors or on this node alone. */
 struct input {
     struct fc_governance_input common;
     const char *participant, *key, *reason;
-    bool local, lift;
+    bool local, lift, this_version;
 };
 
 static const struct fc_option options[] = {
     {"local", 0, NULL, "Take down on this node only, without governors", FC_FLAG(local)},
-    {"lift", 0, NULL, "With --local: undo the takedown", FC_FLAG(lift)},
+    {"lift", 0, NULL, "Lift the block on the key; with --local, undo the takedown", FC_FLAG(lift)},
+    {"this-version", 0, NULL, "Take down the current version only, without blocking the key",
+     FC_FLAG(this_version)},
     {"reason", 0, "TEXT", "Reason for the takedown, visible to everyone", FC_TEXT(reason)},
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(participant, NULL),
@@ -23,8 +28,11 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    if (input->lift && !input->local)
-        argp_error(state, "--lift requires --local: a takedown by governors cannot be lifted");
+    struct fc_rule rule;
+    if (input->this_version && (input->lift || input->local))
+        argp_error(state, "--this-version cannot be combined with --lift or --local");
+    if (input->reason && !input->local && fc_rule_read(fc_span_str(input->reason), &rule))
+        argp_error(state, "--reason must not end in \"[rule N: ...]\", which marks a rule");
 }
 
 static enum fc_err keep_commitment(void *ctx, const struct fc_message_entry *entry)
@@ -71,35 +79,85 @@ static enum fc_exit local(struct fc_cli *cli, struct fc_client *client, const st
     return FC_EXIT_OK;
 }
 
+/* Adds the rule's tag to the reason, which then borrows from `text`. */
+static enum fc_exit add_rule(struct fc_cli *cli, const struct input *input,
+                             const struct fc_ledger *ledger, struct fc_takedown *takedown,
+                             struct fc_buf *text)
+{
+    struct fc_ruling ruling = fc_ledger_ruling(ledger, &takedown->participant, &takedown->key);
+    struct fc_rule rule = {.kind = input->lift ? FC_RULE_LIFT : FC_RULE_BLOCK,
+                           .serial = ruling.next_serial,
+                           .reason = takedown->reason};
+    if (input->lift && ruling.rule.kind != FC_RULE_BLOCK) {
+        fc_cli_warn(cli,
+                    "%s is not blocked (see fedcat blocks); to undo a takedown on this node, add "
+                    "--local",
+                    input->key);
+        return FC_EXIT_USAGE;
+    }
+    enum fc_err err = fc_rule_write(&rule, text);
+    takedown->reason = fc_buf_span(text);
+    if (err != FC_E_BOUND)
+        return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot create the takedown");
+    fc_cli_warn(cli, "--reason is too long: shorten it by %zu bytes",
+                text->len - FC_TEXT_BYTES_MAX);
+    return FC_EXIT_USAGE;
+}
+
+/* The entry's own record comes last, because the first release signs only that one. */
+static enum fc_exit write_records(struct fc_cli *cli, struct fc_client *client,
+                                  const struct input *input, const struct fc_ledger *ledger,
+                                  struct fc_takedown takedown, struct fc_buf *records)
+{
+    struct fc_buf reason = {0};
+    enum fc_exit status =
+        input->this_version ? FC_EXIT_OK : add_rule(cli, input, ledger, &takedown, &reason);
+    enum fc_err err = FC_OK;
+    if (status == FC_EXIT_OK && !input->lift)
+        err = fc_takedowns_of_parts(client, ledger, &takedown, records);
+    if (err == FC_E_VERSION) {
+        fc_cli_warn(cli, "the running node is of an earlier release: it ignores blocks, and the "
+                         "parts of a dataset need their own takedowns");
+        err = FC_OK;
+    }
+    if (status == FC_EXIT_OK && err == FC_OK)
+        err = fc_takedowns_write(ledger, &takedown, records);
+    if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "cannot create the takedown");
+    if (status == FC_EXIT_OK && !cli->json && !cli->quiet) {
+        fputs(input->lift           ? "lift the block on\n"
+              : input->this_version ? "take down this version of\n"
+                                    : "take down and block every version of\n",
+              stderr);
+        fc_entry_preview(client, &takedown, stderr);
+    }
+    fc_buf_finish(&reason);
+    return status;
+}
+
 /* Closes the client, for handing the record in opens one of its own. */
 static enum fc_exit federation_wide(struct fc_cli *cli, struct fc_client **client,
                                     const struct input *input, const struct fc_hash *participant)
 {
     struct fc_ledger *ledger = NULL;
-    struct fc_buf body = {0};
+    struct fc_buf records = {0};
     struct fc_takedown takedown = {.participant = *participant,
                                    .key = fc_key_hash(fc_span_str(input->key)),
+                                   .commitment = fc_rule_no_content(),
                                    .reason = fc_span_str(input->reason ? input->reason : "")};
-    enum fc_err err = commitment(*client, participant, input->key, &takedown.commitment);
+    enum fc_err err =
+        input->lift ? FC_OK : commitment(*client, participant, input->key, &takedown.commitment);
     if (err != FC_OK)
         return fc_client_fail(cli, *client, err, input->key);
     enum fc_exit status = fc_governance_from(cli, *client, &ledger);
+    if (status == FC_EXIT_OK && fc_governance_charter(cli, ledger, &status))
+        status = write_records(cli, *client, input, ledger, takedown, &records);
     fc_client_close(*client);
     *client = NULL;
-    const struct fc_held *charter = NULL;
     if (status == FC_EXIT_OK)
-        charter = fc_governance_charter(cli, ledger, &status);
-    if (status == FC_EXIT_OK) {
-        takedown.federation = fc_ledger_charter_version(ledger, 1)->record.hash;
-        takedown.charter = charter->record.hash;
-        err = fc_takedown_body(&takedown, &body);
-        if (err != FC_OK)
-            status = fc_cli_fail(cli, err, "cannot create the takedown");
-    }
-    if (status == FC_EXIT_OK)
-        status = fc_governance_issue(cli, &input->common, ledger, FC_RECORD_TAKEDOWN,
-                                     fc_buf_span(&body), fc_span(NULL, 0), "takedown.fcr");
-    fc_buf_finish(&body);
+        status = fc_governance_issue_all(cli, &input->common, ledger, fc_buf_span(&records),
+                                         input->lift ? "lift.fcr" : "takedown.fcr");
+    fc_buf_finish(&records);
     fc_ledger_destroy(ledger);
     return status;
 }
@@ -127,8 +185,11 @@ const struct fc_command fc_command_takedown = {
     .family = "governance",
     .args = "PARTICIPANT KEY",
     .summary = "Withhold an entry's content, everywhere or on this node only",
-    .help = "The content is deleted and not accepted again; the entry remains, so that the feed's "
-            "proofs stay valid. Without --local, this writes a record for governors to sign.",
+    .help =
+        "The content is deleted and not accepted again; the entry remains, so that the feed's "
+        "proofs stay valid. Without --local, this writes a record for governors to sign, "
+        "which also blocks later versions of the key until they lift the block. A takedown of a "
+        "dataset covers its parts.",
     .example = "fedcat takedown \"Nimbus Cloud SAS\" https://nimbus.example/offers/7 --local "
                "--reason \"court order 12/2026\"",
     .options = options,

@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/cmd/rules/takedowns.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
 #include "store/base/pack.h"
@@ -127,8 +128,9 @@ static enum fc_exit from_node(struct fc_cli *cli, struct fc_ledger **ledger)
     return status;
 }
 
+/* `is_last`: no later record can have replaced it, as happens in a file of all records. */
 static enum fc_exit submit_one(struct fc_cli *cli, struct fc_client *client, struct fc_span bytes,
-                               enum fc_submitted *became)
+                               bool is_last, enum fc_submitted *became)
 {
     struct fc_hash hash;
     struct fc_record record;
@@ -143,6 +145,8 @@ static enum fc_exit submit_one(struct fc_cli *cli, struct fc_client *client, str
                                   : FC_SUBMITTED_NOT;
     if (err == FC_E_KNOWN)
         fc_cli_note(cli, "%s: already stored", line);
+    if (err == FC_OK && is_last)
+        return fc_takedowns_check_outranked(cli, client, &record);
     return err == FC_OK || err == FC_E_KNOWN ? FC_EXIT_OK : fc_client_fail(cli, client, err, line);
 }
 
@@ -160,7 +164,7 @@ enum fc_exit fc_governance_submit(struct fc_cli *cli, struct fc_span records,
         enum fc_submitted one = FC_SUBMITTED_NOT;
         struct fc_span bytes = fc_unpack_any(&in);
         last = in.err != FC_OK ? fc_cli_fail(cli, in.err, "records")
-                               : submit_one(cli, client, bytes, &one);
+                               : submit_one(cli, client, bytes, in.pos == in.len, &one);
         status = status == FC_EXIT_OK ? last : status;
         if (became)
             became[i] = one;

@@ -5,6 +5,7 @@
 #include "node/cmd/quorum/signing.h"
 #include "node/cmd/quorum/summary.h"
 #include "node/cmd/quorum/tally.h"
+#include "node/cmd/rules/entry_preview.h"
 #include "store/os/file.h"
 
 /* A file on its way, and which of its records are signed now. */
@@ -313,6 +314,8 @@ static void show_chosen(const struct fc_cli *cli, const struct batch *batch,
             fc_record_print(&batch->file.records[i], ledger, stderr);
         else if (batch->chosen[i])
             fc_summary_print(&batch->file.records[i], ledger, stderr);
+        if (batch->chosen[i])
+            fc_entry_preview_record(cli, &batch->file.records[i], stderr);
     }
 }
 

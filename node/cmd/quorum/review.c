@@ -6,6 +6,7 @@
 
 #include "node/cmd/quorum/admission.h"
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/rules/takedowns.h"
 #include "node/os/clock.h"
 #include "node/state/home/applications.h"
 #include "node/state/home/cosigned.h"
@@ -237,6 +238,33 @@ enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger
         else
             item_finish(&item);
     }
+    return status;
+}
+
+/* -- new versions of blocked keys -------------------------------------------------------------- */
+
+enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               struct fc_review *review)
+{
+    const struct fc_buf none = {0};
+    struct fc_record_file file = {0};
+    struct fc_client *client = NULL;
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    enum fc_err err = fc_takedowns_of_blocked(client, ledger, &file.bytes);
+    fc_client_close(client);
+    if (err == FC_OK && file.bytes.len > 0)
+        err = fc_record_file_split(&file);
+    enum fc_exit status = err == FC_OK || err == FC_E_VERSION
+                              ? FC_EXIT_OK
+                              : fc_cli_fail(cli, err, "cannot list the blocked entries");
+    for (size_t i = 0; i < file.count && status == FC_EXIT_OK; i++) {
+        size_t before = review->count;
+        status = add_record(cli, "blocked entries", &file.records[i], &none, review);
+        if (review->count > before)
+            review->items[before].what = "takedown";
+    }
+    fc_record_file_finish(&file);
     return status;
 }
 

@@ -35,6 +35,9 @@ enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct f
 /* Renewals of certificates that expire soon (fc_expiry_soon), unless the review has one already. */
 enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger,
                               struct fc_review *review);
+/* Ordinary takedowns of new versions of blocked keys, for nodes that ignore blocks. */
+enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               struct fc_review *review);
 
 /* Recounts the signatures and marks the items that these keys have signed. */
 void fc_review_count(struct fc_review *review, const struct fc_ledger *ledger,

@@ -6,6 +6,7 @@
 #include "node/control/render/record_text.h"
 #include "node/os/terminal.h"
 #include "store/base/date.h"
+#include "store/record/rule.h"
 
 enum { COLUMNS = 80, KEY_DIGITS = 16 };
 
@@ -91,6 +92,26 @@ static void put_revocation(FILE *out, const struct fc_revocation *revocation,
     put_reason(out, revocation->reason);
 }
 
+static void put_takedown(FILE *out, const struct fc_takedown *takedown,
+                         const struct fc_ledger *ledger)
+{
+    struct fc_rule rule;
+    fc_rule_read(takedown->reason, &rule);
+    if (rule.kind == FC_RULE_SECTION || rule.kind == FC_RULE_UNKNOWN) {
+        fputs("change the federation's rules: ", out);
+        fc_terminal_put(out, takedown->reason, FC_TEXT_BYTES_MAX, false);
+        fputc('\n', out);
+        return;
+    }
+    fputs(rule.kind == FC_RULE_LIFT ? "lift the block on one entry of "
+          : rule.kind == FC_RULE_BLOCK
+              ? "take down the content, and block the key, of one entry of "
+              : "take down the content of one entry of ",
+          out);
+    put_participant(out, ledger, &takedown->participant);
+    put_reason(out, rule.reason);
+}
+
 void fc_summary_print(const struct fc_record *record, const struct fc_ledger *ledger, FILE *out)
 {
     union fc_record_any *body = calloc(1, sizeof *body);
@@ -106,9 +127,7 @@ void fc_summary_print(const struct fc_record *record, const struct fc_ledger *le
     } else if (record->type == FC_RECORD_REVOCATION) {
         put_revocation(out, &body->revocation, ledger);
     } else if (record->type == FC_RECORD_TAKEDOWN) {
-        fputs("take down the content of one entry of ", out);
-        put_participant(out, ledger, &body->takedown.participant);
-        put_reason(out, body->takedown.reason);
+        put_takedown(out, &body->takedown, ledger);
     } else {
         fprintf(out, "%s\n", fc_record_type_name(record->type));
     }

@@ -10,6 +10,7 @@
 #include "store/base/date.h"
 #include "store/base/text.h"
 #include "store/record/body.h"
+#include "store/record/rule.h"
 
 /* Where the walk puts what it meets: lines to `out`, or members to `json`. */
 struct shown {
@@ -210,6 +211,20 @@ static void show_fields(const struct shown *at, const struct fc_body *layout, co
         show_field(at, field_named(layout, *name), object);
 }
 
+/* A rule's tag is shown apart from the reason. */
+static void show_takedown(const struct shown *at, const struct fc_takedown *takedown)
+{
+    struct fc_takedown plain = *takedown;
+    struct fc_rule rule;
+    bool is_rule = fc_rule_read(takedown->reason, &rule);
+    plain.reason = rule.reason;
+    show_fields(at, fc_record_layout(FC_RECORD_TAKEDOWN), &plain);
+    if (is_rule) {
+        show_text(at, "rule", rule.statement);
+        show_uint(at, "serial", rule.serial);
+    }
+}
+
 static void show_descriptor(const struct shown *at, const struct fc_descriptor *descriptor)
 {
     show_hash(at, "participant", descriptor->participant.b);
@@ -252,7 +267,10 @@ static void show_body(const struct shown *at, const struct fc_record *record,
         FC_GOVERNED_TABLE(FC_GOVERNED_CASE)
     case FC_RECORD_CHECKPOINT:
     case FC_RECORD_HEAD:
-        show_fields(at, fc_record_layout(record->type), body);
+        if (record->type == FC_RECORD_TAKEDOWN)
+            show_takedown(at, &body->takedown);
+        else
+            show_fields(at, fc_record_layout(record->type), body);
         break;
     case FC_RECORD_DESCRIPTOR:
         show_descriptor(at, &body->descriptor);
@@ -419,6 +437,10 @@ static void governed_line(char out[FC_RECORD_LINE_BYTES], enum fc_record_type ty
     const struct fc_body *layout = fc_record_layout(type);
     const char *title = layout->title ? layout->title : fc_record_type_name(type);
     char hex[17], word[32] = "";
+    struct fc_rule rule;
+    if (type == FC_RECORD_TAKEDOWN && fc_rule_read(body->takedown.reason, &rule) &&
+        rule.kind != FC_RULE_BLOCK)
+        title = rule.kind == FC_RULE_LIFT ? "lift of a block on a key" : "rule";
     for (uint32_t i = 0; i < layout->field_count; i++) {
         const struct fc_field *field = &layout->fields[i];
         if (field->shown == FC_SHOWN_WORD)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/control/render/show.h"
+#include "node/control/rpc/withheld.h"
 #include "node/http/server/server.h"
 #include "node/http/v1/openapi.h"
 #include "node/http/v1/sources.h"
@@ -277,6 +278,9 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     metric(&out, "fedcat_index_waiting_entries", "gauge",
            "Entries not yet merged into the index, which searches scan one by one.",
            fc_replica_index_waiting(replica));
+    metric(&out, "fedcat_blocked_entries", "gauge",
+           "Entries of participants hosted on this node whose keys the governors have blocked.",
+           fc_blocked_entries(replica, fc_http_home(call)));
     network_metrics(&out, &status);
     key_metrics(&out, fc_http_home(call), replica);
     http_metrics(&out, &stats);
