@@ -90,9 +90,9 @@ enum {
     X(HEALTH, health, 40, false)                /* [] -> [membership, expects peers, STATUS] */    \
     X(KEY_PROBLEMS, key_problems, 41, false)    /* [] -> [[reason, key name, participant,          \
                                                    its name]...] */                                \
-    X(BLOCKS, blocks, 40, false)                /* [participant or nil, hosted only, skip] ->      \
+    X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] ->      \
                                                    [[block...], more] (cli/blocks.h) */            \
-    X(COVERED, covered, 41, false)              /* [participant, H(key) or nil, scan, after or     \
+    X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \
                                                    nil] -> [[ENTRY...], more] */                   \
     X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
 /* clang-format on */
