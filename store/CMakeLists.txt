@@ -72,5 +72,5 @@ set_source_files_properties(codes/codes.c PROPERTIES OBJECT_DEPENDS ${codes}
 add_folders(fc_search search)
 target_link_libraries(fc_search PUBLIC fc_store)
 
-add_folders(fc_lmdb kv/journal kv/lmdb)
+add_folders(fc_lmdb kv/journal kv/lmdb scrub)
 target_link_libraries(fc_lmdb PUBLIC fc_store PRIVATE PkgConfig::LMDB)

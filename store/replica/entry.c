@@ -107,6 +107,8 @@ enum fc_err fc_replica_entry_write(struct fc_replica *replica, struct fc_replica
     bool present = entry->state == FC_CONTENT_PRESENT, comes = present && put->frame.data;
     bool keeps = old && present && old->state == FC_CONTENT_PRESENT;
     assert(!present || comes || keeps);
+    if (old && old->state == FC_CONTENT_PRESENT && (comes || !present))
+        replica->removals.count++;
     enum fc_err err = fc_indexes_put(replica, generation, old, entry,
                                      (struct fc_index_content){put->frame, put->plain, keeps});
     if (err == FC_OK && old)
@@ -160,6 +162,7 @@ enum fc_err fc_replica_entry_delete(struct fc_replica *replica, struct fc_replic
     if (err != FC_OK)
         return err;
     struct fc_entry_key key = fc_entry_key(generation, key_hash);
+    replica->removals.count++;
     err = fc_indexes_remove(replica, generation, &old);
     if (err == FC_OK)
         err = version_del(replica, generation, &old);

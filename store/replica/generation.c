@@ -46,6 +46,7 @@ static enum fc_err is_marked(struct fc_replica *replica, const char mark[5], uin
 
 enum fc_err fc_replica_generation_drop(struct fc_replica *replica, uint32_t generation)
 {
+    replica->removals.count++;
     enum fc_err err = mark_put(replica, mark_drop, generation);
     if (err == FC_OK && generation >= FC_GENERATION_NAMED)
         err = mark_del(replica, mark_kept, generation);

@@ -7,6 +7,7 @@
 #include "store/kv/core/undo.h"
 #include "store/memo/internal.h"
 #include "store/proof/item.h"
+#include "store/replica/removals.h"
 #include "store/replica/replica.h"
 
 /* A feed's row: what is public of it and what only bounds the tables beside it. */
@@ -52,6 +53,7 @@ struct fc_replica {
     uint64_t missing; /* contents, of all feeds */
     uint64_t takedowns_local;
     uint8_t rove[36]; /* generation and H(key) of the last content wanted */
+    struct fc_removals removals;
     struct fc_load *loads;
     struct fc_readers *readers;          /* told of every commit; or NULL */
     struct fc_index *index;              /* or NULL */

@@ -20,6 +20,7 @@ static enum fc_err tidy_generation(struct fc_replica *replica, uint32_t generati
                                            FC_TABLE_TREE, FC_TABLE_ENTRY};
     uint8_t prefix[4];
     fc_put_be32(prefix, generation);
+    replica->removals.count++;
     enum fc_err err = fc_indexes_generation_tidy(replica, generation, left);
     for (unsigned i = 0; i < sizeof tables / sizeof tables[0] && err == FC_OK && *left > 0; i++)
         err = delete_range(replica->txn, tables[i], fc_span(prefix, sizeof prefix), left);

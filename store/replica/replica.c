@@ -60,6 +60,7 @@ static void ended(struct fc_replica *replica, bool committed)
         replica->state_changed = replica->ledger_changed = replica->local_changed = false;
         replica->index_forget = false;
         fc_indexes_committed(replica);
+        fc_removals_committed(&replica->removals);
         return;
     }
     replica->heads_known = replica->row_known = false;
@@ -82,6 +83,8 @@ enum fc_err fc_replica_commit(struct fc_replica *replica)
     enum fc_err err = settle_index(replica);
     if (err == FC_OK && replica->state_changed)
         err = fc_replica_state_write(replica);
+    if (err == FC_OK)
+        err = fc_removals_write(replica);
     bool noting = replica->ledger_changed || (replica->shared && !replica->ledger_noted);
     if (err == FC_OK && noting)
         err = fc_replica_ledger_note(replica);
@@ -145,7 +148,8 @@ static enum fc_err read_store(struct fc_replica *replica)
     replica->state_changed = replica->ledger_changed = true;
     replica->index_forget = !replica->index;
     replica->local_changed = true;
-    return reload(replica);
+    err = reload(replica);
+    return err == FC_OK ? fc_removals_load(replica) : err;
 }
 
 static enum fc_err initialise(struct fc_replica *replica)

@@ -74,6 +74,7 @@ static enum fc_err apply_fix(struct fc_verify *verify, const struct fc_replica_r
     struct fc_span key = fc_span(fix->key, fix->key_len);
     enum fc_table table = (enum fc_table)fix->table;
     enum fc_err err = FC_OK;
+    verify->replica->removals.count++;
     switch ((enum fc_fix_kind)fix->kind) {
     case FC_FIX_DELETE:
         err = fc_kv_del(verify->txn, table, key);

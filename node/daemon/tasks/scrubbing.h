@@ -1,4 +1,4 @@
-/* Background scrubbing of the store (store/verify/scrub.h): a check of its pages on another thread,
+/* Background scrubbing of the store (store/scrub/scrub.h): a check of its pages on another thread,
  * then one short step of the pass per event loop iteration. */
 #ifndef FC_NODE_DAEMON_TASKS_SCRUBBING_H
 #define FC_NODE_DAEMON_TASKS_SCRUBBING_H
@@ -7,7 +7,7 @@
 #include <stdatomic.h>
 
 #include "node/state/config/log.h"
-#include "store/verify/scrub.h"
+#include "store/scrub/scrub.h"
 
 struct fc_scrubbing { /* set the first two members, and zero the others */
     struct fc_replica *replica;
@@ -28,8 +28,10 @@ void fc_scrubbing_finish(struct fc_scrubbing *scrubbing); /* gives a running pas
  * Costs nothing if nothing was removed. */
 uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing);
 /* FC_E_AGAIN: not done yet. FC_OK: erased. Otherwise the pass failed, which was logged, and is not
- * repeated without a new request (fc_scrub_error_text). */
+ * repeated without a new request (fc_scrub_error_text). FC_E_MISSING: no such ticket. */
 FC_MUST_USE enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket);
+/* Both, for the control socket (`scrub` in struct fc_service). */
+FC_MUST_USE enum fc_err fc_scrubbing_answer(void *scrubbing, uint64_t *ticket);
 
 /* When the next step is due; UINT64_MAX: there is nothing to do. */
 uint64_t fc_scrubbing_due_us(const struct fc_scrubbing *scrubbing);

@@ -214,6 +214,13 @@ static enum fc_err write_chunk(struct fc_index *index, uint32_t chunk)
     return err == FC_OK ? put_state(index, chunk, &state) : err;
 }
 
+enum fc_err fc_word_prefixes_refresh(struct fc_index *index, uint32_t chunk)
+{
+    struct state state;
+    enum fc_err err = get_state(index->txn, chunk, &state);
+    return err == FC_OK && state.written ? write_chunk(index, chunk) : err;
+}
+
 /* The first document that has not been merged. */
 static enum fc_err first_waiting(struct fc_index *index, uint64_t *first)
 {

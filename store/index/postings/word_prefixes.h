@@ -27,6 +27,9 @@ FC_MUST_USE enum fc_err fc_word_prefixes_note(struct fc_index *index, uint32_t c
                                               uint32_t docs);
 /* [w] Writes a chunk's prefixes if that is now worthwhile. */
 FC_MUST_USE enum fc_err fc_word_prefixes_settle(struct fc_index *index, uint32_t chunk);
+/* [w] Writes them again, if the chunk has any, without the documents and words that were purged.
+ * Not while the index is filling. */
+FC_MUST_USE enum fc_err fc_word_prefixes_refresh(struct fc_index *index, uint32_t chunk);
 
 /* Verifies all prefixes against the words. FC_E_CORRUPT: they differ for documents that are not
  * `gone`. */

@@ -40,6 +40,11 @@ static enum fc_err sync_path(const char *path)
     return err;
 }
 
+enum fc_err fc_lmdb_sync_dir(const char *dir)
+{
+    return sync_path(dir);
+}
+
 enum fc_err fc_lmdb_make_dir(const char *path)
 {
     if (mkdir(path, 0700))

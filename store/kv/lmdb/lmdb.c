@@ -16,6 +16,7 @@
 #include "store/kv/lmdb/gate.h"
 #include "store/kv/lmdb/pages.h"
 #include "store/kv/lmdb/prefetch.h"
+#include "store/kv/lmdb/spare.h"
 #include "store/kv/lmdb/writeback.h"
 #include "store/os/path.h"
 
@@ -67,6 +68,11 @@ struct lmdb {
      * for as long as somebody reads: a reader comes and goes while a copy leaves. */
     pthread_mutex_t readers_mutex;
     struct lmdb_reader *readers;
+    void (*written)(void *ctx, enum fc_table table,
+                    struct fc_span key); /* while there is a spare */
+    void *written_ctx;
+    uint64_t number_offset; /* commit numbers go on across a switch; the library's start again */
+    bool dir_unsynced;      /* a power cut could undo the switch: nothing may be committed */
 };
 
 struct lmdb_txn {
@@ -455,7 +461,10 @@ static void close_env(struct lmdb *lmdb)
 
 static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
-    enum fc_err err = recover(lmdb, damage);
+    enum fc_err err = lmdb->dir_unsynced ? fc_lmdb_sync_dir(lmdb->dir) : FC_OK;
+    lmdb->dir_unsynced = err != FC_OK;
+    if (!err)
+        err = recover(lmdb, damage);
     if (!err)
         err = fc_lmdb_pages_check(lmdb->data, FC_LMDB_PAGES_HEAD);
     if (!err)
@@ -475,23 +484,33 @@ static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
     return FC_OK;
 }
 
-static enum fc_err reopen(struct lmdb *lmdb)
+static void suspend(struct lmdb *lmdb)
 {
-    int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0;
-    if (rc && !fc_journal_failed(lmdb->journal))
-        return translate(rc);
     shut(lmdb);
     for (struct lmdb_reader *reader = lmdb->readers; reader; reader = reader->next) {
         mdb_txn_abort(reader->at.txn);
         reader->at.txn = NULL;
     }
     close_env(lmdb);
+}
+
+static enum fc_err resume(struct lmdb *lmdb)
+{
     enum fc_err err = open_data(lmdb, NULL);
     if (err)
         close_env(lmdb);
     lmdb->must_reopen = err != FC_OK;
     open_again(lmdb);
     return err;
+}
+
+static enum fc_err reopen(struct lmdb *lmdb)
+{
+    int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0;
+    if (rc && !fc_journal_failed(lmdb->journal))
+        return translate(rc);
+    suspend(lmdb);
+    return resume(lmdb);
 }
 
 static bool is_unusable(const struct lmdb *lmdb)
@@ -706,6 +725,8 @@ static enum fc_err changed(const struct lmdb_txn *txn, const struct fc_journal_c
 {
     if (txn->lmdb->journal)
         fc_journal_change_add(&txn->lmdb->changes, change);
+    if (txn->lmdb->written)
+        txn->lmdb->written(txn->lmdb->written_ctx, (enum fc_table)change->table, change->key);
     return FC_OK;
 }
 
@@ -753,6 +774,8 @@ static enum fc_err lmdb_clear(struct fc_txn *base, enum fc_table table)
     while (txn->changes < PASS_CHANGES);
     if (txn->lmdb->journal) /* as for changes that do not fit: the commit syncs the data file */
         txn->lmdb->changes.failed = true;
+    if (txn->lmdb->written)
+        txn->lmdb->written(txn->lmdb->written_ctx, table, fc_span("", 0));
     int rc = mdb_drop(txn->txn, txn->lmdb->tables[table], 0);
     return rc ? fail(txn, rc) : FC_OK;
 }
@@ -964,7 +987,8 @@ static void lmdb_reader_end(struct fc_kv_reader *base)
 
 static uint64_t lmdb_number(const struct fc_txn *base)
 {
-    return mdb_txn_id(((const struct lmdb_txn *)base)->txn);
+    const struct lmdb_txn *txn = (const struct lmdb_txn *)base;
+    return mdb_txn_id(txn->txn) + txn->lmdb->number_offset;
 }
 
 /* the whole store */
@@ -1095,8 +1119,14 @@ static enum fc_err open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damag
     }
     if (!err)
         err = fc_lmdb_lock(lmdb->dir, &lmdb->owner);
+    bool interrupted = false; /* a rewrite was, perhaps during its switch */
+    if (!err)
+        err = fc_lmdb_flag_get(lmdb->dir, FC_LMDB_SPARE, &interrupted);
+    if (interrupted) /* if it stays, the next rewrite reports why */
+        (void)!fc_lmdb_spare_remove(lmdb->dir);
     if (!err && access(lmdb->data, F_OK))
         err = errno == ENOENT && create ? create_data(lmdb) : fc_lmdb_errno(errno);
+    lmdb->dir_unsynced = interrupted;
     return err ? err : open_data(lmdb, damage);
 }
 
@@ -1134,4 +1164,87 @@ enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv
     }
     *kv = &lmdb->base;
     return FC_OK;
+}
+
+/* the spare store */
+
+const char *fc_kv_lmdb_directory(const struct fc_kv *kv)
+{
+    assert(kv->ops == &lmdb_ops);
+    return ((const struct lmdb *)kv)->dir;
+}
+
+enum fc_err fc_kv_lmdb_spare_open(struct fc_kv *kv,
+                                  void (*written)(void *ctx, enum fc_table table,
+                                                  struct fc_span key),
+                                  void *ctx, struct fc_kv **spare)
+{
+    *spare = NULL;
+    if (kv->ops != &lmdb_ops)
+        return FC_E_ARG;
+    struct lmdb *lmdb = (struct lmdb *)kv;
+    if (lmdb->written)
+        return FC_E_LOCKED;
+    char *path = fc_path_join(lmdb->dir, FC_LMDB_SPARE);
+    const struct fc_kv_lmdb_config config = {
+        .path = path,
+        .create = true,
+        .map_bytes = lmdb->map_bytes < map_bytes_default ? lmdb->map_bytes : 0,
+        .map_bytes_max = lmdb->map_bytes_max,
+        .unsynced = (lmdb->flags & MDB_NOSYNC) != 0};
+    enum fc_err err = path ? fc_lmdb_spare_remove(lmdb->dir) : FC_E_NOMEM;
+    if (!err)
+        err = fc_kv_lmdb_open(&config, spare);
+    free(path);
+    if (err) {
+        (void)!fc_lmdb_spare_remove(lmdb->dir);
+        return err;
+    }
+    lmdb->written = written;
+    lmdb->written_ctx = ctx;
+    return FC_OK;
+}
+
+void fc_kv_lmdb_spare_discard(struct fc_kv *kv, struct fc_kv *spare)
+{
+    struct lmdb *lmdb = (struct lmdb *)kv;
+    lmdb->written = NULL;
+    fc_kv_close(spare);
+    (void)!fc_lmdb_spare_remove(lmdb->dir); /* else the next open or rewrite does */
+}
+
+static enum fc_err last_number(struct fc_kv *kv, uint64_t *number)
+{
+    struct fc_txn *txn;
+    enum fc_err err = lmdb_begin(kv, false, &txn);
+    if (err)
+        return err;
+    *number = lmdb_number(txn);
+    lmdb_abort(txn);
+    return FC_OK;
+}
+
+/* The journal goes first: its records hold removed rows, and name pages of the old file. */
+enum fc_err fc_kv_lmdb_spare_switch(struct fc_kv *kv, struct fc_kv *spare)
+{
+    struct lmdb *lmdb = (struct lmdb *)kv;
+    uint64_t number = 0, spare_number = 0;
+    assert(!lmdb->open);
+    enum fc_err err = last_number(kv, &number);
+    if (!err)
+        err = last_number(spare, &spare_number);
+    if (!err && lmdb->journal)
+        err = translate(fc_journal_settle(lmdb->journal));
+    fc_kv_close(spare);
+    if (!err) {
+        suspend(lmdb);
+        err = fc_lmdb_spare_move(lmdb->dir);
+        lmdb->dir_unsynced = !err;
+        if (!err)
+            lmdb->number_offset = number - spare_number;
+        enum fc_err resumed = resume(lmdb);
+        err = err ? err : resumed;
+    }
+    fc_kv_lmdb_spare_discard(kv, NULL);
+    return err;
 }

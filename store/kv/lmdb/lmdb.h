@@ -27,4 +27,18 @@ struct fc_kv_lmdb_config {
  * this program does not read; FC_E_CORRUPT; FC_E_FULL; FC_E_IO; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv **kv);
 
+const char *fc_kv_lmdb_directory(const struct fc_kv *kv); /* of a store that was opened above */
+
+/* For store/kv/lmdb/rewrite.h, while no transaction is open. Opens an empty spare store, and calls
+ * `written` for each later write to `kv`; an empty key stands for a whole table. FC_E_ARG: `kv` is
+ * of another backend. FC_E_LOCKED: it has a spare already. */
+FC_MUST_USE enum fc_err fc_kv_lmdb_spare_open(struct fc_kv *kv,
+                                              void (*written)(void *ctx, enum fc_table table,
+                                                              struct fc_span key),
+                                              void *ctx, struct fc_kv **spare);
+/* Both of these close the spare. The switch makes its data file that of `kv`, durably, once all
+ * readers have left; commit numbers go on as before. After an error `kv` has either file. */
+void fc_kv_lmdb_spare_discard(struct fc_kv *kv, struct fc_kv *spare);
+FC_MUST_USE enum fc_err fc_kv_lmdb_spare_switch(struct fc_kv *kv, struct fc_kv *spare);
+
 #endif

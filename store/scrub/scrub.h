@@ -4,8 +4,8 @@
  *
  * For the store's writer, while no transaction is open. An error or a crash leaves the store as it
  * was, and still in need of a pass. */
-#ifndef FC_STORE_VERIFY_SCRUB_H
-#define FC_STORE_VERIFY_SCRUB_H
+#ifndef FC_STORE_SCRUB_SCRUB_H
+#define FC_STORE_SCRUB_SCRUB_H
 
 #include "store/replica/replica.h"
 

@@ -1,0 +1,227 @@
+#include "store/kv/lmdb/rewrite.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "store/kv/lmdb/lmdb.h"
+#include "store/kv/lmdb/spare.h"
+#include "store/os/file.h"
+
+enum {
+    ROW_COST_BYTES = 64,              /* so that a step of small rows takes no longer than others */
+    CHANGED_BYTES = 64 * 1024 * 1024, /* of noted keys, beyond which a rewrite is given up */
+    RESERVE_BYTES =
+        128 * 1024 * 1024,          /* of disk space, that are left for the store's own commits */
+    BATCH_BYTES = 32 * 1024 * 1024, /* of changed rows in one transaction */
+};
+
+/* Rows up to this one have been copied. */
+struct position {
+    unsigned table; /* FC_TABLE_COUNT: all */
+    size_t key_len; /* 0: none of this table */
+    uint8_t key[FC_KV_KEY_BYTES_MAX];
+};
+
+struct fc_rewrite {
+    struct fc_kv *kv;
+    struct fc_kv *spare; /* NULL after the switch */
+    int old_file;
+    struct position at;
+    /* Copied rows that were written since: table, length of the key, key. Values are read when they
+     * are copied, so a write that was rolled back does no harm. */
+    struct fc_buf changed;
+    bool overtaken;
+};
+
+static void note_write(void *ctx, enum fc_table table, struct fc_span key)
+{
+    struct fc_rewrite *rewrite = ctx;
+    const struct position *at = &rewrite->at;
+    if (table > at->table ||
+        (table == at->table && fc_span_cmp(key, fc_span(at->key, at->key_len)) > 0))
+        return;
+    if (key.len == 0 || rewrite->changed.len > CHANGED_BYTES)
+        rewrite->overtaken = true;
+    if (rewrite->overtaken)
+        return;
+    const uint8_t front[] = {(uint8_t)table, (uint8_t)key.len};
+    fc_buf_append(&rewrite->changed, front, sizeof front);
+    fc_buf_append(&rewrite->changed, key.data, key.len);
+}
+
+enum fc_err fc_rewrite_create(struct fc_kv *kv, struct fc_rewrite **out)
+{
+    *out = NULL;
+    struct fc_rewrite *rewrite = calloc(1, sizeof *rewrite);
+    if (!rewrite)
+        return FC_E_NOMEM;
+    *rewrite = (struct fc_rewrite){.kv = kv, .old_file = -1};
+    enum fc_err err = fc_kv_lmdb_spare_open(kv, note_write, rewrite, &rewrite->spare);
+    if (!err)
+        err = fc_lmdb_spare_open_replaced(fc_kv_lmdb_directory(kv), &rewrite->old_file);
+    if (err)
+        fc_rewrite_destroy(rewrite);
+    else
+        *out = rewrite;
+    return err;
+}
+
+void fc_rewrite_destroy(struct fc_rewrite *rewrite)
+{
+    if (!rewrite)
+        return;
+    if (rewrite->spare)
+        fc_kv_lmdb_spare_discard(rewrite->kv, rewrite->spare);
+    if (rewrite->old_file >= 0)
+        close(rewrite->old_file);
+    fc_buf_finish(&rewrite->changed);
+    free(rewrite);
+}
+
+/* One transaction of the spare store. The rewrite advances only once it is committed. */
+struct batch {
+    struct fc_txn *from, *to;
+    struct fc_span changed; /* still to be copied */
+    struct position at;
+    size_t bytes; /* that may still be copied after `at` */
+};
+
+static enum fc_err copy_changed(struct batch *batch)
+{
+    enum fc_err err = FC_OK;
+    for (size_t bytes = 0; !err && batch->changed.len > 0 && bytes < BATCH_BYTES;) {
+        const uint8_t *front = batch->changed.data;
+        enum fc_table table = (enum fc_table)front[0];
+        struct fc_span key = fc_span(front + 2, front[1]), value = {0};
+        batch->changed = fc_span(key.data + key.len, batch->changed.len - 2 - key.len);
+        err = fc_kv_get(batch->from, table, key, &value);
+        if (!err)
+            err = fc_kv_put(batch->to, table, key, value);
+        else if (err == FC_E_MISSING)
+            err = fc_kv_del(batch->to, table, key);
+        err = err == FC_E_MISSING ? FC_OK : err;
+        bytes += value.len + ROW_COST_BYTES;
+    }
+    return err;
+}
+
+static enum fc_err copy_row(struct batch *batch, struct fc_span key, struct fc_span value)
+{
+    struct position *at = &batch->at;
+    size_t bytes = key.len + value.len + ROW_COST_BYTES;
+    if (fc_span_cmp(key, fc_span(at->key, at->key_len)) <= 0)
+        return FC_E_CORRUPT;
+    memcpy(at->key, key.data, key.len);
+    at->key_len = key.len;
+    batch->bytes -= bytes < batch->bytes ? bytes : batch->bytes;
+    return fc_kv_append(batch->to, (enum fc_table)at->table, key, value);
+}
+
+static enum fc_err copy_table(struct batch *batch)
+{
+    struct fc_kv_cursor *cursor;
+    struct fc_span key, value, last = fc_span(batch->at.key, batch->at.key_len);
+    enum fc_err err = fc_kv_cursor_open(batch->from, (enum fc_table)batch->at.table, &cursor);
+    if (err)
+        return err;
+    err = fc_kv_seek(cursor, last, &key, &value);
+    if (!err && fc_span_eq(key, last))
+        err = fc_kv_next(cursor, &key, &value);
+    while (!err && batch->bytes > 0) {
+        err = copy_row(batch, key, value);
+        if (!err)
+            err = fc_kv_next(cursor, &key, &value);
+    }
+    fc_kv_cursor_close(cursor);
+    if (err != FC_E_MISSING)
+        return err;
+    batch->at = (struct position){.table = batch->at.table + 1};
+    return FC_OK;
+}
+
+static enum fc_err run_batch(const struct fc_rewrite *rewrite, struct batch *batch)
+{
+    enum fc_err err = fc_kv_begin(rewrite->kv, false, &batch->from);
+    if (err)
+        return err;
+    err = fc_kv_begin(rewrite->spare, true, &batch->to);
+    if (!err) {
+        err = copy_changed(batch);
+        while (!err && batch->changed.len == 0 && batch->bytes > 0 &&
+               batch->at.table < FC_TABLE_COUNT)
+            err = copy_table(batch);
+        if (err)
+            fc_kv_abort(batch->to);
+        else
+            err = fc_kv_commit(batch->to);
+    }
+    fc_kv_abort(batch->from);
+    return err;
+}
+
+/* The copy gives way before the store itself runs out of room. */
+static enum fc_err check_disk(const struct fc_rewrite *rewrite, uint64_t bytes)
+{
+    struct fc_kv_stat stat;
+    enum fc_err err = fc_kv_stat(rewrite->kv, &stat);
+    uint64_t half = stat.used_bytes / 2;
+    uint64_t wanted = (half < RESERVE_BYTES ? half : RESERVE_BYTES) + (half < bytes ? half : bytes);
+    return !err && fc_file_free_bytes(fc_kv_lmdb_directory(rewrite->kv)) < wanted ? FC_E_FULL : err;
+}
+
+enum fc_err fc_rewrite_copy(struct fc_rewrite *rewrite, size_t bytes, bool *more)
+{
+    assert(rewrite->spare && bytes > 0);
+    struct fc_span changed = fc_buf_span(&rewrite->changed);
+    enum fc_err err = rewrite->overtaken ? FC_E_AGAIN : fc_buf_check(&rewrite->changed);
+    if (!err)
+        err = check_disk(rewrite, bytes);
+    for (bool again = true; !err && again;) {
+        struct batch batch = {.changed = changed, .at = rewrite->at, .bytes = bytes};
+        err = run_batch(rewrite, &batch);
+        if (!err) {
+            changed = batch.changed;
+            rewrite->at = batch.at;
+            again = changed.len > 0;
+        }
+        err = err == FC_E_MAP_FULL ? FC_OK : err; /* the map has grown */
+    }
+    if (!err)
+        fc_buf_clear(&rewrite->changed);
+    *more = rewrite->at.table < FC_TABLE_COUNT;
+    return err;
+}
+
+/* Damage that hides rows from a cursor must not become a sound store without them. */
+static enum fc_err compare_counts(const struct fc_rewrite *rewrite)
+{
+    struct fc_kv_stat old, copy;
+    enum fc_err err = fc_kv_stat(rewrite->kv, &old);
+    if (!err)
+        err = fc_kv_stat(rewrite->spare, &copy);
+    return !err && memcmp(old.rows, copy.rows, sizeof old.rows) != 0 ? FC_E_CORRUPT : err;
+}
+
+enum fc_err fc_rewrite_switch(struct fc_rewrite *rewrite)
+{
+    assert(rewrite->at.table == FC_TABLE_COUNT && rewrite->changed.len == 0 && !rewrite->overtaken);
+    enum fc_err err = compare_counts(rewrite);
+    if (err)
+        return err;
+    struct fc_kv *spare = rewrite->spare;
+    rewrite->spare = NULL;
+    return fc_kv_lmdb_spare_switch(rewrite->kv, spare);
+}
+
+bool fc_rewrite_release(struct fc_rewrite *rewrite, size_t bytes)
+{
+    struct stat file;
+    /* A file that still has a name is somebody's copy, made with a hard link. */
+    if (fstat(rewrite->old_file, &file) != 0 || file.st_nlink > 0)
+        return false;
+    off_t left = file.st_size > (off_t)bytes ? file.st_size - (off_t)bytes : 0;
+    return ftruncate(rewrite->old_file, left) == 0 && left > 0;
+}

@@ -1,0 +1,21 @@
+/* The files of a spare store: a second store in a subdirectory of the first, whose data file is to
+ * replace the first one's (store/kv/lmdb/rewrite.h). */
+#ifndef FC_STORE_KV_LMDB_SPARE_H
+#define FC_STORE_KV_LMDB_SPARE_H
+
+#include "store/base/bytes.h"
+
+#define FC_LMDB_SPARE "rewrite"
+
+/* In all of these, `dir` is the first store's directory. */
+
+/* Removes the spare store, if there is one. */
+FC_MUST_USE enum fc_err fc_lmdb_spare_remove(const char *dir);
+/* Opens the data file that is to be replaced. FC_E_ARG: it is a symbolic link, whose target would
+ * be left behind. */
+FC_MUST_USE enum fc_err fc_lmdb_spare_open_replaced(const char *dir, int *fd);
+/* Gives the spare data file the other's owner and mode, syncs it, and renames it over the other.
+ * Both stores are closed. After an error the old file is in place. The directory is not synced. */
+FC_MUST_USE enum fc_err fc_lmdb_spare_move(const char *dir);
+
+#endif
