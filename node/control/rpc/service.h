@@ -94,6 +94,8 @@ enum {
                                                    [[block...], more] (cli/blocks.h) */            \
     X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \
                                                    nil] -> [[ENTRY...], more] */                   \
+    X(SCRUB, scrub, 50, false)                  /* [ticket, or 0 to ask for a pass] -> [ticket,    \
+                                                   done]; a running node only begins */            \
     X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
 /* clang-format on */
 
@@ -127,6 +129,9 @@ struct fc_service {
     /* Describes the bootstrap peers and seeds; NULL unless the event loop answers. */
     void (*bootstrap_report)(const void *ctx, struct fc_json *json);
     const void *bootstrap_ctx;
+    /* Starts or polls a background pass; FC_E_AGAIN until it is done. NULL unless the node runs. */
+    enum fc_err (*scrub)(void *ctx, uint64_t *ticket);
+    void *scrub_ctx;
 };
 
 /* Writes a request around packed arguments. Appends. */

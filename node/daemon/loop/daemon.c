@@ -277,6 +277,8 @@ static int wait_ms(struct fc_daemon *d, bool more)
         deadline_us = d->tidy_us;
     }
     deadline_us = indexing_us < deadline_us ? indexing_us : deadline_us;
+    uint64_t scrubbing_us = fc_scrubbing_due_us(&d->scrubbing);
+    deadline_us = scrubbing_us < deadline_us ? scrubbing_us : deadline_us;
     uint64_t telling_us = d->front.http ? fc_changelog_writer_due_us(&d->telling) : UINT64_MAX;
     deadline_us = telling_us < deadline_us ? telling_us : deadline_us;
     deadline_us = d->untold && d->snapshot_us < deadline_us ? d->snapshot_us : deadline_us;
@@ -347,6 +349,7 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
             d->lost = true;
         }
         fc_indexing_run(&d->indexing, fc_clock_mono_us(), fc_background_job_busy(d->aside));
+        fc_scrubbing_run(&d->scrubbing, fc_clock_mono_us(), fc_background_job_busy(d->aside));
         if (d->front.http) { /* else nobody can ask */
             fc_changelog_writer_run(&d->telling, fc_clock_mono_us(),
                                     what_else(d, fc_clock_mono_us()));

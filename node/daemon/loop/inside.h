@@ -15,6 +15,7 @@
 #include "node/daemon/tasks/changelog_writer.h"
 #include "node/daemon/tasks/harvest_schedule.h"
 #include "node/daemon/tasks/indexing.h"
+#include "node/daemon/tasks/scrubbing.h"
 #include "node/daemon/tasks/thesaurus_loader.h"
 #include "node/daemon/tasks/timekeeping.h"
 #include "node/daemon/tasks/upkeep.h"
@@ -65,6 +66,7 @@ struct fc_daemon {
     struct fc_timekeeping timekeeping;
     struct fc_alerts troubles;
     struct fc_indexing indexing;
+    struct fc_scrubbing scrubbing;
     struct fc_changelog_writer telling;
     struct fc_effects effects;
     struct fc_bootstrapper boot;

@@ -295,6 +295,9 @@ static enum fc_err start(struct fc_daemon *d)
     };
     d->troubles = (struct fc_alerts){.service = &d->service, .log = &d->log};
     d->indexing = (struct fc_indexing){.replica = d->replica, .log = &d->log};
+    d->scrubbing = (struct fc_scrubbing){.replica = d->replica, .log = &d->log};
+    d->service.scrub = fc_scrubbing_answer;
+    d->service.scrub_ctx = &d->scrubbing;
     d->telling = (struct fc_changelog_writer){.replica = d->replica, .log = &d->log};
     fc_upkeep_init(&d->upkeep, &d->service, d->config, &d->log, d->service.started_ms);
     err = start_bootstrapper(d);
@@ -309,6 +312,7 @@ static void finish(struct fc_daemon *d)
     fc_front_close(&d->front);
     fc_clients_destroy(d->clients);
     fc_background_job_destroy(d->aside);
+    fc_scrubbing_finish(&d->scrubbing);
     fc_snapshots_destroy(d->snapshots);
     fc_upkeep_finish(&d->upkeep);
     fc_author_places_finish(&d->key_places);

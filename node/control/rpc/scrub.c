@@ -1,0 +1,30 @@
+/* The request that erases removed content from the store's files. */
+#include <stdio.h>
+
+#include "node/control/rpc/call.h"
+#include "store/scrub/scrub.h"
+
+enum fc_err fc_service_scrub(struct fc_call *call)
+{
+    const struct fc_service *service = call->service;
+    uint64_t ticket = fc_unpack_uint(&call->in, UINT64_MAX);
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK) {
+        return err;
+    }
+    if (service->scrub) {
+        err = service->scrub(service->scrub_ctx, &ticket);
+    } else if (fc_scrub_needed(call->replica)) {
+        err = fc_scrub_run(call->replica);
+    }
+    if (err != FC_OK && err != FC_E_AGAIN) {
+        snprintf(call->text, sizeof call->text, "%s",
+                 err == FC_E_MISSING ? "the node was restarted meanwhile"
+                                     : fc_scrub_error_text(err));
+        return err;
+    }
+    fc_pack_array(&call->body, 2);
+    fc_pack_uint(&call->body, ticket);
+    fc_pack_uint(&call->body, err == FC_OK);
+    return FC_OK;
+}

@@ -1,0 +1,147 @@
+#include "node/daemon/tasks/scrubbing.h"
+
+#include "node/os/clock.h"
+
+enum {
+    STEP_BYTES = 2 * 1024 * 1024, /* publishers wait for one step */
+    PAUSE_US = 4 * 1000,          /* a command sends several requests in a row */
+    CHECK_POLL_US = 10 * 1000,
+    WAIT_US = 200 * 1000,
+    CHECK_ROOM_BYTES = 512 * 1024 * 1024, /* the map cannot grow during the check */
+};
+
+/* The library trusts the pages it reads, so damage must be found before the pass meets it. */
+static void *check_pages(void *arg)
+{
+    struct fc_scrubbing *scrubbing = arg;
+    struct fc_kv *kv = fc_replica_kv(scrubbing->replica);
+    struct fc_kv_reader *reader = NULL;
+    struct fc_txn *txn;
+    enum fc_err err = fc_kv_reader_open(kv, &reader);
+    if (err == FC_OK) {
+        err = fc_kv_reader_begin(reader, &txn);
+    }
+    if (err == FC_OK) {
+        err = fc_kv_check(kv);
+        fc_kv_reader_end(reader);
+    }
+    fc_kv_reader_close(reader);
+    scrubbing->check_result = err;
+    scrubbing->checked = true;
+    return NULL;
+}
+
+void fc_scrubbing_finish(struct fc_scrubbing *scrubbing)
+{
+    if (scrubbing->checking) {
+        pthread_join(scrubbing->checker, NULL);
+    }
+    scrubbing->checking = false;
+    fc_scrub_destroy(scrubbing->pass);
+    scrubbing->pass = NULL;
+}
+
+static void end_pass(struct fc_scrubbing *scrubbing, enum fc_err err)
+{
+    fc_scrubbing_finish(scrubbing);
+    scrubbing->finished = scrubbing->started;
+    if (err == FC_OK) {
+        scrubbing->succeeded = scrubbing->finished;
+        return;
+    }
+    scrubbing->failure = err == FC_E_AGAIN ? FC_E_IO : err;
+    fc_log_say(scrubbing->log, FC_LOG_ERROR, "cannot erase removed content from the store: %s",
+               fc_scrub_error_text(err));
+}
+
+static enum fc_err start_pass(struct fc_scrubbing *scrubbing)
+{
+    enum fc_err err = fc_kv_reserve(fc_replica_kv(scrubbing->replica), CHECK_ROOM_BYTES);
+    if (err == FC_OK) {
+        err = fc_scrub_create(scrubbing->replica, &scrubbing->pass);
+    }
+    if (err != FC_OK) {
+        return err;
+    }
+    scrubbing->checked = false;
+    scrubbing->checking = pthread_create(&scrubbing->checker, NULL, check_pages, scrubbing) == 0;
+    return scrubbing->checking ? FC_OK : FC_E_NOMEM;
+}
+
+static enum fc_err step(struct fc_scrubbing *scrubbing, bool long_reader, uint64_t *pause_us)
+{
+    enum fc_scrub_state state;
+    if (scrubbing->checking && !scrubbing->checked) {
+        *pause_us = CHECK_POLL_US;
+        return FC_OK;
+    }
+    if (scrubbing->checking) {
+        pthread_join(scrubbing->checker, NULL);
+        scrubbing->checking = false;
+        return scrubbing->check_result;
+    }
+    enum fc_err err = fc_scrub_step(scrubbing->pass, STEP_BYTES, long_reader, &state);
+    if (err == FC_OK && state == FC_SCRUB_WAITING) {
+        *pause_us = WAIT_US;
+    } else if (err == FC_OK && state == FC_SCRUB_DONE) {
+        fc_log_say(scrubbing->log, FC_LOG_INFO, "erased removed content from the store in %.1f s",
+                   (double)(fc_clock_mono_us() - scrubbing->started_us) / 1e6);
+        end_pass(scrubbing, FC_OK);
+    }
+    return err;
+}
+
+uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing)
+{
+    /* A running pass may be past what was removed last. */
+    scrubbing->wanted = scrubbing->started + 1;
+    return scrubbing->wanted;
+}
+
+enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket)
+{
+    if (ticket > scrubbing->wanted) { /* from before a restart */
+        return FC_E_MISSING;
+    }
+    return ticket <= scrubbing->succeeded  ? FC_OK
+           : ticket <= scrubbing->finished ? scrubbing->failure
+                                           : FC_E_AGAIN;
+}
+
+uint64_t fc_scrubbing_due_us(const struct fc_scrubbing *scrubbing)
+{
+    return scrubbing->finished < scrubbing->wanted ? scrubbing->next_us : UINT64_MAX;
+}
+
+void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long_reader)
+{
+    uint64_t pause_us = PAUSE_US;
+    enum fc_err err = FC_OK;
+    if (now_us < fc_scrubbing_due_us(scrubbing)) {
+        return;
+    }
+    if (scrubbing->pass) {
+        err = step(scrubbing, long_reader, &pause_us);
+    } else if (!fc_scrub_needed(scrubbing->replica)) {
+        scrubbing->started++;
+        end_pass(scrubbing, FC_OK);
+    } else if (long_reader) { /* it pins every page that the purge would change */
+        pause_us = WAIT_US;
+    } else {
+        scrubbing->started++;
+        scrubbing->started_us = now_us;
+        err = start_pass(scrubbing);
+    }
+    if (err != FC_OK) {
+        end_pass(scrubbing, err);
+    }
+    scrubbing->next_us = fc_clock_mono_us() + pause_us;
+}
+
+enum fc_err fc_scrubbing_answer(void *scrubbing, uint64_t *ticket)
+{
+    if (*ticket == 0) {
+        *ticket = fc_scrubbing_request(scrubbing);
+    }
+    return fc_scrubbing_result(scrubbing, *ticket);
+}
