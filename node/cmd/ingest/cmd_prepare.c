@@ -221,26 +221,21 @@ static bool signed_before(const struct fc_author_key *key, const struct fc_bundl
            fc_span_eq(record.body, prepared->head_body);
 }
 
-static enum fc_err write_again(const struct fc_author_key *key, struct fc_buf *bytes)
+/* An erased counter has only the head. The prepared file has the same head, and so the same delta.
+ */
+static enum fc_err write_again(const struct fc_author_key *key, const struct fc_bundle *prepared,
+                               struct fc_buf *bytes)
 {
     const struct fc_counter_state *last = fc_counter_state(key->counter);
     struct fc_buf delta = {0};
-    enum fc_err err = fc_delta_write(last->head_record, last->ops, &delta);
-    struct fc_content *contents = calloc(last->content_count + 1, sizeof *contents);
-    if (err == FC_OK && !contents) {
-        err = FC_E_NOMEM;
-    }
+    enum fc_err err = fc_delta_write(last->head_record, prepared->ops, &delta);
+    struct fc_bundle done = {.is_signed = true,
+                             .delta = fc_buf_span(&delta),
+                             .contents = prepared->contents,
+                             .content_count = prepared->content_count};
     if (err == FC_OK) {
-        for (uint32_t i = 0; i < last->content_count; i++) {
-            contents[i] = last->contents[i];
-        }
-        struct fc_bundle done = {.is_signed = true,
-                                 .delta = fc_buf_span(&delta),
-                                 .contents = contents,
-                                 .content_count = last->content_count};
         err = fc_bundle_write(&done, bytes);
     }
-    free(contents);
     fc_buf_finish(&delta);
     return err;
 }
@@ -257,8 +252,12 @@ static enum fc_exit sign_with(struct fc_cli *cli, const struct input *input, con
     }
     enum fc_err err = fc_counter_open(key_path, &key->key.public_key, &key->counter);
     if (err == FC_OK) {
-        err = signed_before(key, prepared) ? write_again(key, &bytes)
+        err = signed_before(key, prepared) ? write_again(key, prepared, &bytes)
                                            : sign_bundle(key, prepared, &bytes);
+    }
+    /* A node prepares a version only on top of one that it has stored. */
+    if (err == FC_OK) {
+        err = fc_counter_erase_earlier(key->counter);
     }
     if (err == FC_E_COUNTER && key->counter) {
         fc_cli_warn(cli,
@@ -327,7 +326,8 @@ const struct fc_command fc_command_sign = {
     .summary = "Sign a prepared delta with a local feed key",
     .help = "Needs no node or network. The key's counter is advanced before the signature is "
             "written, so the key never signs two deltas with the same version; signing the same "
-            "file again produces the same bytes. Use fedcat show to see what would be signed.",
+            "file again produces the same bytes. The counter keeps the documents of the last "
+            "signed file only. Use fedcat show to see what would be signed.",
     .example = "fedcat sign offers.prepared --key feed.key --out offers.delta",
     .options = sign_options,
     .check = check_sign,

@@ -170,7 +170,7 @@ static enum fc_err resume(struct fc_replica *replica, const struct fc_hash *part
     if (err != FC_OK && err != FC_E_MISSING) {
         return err;
     }
-    err = submit_last(replica, last, now_ms);
+    err = fc_counter_is_erased(last) ? FC_E_COUNTER : submit_last(replica, last, now_ms);
     *resumed = err == FC_OK;
     return err;
 }
@@ -221,6 +221,7 @@ static bool is_behind(const char *path, struct fc_replica *replica, struct fc_fe
     }
     const struct fc_counter_state *last = fc_counter_state(counter);
     *out = (struct fc_feed_behind){.participant = last->participant, .last_signed = last->version};
+    bool erased = fc_counter_is_erased(last);
     fc_counter_close(counter);
     if (fc_ledger_participant(fc_replica_ledger(replica), &out->participant, &owner) == FC_OK &&
         owner.certificate->certificate.incarnation > fc_version_incarnation(out->last_signed)) {
@@ -228,6 +229,9 @@ static bool is_behind(const char *path, struct fc_replica *replica, struct fc_fe
     }
     if (fc_replica_highest_head(replica, &out->participant, &out->stored, &hash) != FC_OK) {
         out->stored = 0;
+    }
+    if (erased) {
+        return out->stored < out->last_signed;
     }
     return out->stored + 1 < out->last_signed && fc_version_seq(out->last_signed) > 1;
 }

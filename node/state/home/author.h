@@ -33,7 +33,7 @@ void fc_author_key_finish(struct fc_author_key *key);
 bool fc_author_is_ahead(const struct fc_home *home, struct fc_replica *replica);
 
 /* Calls `visit` for each feed that cannot be signed because its key here has signed versions that
- * the replica lacks. One missing version does not count: the counter has a copy of it. */
+ * the replica lacks. One missing version does not count while the counter has a copy of it. */
 struct fc_feed_behind {
     struct fc_hash participant;
     fc_version stored, last_signed;

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,13 +15,17 @@
 
 /* A file: length of what follows (4, big-endian), a canonical array [format, key, serial,
  * participant, version, head hash, head record, ops, [[H(key), salt, compressed, bytes], ...]],
- * BLAKE2b-256 of the array. Bytes after that are left from a longer predecessor. */
+ * BLAKE2b-256 of the array. Bytes after that are left from a longer predecessor. An erased delta
+ * has empty ops and no contents; no release can apply it, so none can mistake it for a whole one.
+ */
 enum {
     FORMAT = 1,
     FILE_BYTES_MAX = 16 * 1024 * 1024,
     CONTENT_FIELDS = 4,
     FIELDS = 9,
     FRONT_BYTES = 128, /* have the head's hash, and every file has them */
+    DIRECTORY_LOCK_ATTEMPTS = 2000,
+    DIRECTORY_LOCK_PAUSE_US = 5000,
 };
 
 struct fc_counter {
@@ -174,21 +179,53 @@ enum fc_err fc_counter_create(const char *key_path, const struct fc_key *key)
     return err;
 }
 
-static enum fc_err open_files(struct fc_counter *counter)
+/* An eraser locks the key's directory for the moment that it holds a counter. A signer that finds
+ * the counter locked waits for the directory, so that erasure never makes it fail. Returns the
+ * locked directory, or -1. */
+static int lock_directory(const char *path, int operation)
 {
-    for (unsigned i = 0; i < 2; i++) {
-        counter->fd[i] = open(counter->path[i], O_RDWR | O_CLOEXEC);
-        if (counter->fd[i] < 0 && errno != ENOENT) {
-            return FC_E_IO;
+    char *copy = strdup(path);
+    int fd = copy ? open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+    free(copy);
+    for (int i = 0; fd >= 0 && flock(fd, operation | LOCK_NB) != 0; i++) {
+        if (errno != EWOULDBLOCK || i == DIRECTORY_LOCK_ATTEMPTS) {
+            close(fd);
+            return -1;
+        }
+        usleep(DIRECTORY_LOCK_PAUSE_US);
+    }
+    return fd;
+}
+
+static enum fc_err lock_counter(const struct fc_counter *counter)
+{
+    if (flock(counter->fd[0], LOCK_EX | LOCK_NB) == 0) {
+        return FC_OK;
+    }
+    return errno == EWOULDBLOCK ? FC_E_LOCKED : FC_E_IO;
+}
+
+static enum fc_err open_files(struct fc_counter *counter, bool erasing)
+{
+    counter->fd[0] = open(counter->path[0], O_RDWR | O_CLOEXEC);
+    if (counter->fd[0] < 0) {
+        /* made with the key: without it, this is a copy of the key */
+        return errno == ENOENT ? FC_E_COUNTER : FC_E_IO;
+    }
+    enum fc_err err = lock_counter(counter);
+    if (err == FC_E_LOCKED && !erasing) {
+        int directory = lock_directory(counter->path[0], LOCK_SH);
+        err = lock_counter(counter);
+        if (directory >= 0) {
+            close(directory);
         }
     }
-    if (counter->fd[0] < 0) {
-        return FC_E_COUNTER; /* made with the key: without it, this is a copy of the key */
+    if (err != FC_OK) {
+        return err;
     }
-    if (flock(counter->fd[0], LOCK_EX | LOCK_NB) != 0) {
-        return errno == EWOULDBLOCK ? FC_E_LOCKED : FC_E_IO;
-    }
-    return FC_OK;
+    /* Only now: the previous holder of the lock may have created it. */
+    counter->fd[1] = open(counter->path[1], O_RDWR | O_CLOEXEC);
+    return counter->fd[1] >= 0 || errno == ENOENT ? FC_OK : FC_E_IO;
 }
 
 /* The state with what it points into, in place of the one before. */
@@ -288,21 +325,50 @@ enum fc_err fc_counter_open(const char *key_path, const struct fc_key *key, stru
     return fc_counter_open_after(key_path, key, NULL, out);
 }
 
-enum fc_err fc_counter_open_after(const char *key_path, const struct fc_key *key,
-                                  const struct fc_hash *stored, struct fc_counter **out)
+/* The key of the first file that is whole. If there is none, loading fails as it should. */
+static enum fc_err learn_key(struct fc_counter *counter)
+{
+    enum fc_err err = FC_E_FORMAT;
+    for (unsigned i = 0; i < 2 && err == FC_E_FORMAT && counter->fd[i] >= 0; i++) {
+        struct fc_buf bytes = {0};
+        struct fc_content *contents = NULL;
+        struct fc_counter_state state;
+        struct fc_unpack in;
+        err = read_written(counter->fd[i], &bytes);
+        if (err == FC_OK) {
+            fc_unpack_init(&in, body_of(fc_buf_span(&bytes)));
+            fc_unpack_array(&in, FIELDS, FIELDS);
+            fc_unpack_uint(&in, UINT64_MAX);
+            fc_unpack_fixed(&in, counter->key.b, sizeof counter->key.b);
+            err = fc_counter_parse(fc_buf_span(&bytes), &counter->key, &state, &contents);
+        }
+        free(contents);
+        fc_buf_finish(&bytes);
+    }
+    return err == FC_E_FORMAT ? FC_OK : err;
+}
+
+/* `key` is NULL for an eraser, which takes the key from the files. */
+static enum fc_err open_counter(const char *key_path, const struct fc_key *key,
+                                const struct fc_hash *stored, struct fc_counter **out)
 {
     *out = NULL;
     struct fc_counter *counter = calloc(1, sizeof *counter);
     if (!counter) {
         return FC_E_NOMEM;
     }
-    counter->key = *key;
+    if (key) {
+        counter->key = *key;
+    }
     counter->fd[0] = counter->fd[1] = -1;
     counter->path[0] = counter_path(key_path, 0);
     counter->path[1] = counter_path(key_path, 1);
     enum fc_err err = counter->path[0] && counter->path[1] ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK) {
-        err = open_files(counter);
+        err = open_files(counter, !key);
+    }
+    if (err == FC_OK && !key) {
+        err = learn_key(counter);
     }
     if (err == FC_OK) {
         err = load(counter, stored);
@@ -333,6 +399,12 @@ bool fc_counter_peek(const char *key_path, const struct fc_key *key, struct fc_c
         }
     }
     return found;
+}
+
+enum fc_err fc_counter_open_after(const char *key_path, const struct fc_key *key,
+                                  const struct fc_hash *stored, struct fc_counter **out)
+{
+    return open_counter(key_path, key, stored, out);
 }
 
 void fc_counter_close(struct fc_counter *counter)
@@ -376,7 +448,8 @@ static enum fc_err check(const struct fc_counter *counter, const struct fc_head 
 }
 
 /* In place and never shorter, so that the sync has only data to write. */
-static enum fc_err write_synced(struct fc_counter *counter, unsigned which, struct fc_span bytes)
+static enum fc_err write_synced(struct fc_counter *counter, unsigned which, off_t offset,
+                                struct fc_span bytes)
 {
     bool fresh = counter->fd[which] < 0;
     if (fresh) {
@@ -385,7 +458,7 @@ static enum fc_err write_synced(struct fc_counter *counter, unsigned which, stru
             return fc_file_error(errno);
         }
     }
-    if (lseek(counter->fd[which], 0, SEEK_SET) != 0) {
+    if (lseek(counter->fd[which], offset, SEEK_SET) != offset) {
         return FC_E_IO;
     }
     enum fc_err err = fc_file_write_all(counter->fd[which], bytes);
@@ -433,7 +506,7 @@ enum fc_err fc_counter_advance(struct fc_counter *counter, struct fc_span head_r
         err = parse_body(body_of(fc_buf_span(&bytes)), &counter->key, &check, &parsed);
     }
     if (err == FC_OK) {
-        err = write_synced(counter, which, fc_buf_span(&bytes));
+        err = write_synced(counter, which, 0, fc_buf_span(&bytes));
     }
     if (err != FC_OK) {
         fc_buf_finish(&bytes);
@@ -442,4 +515,108 @@ enum fc_err fc_counter_advance(struct fc_counter *counter, struct fc_span head_r
     }
     take(counter, which, &check, &bytes, parsed);
     return FC_OK;
+}
+
+bool fc_counter_is_erased(const struct fc_counter_state *state)
+{
+    return state->serial > 0 && state->ops.len == 0;
+}
+
+static bool is_longer(int fd, size_t len)
+{
+    struct stat status;
+    return fd >= 0 && (fstat(fd, &status) != 0 || status.st_size > (off_t)len);
+}
+
+static enum fc_err truncate_synced(int fd, size_t len)
+{
+    return fd < 0 || (ftruncate(fd, (off_t)len) == 0 && fdatasync(fd) == 0) ? FC_OK
+                                                                            : fc_file_error(errno);
+}
+
+/* The current file is synced before the other is emptied: its writer may have been killed before
+ * its own sync. */
+static enum fc_err erase_earlier(struct fc_counter *counter, bool *changed)
+{
+    int current = counter->fd[counter->current], other = counter->fd[1 - counter->current];
+    if (counter->bytes.len == 0) {
+        return FC_E_ARG; /* fc_counter_open_after did not read the file */
+    }
+    if (!is_longer(current, counter->bytes.len) && !is_longer(other, 0)) {
+        return FC_OK;
+    }
+    *changed = true;
+    enum fc_err err = truncate_synced(current, counter->bytes.len);
+    return err == FC_OK ? truncate_synced(other, 0) : err;
+}
+
+enum fc_err fc_counter_erase_earlier(struct fc_counter *counter)
+{
+    bool changed = false;
+    return erase_earlier(counter, &changed);
+}
+
+/* Writes the state without its delta into the empty file, then empties the current one. The front
+ * goes last, because load() trusts a front that names a stored head. */
+static enum fc_err erase_last(struct fc_counter *counter)
+{
+    struct fc_counter_state next = counter->state;
+    struct fc_buf bytes = {0};
+    unsigned which = 1 - counter->current;
+    next.serial++;
+    next.ops = fc_span_str("");
+    next.content_count = 0;
+    write_state(&counter->key, &next, &bytes);
+    enum fc_err err = fc_buf_check(&bytes);
+    if (err == FC_OK) {
+        err = write_synced(counter, which, FRONT_BYTES,
+                           fc_span(bytes.data + FRONT_BYTES, bytes.len - FRONT_BYTES));
+    }
+    if (err == FC_OK) {
+        err = write_synced(counter, which, 0, fc_span(bytes.data, FRONT_BYTES));
+    }
+    fc_buf_finish(&bytes);
+    return err == FC_OK ? truncate_synced(counter->fd[counter->current], 0) : err;
+}
+
+/* Opens the counter for a moment, during which signers wait. `result` NULL: changes nothing. */
+static enum fc_err visit(const char *key_path, const struct fc_hash *stored,
+                         struct fc_counter_state *last, struct fc_counter_erasure *result)
+{
+    struct fc_counter *counter = NULL;
+    int directory = lock_directory(key_path, LOCK_EX);
+    enum fc_err err = open_counter(key_path, NULL, NULL, &counter);
+    if (err == FC_OK) {
+        const struct fc_counter_state *state = &counter->state;
+        *last = (struct fc_counter_state){.serial = state->serial,
+                                          .participant = state->participant,
+                                          .version = state->version,
+                                          .head_hash = state->head_hash};
+    }
+    if (err == FC_OK && result) {
+        *result = (struct fc_counter_erasure){.has_contents = counter->state.content_count > 0};
+        err = erase_earlier(counter, &result->changed);
+        if (err == FC_OK && result->has_contents && stored &&
+            fc_hash_eq(stored, &last->head_hash)) {
+            err = erase_last(counter);
+            *result = (struct fc_counter_erasure){.changed = true};
+        }
+    }
+    fc_counter_close(counter);
+    if (directory >= 0) {
+        close(directory);
+    }
+    return err;
+}
+
+enum fc_err fc_counter_read_last(const char *key_path, struct fc_counter_state *last)
+{
+    return visit(key_path, NULL, last, NULL);
+}
+
+enum fc_err fc_counter_erase(const char *key_path, const struct fc_hash *stored,
+                             struct fc_counter_erasure *result)
+{
+    struct fc_counter_state last;
+    return visit(key_path, stored, &last, result);
 }

@@ -3,7 +3,8 @@
  *
  * Two files, KEY.count0 and KEY.count1, are written in turn, whole, with a serial number and a
  * hash: a write that was cut off leaves the other one. Each holds the last delta in full, so that
- * a crash between signing and committing loses nothing: what was signed is submitted again. */
+ * a crash between signing and committing loses nothing: what was signed is submitted again.
+ * Erasure drops the delta once the store has it, and keeps the version and the head. */
 #ifndef FC_NODE_STATE_HOME_COUNTER_H
 #define FC_NODE_STATE_HOME_COUNTER_H
 
@@ -42,6 +43,24 @@ const struct fc_counter_state *fc_counter_state(const struct fc_counter *counter
 FC_MUST_USE enum fc_err fc_counter_advance(struct fc_counter *counter, struct fc_span head_record,
                                            struct fc_span ops, const struct fc_content *contents,
                                            uint32_t count);
+
+/* Erases every delta but the last from the files. Not after fc_counter_open_after (FC_E_ARG).
+ * FC_E_IO. */
+FC_MUST_USE enum fc_err fc_counter_erase_earlier(struct fc_counter *counter);
+/* Whether the last delta was erased, so that it cannot be submitted again from here. */
+bool fc_counter_is_erased(const struct fc_counter_state *state);
+
+/* These two need no key file, and a signer waits for them instead of failing. Errors of
+ * fc_counter_open. The first reads the state without its head record and delta. */
+FC_MUST_USE enum fc_err fc_counter_read_last(const char *key_path, struct fc_counter_state *last);
+struct fc_counter_erasure {
+    bool changed;
+    bool has_contents; /* the last delta is still there, with documents */
+};
+/* Erases the earlier deltas, and also the last one if its head is `stored` (may be NULL): a head
+ * that is durable in the store or can never be applied. A crash at any point keeps the version. */
+FC_MUST_USE enum fc_err fc_counter_erase(const char *key_path, const struct fc_hash *stored,
+                                         struct fc_counter_erasure *result);
 
 /* The bytes of one file, checked whole; spans point into them. `*contents` are the state's, from
  * the heap: free them, also after a failure. FC_E_FORMAT, FC_E_NOMEM. */
