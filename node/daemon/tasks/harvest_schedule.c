@@ -3,14 +3,13 @@
 #include <inttypes.h>
 #include <pthread.h>
 #include <signal.h>
-#include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
 #include <sys/wait.h>
 #include <time.h>
 
 #include "node/os/clock.h"
+#include "node/os/spawn_self.h"
 #include "node/state/sources/source.h"
 #include "store/base/quick_hash.h"
 
@@ -21,7 +20,6 @@ enum {
     LISTING_SHARE = 50,       /* listing all sources takes at most 1/N of the time */
     LISTING_PAUSE_MS = 30000, /* but the pause is no longer than this */
     PATIENCE_MS = 5000,
-    LAZY = 10, /* nice value */
 };
 
 struct running {
@@ -51,34 +49,9 @@ struct fc_harvests {
 
 static pid_t start(const struct fc_harvests *harvests, const char *name)
 {
-    extern char **environ;
     const char *const arguments[] = {
         "fedcat", "source", "run", name, "--home", harvests->home->path, "--quiet", NULL};
-    posix_spawn_file_actions_t files;
-    posix_spawnattr_t attributes;
-    sigset_t none;
-    pid_t pid = 0;
-    sigemptyset(&none);
-    if (posix_spawn_file_actions_init(&files) != 0)
-        return 0;
-    if (posix_spawnattr_init(&attributes) != 0) {
-        posix_spawn_file_actions_destroy(&files);
-        return 0;
-    }
-    bool good =
-        posix_spawn_file_actions_addopen(&files, 0, "/dev/null", 0, 0) == 0 &&
-        posix_spawn_file_actions_addopen(&files, 1, "/dev/null", 1, 0) == 0 &&
-        posix_spawn_file_actions_adddup2(&files, 1, 2) == 0 && /* the output is in the report */
-        posix_spawn_file_actions_addclosefrom_np(&files, 3) == 0 &&
-        posix_spawnattr_setsigmask(&attributes, &none) == 0 &&
-        posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK) == 0 &&
-        posix_spawn(&pid, "/proc/self/exe", &files, &attributes,
-                    (char *const *)(uintptr_t)arguments, environ) == 0;
-    posix_spawn_file_actions_destroy(&files);
-    posix_spawnattr_destroy(&attributes);
-    if (good)
-        (void)setpriority(PRIO_PROCESS, (id_t)pid, LAZY);
-    return good ? pid : 0;
+    return fc_spawn_self(arguments); /* its output is in the report */
 }
 
 static void warn_of_access(const struct fc_harvests *harvests, const struct fc_source *source)

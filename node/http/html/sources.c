@@ -109,7 +109,8 @@ static void put_report(struct fc_page *page, const struct fc_source *source)
         const struct fc_json_value *values = fc_json_get(last, "values");
         put_list(page, "source.left_out", failed, "entry");
         put_list(page, "source.values", values, "file");
-        if (fc_json_count(failed) + fc_json_count(values) == 0 && !source->text[0])
+        if (fc_json_count(failed) + fc_json_count(values) == 0 && !source->text[0] &&
+            !fc_json_get(last, "details_erased"))
             fc_markup(&page->main, page->words, "<p>{source.well}</p>\n");
     }
     fc_json_free(report);

@@ -59,6 +59,7 @@ enum fc_err fc_config_default(struct fc_config **out)
     }
     config->log = (struct fc_config_log){FC_LOG_TEXT, FC_LOG_INFO};
     config->checkpoint_seconds = 600;
+    config->erase_within_seconds = FC_CONFIG_ERASE_WITHIN_SECONDS;
     config->http.threads = 2;
     config->http.connections_max = 1024;
     config->http.request_seconds = 30;

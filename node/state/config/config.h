@@ -44,6 +44,8 @@ struct fc_config_bootstrap { /* in addition to those of bootstrap.json */
     char **seeds; /* node/state/config/seed_address.h */
     uint32_t seeds_count;
 };
+enum { FC_CONFIG_ERASE_WITHIN_SECONDS = 24 * 60 * 60 }; /* the default */
+
 struct fc_config {
     char **listen; /* endpoints to bind; none: the node only dials out */
     uint32_t listen_count;
@@ -60,10 +62,11 @@ struct fc_config {
     struct fc_config_bootstrap bootstrap;
     struct fc_config_log log;
     struct fc_config_http http;
-    uint32_t checkpoint_seconds; /* between signed checkpoints, at least; 0: none */
-    uint32_t peers_max;          /* 0: the default */
-    uint32_t dial_only_max;      /* 0: the default */
-    char **hubs;                 /* to stay linked to: see fc_core_set_hubs */
+    uint32_t erase_within_seconds; /* how long deleted text may stay on the disk */
+    uint32_t checkpoint_seconds;   /* between signed checkpoints, at least; 0: none */
+    uint32_t peers_max;            /* 0: the default */
+    uint32_t dial_only_max;        /* 0: the default */
+    char **hubs;                   /* to stay linked to: see fc_core_set_hubs */
     uint32_t hubs_count;
 };
 

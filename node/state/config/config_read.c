@@ -56,6 +56,7 @@ static const struct field fields[] = {
     {"credential_roots", AS(TEXT, credential_roots), .max = PATH_BYTES_MAX},
     {"thesauri", LIST_IN(thesauri), .max = THESAURI_MAX, .form = &fc_config_form_thesaurus},
     {"checkpoint_seconds", AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
+    {"erase_within", AS(SECONDS, erase_within_seconds), .min = 2, .max = UINT32_MAX},
     {"peers_max", AS(COUNT, peers_max), .max = UINT32_MAX},
     {"dial_only_max", AS(COUNT, dial_only_max), .max = FC_LINKS_MAX - FC_LINKS_MAX / 8},
     {"hubs", LIST_IN(hubs), .max = FC_VIEW_NAMED_MAX, .form = &fc_config_form_hub},
@@ -192,6 +193,10 @@ static enum fc_err read_number(struct reader *reader, const struct fc_yaml_node 
     if (value > field->max) {
         return fail(reader, node->line, "%s must be at most %" PRIu32 ", not '%s'", field->name,
                     field->max, show(node).text);
+    }
+    if (value < field->min) {
+        return fail(reader, node->line, "%s must be at least %" PRIu32 ", not '%s'", field->name,
+                    field->min, show(node).text);
     }
     if (value != 0 || !field->unset_at_0) {
         *out = (uint32_t)value;

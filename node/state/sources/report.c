@@ -1,6 +1,7 @@
 /* Harvest reports of a source: the latest with all its errors, earlier ones with counts only. */
 #include <stdlib.h>
 
+#include "node/os/directory.h"
 #include "node/state/sources/source.h"
 #include "store/os/file.h"
 
@@ -14,12 +15,15 @@ enum fc_err fc_source_report(const struct fc_home *home, const char *name, struc
     return err;
 }
 
-/* Writes a harvest's counts without its lists. */
-static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *harvest)
+/* Writes a harvest's counts without its lists. With `erased`, the lists are written empty, and
+ * `*erased` is set if one of them had items. */
+static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *harvest,
+                              bool *erased)
 {
     const struct fc_json_value *value;
     const char *key;
     void *cursor = NULL;
+    bool had_items = false;
     enum fc_err err = FC_OK;
     fc_json_object(json, NULL);
     while (err == FC_OK && (key = fc_json_next(harvest, &cursor, &value))) {
@@ -27,8 +31,16 @@ static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *
         if (fc_json_kind(value) != FC_JSON_ARRAY) {
             err = fc_json_dump(value, &text);
             fc_json_made(json, key, fc_buf_span(&text));
+        } else if (erased) {
+            had_items = had_items || fc_json_count(value) > 0;
+            fc_json_array(json, key);
+            fc_json_end(json);
         }
         fc_buf_finish(&text);
+    }
+    if (had_items) {
+        *erased = true;
+        fc_json_bool(json, "details_erased", true);
     }
     fc_json_end(json);
     return err;
@@ -51,7 +63,7 @@ enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
     fc_json_array(json, "harvests");
     fc_json_made(json, NULL, harvest);
     for (size_t i = 0; i < fc_json_count(list) && i < FC_SOURCE_REPORTS - 1 && err == FC_OK; i++)
-        err = put_counts(json, fc_json_at(list, i));
+        err = put_counts(json, fc_json_at(list, i), NULL);
     fc_json_end(json);
     fc_json_end(json);
     if (err == FC_OK)
@@ -62,6 +74,47 @@ enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
     fc_json_destroy(json);
     fc_buf_finish(&before);
     fc_buf_finish(&after);
+    free(path);
+    return err;
+}
+
+static enum fc_err write_erased(const char *path, const struct fc_json_value *list, bool *changed)
+{
+    struct fc_buf text = {0};
+    struct fc_json *json = fc_json_create();
+    enum fc_err err = FC_OK;
+    fc_json_object(json, NULL);
+    fc_json_array(json, "harvests");
+    for (size_t i = 0; i < fc_json_count(list) && err == FC_OK; i++)
+        err = put_counts(json, fc_json_at(list, i), changed);
+    fc_json_end(json);
+    fc_json_end(json);
+    if (err == FC_OK && *changed)
+        err = fc_json_write(json, &text);
+    if (err == FC_OK && *changed)
+        err = fc_file_write(path, fc_buf_span(&text), 0600, false);
+    fc_json_destroy(json);
+    fc_buf_finish(&text);
+    return err;
+}
+
+enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name, bool *changed)
+{
+    struct fc_buf text = {0};
+    struct fc_json_value *value = NULL;
+    char *path = fc_source_path(home, name, "report.json");
+    enum fc_err err = path ? fc_source_report(home, name, &text) : FC_E_NOMEM;
+    *changed = false;
+    if (err == FC_OK)
+        err = fc_json_parse(fc_buf_span(&text), &value, NULL);
+    if (err == FC_OK) {
+        err = write_erased(path, fc_json_get(value, "harvests"), changed);
+    } else if (err == FC_E_JSON || err == FC_E_BOUND) {
+        *changed = true;
+        err = fc_directory_remove(path);
+    }
+    fc_json_free(value);
+    fc_buf_finish(&text);
     free(path);
     return err;
 }

@@ -130,6 +130,10 @@ void fc_source_json(struct fc_json *json, const char *key, const struct fc_sourc
 /* Prepends a harvest (one JSON object) to the report. */
 FC_MUST_USE enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
                                              struct fc_span harvest);
+/* Empties the lists in the report, which quote keys and values, and marks them with
+ * "details_erased". An unreadable report is deleted. FC_E_MISSING: there is no report. */
+FC_MUST_USE enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name,
+                                               bool *changed);
 /* Appends the report: {"harvests": [...]}. FC_E_MISSING: not harvested yet. */
 FC_MUST_USE enum fc_err fc_source_report(const struct fc_home *home, const char *name,
                                          struct fc_buf *out);

@@ -1,0 +1,147 @@
+#include "node/state/erasure/erasure.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/os/terminal.h"
+#include "node/state/config/config.h"
+#include "store/base/append.h"
+#include "store/base/date.h"
+#include "store/os/file.h"
+
+enum { STATE_BYTES = 16 * 1024 };
+static const char state_file[] = "erasure.json";
+
+static uint64_t number_of(const struct fc_json_value *value, const char *key)
+{
+    uint64_t number = 0;
+    return fc_json_get_uint(value, key, &number) == FC_OK ? number : 0;
+}
+
+void fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure)
+{
+    struct fc_buf text = {0};
+    struct fc_json_value *value = NULL;
+    char *path = fc_home_path(home, state_file);
+    *erasure = (struct fc_erasure){0};
+    if (path && fc_file_read(path, STATE_BYTES, &text) == FC_OK &&
+        fc_json_parse(fc_buf_span(&text), &value, NULL) == FC_OK) {
+        const char *problem = fc_json_get_text(value, "problem");
+        erasure->since_ms = number_of(value, "since_ms");
+        erasure->last_pass_ms = number_of(value, "last_pass_ms");
+        erasure->attempt_ms = number_of(value, "attempt_ms");
+        erasure->failures = number_of(value, "failures");
+        snprintf(erasure->problem, sizeof erasure->problem, "%s", problem ? problem : "");
+    }
+    fc_json_free(value);
+    fc_buf_finish(&text);
+    free(path);
+}
+
+enum fc_err fc_erasure_write(const struct fc_home *home, const struct fc_erasure *erasure)
+{
+    struct fc_buf text = {0};
+    struct fc_json *json = fc_json_create();
+    char *path = fc_home_path(home, state_file);
+    fc_json_object(json, NULL);
+    fc_json_uint(json, "since_ms", erasure->since_ms);
+    fc_json_uint(json, "last_pass_ms", erasure->last_pass_ms);
+    fc_json_uint(json, "attempt_ms", erasure->attempt_ms);
+    fc_json_uint(json, "failures", erasure->failures);
+    fc_json_text(json, "problem", erasure->problem);
+    fc_json_end(json);
+    enum fc_err err = path ? fc_json_write(json, &text) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_buf_span(&text), 0600, false);
+    fc_json_destroy(json);
+    fc_buf_finish(&text);
+    free(path);
+    return err;
+}
+
+uint64_t fc_erasure_within_ms(const struct fc_home *home)
+{
+    struct fc_config *config = NULL;
+    char fault[300];
+    bool loaded = fc_config_load(home, &config, fault, sizeof fault) == FC_OK;
+    uint64_t seconds = loaded ? config->erase_within_seconds : FC_CONFIG_ERASE_WITHIN_SECONDS;
+    fc_config_free(config);
+    return seconds * 1000;
+}
+
+/* Text deleted after this time may still be on the disk. */
+static uint64_t clean_ms(const struct fc_erasure *erasure)
+{
+    return erasure->last_pass_ms ? erasure->last_pass_ms : erasure->since_ms;
+}
+
+/* A time in the future was written while the clock was ahead, and must not delay the pass. */
+bool fc_erasure_is_due(const struct fc_erasure *erasure, uint64_t within_ms, uint64_t now_ms)
+{
+    uint64_t from_ms = clean_ms(erasure);
+    return erasure->problem[0] || from_ms > now_ms || now_ms - from_ms >= within_ms / 2;
+}
+
+bool fc_erasure_is_overdue(const struct fc_erasure *erasure, uint64_t within_ms, uint64_t now_ms)
+{
+    uint64_t from_ms = clean_ms(erasure);
+    return from_ms > 0 && from_ms < now_ms && now_ms - from_ms > within_ms;
+}
+
+void fc_erasure_print(const struct fc_home *home, uint64_t now_ms)
+{
+    struct fc_erasure erasure;
+    char date[FC_DATE_TEXT_BYTES];
+    fc_erasure_read(home, &erasure);
+    bool overdue = fc_erasure_is_overdue(&erasure, fc_erasure_within_ms(home), now_ms);
+    printf("erasure     %s", overdue ? "OVERDUE (run fedcat erase); " : "");
+    if (erasure.last_pass_ms)
+        printf("last complete pass %s\n", fc_date_text(erasure.last_pass_ms, date));
+    else
+        puts("no complete pass yet");
+    if (erasure.problem[0]) {
+        printf("            not erased: ");
+        fc_terminal_put(stdout, fc_span_str(erasure.problem), sizeof erasure.problem, false);
+        puts("");
+    }
+}
+
+void fc_erasure_json(struct fc_json *json, const struct fc_home *home, uint64_t now_ms)
+{
+    struct fc_erasure erasure;
+    uint64_t within_ms = fc_erasure_within_ms(home);
+    fc_erasure_read(home, &erasure);
+    fc_json_object(json, "erasure");
+    if (erasure.last_pass_ms)
+        fc_json_time(json, "last_pass", erasure.last_pass_ms);
+    else
+        fc_json_null(json, "last_pass");
+    fc_json_uint(json, "within_seconds", within_ms / 1000);
+    fc_json_bool(json, "overdue", fc_erasure_is_overdue(&erasure, within_ms, now_ms));
+    fc_json_text(json, "problem", erasure.problem[0] ? erasure.problem : NULL);
+    fc_json_end(json);
+}
+
+static void put_metric(struct fc_buf *out, const char *name, const char *type, const char *help,
+                       uint64_t value)
+{
+    char text[400];
+    snprintf(text, sizeof text, "# HELP %s %s\n# TYPE %s %s\n%s %" PRIu64 "\n", name, help, name,
+             type, name, value);
+    fc_buf_text(out, text);
+}
+
+void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_buf *out)
+{
+    struct fc_erasure erasure;
+    fc_erasure_read(home, &erasure);
+    put_metric(out, "fedcat_erasure_last_success_timestamp_seconds", "gauge",
+               "When the last complete erasure pass began; 0 if never.",
+               erasure.last_pass_ms / 1000);
+    put_metric(out, "fedcat_erasure_overdue", "gauge",
+               "1 if no erasure pass was completed within erase_within.",
+               fc_erasure_is_overdue(&erasure, fc_erasure_within_ms(home), now_ms));
+    put_metric(out, "fedcat_erasure_failures_total", "counter",
+               "Erasure passes that left something unerased.", erasure.failures);
+}

@@ -1,0 +1,38 @@
+/* The erasure schedule of a node, kept in HOME/erasure.json so that it survives restarts.
+ *
+ * A pass (fedcat erase) removes all text that was deleted or withheld before it began. The next one
+ * is due after half of the configured time, which leaves the other half for retries. */
+#ifndef FC_NODE_STATE_ERASURE_ERASURE_H
+#define FC_NODE_STATE_ERASURE_ERASURE_H
+
+#include "node/state/home/home.h"
+#include "store/json/json.h"
+
+struct fc_erasure {
+    uint64_t since_ms;     /* when the schedule began; 0: it has not */
+    uint64_t last_pass_ms; /* when the last complete pass began; 0: never */
+    uint64_t attempt_ms;   /* when the last pass began, complete or not */
+    uint64_t failures;     /* incomplete passes, in total */
+    char problem[600];     /* the first thing that the last pass left; empty if it was complete */
+};
+
+/* A missing or damaged file reads as all zero. */
+void fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure);
+/* File errors. */
+FC_MUST_USE enum fc_err fc_erasure_write(const struct fc_home *home,
+                                         const struct fc_erasure *erasure);
+
+/* The configured `erase_within`, or the default if the configuration cannot be read. */
+uint64_t fc_erasure_within_ms(const struct fc_home *home);
+bool fc_erasure_is_due(const struct fc_erasure *erasure, uint64_t within_ms, uint64_t now_ms);
+/* Whether text may have stayed on the disk for longer than `within_ms`. */
+bool fc_erasure_is_overdue(const struct fc_erasure *erasure, uint64_t within_ms, uint64_t now_ms);
+
+/* The "erasure" line of fedcat status. */
+void fc_erasure_print(const struct fc_home *home, uint64_t now_ms);
+/* Adds the member "erasure" to an open object. */
+void fc_erasure_json(struct fc_json *json, const struct fc_home *home, uint64_t now_ms);
+/* Appends the fedcat_erasure_ metrics in the Prometheus text format. */
+void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_buf *out);
+
+#endif
