@@ -12,6 +12,7 @@
 #include "node/control/render/show.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
+#include "node/state/erasure/erasure.h"
 #include "node/state/home/expiry.h"
 #include "store/base/date.h"
 
@@ -268,6 +269,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_show_status_members(json, &status);
         fc_status_bootstrap_json(json, bootstrap);
         fc_status_hubs_json(json, &hubs);
+        fc_erasure_json(json, &cli->home, status.now_ms);
         fc_status_blocks_json(json, client);
         fc_key_report_json(json, fc_buf_span(&input->keys));
         fc_json_end(json);
@@ -276,6 +278,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
     status_text(cli, &status, bootstrap);
     fc_key_report_print(fc_buf_span(&input->keys));
     fc_status_hubs_print(&hubs);
+    fc_erasure_print(&cli->home, status.now_ms);
     fc_status_blocks_print(client);
     return FC_EXIT_OK;
 }

@@ -32,6 +32,7 @@
     ROW(convert)                                                                                   \
     ROW(verify)                                                                                    \
     ROW(reindex)                                                                                   \
+    ROW(erase)                                                                                     \
     ROW(backup)                                                                                    \
     ROW(restore)                                                                                   \
     ROW(prepare)                                                                                   \

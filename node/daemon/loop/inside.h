@@ -13,6 +13,7 @@
 #include "node/daemon/tasks/alerts.h"
 #include "node/daemon/tasks/bootstrap_report.h"
 #include "node/daemon/tasks/changelog_writer.h"
+#include "node/daemon/tasks/erasure_schedule.h"
 #include "node/daemon/tasks/harvest_schedule.h"
 #include "node/daemon/tasks/indexing.h"
 #include "node/daemon/tasks/scrubbing.h"
@@ -66,6 +67,7 @@ struct fc_daemon {
     struct fc_timekeeping timekeeping;
     struct fc_alerts troubles;
     struct fc_indexing indexing;
+    struct fc_erasure_schedule erasure;
     struct fc_scrubbing scrubbing;
     struct fc_changelog_writer telling;
     struct fc_effects effects;

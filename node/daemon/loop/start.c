@@ -294,6 +294,7 @@ static enum fc_err start(struct fc_daemon *d)
         .checkpoint_ms = (uint64_t)d->config->checkpoint_seconds * 1000,
     };
     d->troubles = (struct fc_alerts){.service = &d->service, .log = &d->log};
+    d->erasure = (struct fc_erasure_schedule){.home = &d->cli->home, .log = &d->log};
     d->indexing = (struct fc_indexing){.replica = d->replica, .log = &d->log};
     d->scrubbing = (struct fc_scrubbing){.replica = d->replica, .log = &d->log};
     d->service.scrub = fc_scrubbing_answer;
@@ -307,6 +308,7 @@ static enum fc_err start(struct fc_daemon *d)
 
 static void finish(struct fc_daemon *d)
 {
+    fc_erasure_schedule_finish(&d->erasure);
     fc_harvests_destroy(d->harvests);
     fc_daemon_leave(d);
     fc_front_close(&d->front);

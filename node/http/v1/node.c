@@ -10,6 +10,8 @@
 #include "node/http/v1/openapi.h"
 #include "node/http/v1/sources.h"
 #include "node/http/v1/v1.h"
+#include "node/os/clock.h"
+#include "node/state/erasure/erasure.h"
 #include "node/state/home/key_problems.h"
 
 static const char text_plain[] = "text/plain; charset=utf-8";
@@ -285,6 +287,7 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     key_metrics(&out, fc_http_home(call), replica);
     http_metrics(&out, &stats);
     fc_api_source_metrics(fc_http_home(call), &out);
+    fc_erasure_metrics(fc_http_home(call), fc_clock_wall_ms(), &out);
     process_metrics(&out, status.started_ms);
     fc_http_reply(call, 200, "text/plain; version=0.0.4; charset=utf-8", &out);
 }

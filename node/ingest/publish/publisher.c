@@ -275,6 +275,9 @@ static enum fc_err resume(struct fc_publisher *publisher)
         !fc_hash_eq(&last->participant, &publisher->participant)) {
         return err;
     }
+    if (fc_counter_is_erased(last)) {
+        return FC_OK; /* the counter refuses the next head until peers have sent this one */
+    }
     err = submit(publisher, last->head_record, last->ops, last->contents, last->content_count);
     /* Of an incarnation that is over: nothing is owed to it. */
     return err == FC_E_STALE || err == FC_E_DENIED ? FC_OK : err;
@@ -307,6 +310,10 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
         publisher->not_active += fc_ops_count_inactive(delta_ops);
         publisher->version = fc_counter_state(publisher->key.counter)->version;
         err = submit(publisher, fc_buf_span(&record), delta_ops, contents, count);
+    }
+    /* The key may be outside the home, where no erasure pass finds its counter. */
+    if (err == FC_OK && fc_counter_erase_earlier(publisher->key.counter) != FC_OK) {
+        fc_cli_warn(publisher->cli, "cannot erase earlier documents from the key's counter");
     }
     fc_buf_finish(&record);
     free(contents);

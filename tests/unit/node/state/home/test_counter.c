@@ -351,6 +351,90 @@ static void a_write_that_fails_changes_nothing(void **state)
     assert_int_equal(child_run(full_disk, *state), CHILD_OK);
 }
 
+static bool files_contain(const struct fixture *f, const char *word)
+{
+    struct fc_buf bytes = {0};
+    for (unsigned i = 0; i < 2; i++) {
+        char path[4096];
+        snprintf(path, sizeof path, "%s.count%u", f->key_path, i);
+        assert_int_equal(fc_file_read(path, 1 << 20, &bytes), FC_OK);
+    }
+    bool found = memmem(bytes.data, bytes.len, word, strlen(word)) != NULL;
+    fc_buf_finish(&bytes);
+    return found;
+}
+
+static void erasure_keeps_the_version_and_an_unstored_delta(void **state)
+{
+    struct fixture *f = *state;
+    const char *texts[] = {"a text that is much longer than those that follow it, and ends in TAIL",
+                           "EARLIER", "LAST"};
+    struct fc_buf heads[4] = {{0}};
+    struct fc_counter_erasure result;
+    struct fc_counter_state last;
+    for (size_t i = 0; i < 4; i++)
+        next_head(f, &heads[i]);
+    for (size_t i = 0; i < 3; i++)
+        assert_int_equal(advance_with(f, &heads[i], fc_span_str(texts[i])), FC_OK);
+    assert_true(files_contain(f, "TAIL") && files_contain(f, "EARLIER"));
+    assert_int_equal(fc_counter_erase(f->key_path, NULL, &result), FC_E_LOCKED);
+    fc_counter_close(f->counter);
+    f->counter = NULL;
+
+    const struct fc_hash other = {{9}};
+    assert_int_equal(fc_counter_erase(f->key_path, &other, &result), FC_OK);
+    assert_true(result.changed && result.has_contents && files_contain(f, "LAST"));
+    assert_false(files_contain(f, "TAIL") || files_contain(f, "EARLIER"));
+
+    assert_int_equal(fc_counter_read_last(f->key_path, &last), FC_OK);
+    assert_int_equal(fc_counter_erase(f->key_path, &last.head_hash, &result), FC_OK);
+    assert_false(result.has_contents || files_contain(f, "LAST"));
+    assert_int_equal(fc_counter_erase(f->key_path, &last.head_hash, &result), FC_OK);
+    assert_false(result.changed);
+
+    reopen(f);
+    assert_true(fc_counter_is_erased(fc_counter_state(f->counter)));
+    assert_true(fc_span_eq(fc_counter_state(f->counter)->head_record, fc_buf_span(&heads[2])));
+    assert_int_equal(advance(f, &heads[2]), FC_E_COUNTER);
+    assert_int_equal(advance(f, &heads[3]), FC_OK);
+    for (size_t i = 0; i < 4; i++)
+        fc_buf_finish(&heads[i]);
+}
+
+/* Cuts the erasure off after `limit` bytes of the new file. */
+static enum fc_err erase_up_to(const struct fixture *f, const struct fc_hash *head, rlim_t limit)
+{
+    struct fc_counter_erasure result;
+    struct rlimit before;
+    assert_int_equal(getrlimit(RLIMIT_FSIZE, &before), 0);
+    signal(SIGXFSZ, SIG_IGN);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){limit, before.rlim_max}), 0);
+    enum fc_err err = fc_counter_erase(f->key_path, head, &result);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
+    return err;
+}
+
+static void an_interrupted_erasure_loses_nothing(void **state)
+{
+    struct fixture *f = *state;
+    struct fc_buf head = {0};
+    next_head(f, &head);
+    assert_int_equal(advance(f, &head), FC_OK);
+    const struct fc_hash hash = fc_counter_state(f->counter)->head_hash;
+    unsigned interruptions = 0;
+    for (rlim_t limit = 100;; limit += 50, interruptions++) {
+        fc_counter_close(f->counter);
+        f->counter = NULL;
+        if (erase_up_to(f, &hash, limit) == FC_OK)
+            break;
+        assert_true(reopen_after(f, NULL, 1));
+        (void)reopen_after(f, &hash, 1);
+    }
+    assert_true(interruptions > 2);
+    assert_false(reopen_after(f, NULL, 2));
+    fc_buf_finish(&head);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -362,6 +446,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(the_delta_before_the_last_is_not_read, setup, teardown),
         cmocka_unit_test_setup_teardown(a_key_without_its_counter_cannot_sign, setup, teardown),
         cmocka_unit_test_setup_teardown(a_write_that_fails_changes_nothing, setup, teardown),
+        cmocka_unit_test_setup_teardown(erasure_keeps_the_version_and_an_unstored_delta, setup,
+                                        teardown),
+        cmocka_unit_test_setup_teardown(an_interrupted_erasure_loses_nothing, setup, teardown),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }

@@ -1,0 +1,103 @@
+#include "node/daemon/tasks/erasure_schedule.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/wait.h>
+
+#include "node/os/clock.h"
+#include "node/os/spawn_self.h"
+#include "node/state/erasure/erasure.h"
+#include "node/state/erasure/set_aside.h"
+
+enum {
+    CHECK_MS = 1000,
+    RETRY_FIRST_MS = 60 * 1000,
+    RETRY_SHARE = 8, /* the longest pause between retries is 1/N of erase_within */
+};
+
+static void note_failure(struct fc_erasure_schedule *schedule, const char *problem,
+                         uint64_t within_ms, uint64_t now_us)
+{
+    struct fc_erasure erasure;
+    fc_erasure_read(schedule->home, &erasure);
+    bool overdue = fc_erasure_is_overdue(&erasure, within_ms, fc_clock_wall_ms());
+    bool explained = erasure.attempt_ms >= schedule->started_ms && erasure.problem[0];
+    uint64_t backoff_ms = schedule->backoff_ms ? 2 * schedule->backoff_ms : RETRY_FIRST_MS;
+    uint64_t longest_ms = within_ms / RETRY_SHARE;
+    schedule->backoff_ms = backoff_ms < longest_ms ? backoff_ms : longest_ms;
+    schedule->retry_us = now_us + schedule->backoff_ms * 1000;
+    fc_log_say(schedule->log, overdue ? FC_LOG_ERROR : FC_LOG_WARNING,
+               "erasure is %s and will be retried: %s", overdue ? "overdue" : "incomplete",
+               explained ? erasure.problem : problem);
+}
+
+static void reap(struct fc_erasure_schedule *schedule, uint64_t within_ms, uint64_t now_us)
+{
+    int status = 0;
+    pid_t ended = waitpid(schedule->child, &status, WNOHANG);
+    if (ended == 0)
+        return;
+    schedule->child = 0;
+    if (ended > 0 && WIFEXITED(status) && WEXITSTATUS(status) == 0) {
+        schedule->backoff_ms = 0;
+        fc_log_say(schedule->log, FC_LOG_INFO, "erased deleted and withheld text from the disk");
+    } else {
+        note_failure(schedule, "the pass ended early; run fedcat erase to see why", within_ms,
+                     now_us);
+    }
+}
+
+/* Earlier releases set stores aside without saying that they would be deleted. */
+static void announce_set_aside(const struct fc_erasure_schedule *schedule)
+{
+    char **names = NULL;
+    size_t count = 0;
+    if (fc_set_aside_list(schedule->home, &names, &count) != FC_OK)
+        return;
+    for (size_t i = 0; i < count; i++)
+        fc_log_say(schedule->log, FC_LOG_WARNING, "%s/%s is a previous store. %s",
+                   schedule->home->path, names[i], fc_set_aside_warning);
+    fc_home_names_free(names, count);
+}
+
+static bool is_due(const struct fc_erasure_schedule *schedule, uint64_t within_ms)
+{
+    struct fc_erasure erasure;
+    fc_erasure_read(schedule->home, &erasure);
+    uint64_t now_ms = fc_clock_wall_ms();
+    if (erasure.since_ms > 0)
+        return fc_erasure_is_due(&erasure, within_ms, now_ms);
+    /* If the schedule cannot be saved, restarts could put the pass off for ever. */
+    erasure.since_ms = now_ms;
+    return fc_erasure_write(schedule->home, &erasure) != FC_OK;
+}
+
+void fc_erasure_schedule_run(struct fc_erasure_schedule *schedule, uint64_t within_ms,
+                             uint64_t now_us)
+{
+    if (now_us < schedule->check_us)
+        return;
+    schedule->check_us = now_us + CHECK_MS * 1000ULL;
+    if (!schedule->announced)
+        announce_set_aside(schedule);
+    schedule->announced = true;
+    if (schedule->child > 0)
+        reap(schedule, within_ms, now_us);
+    if (schedule->child > 0 || now_us < schedule->retry_us || !is_due(schedule, within_ms))
+        return;
+    const char *const arguments[] = {
+        "fedcat", "erase", "--scheduled", "--home", schedule->home->path, NULL};
+    schedule->started_ms = fc_clock_wall_ms();
+    schedule->child = fc_spawn_self(arguments);
+    if (schedule->child == 0)
+        note_failure(schedule, "cannot start a process", within_ms, now_us);
+}
+
+void fc_erasure_schedule_finish(struct fc_erasure_schedule *schedule)
+{
+    if (schedule->child > 0) {
+        (void)kill(schedule->child, SIGKILL);
+        (void)waitpid(schedule->child, NULL, 0);
+        schedule->child = 0;
+    }
+}
