@@ -4,6 +4,7 @@
 
 #include "node/cmd/quorum/governance.h"
 #include "node/os/clock.h"
+#include "node/state/config/public_address.h"
 #include "store/ledger/restart.h"
 
 static uint64_t pick(uint64_t given, uint64_t otherwise)
@@ -93,6 +94,22 @@ static enum fc_exit write(struct fc_cli *cli, const struct fc_certificate *certi
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot create the certificate");
 }
 
+/* Older releases accept addresses such as "none" in applications and certificates. */
+static void drop_bad_endpoints(struct fc_cli *cli, struct fc_certificate *certificate)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < certificate->endpoint_count; i++) {
+        struct fc_span endpoint = certificate->endpoints[i];
+        if (fc_endpoint_is_public(endpoint))
+            certificate->endpoints[kept++] = endpoint;
+        else
+            fc_cli_warn(cli, "%.*s: %.*s cannot be dialled and is left out of the certificate",
+                        (int)certificate->name.len, (const char *)certificate->name.data,
+                        (int)endpoint.len, (const char *)endpoint.data);
+    }
+    certificate->endpoint_count = kept;
+}
+
 static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate,
                           const struct fc_ledger *ledger, const struct fc_admission *terms,
                           struct fc_buf *out)
@@ -102,6 +119,7 @@ static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate
     if (!charter)
         return status;
     fill_in(certificate, ledger, charter, terms);
+    drop_bad_endpoints(cli, certificate);
     if (terms->spent && fc_certificate_restart(ledger, terms->spent, certificate) != FC_OK) {
         fc_cli_warn(cli, "--restart-after cannot be the last version that this feed signed: use "
                          "the version that fedcat status shows on the feed's own node");

@@ -1,6 +1,8 @@
 #include "node/cmd/quorum/application.h"
 
+#include "node/cmd/membership/identity.h"
 #include "node/cmd/quorum/governance.h"
+#include "node/state/config/public_address.h"
 
 enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *applicant)
 {
@@ -10,8 +12,10 @@ enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *a
     if (status == FC_EXIT_OK)
         status = fc_governance_text(cli, "--url", applicant->url);
     for (uint32_t i = 0; i < applicant->endpoint_count && status == FC_EXIT_OK; i++) {
-        if (!fc_endpoint_valid(fc_span_str(applicant->endpoints[i]))) {
-            fc_cli_warn(cli, "invalid endpoint \"%.200s\": expected tcp://HOST:PORT",
+        if (!fc_endpoint_is_public(fc_span_str(applicant->endpoints[i]))) {
+            fc_cli_warn(cli,
+                        "invalid endpoint \"%.200s\": expected tcp://HOST:PORT with a host that "
+                        "other nodes can dial; omit it for outgoing connections only",
                         applicant->endpoints[i]);
             status = FC_EXIT_USAGE;
         }
@@ -40,6 +44,47 @@ static void identify(const struct fc_applicant *applicant, struct fc_certificate
         wanted->incarnation = 2;
 }
 
+/* Refuses an application that would turn a member's key or node into a second participant. */
+static enum fc_exit check_unique(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                 const struct fc_certificate *wanted)
+{
+    struct fc_participant owner;
+    const char *what = NULL, *remedy = NULL;
+    if (fc_identity_by_keys(ledger, &wanted->feed_key, &wanted->recovery_key, &owner) &&
+        !fc_hash_eq(&owner.id, &wanted->participant)) {
+        what = "feed key";
+        remedy = "to renew, specify its recovery key with --recovery FILE";
+    } else if (fc_identity_by_node(ledger, &wanted->node_key, &owner) &&
+               !fc_hash_eq(&owner.id, &wanted->participant)) {
+        what = "node";
+        remedy = "renew on the node that has its feed key; for a hosted participant, use fedcat "
+                 "apply --node-key none";
+    }
+    if (!what || owner.revocation)
+        return FC_EXIT_OK;
+    const struct fc_certificate *held = &owner.certificate->certificate;
+    if (!fc_hash_eq(&held->federation, &wanted->federation))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "this %s belongs to the member \"%.*s\", and the application would create a second "
+                "participant: %s",
+                what, (int)held->name.len, (const char *)held->name.data, remedy);
+    return FC_EXIT_REFUSED;
+}
+
+static enum fc_exit check_recovery_key(struct fc_cli *cli, const char *name)
+{
+    if (fc_governance_is_file(name) || !fc_home_name_fits(name) ||
+        fc_identity_has_key(&cli->home, "recovery", name))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "keys/recovery-%s.key is not on this machine: specify the recovery key with "
+                "--recovery FILE. A renewal needs no application from 30 days before expiry: "
+                "governors find it in fedcat review",
+                name);
+    return FC_EXIT_MISSING;
+}
+
 static enum fc_err sign(const struct fc_application *application, const struct fc_keyfile *feed,
                         const struct fc_keyfile *recovery, struct fc_buf *out)
 {
@@ -65,6 +110,8 @@ enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *
     struct fc_keyfile feed = {0}, recovery = {0};
     enum fc_exit status = fc_governance_key(cli, "feed", applicant->feed, &feed);
     if (status == FC_EXIT_OK)
+        status = check_recovery_key(cli, applicant->recovery);
+    if (status == FC_EXIT_OK)
         status = fc_governance_key(cli, "recovery", applicant->recovery, &recovery);
     if (status == FC_EXIT_OK) {
         wanted->federation = applicant->federation;
@@ -78,6 +125,9 @@ enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *
         for (uint32_t i = 0; i < applicant->endpoint_count; i++)
             wanted->endpoints[i] = fc_span_str(applicant->endpoints[i]);
         identify(applicant, wanted);
+        status = check_unique(cli, applicant->ledger, wanted);
+    }
+    if (status == FC_EXIT_OK) {
         enum fc_err err = sign(&application, &feed, &recovery, record);
         if (err != FC_OK)
             status = fc_cli_fail(cli, err, "cannot create the application");

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/state/home/keyfile.h"
+#include "node/cmd/membership/identity.h"
 
 enum { COLUMNS = 3, FAULTS_MAX = 20, HASH_DIGITS = 12 };
 
@@ -14,7 +14,7 @@ static const char *const names[COLUMNS] = {"name", "country", "url"};
 
 struct member { /* a participant in the ledger */
     struct fc_hash id;
-    struct fc_key recovery_key;
+    struct fc_key recovery_key, feed_key;
     struct fc_span url;
     bool shares_url; /* with a later one that is not revoked and has another recovery key */
 };
@@ -27,7 +27,7 @@ struct reading {
     size_t columns[COLUMNS];
     size_t faults;
     /* Search trees (tsearch), so that no row is compared with all rows or all participants. */
-    void *rows_by_key, *members_by_key, *members_by_url;
+    void *rows_by_key, *members_by_key, *members_by_feed_key, *members_by_url;
     struct member *members;
 };
 
@@ -125,17 +125,10 @@ static bool check_once(struct reading *in, const struct fc_hosted *item)
     return first != NULL;
 }
 
-/* Reads the recovery key from keys/; returns false if it is missing or unreadable. */
-static bool own_recovery_key(const struct fc_cli *cli, const char *name, struct fc_key *key)
+static int by_feed_key(const void *a, const void *b)
 {
-    struct fc_keyfile file;
-    char *path = NULL;
-    bool there = fc_home_key_path(&cli->home, "recovery", name, &path) == FC_OK &&
-                 fc_keyfile_read(path, &file) == FC_OK;
-    if (there)
-        *key = file.public_key;
-    free(path);
-    return there;
+    return memcmp(&((const struct member *)a)->feed_key, &((const struct member *)b)->feed_key,
+                  sizeof(struct fc_key));
 }
 
 static int by_recovery_key(const void *a, const void *b)
@@ -159,11 +152,14 @@ static bool index_members(struct reading *in)
         struct member *member = &in->members[i];
         fc_ledger_participant_at(in->ledger, i, &one);
         const struct fc_certificate *certificate = &one.certificate->certificate;
-        *member = (struct member){one.id, certificate->recovery_key, certificate->url, false};
+        *member = (struct member){one.id, certificate->recovery_key, certificate->feed_key,
+                                  certificate->url, false};
         struct member **same = tsearch(member, &in->members_by_key, by_recovery_key);
         if (!same)
             return false;
         *same = member; /* the last one wins */
+        if (!tsearch(member, &in->members_by_feed_key, by_feed_key))
+            return false;
         if (one.revocation)
             continue;
         same = tsearch(member, &in->members_by_url, by_url);
@@ -183,24 +179,46 @@ static void finish_reading(struct reading *in)
 {
     tdestroy(in->rows_by_key, keep);
     tdestroy(in->members_by_key, keep);
+    tdestroy(in->members_by_feed_key, keep);
     tdestroy(in->members_by_url, keep);
     free(in->members);
 }
 
-/* Marks a row that is already a participant. If its keys are not on this node, that is an error:
- * hosting it here would duplicate it. */
+/* A new key in place of one that was moved away would make another participant of the row. */
+static void check_key_pair(struct reading *in, const struct fc_hosted *item)
+{
+    char text[FC_HOME_NAME_BYTES_MAX + 160];
+    bool feed = fc_identity_has_key(&in->cli->home, "feed", item->key);
+    if (feed == fc_identity_has_key(&in->cli->home, "recovery", item->key))
+        return;
+    snprintf(text, sizeof text,
+             "not admitted yet, and keys/%s-%s.key is missing: put it back, or leave the row out "
+             "until it is admitted",
+             feed ? "recovery" : "feed", item->key);
+    tell(in, item, 2, text);
+}
+
+/* Marks a row that is already a participant, by either of its keys. If neither is on this node,
+ * that is an error: hosting it here would duplicate it. */
 static void find_member(struct reading *in, struct fc_hosted *item)
 {
-    struct member row = {.url = fc_span_str(item->url)};
-    bool own = item->key[0] && own_recovery_key(in->cli, item->key, &row.recovery_key);
-    struct member **found = own ? tfind(&row, &in->members_by_key, by_recovery_key) : NULL;
+    const struct fc_home *home = &in->cli->home;
+    struct member row = {.url = fc_span_str(item->url),
+                         .recovery_key = fc_identity_key(home, "recovery", item->key),
+                         .feed_key = fc_identity_key(home, "feed", item->key)};
+    struct member **found = tfind(&row, &in->members_by_key, by_recovery_key);
+    if (!found)
+        found = tfind(&row, &in->members_by_feed_key, by_feed_key);
     if (found) {
         item->member = true;
         item->participant = (*found)->id;
+        row.recovery_key = (*found)->recovery_key;
     }
     found = tfind(&row, &in->members_by_url, by_url);
-    if (found && (!own || (*found)->shares_url || by_recovery_key(*found, &row) != 0))
+    if (found && ((*found)->shares_url || by_recovery_key(*found, &row) != 0))
         tell(in, item, 2, "already a participant, with keys that are not on this node");
+    else if (!item->member)
+        check_key_pair(in, item);
 }
 
 enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct fc_table *table,

@@ -6,30 +6,12 @@
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/summary.h"
 #include "node/cmd/setup/next_steps.h"
+#include "node/cmd/setup/renewal.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
-#include "node/state/home/record_file.h"
 #include "store/os/file.h"
 
 /* -- the application --------------------------------------------------------------------------- */
-
-/* Loads this operator's earlier application to the same federation; returns false if none. */
-static bool signed_before(const char *path, const struct fc_hash *federation, struct fc_buf *out)
-{
-    struct fc_record_file file;
-    struct fc_application *application = calloc(1, sizeof *application);
-    bool found = application && fc_record_file_read(path, &file) == FC_OK;
-    if (found) {
-        const struct fc_record *record = fc_record_file_last(&file, FC_RECORD_APPLICATION);
-        found = record && fc_application_parse(record, application) == FC_OK &&
-                fc_hash_eq(&application->wanted.federation, federation);
-        if (found)
-            fc_buf_append(out, record->bytes.data, record->bytes.len);
-        fc_record_file_finish(&file);
-    }
-    free(application);
-    return found;
-}
 
 static enum fc_exit sign_new(struct fc_cli *cli, const struct fc_operator *operator,
                              const char * path, const struct fc_hash *federation,
@@ -137,8 +119,13 @@ static enum fc_exit apply_to(struct fc_join *join, struct fc_ask *ask, struct fc
     struct fc_cli *cli = ask->cli;
     const struct fc_hash *federation = &join->boot.federation;
     struct fc_buf application = {0};
-    bool before = !operator->name && signed_before(path, federation, &application);
-    enum fc_exit status = before ? FC_EXIT_OK : ask_operator(ask, operator);
+    struct fc_renewal renewal;
+    enum fc_exit status = fc_renewal_begin(&renewal, cli, federation, operator);
+    bool before = status == FC_EXIT_OK && fc_renewal_reuse(&renewal, operator, path, &application);
+    if (status == FC_EXIT_OK && !before) {
+        fc_renewal_ask_key(&renewal, ask, operator);
+        status = ask_operator(ask, operator);
+    }
     if (status == FC_EXIT_OK && !before)
         status = fc_operator_make(cli, operator);
     if (status == FC_EXIT_OK)
@@ -149,6 +136,7 @@ static enum fc_exit apply_to(struct fc_join *join, struct fc_ask *ask, struct fc
         status = fc_join_submit(join, fc_buf_span(&application));
     if (status == FC_EXIT_OK)
         status = report(join, path, &application);
+    fc_renewal_finish(&renewal);
     fc_buf_finish(&application);
     return status;
 }

@@ -1,7 +1,10 @@
+#include "node/cmd/membership/identity.h"
+#include "node/cmd/quorum/governance.h"
 #include "node/cmd/setup/new_node.h"
 #include "node/control/cli/cli.h"
 #include "node/state/config/config.h"
 #include "node/state/config/config_form.h"
+#include "node/state/config/public_address.h"
 
 struct input {
     const char *listen[FC_ENDPOINTS_MAX], *announce[FC_ENDPOINTS_MAX];
@@ -29,7 +32,9 @@ static void check_endpoints(struct argp_state *state, const struct fc_config_for
                             const char *const *list, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
-        if (!form->fits(list[i])) {
+        struct fc_span endpoint = fc_span_str(list[i]);
+        if (!form->fits(list[i]) || fc_endpoint_is_placeholder(endpoint) ||
+            (form == &fc_config_form_announce && !fc_endpoint_is_public(endpoint))) {
             argp_error(state, "\"%s\" is not %s, such as %s", list[i], form->noun, form->like);
         }
     }
@@ -38,8 +43,35 @@ static void check_endpoints(struct argp_state *state, const struct fc_config_for
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
+    if (input->listen_count == 1 && fc_address_is_none(input->listen[0])) {
+        input->listen_count = 0;
+    }
+    if (input->announce_count == 1 && fc_address_is_none(input->announce[0])) {
+        input->announce_count = 0;
+    }
     check_endpoints(state, &fc_config_form_listen, input->listen, input->listen_count);
     check_endpoints(state, &fc_config_form_announce, input->announce, input->announce_count);
+}
+
+static bool is_absent(const struct fc_key *key)
+{
+    return fc_key_eq(key, &(struct fc_key){{0}});
+}
+
+/* A member keeps its id when its keys are replaced or moved away. */
+static void participant_json(struct fc_cli *cli, struct fc_json *json,
+                             const struct fc_new_node_keys *keys)
+{
+    struct fc_ledger *ledger = NULL;
+    struct fc_participant member = {.id = fc_participant_id(&keys->feed, &keys->recovery)};
+    fc_governance_try(cli, NULL, &ledger);
+    if (fc_identity_by_keys(ledger, &keys->feed, &keys->recovery, &member) ||
+        (!is_absent(&keys->feed) && !is_absent(&keys->recovery))) {
+        fc_json_hash(json, "participant", &member.id);
+    } else {
+        fc_json_null(json, "participant");
+    }
+    fc_ledger_destroy(ledger);
 }
 
 static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *keys)
@@ -55,17 +87,21 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
         fc_json_object(json, NULL);
         fc_json_text(json, "home", cli->home.path);
         for (int i = 0; i < 3; i++) {
-            fc_json_key(json, shown[i].name, shown[i].key);
+            if (is_absent(shown[i].key)) {
+                fc_json_null(json, shown[i].name);
+            } else {
+                fc_json_key(json, shown[i].name, shown[i].key);
+            }
         }
-        struct fc_hash id = fc_participant_id(&keys->feed, &keys->recovery);
-        fc_json_hash(json, "participant", &id);
+        participant_json(cli, json, keys);
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
     printf("Node initialised in %s\n", cli->home.path);
     for (int i = 0; i < 3; i++) {
         fc_hex(shown[i].key->b, 32, hex);
-        printf("  %-13s %s\n", shown[i].name, hex);
+        printf("  %-13s %s\n", shown[i].name,
+               is_absent(shown[i].key) ? "not on this machine; no new key was created" : hex);
     }
     fc_cli_note(cli, "\nNext:\n  fedcat join FILE            the federation's bootstrap or charter "
                      "file\n  fedcat apply --help         ask its governors for admission\n  "

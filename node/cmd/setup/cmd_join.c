@@ -96,7 +96,8 @@ const struct fc_command fc_command_join = {
         "are merged, and those that fail are reported and skipped. With a URL or --name, the "
         "command prompts for missing options, creates the keys and configuration, writes the "
         "application to a file and submits it to each URL. Running it again resubmits the "
-        "application, which is how a certificate is renewed. Otherwise it only sets the "
+        "application, which is how a certificate is renewed; if a new one must be signed and the "
+        "recovery key is not in keys/, specify it with --recovery. Otherwise it only sets the "
         "federation of an existing node or adds peers to dial, even while the node runs.",
     .example = "fedcat join https://catalogue.nimbus.example dns:seed.nimbus.example",
     .options = join_options,

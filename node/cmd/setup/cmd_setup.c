@@ -118,6 +118,8 @@ static enum fc_exit find_key(struct fc_cli *cli, const struct input *input, char
         *path = strdup(name);
         return *path ? FC_EXIT_OK : fc_cli_fail(cli, FC_E_NOMEM, "%s", name);
     }
+    if (input->key) /* an existing key: never create one in its place */
+        return fc_cli_key_path(cli, "governor", name, path);
     enum fc_exit status =
         fc_new_node_key(cli, FC_KEY_GOVERNOR, name, input->operator.sealed, &public_key);
     return status == FC_EXIT_OK ? fc_cli_key_path(cli, "governor", name, path) : status;

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/cmd/membership/identity.h"
 #include "node/control/cli/passphrase.h"
 #include "node/state/config/config.h"
 #include "store/os/file.h"
@@ -71,18 +72,43 @@ enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const ch
     return status;
 }
 
+/* Whether this home has had keys for this operator. The configuration is written after them. */
+static bool had_keys(const struct fc_home *home, const char *name)
+{
+    struct fc_config *config = NULL;
+    char fault[200], *path = fc_home_path(home, "fedcat.yaml");
+    bool configured = path && access(path, F_OK) == 0;
+    free(path);
+    if (!configured) {
+        return false;
+    }
+    if (fc_identity_has_key(home, "feed", name) || fc_identity_has_key(home, "recovery", name)) {
+        return true;
+    }
+    bool same = fc_home_exists(home) &&
+                fc_config_load(home, &config, fault, sizeof fault) == FC_OK &&
+                strcmp(config->operator_name, name) == 0;
+    fc_config_free(config);
+    return same;
+}
+
 enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan,
                               struct fc_new_node_keys *keys)
 {
+    const char *name = plan->operator_name;
+    bool fresh = !had_keys(&cli->home, name);
+    enum fc_exit status = FC_EXIT_OK;
+    *keys = (struct fc_new_node_keys){0};
     enum fc_err err = fc_home_create(&cli->home);
     if (err != FC_OK) {
         return fc_cli_fail(cli, err, "%s", cli->home.path);
     }
-    enum fc_exit status =
-        fc_new_node_key(cli, FC_KEY_FEED, plan->operator_name, false, &keys->feed);
-    if (status == FC_EXIT_OK) {
-        status = fc_new_node_key(cli, FC_KEY_RECOVERY, plan->operator_name, plan->sealed,
-                                 &keys->recovery);
+    /* First the key that may need a passphrase: if that fails, no half identity is left. */
+    if ((fresh && !plan->recovery_elsewhere) || fc_identity_has_key(&cli->home, "recovery", name)) {
+        status = fc_new_node_key(cli, FC_KEY_RECOVERY, name, plan->sealed, &keys->recovery);
+    }
+    if (status == FC_EXIT_OK && (fresh || fc_identity_has_key(&cli->home, "feed", name))) {
+        status = fc_new_node_key(cli, FC_KEY_FEED, name, false, &keys->feed);
     }
     if (status == FC_EXIT_OK) {
         status = fc_new_node_key(cli, FC_KEY_NODE, "", false, &keys->node);

@@ -10,12 +10,14 @@ struct fc_new_node {
     uint32_t listen_count, announce_count;
     const char *region; /* or NULL */
     const char *operator_name;
-    bool sealed; /* protect the recovery key with a passphrase */
+    bool recovery_elsewhere; /* create no recovery key */
+    bool sealed;             /* protect the recovery key with a passphrase */
 };
 struct fc_new_node_keys {
-    struct fc_key node, feed, recovery;
+    struct fc_key node, feed, recovery; /* zero: not on this machine */
 };
-/* Prints any error. */
+/* Creates the operator's keys only for a new node or a new operator: a key that is missing later
+ * was moved away, and a new one would be another identity. Prints any error. */
 enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan,
                               struct fc_new_node_keys *keys);
 /* Creates one key in keys/ unless it exists. */

@@ -8,6 +8,7 @@
 #include "node/cmd/quorum/application.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/state/config/config.h"
+#include "node/state/config/public_address.h"
 
 static const char port[] = ":7400";
 
@@ -20,7 +21,7 @@ bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYT
     int len = snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://%s%s", host, has_port ? "" : port);
     return len > 0 && len < FC_OPERATOR_ENDPOINT_BYTES && strcspn(host, " /") == strlen(host) &&
            (host[0] == '[' || strchr(host, ':') == last) && fc_config_endpoint_fits(out) &&
-           fc_endpoint_valid(fc_span_str(out));
+           fc_endpoint_is_public(fc_span_str(out));
 }
 
 static enum fc_exit check_country(struct fc_cli *cli, const char *what, const char *text)
@@ -32,17 +33,18 @@ static enum fc_exit check_country(struct fc_cli *cli, const char *what, const ch
 static enum fc_exit check_address(struct fc_cli *cli, const char *what, const char *text)
 {
     char endpoint[FC_OPERATOR_ENDPOINT_BYTES];
-    if (fc_operator_endpoint(text, endpoint))
+    if (fc_address_is_none(text) || fc_operator_endpoint(text, endpoint))
         return FC_EXIT_OK;
     fc_cli_warn(cli,
-                "%s: invalid address \"%.80s\"; example: node.example.org or node.example.org:7400",
+                "%s: invalid address \"%.80s\"; example: node.example.org or "
+                "node.example.org:7400, or none",
                 what, text);
     return FC_EXIT_USAGE;
 }
 
 static enum fc_exit check_listen(struct fc_cli *cli, const char *text)
 {
-    if (!text || fc_config_endpoint_fits(text))
+    if (!text || (fc_config_endpoint_fits(text) && !fc_endpoint_is_placeholder(fc_span_str(text))))
         return FC_EXIT_OK;
     fc_cli_warn(cli, "--listen: invalid endpoint \"%.80s\"; example: tcp://0.0.0.0:7400", text);
     return FC_EXIT_USAGE;
@@ -68,12 +70,14 @@ void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reac
         reachable ? "Public address of this node, such as node.example.org"
                   : "Public address of this node (Enter: none, outgoing connections only)",
         reachable && !operator->listen ? NULL : "", check_address};
+    if (operator->listen && fc_address_is_none(operator->listen))
+        operator->listen = NULL;
     if (ask->status == FC_EXIT_OK)
         ask->status = check_listen(ask->cli, operator->listen);
     fc_ask_text(ask, &name, &operator->name);
     fc_ask_text(ask, &country, &operator->country);
     fc_ask_text(ask, &url, &operator->url);
-    if (!is_configured(ask->cli))
+    if (operator->address || !is_configured(ask->cli))
         fc_ask_text(ask, &address, &operator->address);
 }
 
@@ -103,6 +107,12 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *oper
     if (status != FC_EXIT_OK)
         return status;
     bool reached = operator->address && fc_operator_endpoint(operator->address, announced);
+    const char *configured = config->announce_count > 0 ? config->announce[0] : "";
+    if (operator->address && is_configured(cli) &&
+        strcmp(configured, reached ? announced : "") != 0)
+        fc_cli_warn(
+            cli, "--address is ignored because the node exists: change announce in %s/fedcat.yaml",
+            cli->home.path);
     if (reached)
         listen_for(announced, listening);
     if (operator->listen)
@@ -114,6 +124,7 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *oper
         .announce_count = reached,
         .region = operator->region,
         .operator_name = config->operator_name,
+        .recovery_elsewhere = operator->recovery != NULL,
         .sealed = operator->sealed,
     };
     bool quiet = cli->quiet;
@@ -145,6 +156,8 @@ enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *ope
     enum fc_exit status = load_config(cli, &config);
     if (status != FC_EXIT_OK)
         return status;
+    struct fc_ledger *ledger = NULL;
+    fc_governance_try(cli, NULL, &ledger);
     struct fc_applicant applicant = {
         .name = operator->name,
         .country = operator->country,
@@ -154,13 +167,14 @@ enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *ope
             config->announce_count < FC_ENDPOINTS_MAX ? config->announce_count : FC_ENDPOINTS_MAX,
         .federation = *federation,
         .feed = config->operator_name,
-        .recovery = config->operator_name,
-    };
+        .recovery = operator->recovery ? operator->recovery : config->operator_name,
+        .ledger = ledger, };
     status = read_node_key(cli, &applicant.node_key);
     if (status == FC_EXIT_OK)
         status = fc_applicant_check(cli, &applicant);
     if (status == FC_EXIT_OK)
         status = fc_application_make(cli, &applicant, record, participant);
+    fc_ledger_destroy(ledger);
     fc_config_free(config);
     return status;
 }

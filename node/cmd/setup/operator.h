@@ -9,6 +9,7 @@
  */
 struct fc_operator {
     const char *name, *country, *url, *address, *listen, *region;
+    const char *recovery; /* key file; NULL: the one in keys/ */
     bool sealed;
 };
 #define FC_OPERATOR_OPTIONS                                                                        \
@@ -18,13 +19,15 @@ struct fc_operator {
          FC_TEXT(operator.country)},                                                               \
         {"url", 0, "DID|URL", "The operator's website URL or DID", FC_TEXT(operator.url)},         \
         {"address", 0, "HOST[:PORT]",                                                              \
-         "Public address of the node (default port: 7400; without it: outgoing connections only)", \
+         "Public address of the node (default port: 7400), or none for outgoing connections only", \
          FC_TEXT(operator.address)},                                                               \
         {"listen", 0, "ENDPOINT",                                                                  \
          "Listen on this endpoint if it differs from the public one, such as tcp://0.0.0.0:7400",  \
          FC_TEXT(operator.listen)},                                                                \
         {"region", 0, "TEXT", "The node's location, such as DE or eu-central",                     \
          FC_TEXT(operator.region)},                                                                \
+        {"recovery", 0, "FILE", "The recovery key, if it is not in keys/",                         \
+         FC_TEXT(operator.recovery)},                                                              \
     {                                                                                              \
         "seal", 's', NULL, "Protect the recovery key and any new governor key with a passphrase",  \
             FC_FLAG(operator.sealed)                                                               \
@@ -34,7 +37,8 @@ struct fc_operator {
 void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reachable);
 /* Creates the node in its home; existing files are kept. */
 enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *operator);
-/* Appends the operator's application, with the endpoints that the configuration announces. */
+/* Appends the operator's application, with the endpoints that the configuration announces. If the
+ * node knows the operator as a member, it is a renewal. */
 struct fc_hash;
 enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *operator,
                                const struct fc_hash * federation, struct fc_buf *record,
