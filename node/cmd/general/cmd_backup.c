@@ -12,6 +12,7 @@
 #include "node/control/cli/client.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
+#include "node/state/erasure/set_aside.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
 #include "store/os/file.h"
@@ -223,7 +224,7 @@ static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *s
             free(aside);
             return FC_E_IO;
         }
-        fc_cli_note(cli, "the previous store was moved to %s", aside);
+        fc_cli_warn(cli, "the previous store was moved to %s. %s", aside, fc_set_aside_warning);
         free(aside);
     }
     if (rename(fresh, store) != 0) {

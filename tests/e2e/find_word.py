@@ -1,0 +1,45 @@
+"""find_word.py DIRECTORY WORD: lists the files that contain a word, in any letter case, either
+plainly or inside a Zstandard frame."""
+
+import ctypes
+import pathlib
+import sys
+
+MAGIC = bytes.fromhex("28b52ffd")
+FRAME_BYTES = 1 << 20
+
+zstd = ctypes.CDLL("libzstd.so.1")
+zstd.ZSTD_findFrameCompressedSize.argtypes = [ctypes.c_char_p, ctypes.c_size_t]
+zstd.ZSTD_findFrameCompressedSize.restype = ctypes.c_size_t
+zstd.ZSTD_decompress.argtypes = [ctypes.c_char_p, ctypes.c_size_t] * 2
+zstd.ZSTD_decompress.restype = ctypes.c_size_t
+output = ctypes.create_string_buffer(4 * FRAME_BYTES)
+
+
+def decompress(data):
+    """The frame at the start of the data, or nothing. Zstandard's error codes are huge sizes."""
+    length = zstd.ZSTD_findFrameCompressedSize(data, len(data))
+    if length > len(data):
+        return b""
+    length = zstd.ZSTD_decompress(output, len(output), data, length)
+    return ctypes.string_at(output, length) if length <= len(output) else b""
+
+
+def contains(data, word):
+    start = data.find(MAGIC)
+    while start >= 0:
+        if word in decompress(data[start : start + FRAME_BYTES]).lower():
+            return True
+        start = data.find(MAGIC, start + 1)
+    return word in data.lower()
+
+
+def main():
+    root, word = pathlib.Path(sys.argv[1]), sys.argv[2].lower().encode()
+    for path in sorted(root.rglob("*")):
+        if path.is_file() and contains(path.read_bytes(), word):
+            print(path.relative_to(root))
+
+
+if __name__ == "__main__":
+    main()
