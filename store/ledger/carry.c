@@ -1,8 +1,6 @@
 /* Carry lists: which records under older charters still count. */
-#include <string.h>
-
 #include "store/base/merkle.h"
-#include "store/base/sorted.h"
+#include "store/ledger/lapse.h"
 #include "store/ledger/priv.h"
 
 static bool commits(const struct fc_charter *charter, const struct fc_carry *carry)
@@ -66,10 +64,7 @@ enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot
 
 static bool carries(const struct slot *carry, const struct fc_hash *record)
 {
-    const struct fc_carry *list = &carry->fact->held.carry;
-    const uint8_t *hashes = list->hashes.data;
-    size_t at = fc_lower_bound(i, list->count, memcmp(hashes + 32 * i, record->b, 32) < 0);
-    return at < list->count && memcmp(hashes + 32 * at, record->b, 32) == 0;
+    return fc_carry_lists(carry->fact->held.carry.hashes, record);
 }
 
 bool fc_ledger_counts(const struct roll *roll, const struct fc_hash *charter,
@@ -84,4 +79,34 @@ bool fc_ledger_counts(const struct roll *roll, const struct fc_hash *charter,
             return false;
     }
     return true;
+}
+
+/* Whether all (`every`) or some of the chains of held charters that follow `from` omit it. */
+static bool omitted_after(const struct roll *roll, const struct slot *from,
+                          const struct fc_hash *record, bool every)
+{
+    bool followed = false;
+    for (size_t i = 0; i < roll->charters.count; i++) {
+        const struct slot *next = roll->charters.list[i];
+        if (!fc_hash_eq(&next->fact->held.charter.previous, &from->fact->held.record.hash))
+            continue;
+        followed = true;
+        bool omitted = !next->carry || !carries(next->carry, record) ||
+                       omitted_after(roll, next, record, every);
+        if (omitted != every)
+            return omitted;
+    }
+    return followed && every;
+}
+
+bool fc_ledger_pin_may_end(const struct roll *roll, const struct fc_hash *record)
+{
+    return roll->disputed &&
+           omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, false);
+}
+
+bool fc_ledger_every_pin_ends(const struct roll *roll, const struct fc_hash *record)
+{
+    return roll->disputed &&
+           omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, true);
 }

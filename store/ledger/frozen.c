@@ -1,5 +1,7 @@
 #include "store/ledger/frozen.h"
 
+#include "store/ledger/priv.h"
+
 /* Signed after the version where a later incarnation began, or in an abandoned incarnation. */
 static bool is_lost(const struct fc_freeze *freeze, fc_version version)
 {
@@ -50,6 +52,10 @@ bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *
     const struct fc_held *held = in_force && disputed ? fc_ledger_find(ledger, certificate) : NULL;
     if (!held || held->record.type != FC_RECORD_CERTIFICATE)
         return false;
+    const struct party *party = fc_ledger_party(ledger->roll, &held->certificate.participant);
+    if (party->revocation &&
+        fc_ledger_pin_may_end(ledger->roll, &party->revocation->fact->held.record.hash))
+        return true;
     const struct fc_held *charter = fc_ledger_find(ledger, &held->certificate.charter);
     return charter && charter->record.type == FC_RECORD_CHARTER &&
            charter->charter.version > in_force->charter.version;

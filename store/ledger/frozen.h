@@ -26,8 +26,9 @@ bool fc_frozen_names(const struct fc_freeze *freeze, const struct fc_hash *head)
 bool fc_frozen_out(const struct fc_ledger *ledger, const struct fc_hash *participant,
                    const struct fc_hash *certificate, fc_version version,
                    const struct fc_hash *head);
-/* Whether a dispute has taken the charter of this certificate out of force. A pin may restore it,
- * so a node must not give up a head that names it: no other copy of its entries may be left. */
+/* Whether a dispute has taken the charter of this certificate out of force, or its participant is
+ * revoked by a record that a rival omits. A pin may undo either, so a node must not give up a head
+ * that names it: no other copy of its entries may be left. */
 bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *certificate);
 /* Whether a node that holds `b` switches to `a`. In order of preference: the named head; one that
  * no later incarnation rolled back; the lowest version at or above the last valid one; the highest

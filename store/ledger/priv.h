@@ -178,6 +178,10 @@ enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot
 void fc_ledger_match(struct roll *roll, struct slot *slot);
 bool fc_ledger_counts(const struct roll *roll, const struct fc_hash *charter,
                       const struct fc_hash *record);
+/* During a dispute, whether a pin can end a record that counts, and whether every pin would. A
+ * carry list that is not held is taken to omit it. Both are false if there is no dispute. */
+bool fc_ledger_pin_may_end(const struct roll *roll, const struct fc_hash *record);
+bool fc_ledger_every_pin_ends(const struct roll *roll, const struct fc_hash *record);
 
 /* store/ledger/roll.c */
 /* What fc_ledger_add does, in two steps. The first changes nothing but the slot, which is not in a

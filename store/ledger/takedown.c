@@ -36,6 +36,8 @@ const struct fc_held *fc_ledger_takedown(const struct fc_ledger *ledger,
         const struct slot *slot = party->takedowns.list[i];
         if (compare(&slot->fact->held.takedown, key_hash, commitment) != 0)
             break;
+        if (fc_ledger_every_pin_ends(roll, &slot->fact->held.record.hash))
+            continue;
         if (slot->counts && (!best || fc_hash_cmp(&slot->fact->held.record.hash,
                                                   &best->fact->held.record.hash) < 0))
             best = slot;
