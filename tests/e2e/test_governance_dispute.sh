@@ -17,7 +17,7 @@ found one two
 start two
 publishes one before
 for rival in left right; do
-    fc one charter rotate --name "Rival $rival" --key "$SCRATCH/alice.key" \
+    fc one charter rotate --name "Rival $rival" --allow-rival --key "$SCRATCH/alice.key" \
         --key "$SCRATCH/carla.key" --out "$SCRATCH/$rival.fcr" >/dev/null
 done
 hash_of() { fc one show "$SCRATCH/$1.fcr" --json | jq -r '.[1].hash'; }
@@ -25,7 +25,7 @@ left=$(hash_of left) right=$(hash_of right)
 
 # handed in at two nodes, the rivals meet
 fc one submit "$SCRATCH/left.fcr" --quiet
-fc two submit "$SCRATCH/right.fcr" --quiet
+fc two submit --allow-rival "$SCRATCH/right.fcr" --quiet
 for node in one two; do
     eventually 20 disputed $node
     fc $node status >"$SCRATCH/out"

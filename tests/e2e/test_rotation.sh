@@ -43,12 +43,12 @@ eventually 20 bash -c "'$FEDCAT' participants --home '$SCRATCH/two' | grep -q La
 
 # two successors of charter 2, both with their quorums
 for rival in left right; do
-    fc one charter rotate --name "Rival $rival" --key "$SCRATCH/alice.key" \
+    fc one charter rotate --name "Rival $rival" --allow-rival --key "$SCRATCH/alice.key" \
         --key "$SCRATCH/carla.key" --out "$SCRATCH/$rival.fcr" >/dev/null
 done
 fc one submit "$SCRATCH/left.fcr" 2>/dev/null
 eventually 20 version_is two 3
-fc two submit "$SCRATCH/right.fcr" >/dev/null 2>&1
+fc two submit --allow-rival "$SCRATCH/right.fcr" >/dev/null 2>&1
 eventually 20 disputed one
 eventually 20 disputed two
 fc one charter show 2>"$SCRATCH/err" >/dev/null

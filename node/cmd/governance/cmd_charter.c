@@ -2,12 +2,14 @@
 #include <string.h>
 
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/rotation/drafts.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "store/base/merkle.h"
+#include "store/ledger/lapse.h"
 #include "store/os/file.h"
 
-/* `charter sign|show|rotate|pin`. */
+/* `charter sign|show|rotate|refresh|pin`. */
 struct input {
     struct fc_governance_input common;
     const char *verb, *target, *name;
@@ -27,6 +29,15 @@ static const struct fc_option options[] = {
      FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
     {"admit", 0, "N", "rotate: signatures required to admit, revoke and take down",
      FC_NUMBER(admit, FC_GOVERNORS_MAX)},
+    {"abandon", 0, "HASH",
+     "Sign although the key signed this other draft, of which no copy is left",
+     FC_TEXT(common.abandon)},
+    {"allow-lapse", 0, NULL,
+     "Sign a draft although it undoes decisions, which must then be signed again",
+     FC_FLAG(common.allow_lapse)},
+    {"allow-rival", 0, NULL,
+     "Sign although another next charter may be complete; two of them halt governance",
+     FC_FLAG(common.allow_rival)},
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(target, NULL),
@@ -35,11 +46,16 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    fc_cli_check_subcommand(state, input->verb,
-                            (const char *const[]){"sign", "show", "rotate", "pin", NULL});
+    fc_cli_check_subcommand(
+        state, input->verb,
+        (const char *const[]){"sign", "show", "rotate", "refresh", "pin", NULL});
     if (input->target && strcmp(input->verb, "rotate") == 0)
         argp_error(state, "charter rotate takes no argument: it starts from this node's current "
                           "charter, or from the one in --records FILE");
+    if (strcmp(input->verb, "refresh") == 0 &&
+        (input->name || input->add_count || input->drop_count || input->quorum || input->admit))
+        argp_error(state,
+                   "charter refresh keeps the draft's terms: to change them, use charter rotate");
     if (!input->target && (strcmp(input->verb, "sign") == 0 || strcmp(input->verb, "pin") == 0))
         argp_error(state, "missing argument: charter %s requires a %s", input->verb,
                    strcmp(input->verb, "pin") == 0 ? "hash" : "file");
@@ -195,55 +211,133 @@ static void warn_if_apart(struct fc_cli *cli, const struct fc_ledger *ledger)
     fc_client_close(client);
 }
 
-static enum fc_exit rotate(struct fc_cli *cli, struct input *input)
+/* Gives `next` the list of what counts today, and has it signed and written. */
+static enum fc_exit issue(struct fc_cli *cli, const struct input *input,
+                          const struct fc_ledger *ledger, struct fc_charter *next, const char *path)
 {
-    struct fc_ledger *ledger = NULL;
     struct fc_buf body = {0}, carry = {0};
-    enum fc_exit status = fc_governance_open(cli, input->common.records, &ledger);
-    if (status != FC_EXIT_OK)
-        return status;
-    const struct fc_held *held = fc_governance_charter(cli, ledger, &status);
-    struct fc_charter *next = malloc(sizeof *next);
-    if (held && !next)
-        status = fc_cli_fail(cli, FC_E_NOMEM, "cannot create the next charter");
-    if (status != FC_EXIT_OK)
-        goto out;
+    enum fc_exit status = FC_EXIT_REFUSED;
     if (!input->common.records)
         warn_if_apart(cli, ledger);
-    *next = held->charter;
-    next->version++;
-    next->previous = held->record.hash;
-    next->federation = held->charter.version == 1 ? held->record.hash : held->charter.federation;
     next->carried_count = 0;
     next->carried = (struct fc_hash){{0}};
-    if (input->name)
-        next->name = fc_span_str(input->name);
-    status = input->name ? fc_governance_text(cli, "--name", input->name) : FC_EXIT_OK;
-    if (status == FC_EXIT_OK)
-        status = change_governors(cli, input, next);
-    if (status == FC_EXIT_OK)
-        status = fc_governance_terms(cli, next);
-    if (status != FC_EXIT_OK)
-        goto out;
     enum fc_err err = carry_over(ledger, next, &carry);
     if (err == FC_OK)
         err = fc_charter_body(next, &body);
-    if (err == FC_E_BOUND) {
+    if (err == FC_E_BOUND)
         fc_cli_warn(cli,
                     "the next charter cannot carry over all participants, removals and "
                     "takedowns: there are more than %d",
                     FC_CARRIED_MAX);
-        status = FC_EXIT_REFUSED;
-        goto out;
-    }
-    status = err != FC_OK
-                 ? fc_cli_fail(cli, err, "cannot create the next charter")
-                 : fc_governance_issue(cli, &input->common, ledger, FC_RECORD_CHARTER,
-                                       fc_buf_span(&body), fc_buf_span(&carry), "charter-next.fcr");
-out:
-    free(next);
+    else if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "cannot create the next charter");
+    else if (input->common.records && next->carried_count == 0 && !input->common.allow_lapse)
+        fc_cli_warn(cli,
+                    "%s has no certificate, so the next charter would drop every participant: "
+                    "get all records with fedcat records",
+                    input->common.records);
+    else
+        status = fc_governance_issue(cli, &input->common, ledger, FC_RECORD_CHARTER,
+                                     fc_buf_span(&body), fc_buf_span(&carry), path);
     fc_buf_finish(&body);
     fc_buf_finish(&carry);
+    return status;
+}
+
+static enum fc_exit rotate(struct fc_cli *cli, struct input *input, const struct fc_ledger *ledger,
+                           const struct fc_held *held)
+{
+    struct fc_charter next = held->charter;
+    next.version++;
+    next.previous = held->record.hash;
+    next.federation = held->charter.version == 1 ? held->record.hash : held->charter.federation;
+    if (input->name)
+        next.name = fc_span_str(input->name);
+    enum fc_exit status = input->name ? fc_governance_text(cli, "--name", input->name) : FC_EXIT_OK;
+    if (status == FC_EXIT_OK)
+        status = change_governors(cli, input, &next);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_terms(cli, &next);
+    if (status == FC_EXIT_OK && next.quorum == next.governor_count)
+        fc_cli_note(cli, "every governor must sign the charter after this one: if one key is lost, "
+                         "the governors can never be changed again");
+    return status == FC_EXIT_OK ? issue(cli, input, ledger, &next, "charter-next.fcr") : status;
+}
+
+/* A draft that is up to date keeps its signatures. */
+static enum fc_exit redraft(struct fc_cli *cli, const struct input *input,
+                            const struct fc_ledger *ledger, struct fc_next_charter *draft,
+                            const char *path)
+{
+    struct fc_decisions omitted;
+    struct fc_buf same = {0};
+    enum fc_err err = fc_ledger_omitted(ledger, draft->hashes, &omitted);
+    free(omitted.list);
+    if (err == FC_OK && omitted.count > 0) {
+        fc_cli_note(cli,
+                    "the new draft carries over %zu more; it needs every signature again, and "
+                    "all copies of the old draft must be deleted",
+                    omitted.count);
+        return issue(cli, input, ledger, &draft->charter, path);
+    }
+    fc_buf_append(&same, draft->carry.data, draft->carry.len);
+    fc_buf_append(&same, draft->record->bytes.data, draft->record->bytes.len);
+    if (err == FC_OK)
+        err = fc_buf_check(&same);
+    if (err == FC_OK)
+        fc_cli_note(cli, "the draft is up to date, and keeps its signatures");
+    enum fc_exit status = err == FC_OK ? fc_governance_issue_all(cli, &input->common, ledger,
+                                                                 fc_buf_span(&same), path)
+                                       : fc_cli_fail(cli, err, "cannot check the next charter");
+    fc_buf_finish(&same);
+    return status;
+}
+
+/* Without a file, it takes the draft that was last seen in this home. */
+static enum fc_exit refresh(struct fc_cli *cli, const struct input *input,
+                            const struct fc_ledger *ledger, const struct fc_held *held)
+{
+    struct fc_record_file file = {0};
+    struct fc_next_charter draft;
+    char *path = input->target ? strdup(input->target) : fc_drafts_path(cli, NULL);
+    enum fc_err err = path ? fc_record_file_read(path, &file) : FC_E_NOMEM;
+    const struct fc_record *record = fc_record_file_last(&file, FC_RECORD_CHARTER);
+    enum fc_exit status = FC_EXIT_REFUSED;
+    if (err == FC_E_MISSING && !input->target) {
+        fc_cli_warn(cli, "no draft is known here: name its file, or use fedcat charter rotate");
+        status = FC_EXIT_MISSING;
+    } else if (err != FC_OK) {
+        status = fc_governance_unread(cli, err, path ? path : "drafts");
+    } else if (!record || !fc_next_charter_read(record, fc_buf_span(&file.bytes), &draft)) {
+        fc_cli_warn(cli, "%s contains no draft of a next charter", path);
+        status = FC_EXIT_USAGE;
+    } else if (!fc_hash_eq(&draft.charter.previous, &held->record.hash)) {
+        fc_cli_warn(cli,
+                    "the draft in %s does not follow the charter in force: start again with "
+                    "fedcat charter rotate",
+                    path);
+    } else if (fc_next_charter_complete(record, ledger)) {
+        fc_cli_warn(cli,
+                    "the charter is already complete, and a second one would be its rival: run "
+                    "fedcat submit %s, then sign what lapses with fedcat review",
+                    path);
+    } else {
+        bool alone = input->target && file.count == (draft.carry.len > 0 ? 2u : 1u);
+        status = redraft(cli, input, ledger, &draft, alone ? path : "charter-next.fcr");
+    }
+    fc_record_file_finish(&file);
+    free(path);
+    return status;
+}
+
+static enum fc_exit draft_next(struct fc_cli *cli, struct input *input)
+{
+    struct fc_ledger *ledger = NULL;
+    enum fc_exit status = fc_governance_open(cli, input->common.records, &ledger);
+    const struct fc_held *held = ledger ? fc_governance_charter(cli, ledger, &status) : NULL;
+    if (held)
+        status = strcmp(input->verb, "rotate") == 0 ? rotate(cli, input, ledger, held)
+                                                    : refresh(cli, input, ledger, held);
     fc_ledger_destroy(ledger);
     return status;
 }
@@ -293,18 +387,19 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return fc_governance_cosign(cli, &input.common, input.target, FC_RECORD_CHARTER);
     if (strcmp(input.verb, "show") == 0)
         return show(cli, &input);
-    if (strcmp(input.verb, "rotate") == 0)
-        return rotate(cli, &input);
+    if (strcmp(input.verb, "rotate") == 0 || strcmp(input.verb, "refresh") == 0)
+        return draft_next(cli, &input);
     return pin(cli, &input);
 }
 
 const struct fc_command fc_command_charter = {
     .name = "charter",
     .family = "governance",
-    .args = "sign FILE | show [FILE] | rotate | pin HASH",
+    .args = "sign FILE | show [FILE] | rotate | refresh [FILE] | pin HASH",
     .summary = "Sign, show and replace the charter; resolve rival charters",
     .help = "rotate writes the next charter and the list of records that it carries over; it needs "
-            "a quorum of both the old and the new governors. pin chooses which of two rival "
+            "a quorum of both the old and the new governors. refresh rewrites a draft so that it "
+            "also carries over the decisions made since. pin chooses which of two rival "
             "charters this node follows.",
     .example = "fedcat charter rotate --add Dora,ES,keys/dora.key --drop Bruno --key alice "
                "-o charter-2.fcr",

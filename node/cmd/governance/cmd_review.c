@@ -8,6 +8,8 @@
 #include "node/cmd/quorum/review.h"
 #include "node/cmd/quorum/signing.h"
 #include "node/cmd/quorum/summary.h"
+#include "node/cmd/rotation/review_charters.h"
+#include "node/cmd/rotation/review_lapsed.h"
 #include "node/cmd/rules/entry_preview.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/cli/prompt.h"
@@ -19,6 +21,8 @@ struct input {
     uint32_t key_count, only_count;
     const char *records, *out, *members[MEMBERS_MAX];
     uint32_t member_count;
+    const char *dismiss[ONLY_MAX];
+    uint32_t dismiss_count;
     bool yes;
     char **paths;
     int path_count;
@@ -32,6 +36,10 @@ static const struct fc_option options[] = {
     {"yes", 'y', NULL, "Sign everything without prompting", FC_FLAG(yes)},
     {"only", 0, "ID", "Sign only the item with this id prefix (may be repeated)",
      FC_TEXTS(only, only_count)},
+    {"dismiss", 0, "ID",
+     "Stop offering the lapsed decision with this id prefix, or with \"unverified\" all that no "
+     "current governor signed (may be repeated)",
+     FC_TEXTS(dismiss, dismiss_count)},
     {"records", 0, "FILE",
      "Validate against the records in FILE (charters first) instead of this node's",
      FC_TEXT(records)},
@@ -68,6 +76,7 @@ static void show(const struct fc_cli *cli, const struct fc_review *review,
         fc_entry_preview_record(cli, &item->parsed, stdout);
         if (strcmp(item->what, "takedown") == 0)
             puts("    a new version of a blocked key: nodes of earlier releases still show it");
+        fc_review_lapsed_print(item, ledger);
         if (item->tally.have > 0)
             printf("    signed by %u of %u%s\n", item->tally.have, item->tally.need,
                    item->signed_here ? ", including you" : "");
@@ -100,7 +109,7 @@ static enum fc_exit choose_ids(struct fc_cli *cli, const struct input *input,
 static void choose_all(struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++)
-        review->items[i].chosen = !review->items[i].signed_here;
+        review->items[i].chosen = !review->items[i].signed_here && !review->items[i].unverified;
 }
 
 /* Parses "all", "none" or "1 3 4"; returns false for anything else. */
@@ -165,11 +174,13 @@ static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signi
 }
 
 static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
-                         const struct fc_ledger *ledger, struct fc_review *review)
+                         const struct fc_rotation_guard *guard, struct fc_review *review,
+                         bool *refused)
 {
+    const struct fc_ledger *ledger = guard->ledger;
     struct fc_signing signing;
     enum fc_exit status = fc_signing_open(cli, own->names, own->count, &signing);
-    bool warned = false; /* warn once, not for every item */
+    bool warned = false, decided = false; /* warn once, not for every item */
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];
         if (!item->chosen)
@@ -177,8 +188,15 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
         if (!warned)
             fc_signing_warn(cli, &signing, &item->parsed, ledger);
         warned = true;
+        if (item->parsed.type == FC_RECORD_CHARTER)
+            continue;
+        if (!decided)
+            fc_rotation_warn_pending(cli, ledger, &signing);
+        decided = true;
         status = sign_item(cli, &signing, item);
     }
+    if (status == FC_EXIT_OK)
+        status = fc_review_sign_charters(cli, guard, &signing, review, refused);
     fc_signing_close(&signing);
     fc_review_count(review, ledger, own->keys, own->count);
     return status;
@@ -201,6 +219,7 @@ static enum fc_exit report_json(struct fc_cli *cli, const struct fc_review *revi
         fc_json_uint(json, "needed", item->tally.need);
         fc_json_bool(json, "signed", item->chosen);
         fc_json_bool(json, "complete", fc_tally_complete(&item->tally));
+        fc_json_bool(json, "unverified", item->unverified);
         fc_record_json(json, "record", &item->parsed, ledger);
         fc_json_end(json);
     }
@@ -292,7 +311,17 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
 {
     struct fc_review review = {0};
     bool any = false, ready = false; /* a returned file may already be fully signed */
+    bool refused = false;
+    struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->records != NULL};
+    if (!input->records)
+        fc_review_warn_unsubmitted(cli, ledger);
     enum fc_exit status = gather(cli, input, path, ledger, &review);
+    if (status == FC_EXIT_OK)
+        status = fc_review_lapsed(cli, ledger, !input->records, &review);
+    if (status == FC_EXIT_OK)
+        status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
+    if (status == FC_EXIT_OK)
+        status = fc_review_check_charters(cli, &guard, input->path_count > 0, &review, &refused);
     fc_review_count(&review, ledger, own->keys, own->count);
     if (status == FC_EXIT_OK && !cli->json)
         show(cli, &review, ledger);
@@ -303,13 +332,13 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
         ready = ready || fc_tally_complete(&review.items[i].tally);
     }
     if (status == FC_EXIT_OK && any)
-        status = sign(cli, own, ledger, &review);
+        status = sign(cli, own, &guard, &review, &refused);
     if (status == FC_EXIT_OK && (any || ready || input->member_count > 0))
         status = finish(cli, input, path, ledger, &review);
     else if (status == FC_EXIT_OK && cli->json)
         status = report_json(cli, &review, ledger, path, 0);
     fc_review_finish(&review);
-    return status;
+    return status == FC_EXIT_OK && refused ? FC_EXIT_REFUSED : status;
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
@@ -345,7 +374,8 @@ const struct fc_command fc_command_review = {
     .family = "governance",
     .args = "[FILE...]",
     .summary = "Review and sign pending applications and records",
-    .help = "Shows applications received over HTTP, records that lack signatures and certificates "
+    .help = "Shows applications received over HTTP, records that lack signatures, decisions that "
+            "lapsed in a charter rotation and certificates "
             "that expire within 30 days, and signs all of them or those you choose. Records that "
             "then have enough signatures are submitted. The rest are collected in to-sign.fcr for "
             "another governor to review, or sent to a governor's node with --send. FILE adds "

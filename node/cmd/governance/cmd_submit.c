@@ -1,6 +1,6 @@
 #include <stdlib.h>
 
-#include "node/cmd/quorum/governance.h"
+#include "node/cmd/rotation/submission.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -10,10 +10,16 @@
 struct input {
     char **paths;
     int count;
+    bool allow_rival;
 };
 
 static const struct fc_option options[] = {
-    FC_ARGUMENTS(paths, count, "missing argument: the files to submit"), {0}};
+    {"allow-rival", 0, NULL,
+     "Submit a charter although its predecessor already has another successor; this halts "
+     "governance",
+     FC_FLAG(allow_rival)},
+    FC_ARGUMENTS(paths, count, "missing argument: the files to submit"),
+    {0}};
 
 static enum fc_exit print_taken(struct fc_cli *cli, const char *path, const char *kind,
                                 const struct fc_record_file *file, const enum fc_submitted *became)
@@ -77,14 +83,14 @@ static enum fc_exit submit_delta(struct fc_cli *cli, const char *path, struct fc
 
 /* Each record is told: taken in, held already, or why not. */
 static enum fc_exit submit_all(struct fc_cli *cli, const char *path,
-                               const struct fc_record_file *file)
+                               const struct fc_record_file *file, bool allow_rival)
 {
     enum fc_submitted *became = calloc(file->count, sizeof *became);
     char line[FC_RECORD_LINE_BYTES];
     size_t held = 0;
     if (!became)
         return fc_cli_fail(cli, FC_E_NOMEM, "%s", path);
-    enum fc_exit status = fc_governance_submit(cli, fc_buf_span(&file->bytes), became);
+    enum fc_exit status = fc_rotation_submit(cli, fc_buf_span(&file->bytes), allow_rival, became);
     for (size_t i = 0; i < file->count; i++) {
         held += became[i] != FC_SUBMITTED_NOT;
         if (became[i] == FC_SUBMITTED_NEW)
@@ -98,7 +104,8 @@ static enum fc_exit submit_all(struct fc_cli *cli, const char *path,
     return status;
 }
 
-static enum fc_exit submit_records(struct fc_cli *cli, const char *path, struct fc_buf *bytes)
+static enum fc_exit submit_records(struct fc_cli *cli, const char *path, struct fc_buf *bytes,
+                                   bool allow_rival)
 {
     struct fc_record_file file = {.bytes = *bytes};
     *bytes = (struct fc_buf){0};
@@ -110,12 +117,12 @@ static enum fc_exit submit_records(struct fc_cli *cli, const char *path, struct 
         fc_cli_warn(cli, "%s is an application: send it to a governor, who runs fedcat admit",
                     path);
     else
-        status = submit_all(cli, path, &file);
+        status = submit_all(cli, path, &file, allow_rival);
     fc_record_file_finish(&file);
     return status;
 }
 
-static enum fc_exit submit_file(struct fc_cli *cli, const char *path)
+static enum fc_exit submit_file(struct fc_cli *cli, const char *path, bool allow_rival)
 {
     struct fc_buf bytes = {0};
     enum fc_err err = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &bytes);
@@ -125,7 +132,7 @@ static enum fc_exit submit_file(struct fc_cli *cli, const char *path)
     else if (fc_bundle_is(fc_buf_span(&bytes)))
         status = submit_delta(cli, path, fc_buf_span(&bytes));
     else
-        status = submit_records(cli, path, &bytes);
+        status = submit_records(cli, path, &bytes, allow_rival);
     fc_buf_finish(&bytes);
     return status;
 }
@@ -135,7 +142,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct input input = {0};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     for (int i = 0; i < input.count && status == FC_EXIT_OK; i++)
-        status = submit_file(cli, input.paths[i]);
+        status = submit_file(cli, input.paths[i], input.allow_rival);
     return status;
 }
 

@@ -18,6 +18,8 @@ struct fc_governance_input {
     const char *out;
     const char *records; /* a file of records to judge by, instead of this node's */
     bool submit;
+    bool allow_lapse, allow_rival; /* options of `charter`: see struct fc_rotation_guard */
+    const char *abandon;
 };
 #define FC_GOVERNANCE_OPTIONS                                                                      \
     {"key",                                                                                        \

@@ -5,7 +5,10 @@
 #include "node/cmd/quorum/signing.h"
 #include "node/cmd/quorum/summary.h"
 #include "node/cmd/quorum/tally.h"
+#include "node/cmd/rotation/guard.h"
+#include "node/cmd/rotation/submission.h"
 #include "node/cmd/rules/entry_preview.h"
+#include "store/ledger/lapse.h"
 #include "store/os/file.h"
 
 /* A file on its way, and which of its records are signed now. */
@@ -153,7 +156,7 @@ static enum fc_exit tell(struct fc_cli *cli, const struct fc_governance_input *i
         ready = ready && (!batch->chosen[i] || fc_tally_complete(&tallies[i]));
     bool submitted = input->submit && ready;
     if (submitted)
-        status = fc_governance_submit(cli, fc_buf_span(&batch->file.bytes), NULL);
+        status = fc_rotation_submit(cli, fc_buf_span(&batch->file.bytes), input->allow_rival, NULL);
     if (status != FC_EXIT_OK)
         return status;
     if (cli->json) {
@@ -174,15 +177,17 @@ static enum fc_exit tell(struct fc_cli *cli, const struct fc_governance_input *i
 
 /* -- signing ----------------------------------------------------------------------------------- */
 
-/* The file anew, with what was chosen signed. */
-static enum fc_exit sign(struct fc_cli *cli, const struct fc_signing *signing, struct batch *batch)
+/* Rewrites the file with the chosen charters signed, or with the other chosen records. */
+static enum fc_exit sign(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                         const struct fc_signing *signing, bool charters, struct batch *batch)
 {
     struct fc_record_file signed_file = {0};
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < batch->file.count && status == FC_EXIT_OK; i++) {
         const struct fc_record *record = &batch->file.records[i];
-        if (batch->chosen[i])
-            status = fc_signing_add(cli, signing, record, &signed_file.bytes);
+        if (batch->chosen[i] && (record->type == FC_RECORD_CHARTER) == charters)
+            status = fc_rotation_sign(cli, guard, signing, record, fc_buf_span(&batch->file.bytes),
+                                      &signed_file.bytes);
         else
             fc_buf_append(&signed_file.bytes, record->bytes.data, record->bytes.len);
     }
@@ -202,6 +207,35 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_signing *signing, s
     return FC_EXIT_OK;
 }
 
+/* Charters come last, because the decisions that are completed with them must be carried over. */
+static enum fc_exit sign_all(struct fc_cli *cli, const struct fc_governance_input *input,
+                             const struct fc_ledger *ledger, const struct fc_signing *signing,
+                             struct batch *batch)
+{
+    struct fc_rotation_guard guard = {.ledger = ledger,
+                                      .from_file = input->records != NULL,
+                                      .allow_lapse = input->allow_lapse,
+                                      .allow_rival = input->allow_rival,
+                                      .abandon = input->abandon};
+    struct fc_buf pending = {0};
+    if (batch->file.records[batch->last].type != FC_RECORD_CHARTER)
+        fc_rotation_warn_pending(cli, ledger, signing);
+    enum fc_exit status = sign(cli, &guard, signing, false, batch);
+    if (status != FC_EXIT_OK || !fc_record_file_last(&batch->file, FC_RECORD_CHARTER))
+        return status;
+    for (size_t i = 0; i < batch->file.count; i++) {
+        const struct fc_record *record = &batch->file.records[i];
+        struct fc_tally tally = fc_tally_of(record, ledger, &batch->file);
+        if (fc_record_is_governed(record->type) && fc_tally_complete(&tally))
+            fc_buf_append(&pending, record->bytes.data, record->bytes.len);
+    }
+    guard.pending = fc_buf_span(&pending);
+    status = fc_buf_check(&pending) == FC_OK ? sign(cli, &guard, signing, true, batch)
+                                             : fc_cli_fail(cli, FC_E_NOMEM, "signing");
+    fc_buf_finish(&pending);
+    return status;
+}
+
 static enum fc_exit sign_and_write(struct fc_cli *cli, const struct fc_governance_input *input,
                                    const struct fc_ledger *ledger, struct batch *batch,
                                    const char *path)
@@ -211,7 +245,7 @@ static enum fc_exit sign_and_write(struct fc_cli *cli, const struct fc_governanc
     if (status != FC_EXIT_OK)
         return status;
     fc_signing_warn(cli, &signing, &batch->file.records[batch->last], ledger);
-    status = sign(cli, &signing, batch);
+    status = sign_all(cli, input, ledger, &signing, batch);
     fc_signing_close(&signing);
     if (status != FC_EXIT_OK)
         return status;
@@ -304,6 +338,25 @@ static enum fc_exit choose_from(struct fc_cli *cli, const char *path, enum fc_re
     return FC_EXIT_OK;
 }
 
+/* Further signatures cannot make a decision count that names an earlier charter. */
+static enum fc_exit check_current(struct fc_cli *cli, const char *path, const struct batch *batch,
+                                  const struct fc_ledger *ledger)
+{
+    for (size_t i = 0; i < batch->file.count && ledger; i++) {
+        const struct fc_record *record = &batch->file.records[i];
+        const struct fc_held *under = fc_ledger_charter_of(ledger, record);
+        if (batch->chosen[i] && under && under != fc_ledger_charter(ledger, NULL) &&
+            !fc_ledger_in_force(ledger, &record->hash)) {
+            fc_cli_warn(cli,
+                        "%s was written under a charter that is no longer in force, so "
+                        "nothing was signed: fedcat review %s offers it anew",
+                        path, path);
+            return FC_EXIT_REFUSED;
+        }
+    }
+    return FC_EXIT_OK;
+}
+
 static void show_chosen(const struct fc_cli *cli, const struct batch *batch,
                         const struct fc_ledger *ledger)
 {
@@ -338,7 +391,14 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
                               : "charter, certificate, revocation or takedown");
     } else {
         fc_governance_try(cli, input->records, &ledger);
+        if (input->records && !ledger)
+            fc_cli_warn(
+                cli,
+                "%s is not a file of this federation's records: nothing can be checked against it",
+                input->records);
         status = choose_from(cli, path, type, ledger, &batch);
+        if (status == FC_EXIT_OK)
+            status = check_current(cli, path, &batch, ledger);
         if (status == FC_EXIT_OK) {
             show_chosen(cli, &batch, ledger);
             status = sign_and_write(cli, input, ledger, &batch, input->out ? input->out : path);

@@ -2,6 +2,7 @@
 
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/member_client.h"
+#include "node/cmd/rotation/submission.h"
 #include "node/state/home/applications.h"
 #include "store/os/file.h"
 
@@ -48,7 +49,7 @@ enum fc_exit fc_outcome_hand_in(struct fc_cli *cli, const struct fc_review *revi
                               ? FC_EXIT_OK
                               : fc_cli_fail(cli, err, "cannot collect the fully signed records");
     if (status == FC_EXIT_OK && *count > 0)
-        status = fc_governance_submit(cli, fc_buf_span(&complete), NULL);
+        status = fc_rotation_submit(cli, fc_buf_span(&complete), false, NULL);
     fc_buf_finish(&complete);
     return status;
 }

@@ -19,6 +19,14 @@ static void item_finish(struct fc_review_item *item)
 {
     fc_buf_finish(&item->before);
     fc_buf_finish(&item->record);
+    fc_buf_finish(&item->lapsed);
+}
+
+void fc_review_remove(struct fc_review *review, size_t index)
+{
+    struct fc_review_item *item = &review->items[index];
+    item_finish(item);
+    memmove(item, item + 1, (--review->count - index) * sizeof *item);
 }
 
 void fc_review_finish(struct fc_review *review)
@@ -148,6 +156,15 @@ static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struc
     return add(cli, review, &item);
 }
 
+static void note_complete(struct fc_review *review, const struct fc_record *charter,
+                          const struct fc_ledger *ledger)
+{
+    struct fc_tally tally = fc_tally_of(charter, ledger, NULL);
+    for (size_t i = 0; i < review->count && fc_tally_complete(&tally); i++)
+        if (fc_hash_eq(&review->items[i].id, &charter->hash))
+            review->items[i].came_complete = true;
+}
+
 enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct fc_ledger *ledger,
                             struct fc_review *review)
 {
@@ -168,6 +185,8 @@ enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct f
         } else if ((record->type == FC_RECORD_CHARTER || fc_record_is_governed(record->type)) &&
                    !fc_cosigned_over(ledger, record)) {
             status = add_record(cli, path, record, &carry, review);
+            if (record->type == FC_RECORD_CHARTER)
+                note_complete(review, record, ledger);
             fc_buf_finish(&carry);
         }
     }

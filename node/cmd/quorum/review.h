@@ -9,19 +9,24 @@ struct fc_review_item {
     bool certifies; /* it is a certificate for `participant` */
     struct fc_hash participant;
     struct fc_hash id;            /* selects it in --only */
-    const char *what;             /* "application", "signature" or "renewal" */
+    const char *what;             /* "application", "signature", "renewal" or "lapsed" */
     struct fc_buf before, record; /* accompanying records; the record to sign */
     struct fc_record parsed;      /* `record`, parsed */
     struct fc_tally tally;
     bool signed_here; /* by the selected keys */
     bool handed_in;   /* received over HTTP and stored only in applications/ */
     bool chosen;
+    bool came_complete;   /* one copy of this charter had all its signatures */
+    struct fc_buf lapsed; /* the record under an earlier charter that this one repeats; or empty */
+    bool unverified;      /* no current governor signed `lapsed` */
 };
 struct fc_review {
     struct fc_review_item *items;
     size_t count;
 };
 void fc_review_finish(struct fc_review *review);
+/* Frees one item; the later ones move up. */
+void fc_review_remove(struct fc_review *review, size_t index);
 
 /* The next three functions add to `review`. They report and skip invalid items. */
 

@@ -236,7 +236,7 @@ static void applications_wait_for_a_governor(void **state)
 static void a_charter_is_followed_by_the_next(void **state)
 {
     static const struct command_case cases[] = {
-        {"charter", FC_EXIT_USAGE, NULL, "missing subcommand: sign, show, rotate or pin"},
+        {"charter", FC_EXIT_USAGE, NULL, "missing subcommand: sign, show, rotate, refresh or pin"},
         {"charter show", 0, "Carla", NULL},
         {"charter pin", FC_EXIT_USAGE, NULL, "charter pin requires a hash"},
         {"charter pin 12", FC_EXIT_USAGE, NULL, "12"},
