@@ -39,6 +39,7 @@ void bench_replicas(struct bench *bench);  /* fresh_*, resync_*, visible_*, foun
 void bench_search(struct bench *bench);    /* search_*: the index beside SQLite FTS5 */
 void bench_read(struct bench *bench);      /* read_*, canonical_us, credential_us: documents */
 void bench_describe(struct bench *bench);  /* describe_*: statements and descriptions of entries */
+void bench_scrub(struct bench *bench);     /* scrub_*: erasing removed content from the store */
 void bench_flood(struct bench *bench);     /* flood_*: the simulator */
 void bench_tables(struct bench *bench);    /* table_*: special hash tables beside the common one */
 

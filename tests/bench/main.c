@@ -51,6 +51,7 @@ int main(int argc, char **argv)
     bench_read(&bench);
     bench_describe(&bench);
     bench_tables(&bench);
+    bench_scrub(&bench);
     if (bench.printed == 0)
         bench_die("no figure has '%s' in its name", bench.only ? bench.only : "");
     return 0;
