@@ -67,6 +67,9 @@ struct fc_peer_info {
 size_t fc_core_peer_count(const struct fc_core *core);
 void fc_core_peer_at(const struct fc_core *core, size_t index, struct fc_peer_info *out);
 
+/* Schedules an audit with this peer; false if it is not connected. */
+bool fc_core_audit_now(struct fc_core *core, const struct fc_key *peer);
+
 /* The nodes whose checkpoints differ: see struct fc_core_witness. */
 size_t fc_core_witness_count(const struct fc_core *core);
 void fc_core_witness_at(const struct fc_core *core, size_t index, struct fc_core_witness *out);

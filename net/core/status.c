@@ -4,6 +4,7 @@
 #include "net/exchange/witness.h"
 #include "net/session/cursor.h"
 #include "net/session/peer.h"
+#include "net/session/table.h"
 
 /* Peers with a link, then those being dialled. */
 static bool is_dialling(const struct fc_peer *peer)
@@ -68,6 +69,19 @@ void fc_core_peer_at(const struct fc_core *core, size_t index, struct fc_peer_in
     }
     if (fc_ledger_node(fc_replica_ledger(core->config.replica), &out->key, &node) == FC_OK)
         out->participant = node.participant;
+}
+
+bool fc_core_audit_now(struct fc_core *core, const struct fc_key *peer)
+{
+    for (uint32_t i = 0; i < core->session_count; i++) {
+        struct fc_session *session = core->sessions[i];
+        if (state_of(session) == FC_PEER_OPEN && fc_key_eq(&session->key, peer)) {
+            session->sync.audit = true;
+            fc_session_wake(session);
+            return true;
+        }
+    }
+    return false;
 }
 
 void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)

@@ -4,6 +4,7 @@
     ROW(setup)                                                                                     \
     ROW(init)                                                                                      \
     ROW(join)                                                                                      \
+    ROW(leave)                                                                                     \
     ROW(run)                                                                                       \
     ROW(status)                                                                                    \
     ROW(peers)                                                                                     \
@@ -42,6 +43,7 @@
     ROW(charter)                                                                                   \
     ROW(apply)                                                                                     \
     ROW(review)                                                                                    \
+    ROW(records)                                                                                   \
     ROW(applications)                                                                              \
     ROW(host)                                                                                      \
     ROW(admit)                                                                                     \

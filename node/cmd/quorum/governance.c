@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/cmd/membership/records_age.h"
 #include "node/cmd/rules/takedowns.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
@@ -36,23 +37,30 @@ static enum fc_err fill(struct fc_ledger *ledger, const struct fc_record_file *f
     return err;
 }
 
-static enum fc_err open_file(const char *path, struct fc_ledger **ledger)
+enum fc_err fc_governance_load(const struct fc_record_file *file, struct fc_ledger **ledger)
+{
+    struct fc_hash federation = {{0}};
+    for (size_t i = 0; i < file->count; i++) {
+        struct fc_charter charter;
+        if (file->records[i].type == FC_RECORD_CHARTER &&
+            fc_charter_parse(&file->records[i], &charter) == FC_OK && charter.version == 1)
+            federation = file->records[i].hash;
+    }
+    if (fc_hash_is_zero(&federation))
+        return FC_E_UNKNOWN;
+    enum fc_err err = fc_ledger_create(&federation, fc_verifier_plain(), ledger);
+    return err == FC_OK ? fill(*ledger, file) : err;
+}
+
+static enum fc_err open_file(struct fc_cli *cli, const char *path, struct fc_ledger **ledger)
 {
     struct fc_record_file file;
-    struct fc_hash federation = {{0}};
     enum fc_err err = fc_record_file_read(path, &file);
     if (err != FC_OK)
         return err;
-    for (size_t i = 0; i < file.count; i++) {
-        struct fc_charter charter;
-        if (file.records[i].type == FC_RECORD_CHARTER &&
-            fc_charter_parse(&file.records[i], &charter) == FC_OK && charter.version == 1)
-            federation = file.records[i].hash;
-    }
-    err = fc_hash_is_zero(&federation) ? FC_E_UNKNOWN
-                                       : fc_ledger_create(&federation, fc_verifier_plain(), ledger);
+    err = fc_governance_load(&file, ledger);
     if (err == FC_OK)
-        err = fill(*ledger, &file);
+        fc_records_warn_age(cli, path, *ledger);
     fc_record_file_finish(&file);
     return err;
 }
@@ -180,7 +188,7 @@ enum fc_exit fc_governance_open(struct fc_cli *cli, const char *records, struct 
     *ledger = NULL;
     if (!records)
         return from_node(cli, ledger);
-    enum fc_err err = open_file(records, ledger);
+    enum fc_err err = open_file(cli, records, ledger);
     if (err == FC_OK)
         return FC_EXIT_OK;
     fc_ledger_destroy(*ledger);
@@ -229,7 +237,7 @@ void fc_governance_try(struct fc_cli *cli, const char *records, struct fc_ledger
         free(store);
         return;
     }
-    if (open_file(records, ledger) != FC_OK) {
+    if (open_file(cli, records, ledger) != FC_OK) {
         fc_ledger_destroy(*ledger);
         *ledger = NULL;
     }

@@ -43,6 +43,10 @@ struct fc_governance_input {
 /* A ledger filled from `records` (a file), or from this node, running or not. On failure the line
  * is printed and *ledger is NULL. */
 enum fc_exit fc_governance_open(struct fc_cli *cli, const char *records, struct fc_ledger **ledger);
+/* From records in any order. FC_E_UNKNOWN: the first charter is missing. Destroy *ledger even after
+ * a failure. */
+FC_MUST_USE enum fc_err fc_governance_load(const struct fc_record_file *file,
+                                           struct fc_ledger **ledger);
 /* From a node that is already being asked. */
 struct fc_client;
 enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,

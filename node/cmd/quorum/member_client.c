@@ -6,9 +6,16 @@
 
 #include "node/os/fetch.h"
 #include "node/state/config/config.h"
+#include "node/state/home/record_file.h"
+#include "store/json/base64.h"
 #include "store/record/record.h"
 
-enum { TIMEOUT_MS = 30 * 1000, NODES_WANTED = 16 };
+enum {
+    TIMEOUT_MS = 30 * 1000,
+    NODES_WANTED = 16,
+    RESPONSE_BYTES = 32 * 1024 * 1024,
+    LOG_PAGES = 10000
+};
 
 struct fc_member {
     struct fc_cli *cli;
@@ -33,7 +40,7 @@ void fc_member_close(struct fc_member *member)
 enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member **out)
 {
     static const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
-                                                .bytes_max = FC_BOOTFILE_BYTES_MAX,
+                                                .bytes_max = RESPONSE_BYTES,
                                                 .accept = "*/*",
                                                 .public_redirects = true};
     *out = NULL;
@@ -171,6 +178,52 @@ enum fc_exit fc_member_nodes(struct fc_member *member, const struct fc_key *from
         status = FC_EXIT_MISSING;
     }
     return status;
+}
+
+/* The first release lists only the hash of each record. */
+static enum fc_exit take_record(struct fc_member *member, const struct fc_json_value *change,
+                                struct fc_buf *out)
+{
+    const char *type = fc_json_get_text(change, "type");
+    const char *bytes = fc_json_get_text(fc_json_get(change, "as_signed"), "record");
+    char path[96] = "/v1/records/";
+    uint8_t hash[32];
+    struct fc_buf record = {0};
+    if (type && (strcmp(type, "head") == 0 || (!bytes && strcmp(type, "checkpoint") == 0)))
+        return FC_EXIT_OK;
+    enum fc_err err = bytes ? fc_base64_decode(fc_span_str(bytes), &record)
+                            : fc_json_get_hex32(change, "record", hash);
+    enum fc_exit status = FC_EXIT_OK;
+    if (err == FC_OK && !bytes) {
+        fc_hex(hash, 32, path + strlen(path));
+        status = ask(member, path, NULL, &record);
+    }
+    fc_buf_append(out, record.data, record.len);
+    fc_buf_finish(&record);
+    if (err == FC_OK)
+        err = out->len > FC_RECORD_FILE_BYTES_MAX ? FC_E_BOUND : fc_buf_check(out);
+    return err == FC_OK ? status : fc_cli_fail(member->cli, err, "%s: records", member->base);
+}
+
+enum fc_exit fc_member_records(struct fc_member *member, struct fc_buf *out)
+{
+    char path[128] = "/v1/changes?signed=1&limit=1000";
+    for (int pages = 0; pages < LOG_PAGES; pages++) {
+        struct fc_json_value *page = NULL;
+        enum fc_exit status = ask_json(member, path, &page);
+        const struct fc_json_value *changes = fc_json_get(page, "changes");
+        for (size_t i = 0; i < fc_json_count(changes) && status == FC_EXIT_OK; i++)
+            status = take_record(member, fc_json_at(changes, i), out);
+        const char *cursor = fc_json_get_text(page, "cursor");
+        bool more = cursor && fc_json_as_bool(fc_json_get(page, "more"));
+        if (more)
+            snprintf(path, sizeof path, "/v1/changes?signed=1&limit=1000&after=%.64s", cursor);
+        fc_json_free(page);
+        if (status != FC_EXIT_OK || !more)
+            return status;
+    }
+    return fc_cli_fail(member->cli, FC_E_BOUND, "%s: the list of records does not end",
+                       member->base);
 }
 
 static enum fc_exit give(struct fc_member *member, const char *path, struct fc_span record)

@@ -19,6 +19,8 @@ enum fc_exit fc_member_federation(struct fc_member *member, struct fc_bootfile *
  * nodes do not all dial the same ones. */
 enum fc_exit fc_member_nodes(struct fc_member *member, const struct fc_key *from,
                              struct fc_bootfile *out);
+/* Appends all records that the node holds, except heads. They are not verified. */
+enum fc_exit fc_member_records(struct fc_member *member, struct fc_buf *out);
 /* Submits an application, or a record that lacks signatures, for governors to review. */
 enum fc_exit fc_member_hand_in(struct fc_member *member, struct fc_span record);
 /* Submits a fully signed record, which the node broadcasts. */

@@ -96,6 +96,7 @@ enum {
                                                    nil] -> [[ENTRY...], more] */                   \
     X(SCRUB, scrub, 50, false)                  /* [ticket, or 0 to ask for a pass] -> [ticket,    \
                                                    done]; a running node only begins */            \
+    X(COMPARE, compare, 47, false)              /* [node key] -> [] */                             \
     X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
 /* clang-format on */
 
