@@ -1,3 +1,4 @@
+#include "node/cmd/membership/duplicates.h"
 #include "node/cmd/quorum/admission.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/summary.h"
@@ -63,6 +64,8 @@ static enum fc_exit admit_all(struct fc_cli *cli, const struct input *input,
         if (file->records[i].type == FC_RECORD_APPLICATION)
             status = fc_admission_certificate(cli, input->path, &file->records[i], ledger,
                                               &input->terms, &certificates);
+    if (status == FC_EXIT_OK)
+        status = fc_duplicates_confirm(cli, ledger, file);
     if (status == FC_EXIT_OK)
         status = fc_governance_issue_all(cli, &input->common, ledger, fc_buf_span(&certificates),
                                          "certificate.fcr");

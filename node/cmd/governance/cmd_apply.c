@@ -4,6 +4,7 @@
 #include "node/cmd/quorum/application.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/control/cli/cli.h"
+#include "node/state/config/public_address.h"
 #include "store/os/file.h"
 
 /* `apply`: a request for a certificate, signed by the keys it names, as a file for governors. */
@@ -41,6 +42,8 @@ static void check_options(struct argp_state *state)
     struct input *input = state->input;
     if (!input->name || !input->country || !input->url)
         argp_error(state, "--name, --country and --url are required");
+    if (input->endpoint_count == 1 && fc_address_is_none(input->endpoints[0]))
+        input->endpoint_count = 0;
 }
 
 static enum fc_exit federation(struct fc_cli *cli, const char *text, struct fc_hash *id)

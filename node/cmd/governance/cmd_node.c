@@ -8,6 +8,7 @@
 #include "node/control/cli/passphrase.h"
 #include "node/os/clock.h"
 #include "node/state/config/config.h"
+#include "node/state/config/public_address.h"
 #include "store/base/text.h"
 
 struct input {
@@ -36,8 +37,10 @@ static void check(struct argp_state *state)
         argp_error(state, "add and drop require a NODE-KEY; list takes no argument");
     if (!adds && (input->endpoint_count > 0 || input->region))
         argp_error(state, "--endpoint and --region are only valid with add");
+    if (input->endpoint_count == 1 && fc_address_is_none(input->endpoints[0]))
+        input->endpoint_count = 0;
     for (uint32_t i = 0; i < input->endpoint_count; i++)
-        if (!fc_endpoint_valid(fc_span_str(input->endpoints[i])))
+        if (!fc_endpoint_is_public(fc_span_str(input->endpoints[i])))
             argp_error(state, "invalid endpoint \"%s\"; example: tcp://node.example:7400",
                        input->endpoints[i]);
 }

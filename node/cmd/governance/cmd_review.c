@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/cmd/membership/review_warnings.h"
 #include "node/cmd/quorum/outcome.h"
 #include "node/cmd/quorum/own_keys.h"
 #include "node/cmd/quorum/review.h"
@@ -33,7 +34,8 @@ static const struct fc_option options[] = {
      "Sign with this key: a file, or a name in keys/ (may be repeated; default: the governor key "
      "in keys/)",
      FC_TEXTS(keys, key_count)},
-    {"yes", 'y', NULL, "Sign everything without prompting", FC_FLAG(yes)},
+    {"yes", 'y', NULL, "Sign everything without prompting, except possible duplicates",
+     FC_FLAG(yes)},
     {"only", 0, "ID", "Sign only the item with this id prefix (may be repeated)",
      FC_TEXTS(only, only_count)},
     {"dismiss", 0, "ID",
@@ -77,6 +79,7 @@ static void show(const struct fc_cli *cli, const struct fc_review *review,
         if (strcmp(item->what, "takedown") == 0)
             puts("    a new version of a blocked key: nodes of earlier releases still show it");
         fc_review_lapsed_print(item, ledger);
+        fc_review_duplicates_print(item);
         if (item->tally.have > 0)
             printf("    signed by %u of %u%s\n", item->tally.have, item->tally.need,
                    item->signed_here ? ", including you" : "");
@@ -106,17 +109,18 @@ static enum fc_exit choose_ids(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
-static void choose_all(struct fc_review *review)
+static void choose_all(const struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++)
         review->items[i].chosen = !review->items[i].signed_here && !review->items[i].unverified;
+    fc_review_skip_duplicates(cli, review);
 }
 
 /* Parses "all", "none" or "1 3 4"; returns false for anything else. */
-static bool choose_numbers(struct fc_review *review, const char *text)
+static bool choose_numbers(const struct fc_cli *cli, struct fc_review *review, const char *text)
 {
     if (strcmp(text, "all") == 0)
-        choose_all(review);
+        choose_all(cli, review);
     if (strcmp(text, "all") == 0 || strcmp(text, "none") == 0)
         return true;
     for (size_t i = 0; i < review->count; i++)
@@ -142,7 +146,7 @@ static enum fc_exit ask_which(struct fc_cli *cli, struct fc_review *review)
     while (!understood && ask.status == FC_EXIT_OK) {
         const char *text = NULL;
         fc_ask_text(&ask, &which, &text);
-        understood = text && choose_numbers(review, text);
+        understood = text && choose_numbers(cli, review, text);
     }
     if (!ask.terminal)
         fc_cli_note(cli, "\nTo sign, use --yes for all items or --only ID");
@@ -220,6 +224,7 @@ static enum fc_exit report_json(struct fc_cli *cli, const struct fc_review *revi
         fc_json_bool(json, "signed", item->chosen);
         fc_json_bool(json, "complete", fc_tally_complete(&item->tally));
         fc_json_bool(json, "unverified", item->unverified);
+        fc_review_duplicates_json(json, item);
         fc_record_json(json, "record", &item->parsed, ledger);
         fc_json_end(json);
     }
@@ -298,7 +303,7 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
     if (input->only_count > 0)
         return choose_ids(cli, input, review);
     if (input->yes)
-        choose_all(review);
+        choose_all(cli, review);
     else if (own->count > 0 && review->count > 0 && !cli->json)
         return ask_which(cli, review);
     else if (lacks_some(review) && !cli->json)
@@ -322,6 +327,8 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
         status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
     if (status == FC_EXIT_OK)
         status = fc_review_check_charters(cli, &guard, input->path_count > 0, &review, &refused);
+    if (status == FC_EXIT_OK)
+        status = fc_review_find_duplicates(cli, ledger, input->records, &review);
     fc_review_count(&review, ledger, own->keys, own->count);
     if (status == FC_EXIT_OK && !cli->json)
         show(cli, &review, ledger);
@@ -337,6 +344,8 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
         status = finish(cli, input, path, ledger, &review);
     else if (status == FC_EXIT_OK && cli->json)
         status = report_json(cli, &review, ledger, path, 0);
+    if (status == FC_EXIT_OK && review.skipped_duplicates && !refused)
+        status = FC_EXIT_PARTLY;
     fc_review_finish(&review);
     return status == FC_EXIT_OK && refused ? FC_EXIT_REFUSED : status;
 }

@@ -1,6 +1,8 @@
 /* Files that gather signatures: who signed, how many are still missing, what to do next. */
 #include <stdlib.h>
 
+#include "node/cmd/membership/duplicates.h"
+#include "node/cmd/membership/records_age.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/signing.h"
 #include "node/cmd/quorum/summary.h"
@@ -401,6 +403,11 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
             status = check_current(cli, path, &batch, ledger);
         if (status == FC_EXIT_OK) {
             show_chosen(cli, &batch, ledger);
+            if (input->records && ledger && found->type != FC_RECORD_CHARTER)
+                fc_records_warn_behind(cli, input->records, ledger, found);
+            status = fc_duplicates_confirm(cli, ledger, &batch.file);
+        }
+        if (status == FC_EXIT_OK) {
             status = sign_and_write(cli, input, ledger, &batch, input->out ? input->out : path);
         }
     }

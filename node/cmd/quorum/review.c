@@ -18,6 +18,7 @@ static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
 static void item_finish(struct fc_review_item *item)
 {
     fc_buf_finish(&item->before);
+    fc_buf_finish(&item->duplicates);
     fc_buf_finish(&item->record);
     fc_buf_finish(&item->lapsed);
 }

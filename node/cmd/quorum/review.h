@@ -16,13 +16,15 @@ struct fc_review_item {
     bool signed_here; /* by the selected keys */
     bool handed_in;   /* received over HTTP and stored only in applications/ */
     bool chosen;
-    bool came_complete;   /* one copy of this charter had all its signatures */
+    struct fc_buf duplicates; /* lines that name others with its name, URL or key */
+    bool came_complete;       /* one copy of this charter had all its signatures */
     struct fc_buf lapsed; /* the record under an earlier charter that this one repeats; or empty */
     bool unverified;      /* no current governor signed `lapsed` */
 };
 struct fc_review {
     struct fc_review_item *items;
     size_t count;
+    bool skipped_duplicates; /* "all" left some out */
 };
 void fc_review_finish(struct fc_review *review);
 /* Frees one item; the later ones move up. */

@@ -25,12 +25,29 @@ spec:
         runAsUser: 7400
         runAsGroup: 7400
         fsGroup: 7400
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: fedcat
           image: registry.example/fedcat:0.3.0
-          # Wait until `fedcat setup` or `fedcat join` has written the configuration.
-          command: ["/bin/sh", "-c", "until [ -s fedcat.yaml ]; do sleep 2; done; exec fedcat run"]
+          command:
+            - /bin/sh
+            - -c
+            - |
+              trap 'exit 0' TERM
+              # fsGroup opens every file to the group, with some storage drivers at every mount,
+              # and fedcat refuses such keys, tokens and passphrase files. A key that everyone can
+              # read stays refused.
+              find . -mindepth 1 -name lost+found -prune -o ! -type l -uid "`id -u`" \
+                -perm /g=rwx -exec chmod g-rwx {} +
+              # Wait until `fedcat setup` or `fedcat join` has entered a federation.
+              if [ ! -s bootstrap.json ]; then
+                until [ -s bootstrap.json ]; do sleep 2; done
+                sleep 5
+              fi
+              # The probe and the Service connect to the pod's address, not to 127.0.0.1.
+              FEDCAT_HTTP_LISTEN=:7480 exec fedcat run
+          workingDir: /var/lib/fedcat
           ports:
             - {name: peers, containerPort: 7400}
             - {name: http, containerPort: 7480}
@@ -41,6 +58,7 @@ spec:
           resources:
             requests: {cpu: 100m, memory: 256Mi}
             limits: {memory: 2Gi}
+          # With TLS in fedcat.yaml, add `scheme: HTTPS`.
           readinessProbe:
             httpGet: {path: /healthz, port: http}
             periodSeconds: 10

@@ -75,7 +75,8 @@ enum fc_err fc_config_default(struct fc_config **out)
     config->contexts = strdup("");
     config->credential_roots = strdup("");
     config->operator_name = strdup("operator");
-    config->http.listen = strdup("127.0.0.1:7480");
+    const char *listen = getenv("FEDCAT_HTTP_LISTEN"); /* for containers */
+    config->http.listen = strdup(listen && listen[0] ? listen : "127.0.0.1:7480");
     config->http.tls_certificate = strdup("");
     config->http.tls_key = strdup("");
     config->http.dsp_default_policy = strdup("");
