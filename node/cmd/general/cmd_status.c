@@ -210,6 +210,10 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
            status->disputed ? "  DISPUTED: two rival charters; choose one with fedcat charter pin"
                             : "",
            federation);
+    if (status->health.lapsed > 0)
+        printf("lapsed      %" PRIu64
+               " decision%s left out by a charter rotation: governors run fedcat review\n",
+               status->health.lapsed, status->health.lapsed == 1 ? "" : "s");
     printf("operator    %s\n", no_operator ? no_operator : operator_id);
     endings_text(cli, status);
     printf("catalogue   %" PRIu64 " %s of %" PRIu64 " feed%s, %" PRIu64 " bytes",

@@ -125,6 +125,7 @@ void fc_show_status_members(struct fc_json *json, const struct fc_message_status
     fc_json_span(json, "charter", status->charter_name);
     fc_json_uint(json, "charter_version", status->charter_version);
     fc_json_bool(json, "disputed", status->disputed);
+    fc_json_uint(json, "lapsed", status->health.lapsed);
     fc_json_key(json, "node_key", &status->node_key);
     if (fc_hash_is_zero(&status->operator_id)) {
         fc_json_null(json, "operator");

@@ -1,9 +1,11 @@
 #include "node/daemon/tasks/alerts.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 
 #include "node/control/render/record_text.h"
 #include "node/state/home/author.h"
+#include "node/state/home/lapsed.h"
 #include "node/state/home/revocation.h"
 #include "store/os/file.h"
 
@@ -118,6 +120,21 @@ void fc_alerts_revocation(struct fc_alerts *alerts)
     alerts->revoked = revoked;
 }
 
+static void check_lapsed(struct fc_alerts *alerts)
+{
+    const struct fc_service *service = alerts->service;
+    uint64_t lapsed = fc_lapsed_count(service->home, fc_replica_ledger(service->replica));
+    if (lapsed > alerts->lapsed) {
+        fc_log_say(alerts->log, FC_LOG_WARNING,
+                   "%" PRIu64 " decision%s of the governors lapsed in a charter rotation; "
+                   "governors run fedcat review to sign again or dismiss",
+                   lapsed, lapsed == 1 ? "" : "s");
+    } else if (lapsed == 0 && alerts->lapsed > 0) {
+        fc_log_say(alerts->log, FC_LOG_INFO, "no lapsed decision is left");
+    }
+    alerts->lapsed = lapsed;
+}
+
 bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us)
 {
     if (now_us < alerts->next_us) {
@@ -126,6 +143,7 @@ bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us)
     alerts->next_us = now_us + RUN_US;
     fc_alerts_revocation(alerts);
     check_named_hubs(alerts);
+    check_lapsed(alerts);
     look_at_names(alerts);
     check_own_feeds(alerts, now_us);
     return alerts->service->store_fault == FC_E_FULL &&

@@ -1,6 +1,6 @@
 /* Alerts: logs conditions that need an operator when they begin and when they end. These are a full
- * disk, name servers that do not answer, a feed that is behind its key, and the revocation of this
- * node's operator or of a named hub. */
+ * disk, name servers that do not answer, a feed that is behind its key, lapsed decisions, and the
+ * revocation of this node's operator or of a named hub. */
 #ifndef FC_NODE_DAEMON_TASKS_ALERTS_H
 #define FC_NODE_DAEMON_TASKS_ALERTS_H
 
@@ -12,6 +12,7 @@ struct fc_alerts {
     const struct fc_log *log;
     uint64_t free_bytes; /* on the store's disk, when it was full */
     uint64_t next_us, behind_next_us;
+    uint64_t lapsed; /* as last logged */
     uint32_t revoked_hubs;
     bool nameless, behind, revoked;
 };

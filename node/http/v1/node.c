@@ -153,6 +153,10 @@ static void catalogue_metrics(struct fc_buf *out, const struct fc_message_status
            status->contested);
     metric(out, "fedcat_disputed", "gauge", "1 while two rival charters halt governance.",
            status->disputed);
+    metric(
+        out, "fedcat_lapsed_decisions", "gauge",
+        "Decisions that a charter rotation left out, and that were not signed again or dismissed.",
+        status->health.lapsed);
     metric(out, "fedcat_feeds", "gauge", "Feeds for which a head is stored.", status->digest.feeds);
     metric(out, "fedcat_entries", "gauge", "Entries in all feeds.", status->digest.entries);
     metric(out, "fedcat_content_bytes", "gauge", "Total size of all documents, as published.",
