@@ -15,6 +15,7 @@ void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err)
         return; /* the map has grown; the batch will be received again */
     }
     fc_alerts_store(&d->troubles, err);
+    fc_scrubbing_fail(&d->scrubbing, err);
     d->backoff_ms = d->backoff_ms ? 2 * d->backoff_ms : BACKOFF_FIRST_MS;
     d->backoff_ms = d->backoff_ms < BACKOFF_MAX_MS ? d->backoff_ms : BACKOFF_MAX_MS;
     d->resume_us = fc_clock_mono_us() + d->backoff_ms * 1000;

@@ -108,6 +108,14 @@ enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t t
                                            : FC_E_AGAIN;
 }
 
+void fc_scrubbing_fail(struct fc_scrubbing *scrubbing, enum fc_err err)
+{
+    if (scrubbing->finished < scrubbing->wanted) {
+        scrubbing->started = scrubbing->wanted;
+        end_pass(scrubbing, err);
+    }
+}
+
 uint64_t fc_scrubbing_due_us(const struct fc_scrubbing *scrubbing)
 {
     return scrubbing->finished < scrubbing->wanted ? scrubbing->next_us : UINT64_MAX;

@@ -32,6 +32,8 @@ uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing);
 FC_MUST_USE enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket);
 /* Both, for the control socket (`scrub` in struct fc_service). */
 FC_MUST_USE enum fc_err fc_scrubbing_answer(void *scrubbing, uint64_t *ticket);
+/* The store refused a write: fails all open requests, and frees the disk space of their copy. */
+void fc_scrubbing_fail(struct fc_scrubbing *scrubbing, enum fc_err err);
 
 /* When the next step is due; UINT64_MAX: there is nothing to do. */
 uint64_t fc_scrubbing_due_us(const struct fc_scrubbing *scrubbing);
