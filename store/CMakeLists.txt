@@ -30,7 +30,7 @@ file(GLOB readers CONFIGURE_DEPENDS json/*.c rdf/graph/*.c rdf/jsonld/*.c rdf/pa
 set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 
 add_folders(fc_store kv/core record text document codes vocabulary description ledger proof memo
-            index replica changelog verify)
+            index replica rules changelog verify)
 target_link_libraries(fc_store PUBLIC fc_rdf
                       PRIVATE PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring ${STEMMER})
 

@@ -50,6 +50,7 @@
     ROW(cosign)                                                                                    \
     ROW(submit)                                                                                    \
     ROW(revoke)                                                                                    \
+    ROW(rules)                                                                                     \
     ROW(blocks)                                                                                    \
     ROW(takedown)                                                                                  \
     ROW(recover)                                                                                   \

@@ -136,6 +136,17 @@ static enum fc_exit from_node(struct fc_cli *cli, struct fc_ledger **ledger)
     return status;
 }
 
+static enum fc_exit check_rule(struct fc_cli *cli, struct fc_client *client,
+                               const struct fc_record *record)
+{
+    struct fc_ledger *ledger = NULL;
+    enum fc_exit status = fc_governance_from(cli, client, &ledger);
+    if (status == FC_EXIT_OK)
+        status = fc_takedowns_check_in_force(cli, ledger, record);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
 /* `is_last`: no later record can have replaced it, as happens in a file of all records. */
 static enum fc_exit submit_one(struct fc_cli *cli, struct fc_client *client, struct fc_span bytes,
                                bool is_last, enum fc_submitted *became)
@@ -153,8 +164,8 @@ static enum fc_exit submit_one(struct fc_cli *cli, struct fc_client *client, str
                                   : FC_SUBMITTED_NOT;
     if (err == FC_E_KNOWN)
         fc_cli_note(cli, "%s: already stored", line);
-    if (err == FC_OK && is_last)
-        return fc_takedowns_check_outranked(cli, client, &record);
+    if (err == FC_OK && is_last && fc_takedowns_is_rule(&record))
+        return check_rule(cli, client, &record);
     return err == FC_OK || err == FC_E_KNOWN ? FC_EXIT_OK : fc_client_fail(cli, client, err, line);
 }
 

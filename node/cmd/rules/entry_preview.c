@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "node/control/cli/blocks.h"
+#include "node/control/rules/rules_client.h"
 #include "node/os/terminal.h"
 #include "store/base/text.h"
 #include "store/record/rule.h"
@@ -28,15 +28,20 @@ static enum fc_err print_key(void *ctx, const struct fc_message_entry *entry)
     return FC_OK;
 }
 
-static void print_document(struct fc_client *client, const struct fc_takedown *takedown, FILE *out)
+static void print_document(struct fc_client *client, const struct fc_takedown *takedown,
+                           bool section, FILE *out)
 {
     struct fc_buf content = {0};
-    enum fc_err err = fc_client_content(client, &takedown->participant, &takedown->key, &content);
+    enum fc_err err =
+        section ? fc_client_section(client, &takedown->commitment, &content)
+                : fc_client_content(client, &takedown->participant, &takedown->key, &content);
     fputs("    document: ", out);
     if (err == FC_OK) {
         size_t shown = fc_utf8_fit(fc_buf_span(&content), PREVIEW_BYTES);
         fc_terminal_put_unwrapped(out, fc_span(content.data, shown));
-        fputs(shown < content.len ? " ... (fedcat get prints all of it)\n" : "\n", out);
+        if (shown < content.len)
+            fprintf(out, " ... (%zu more bytes)", content.len - shown);
+        fputc('\n', out);
     } else {
         fputs(err == FC_E_WITHHELD ? "withheld on this node\n" : "not on this node\n", out);
     }
@@ -48,8 +53,10 @@ void fc_entry_preview(struct fc_client *client, const struct fc_takedown *takedo
     struct preview preview = {.out = out};
     struct fc_rule rule;
     fc_rule_read(takedown->reason, &rule);
-    if (rule.kind == FC_RULE_SECTION)
+    if (rule.kind == FC_RULE_SECTION && client) {
+        print_document(client, takedown, true, out);
         return;
+    }
     enum fc_err err = client ? fc_client_covered(client, &takedown->participant, &takedown->key,
                                                  FC_COVERED_ENTRY, print_key, &preview)
                              : FC_E_MISSING;
@@ -60,7 +67,7 @@ void fc_entry_preview(struct fc_client *client, const struct fc_takedown *takedo
     }
     if (rule.kind != FC_RULE_LIFT && !fc_hash_eq(&preview.commitment, &takedown->commitment))
         fputs("    note: the record names another version than the one this node has\n", out);
-    print_document(client, takedown, out);
+    print_document(client, takedown, false, out);
 }
 
 void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *record, FILE *out)

@@ -1,6 +1,6 @@
 #include "node/cmd/rules/takedowns.h"
 
-#include "node/control/cli/blocks.h"
+#include "node/control/rules/rules_client.h"
 #include "store/ledger/rules.h"
 
 enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_takedown *takedown,
@@ -66,36 +66,39 @@ enum fc_err fc_takedowns_of_blocked(struct fc_client *client, const struct fc_le
     return err;
 }
 
-struct search {
-    const struct fc_hash *key_hash;
-    bool blocked;
-};
-
-static enum fc_err find_block(void *ctx, const struct fc_block *block)
+static bool read_rule(const struct fc_record *record, struct fc_takedown *takedown,
+                      struct fc_rule *rule)
 {
-    struct search *search = ctx;
-    if (!block->lifted && fc_hash_eq(&block->key_hash, search->key_hash))
-        search->blocked = true;
-    return FC_OK;
+    return record->type == FC_RECORD_TAKEDOWN && fc_takedown_parse(record, takedown) == FC_OK &&
+           fc_rule_read(takedown->reason, rule) && rule->kind != FC_RULE_UNKNOWN;
 }
 
-enum fc_exit fc_takedowns_check_outranked(struct fc_cli *cli, struct fc_client *client,
-                                          const struct fc_record *record)
+bool fc_takedowns_is_rule(const struct fc_record *record)
 {
     struct fc_takedown takedown;
     struct fc_rule rule;
-    if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK ||
-        !fc_rule_read(takedown.reason, &rule) || rule.kind > FC_RULE_LIFT)
+    return read_rule(record, &takedown, &rule);
+}
+
+enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                         const struct fc_record *record)
+{
+    struct fc_takedown takedown;
+    struct fc_rule rule;
+    if (!read_rule(record, &takedown, &rule))
         return FC_EXIT_OK;
-    struct search search = {&takedown.key, false};
-    enum fc_err err = fc_client_blocks(client, &takedown.participant, false, find_block, &search);
-    if (err != FC_OK)
-        return fc_client_fail(cli, client, err, "cannot list the blocks");
-    if (search.blocked == (rule.kind == FC_RULE_BLOCK))
+    struct fc_ruling ruling = fc_ledger_ruling(ledger, &takedown.participant, &takedown.key);
+    if (ruling.rule.kind == rule.kind &&
+        (rule.kind != FC_RULE_SECTION ||
+         fc_hash_eq(&ruling.held->takedown.commitment, &takedown.commitment)))
         return FC_EXIT_OK;
-    fc_cli_warn(cli,
-                "the record was stored, but the key is %s: another rule for it ranks higher, or "
-                "the record's charter was replaced. Run fedcat takedown%s again",
-                search.blocked ? "still blocked" : "not blocked", search.blocked ? " --lift" : "");
+    if (fc_ledger_in_force(ledger, &record->hash))
+        fc_cli_warn(cli,
+                    "the rule was stored but is not in force: another rule for the same %s ranks "
+                    "higher; if it is still wanted, write and sign a new one",
+                    rule.kind == FC_RULE_SECTION ? "section" : "key");
+    else
+        fc_cli_warn(cli, "the rule was stored but is not in force, because its charter is not: "
+                         "sign it again with fedcat review");
     return FC_EXIT_REFUSED;
 }

@@ -15,9 +15,11 @@ FC_MUST_USE enum fc_err fc_takedowns_of_parts(struct fc_client *client,
  * Every node writes the same records, so governors' signatures add up. */
 FC_MUST_USE enum fc_err fc_takedowns_of_blocked(struct fc_client *client,
                                                 const struct fc_ledger *ledger, struct fc_buf *out);
-/* After a rule was submitted: warns and returns FC_EXIT_REFUSED if a rule that says otherwise
- * outranks it. Returns FC_EXIT_OK for all other records. */
-enum fc_exit fc_takedowns_check_outranked(struct fc_cli *cli, struct fc_client *client,
-                                          const struct fc_record *record);
+
+/* Whether the record is a rule (store/record/rule.h). */
+bool fc_takedowns_is_rule(const struct fc_record *record);
+/* After a rule was submitted: warns and returns FC_EXIT_REFUSED if what it says is not in force. */
+enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                         const struct fc_record *record);
 
 #endif

@@ -91,12 +91,14 @@ enum {
     X(KEY_PROBLEMS, key_problems, 41, false)    /* [] -> [[reason, key name, participant,          \
                                                    its name]...] */                                \
     X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] ->      \
-                                                   [[block...], more] (cli/blocks.h) */            \
+                                                   [[block...], more] */                           \
     X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \
                                                    nil] -> [[ENTRY...], more] */                   \
     X(SCRUB, scrub, 50, false)                  /* [ticket, or 0 to ask for a pass] -> [ticket,    \
                                                    done]; a running node only begins */            \
     X(COMPARE, compare, 47, false)              /* [node key] -> [] */                             \
+    X(PIECE, piece, 62, false)                  /* [hash] -> [piece of a section of the rules] */  \
+    X(KEEP_PIECE, keep_piece, 63, true)         /* [piece] -> [] */                                \
     X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
 /* clang-format on */
 

@@ -263,6 +263,11 @@ enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms, bool settle
     if (err == FC_OK && settled && upkeep->service->clock.view != FC_CLOCK_AHEAD) {
         err = fc_heartbeats_run(&upkeep->beating, now_ms);
     }
+    if (err == FC_OK) {
+        bool may_publish = settled && upkeep->service->clock.view != FC_CLOCK_AHEAD;
+        err =
+            fc_rules_carrier_run(&upkeep->rules, upkeep->service, upkeep->log, may_publish, now_ms);
+    }
     if (err == FC_OK && settled &&
         fc_timekeeping_may_witness(upkeep->service, fc_clock_mono_us())) {
         err = keep_checkpoints(upkeep, now_ms);

@@ -1,6 +1,6 @@
-/* Client for blocked keys: asks the node with BLOCKS and COVERED (node/control/rpc/blocked.c). */
-#ifndef FC_NODE_CONTROL_CLI_BLOCKS_H
-#define FC_NODE_CONTROL_CLI_BLOCKS_H
+/* Asks a node about the rules: blocked keys, the entries they cover, and sections. */
+#ifndef FC_NODE_CONTROL_RULES_RULES_CLIENT_H
+#define FC_NODE_CONTROL_RULES_RULES_CLIENT_H
 
 #include "node/control/cli/client.h"
 
@@ -29,6 +29,11 @@ FC_MUST_USE enum fc_err fc_client_covered(
     struct fc_client *client, const struct fc_hash *participant, const struct fc_hash *key_hash,
     enum fc_covered which, enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
     void *ctx);
+
+/* Appends the data of the section whose manifest has this hash. FC_E_MISSING: the node lacks some
+ * of it. Errors of fc_section_read. */
+FC_MUST_USE enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *manifest,
+                                          struct fc_buf *out);
 
 /* Warns about each of the participant's entries that a block withholds. */
 void fc_blocks_warn(struct fc_cli *cli, struct fc_client *client,

@@ -25,6 +25,7 @@ static void put_block(struct listing *listing, const struct fc_ruling *ruling, s
     fc_pack_str(out, ruling->rule.reason);
     fc_pack_uint(out, ruling->rule.serial);
     fc_pack_uint(out, ruling->rule.kind == FC_RULE_LIFT);
+    listing->page.count++;
 }
 
 static enum fc_err list_block(void *ctx, const struct fc_ruling *ruling)
@@ -117,6 +118,7 @@ static enum fc_err put_entry(struct covering *covering, const struct fc_entry *e
     if (!fc_page_room(&covering->page))
         return FC_E_AGAIN;
     fc_message_put_entry(&covering->page.items, &item);
+    covering->page.count++;
     return FC_OK;
 }
 

@@ -1,4 +1,6 @@
-#include "node/control/cli/blocks.h"
+#include "node/control/rules/rules_client.h"
+
+#include "store/rules/section.h"
 
 /* A node of an earlier release refuses a verb that it does not know. */
 static bool is_unknown_verb(enum fc_err err)
@@ -86,6 +88,27 @@ enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *pa
         err = err == FC_OK ? fc_unpack_end(&in) : err;
     }
     return err;
+}
+
+static enum fc_err fetch_piece(void *ctx, const struct fc_hash *hash, struct fc_buf *out)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    fc_pack_array(&arguments, 1);
+    fc_message_put_hash(&arguments, hash);
+    enum fc_err err = fc_client_call(ctx, FC_VERB_PIECE, &arguments, &in);
+    if (err != FC_OK)
+        return err;
+    fc_unpack_array(&in, 1, 1);
+    struct fc_span piece = fc_unpack_bin(&in, FC_SECTION_PIECE_BYTES);
+    fc_buf_append(out, piece.data, piece.len);
+    return out->failed ? FC_E_NOMEM : fc_unpack_end(&in);
+}
+
+enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *manifest,
+                              struct fc_buf *out)
+{
+    return fc_section_read(manifest, fetch_piece, client, out);
 }
 
 static enum fc_err warn(void *ctx, const struct fc_block *block)
