@@ -35,7 +35,9 @@ metric_is() { # NODE NAME VALUE
     curl -fsS "$site/metrics" | grep -x "$2 $3" >/dev/null
 }
 
-found one two
+FEDCAT=${RELEASED:-$FEDCAT} found one two # with a configuration that the release can read
+stop one
+start one
 start two
 erasure_has one '"last_pass":null.*"overdue":false' || fail "a new node's status"
 publish one kept Keepmann
@@ -88,6 +90,7 @@ grep -q '"entries":7,"failed":\[\],"details_erased":true' "$source/report.json" 
 publish one last Lastmann
 fc one erase >/dev/null
 kill_hard one
+fc one status >/dev/null # applies the journal, as a rollback requires
 [ -z "${RELEASED:-}" ] || PROGRAM[one]=$RELEASED
 publish one after Aftermann
 unset 'PROGRAM[one]'
@@ -129,7 +132,7 @@ sign_offline() { # ARGUMENTS OF PREPARE...
     fc one prepare -p "Operator of one" "$@" --out "$SCRATCH/prepared" --quiet
     fc nowhere sign "$SCRATCH/prepared" --key "$SCRATCH/offline/feed-operator.key" \
         --out "$SCRATCH/signed" --quiet
-    fc one submit "$SCRATCH/signed" >/dev/null
+    fc one submit "$SCRATCH/signed" >/dev/null 2>&1
 }
 offer "$SCRATCH/docs" far Farmann
 sign_offline "$SCRATCH/docs/far.json"

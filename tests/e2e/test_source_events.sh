@@ -79,6 +79,11 @@ echo 503 >"$S/docs/2.status"
 jq 'map(select(.id != "e-jwt"))' "$S/events.json" >"$S/events.new" && mv "$S/events.new" "$S/events.json"
 says '29 unchanged, 2 deleted' fc solo source run gx
 fc solo get "$U/docs/2" >/dev/null || fail "what is away for a moment was deleted"
+for _ in first second; do # also when erasure has removed the stored copy
+    fc solo erase >/dev/null
+    says 'a page is missing, so nothing was deleted' fc solo source run gx
+    fc solo get "$U/docs/2" >/dev/null || fail "erasure made a harvest delete an entry"
+done
 rm "$S/docs/2.status"
 
 # a service that has lost its memory deletes nothing

@@ -166,11 +166,16 @@ static enum fc_err see(struct walk *walk, size_t index, bool anew)
 
 /* -- the whole crawl --------------------------------------------------------------------------- */
 
-/* Keeps the previous state of a document that is currently unavailable. */
+/* Keeps the previous state of a document that is currently unavailable. If erasure has removed
+ * that state, the catalogue is partial: otherwise the document would be taken for deleted. */
 static enum fc_err leave_as_it_was(struct walk *walk, struct fc_crawl_page *page)
 {
     const struct fc_crawl_page *before = fc_page_list_find(&walk->before, page->url);
     page->lost = !before || !fc_page_file_is(walk->setup->folder, before->file);
+    page->erased = page->lost && before && (before->file > 0 || before->erased);
+    if (page->erased && !walk->visit->missing[0])
+        snprintf(walk->visit->missing, sizeof walk->visit->missing, "%.160s: %.120s", page->url,
+                 walk->fault);
     return page->lost ? FC_OK : take_before(walk, page, before);
 }
 

@@ -26,6 +26,7 @@ struct fc_crawl_page {
     bool fresh;    /* downloaded in this crawl */
     bool final;    /* it will never change */
     bool lost;     /* it is unavailable */
+    bool erased;   /* lost for now, and the body of an earlier crawl is no longer stored */
 };
 struct fc_crawl { /* all zero is empty */
     struct fc_crawl_page *pages;

@@ -104,6 +104,7 @@ static enum fc_err read_line(struct fc_page_list *list, struct fc_span line)
         if (fc_json_get_uint(value, "file", &file) == FC_OK && file < UINT32_MAX)
             page->file = (unsigned)file;
         page->final = fc_json_as_bool(fc_json_get(value, "final"));
+        page->erased = fc_json_as_bool(fc_json_get(value, "erased"));
     }
     fc_json_free(value);
     return err;
@@ -159,6 +160,8 @@ static enum fc_err put_line(const struct fc_crawl_page *page, struct fc_buf *out
     fc_json_text(json, "modified", page->modified);
     fc_json_uint(json, "file", page->file);
     fc_json_bool(json, "final", page->final);
+    if (page->erased)
+        fc_json_bool(json, "erased", true);
     fc_json_array(json, "links");
     for (size_t i = 0; i < page->link_count; i++)
         fc_json_text(json, NULL, page->links[i]);
