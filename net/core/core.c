@@ -368,6 +368,15 @@ enum fc_err fc_core_step(struct fc_core *core, const struct fc_event *event,
     return core->err;
 }
 
+void fc_core_withhold(struct fc_core *core, bool withhold)
+{
+    if (core->withholding && !withhold) {
+        core->serve_due = true;
+        core->deadline_us = 0;
+    }
+    core->withholding = withhold;
+}
+
 uint64_t fc_core_deadline_us(const struct fc_core *core)
 {
     return core->deadline_us;

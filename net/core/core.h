@@ -50,6 +50,10 @@ FC_MUST_USE enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const
 size_t fc_core_hub_count(const struct fc_core *core);
 void fc_core_hub_at(struct fc_core *core, size_t index, struct fc_named_hub *out);
 
+/* While `withhold` is set, peers get records and heads but no entries or contents: their requests
+ * for feeds wait. For a store that may hold what has since been erased. Call it between steps. */
+void fc_core_withhold(struct fc_core *core, bool withhold);
+
 /* What `status` and `peers` show. */
 enum fc_peer_state { FC_PEER_DIALLING, FC_PEER_GREETING, FC_PEER_CHARTERS, FC_PEER_OPEN };
 struct fc_peer_info {

@@ -272,7 +272,7 @@ static bool serve_round(struct fc_core *core, struct fc_session *session, size_t
 void fc_serve_run(struct fc_core *core)
 {
     size_t start = core->effects->bytes;
-    bool served_any = core->serve_due;
+    bool served_any = core->serve_due && !core->withholding;
     core->serve_due = false;
     while (served_any && core->err == FC_OK) {
         served_any = false;
@@ -296,8 +296,9 @@ void fc_serve_walk(struct fc_core *core, struct fc_session *session,
     struct fc_unpack at;
     uint32_t count = 0;
     bool has_ops;
-    enum fc_err err =
-        fc_replica_head(core->config.replica, &walk->participant, &head, NULL, &has_ops);
+    enum fc_err err = core->withholding ? FC_E_MISSING
+                                        : fc_replica_head(core->config.replica, &walk->participant,
+                                                          &head, NULL, &has_ops);
     fc_wire_items(&at, &walk->prefixes);
     while (err == FC_OK && fc_wire_more_items(&at) && places.len < FC_BLOCK_BYTES) {
         struct fc_wire_place place;
@@ -340,8 +341,10 @@ void fc_serve_want(struct fc_core *core, struct fc_session *session,
         struct fc_content content;
         fc_wire_get_want(&at, &participant, &key_hash);
         fc_buf_clear(&frame);
-        enum fc_err err = fc_replica_content_frame(core->config.replica, &participant, &key_hash,
-                                                   &frame, &content);
+        enum fc_err err = core->withholding
+                              ? FC_E_MISSING
+                              : fc_replica_content_frame(core->config.replica, &participant,
+                                                         &key_hash, &frame, &content);
         if (fc_core_store_failed(core, err))
             break;
         message.contents.looked++;

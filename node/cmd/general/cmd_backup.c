@@ -1,4 +1,6 @@
 /* `backup` and `restore`. Keys and counters are in neither: a restored node never forks itself. */
+#include "node/cmd/general/cmd_backup.h"
+
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -8,11 +10,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/cmd/recovery/inventory.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/os/clock.h"
-#include "node/os/socket.h"
 #include "node/state/erasure/set_aside.h"
+#include "node/state/home/restored.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
 #include "store/os/file.h"
@@ -23,7 +26,6 @@ enum { PLAIN_FILES = 2, PLAIN_BYTES_MAX = 4 * 1024 * 1024 };
 
 struct input {
     const char *path;
-    bool force;
 };
 
 static enum fc_err copy_plain(const char *from_directory, const char *to_directory,
@@ -73,6 +75,9 @@ static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *i
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", plain_files[i]);
     }
     if (err == FC_OK) {
+        status = fc_inventory_back_up(cli, full);
+    }
+    if (status == FC_EXIT_OK) {
         fc_cli_note(cli,
                     "%s: backed up the store and the configuration; keys, counters and tokens are "
                     "not included",
@@ -209,14 +214,10 @@ static enum fc_err renew(const char *path, struct fc_digest *digest)
 }
 
 /* Puts the new store in the old one's place; the old one stays beside it under another name. */
-static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *store, bool force)
+static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *store)
 {
-    rmdir(store); /* an empty one, as init makes it */
     if (access(store, F_OK) == 0) {
         char *aside = NULL;
-        if (!force) {
-            return FC_E_KNOWN;
-        }
         if (asprintf(&aside, "%s.%" PRIu64, store, fc_clock_wall_ms()) < 0) {
             return FC_E_NOMEM;
         }
@@ -233,26 +234,27 @@ static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *s
     return fc_file_sync_directory(store);
 }
 
-/* What is back, and what no backup has. */
-static void report(const struct fc_cli *cli, const struct fc_digest *digest)
+static void report(const struct fc_cli *cli, const struct fc_digest *digest, bool guided)
 {
-    char *tokens = fc_home_path(&cli->home, "tokens");
-    fc_cli_note(cli,
-                "%s: %" PRIu64 " entries in %" PRIu64
-                " feeds restored. Peers will supply newer changes; if a feed key lost its counter, "
-                "replace it with fedcat recover.%s",
-                cli->home.path, digest->entries, digest->feeds,
-                tokens && access(tokens, F_OK) != 0 ? " Programs that publish over HTTP need new "
-                                                      "tokens: fedcat token new."
-                                                    : "");
-    free(tokens);
+    fc_cli_note(cli, "%s: %" PRIu64 " entries in %" PRIu64 " feeds restored", cli->home.path,
+                digest->entries, digest->feeds);
+    if (guided) {
+        return;
+    }
+    if (fc_home_exists(&cli->home)) {
+        fc_cli_note(cli, "start the node: it serves no entries until it has caught up with its "
+                         "peers. If it has none, run fedcat restore --caught-up");
+    } else {
+        fc_cli_warn(cli, "this home has no keys, so peers will refuse the node. Finish with: "
+                         "fedcat restore --recovery KEY --via MEMBER-URL. Programs that publish "
+                         "over HTTP need new tokens: fedcat token new");
+    }
 }
 
-static enum fc_exit restore(struct fc_cli *cli, const struct input *input)
+enum fc_exit fc_backup_install(struct fc_cli *cli, const char *path, bool force, bool guided)
 {
     struct fc_digest digest = {0};
-    char *from = fc_path_join(input->path, "store"),
-         *fresh = fc_home_path(&cli->home, "store.restore");
+    char *from = fc_path_join(path, "store"), *fresh = fc_home_path(&cli->home, "store.restore");
     char *store = fc_home_path(&cli->home, "store");
     enum fc_err err = from && fresh && store ? fc_home_create(&cli->home) : FC_E_NOMEM;
     if (err == FC_OK) {
@@ -263,10 +265,21 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input)
         err = renew(fresh, &digest);
     }
     if (err == FC_OK) {
-        err = exchange(cli, fresh, store, input->force);
+        rmdir(store); /* an empty one, as init makes it */
+        err = force || access(store, F_OK) != 0 ? FC_OK : FC_E_KNOWN;
     }
+    /* The store comes last, so that an interrupted restore leaves none that is unmarked. */
     for (size_t i = 0; i < PLAIN_FILES && err == FC_OK; i++) {
-        err = copy_plain(input->path, cli->home.path, plain_files[i], true);
+        err = copy_plain(path, cli->home.path, plain_files[i], true);
+    }
+    if (err == FC_OK) {
+        err = fc_inventory_restore(&cli->home, path);
+    }
+    if (err == FC_OK) {
+        err = fc_restored_mark(&cli->home);
+    }
+    if (err == FC_OK) {
+        err = exchange(cli, fresh, store);
     }
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_E_KNOWN) {
@@ -274,12 +287,12 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input)
         status = FC_EXIT_FAILED;
     } else if (err == FC_E_MISSING) {
         fc_cli_warn(cli, "%s: no backup found; expected a directory written by fedcat backup",
-                    input->path);
+                    path);
         status = FC_EXIT_MISSING;
     } else if (err != FC_OK) {
-        status = fc_cli_fail(cli, err, "%s", input->path);
+        status = fc_cli_fail(cli, err, "%s", path);
     } else {
-        report(cli, &digest);
+        report(cli, &digest, guided);
     }
     if (err != FC_OK && fresh) {
         remove_directory(fresh);
@@ -289,42 +302,3 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input)
     free(store);
     return status;
 }
-
-static enum fc_exit run_restore(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    int fd = -1;
-    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status != FC_EXIT_OK) {
-        return status;
-    }
-    char *path = fc_home_path(&cli->home, "fedcat.sock");
-    if (path && fc_socket_connect(path, &fd) == FC_OK) {
-        close(fd);
-        fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
-        status = FC_EXIT_BUSY;
-    } else {
-        status = restore(cli, &input);
-    }
-    free(path);
-    return status;
-}
-
-static const struct fc_option restore_options[] = {
-    {"force", 'f', NULL, "Move an existing store aside", FC_FLAG(force)},
-    FC_ARGUMENT(path, "missing argument: the backup directory"),
-    {0}};
-
-const struct fc_command fc_command_restore = {
-    .name = "restore",
-    .family = "catalogue",
-    .args = "DIR",
-    .summary = "Restore the store from a backup",
-    .help = "The arrival log gets a new epoch, so that peers do not assume that the node still has "
-            "what it had before. A feed key that still has its counter resumes signing once the "
-            "node has caught up; a key without its counter cannot sign.",
-    .example = "fedcat restore /srv/backup/fedcat-monday",
-    .options = restore_options,
-    .home = FC_HOME_OWN,
-    .run = run_restore,
-};

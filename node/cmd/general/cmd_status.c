@@ -14,6 +14,7 @@
 #include "node/os/terminal.h"
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/expiry.h"
+#include "node/state/home/restored.h"
 #include "store/base/date.h"
 
 static uint64_t age(uint64_t now_ms, uint64_t then_ms)
@@ -200,6 +201,8 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     if (status->running && !fc_show_ready(status))
         printf("; not ready");
     printf("\n");
+    if (status->health.restored)
+        puts("restore     this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
     clock_text(status);
     troubles_text(status);
     const char *no_operator = membership_text(status, bootstrap);

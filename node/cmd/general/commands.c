@@ -36,6 +36,7 @@
     ROW(erase)                                                                                     \
     ROW(backup)                                                                                    \
     ROW(restore)                                                                                   \
+    ROW(takeover)                                                                                  \
     ROW(prepare)                                                                                   \
     ROW(sign)                                                                                      \
                                                                                                    \

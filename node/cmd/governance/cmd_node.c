@@ -196,6 +196,21 @@ static enum fc_exit check_room(struct fc_cli *cli, const struct fc_ledger *ledge
     return FC_EXIT_REFUSED;
 }
 
+/* Peers refuse an unknown node before it can show them its descriptor. */
+static enum fc_exit check_other(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                const struct fc_key *key)
+{
+    struct fc_keyfile own;
+    char *path = fc_home_path(&cli->home, "keys/node.key");
+    bool self = path && fc_keyfile_read(path, &own) == FC_OK && fc_key_eq(&own.public_key, key);
+    free(path);
+    if (!self || fc_ledger_node_count(ledger) <= 1)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "that is this node's own key, and peers refuse this node until they hear "
+                     "of it from another: run fedcat restore --recovery KEY --via MEMBER-URL");
+    return FC_EXIT_PARTLY;
+}
+
 static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const struct input *input,
                            const struct fc_ledger *ledger, const struct fc_participant *owner,
                            const char *path)
@@ -233,6 +248,8 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
         status = number(cli, client, &descriptor);
     if (status == FC_EXIT_OK)
         status = sign(cli, client, path, &descriptor);
+    if (status == FC_EXIT_OK && !known)
+        status = check_other(cli, ledger, &descriptor.node_key);
     if (status == FC_EXIT_OK)
         fc_cli_note(cli,
                     descriptor.retired

@@ -1,13 +1,11 @@
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/recovery/feed_recovery.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/control/cli/passphrase.h"
-#include "store/ledger/restart.h"
+#include "node/state/home/restored.h"
 #include "store/os/file.h"
 
 /* `recover`: the recovery key opens a new incarnation of the feed under a new feed key. */
@@ -82,12 +80,6 @@ static enum fc_exit choose_name(struct fc_cli *cli, struct input *input,
     return FC_EXIT_USAGE;
 }
 
-static void next_name(const struct input *input, uint16_t incarnation,
-                      char name[FC_HOME_NAME_BYTES_MAX])
-{
-    snprintf(name, FC_HOME_NAME_BYTES_MAX, "%.40s-next-%u", input->name, incarnation);
-}
-
 /* A key made elsewhere; `key` is the one it replaces. */
 static enum fc_exit given_feed_key(struct fc_cli *cli, const char *path, struct fc_key *key)
 {
@@ -109,95 +101,16 @@ static enum fc_exit given_feed_key(struct fc_cli *cli, const char *path, struct 
     return FC_EXIT_OK;
 }
 
-static enum fc_exit new_feed_key(struct fc_cli *cli, const struct input *input,
-                                 uint16_t incarnation, struct fc_key *key)
-{
-    char name[FC_HOME_NAME_BYTES_MAX];
-    char *path = NULL;
-    enum fc_exit status = FC_EXIT_OK;
-    if (input->feed)
-        return given_feed_key(cli, input->feed, key);
-    next_name(input, incarnation, name);
-    enum fc_err err = fc_home_key_path(&cli->home, "feed", name, &path);
-    if (err == FC_OK)
-        err = fc_home_create(&cli->home);
-    if (err != FC_OK)
-        status = fc_cli_fail(cli, err, "feed key %s", name);
-    else if (access(path, F_OK) == 0) {
-        struct fc_keyfile file; /* of an attempt that was cut off: it may be in use already */
-        err = fc_keyfile_read(path, &file);
-        if (err == FC_OK)
-            *key = file.public_key;
-        else
-            status = fc_cli_fail(cli, err, "%s", path);
-    } else
-        (void)!fc_passphrase_create_key(cli, path, FC_KEY_FEED, input->seal, key, &status);
-    free(path);
-    return status;
-}
-
-static enum fc_err rename_key(const char *from, const char *to)
-{
-    static const char *const parts[] = {"", ".count0", ".count1"};
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        char *old_path = NULL, *new_path = NULL;
-        bool made = asprintf(&old_path, "%s%s", from, parts[i]) >= 0 &&
-                    asprintf(&new_path, "%s%s", to, parts[i]) >= 0;
-        int failed = made ? rename(old_path, new_path) : -1;
-        free(old_path);
-        free(new_path);
-        if (!made)
-            return FC_E_NOMEM;
-        if (failed && errno != ENOENT)
-            return FC_E_IO;
-    }
-    return fc_file_sync_directory(to);
-}
-
-/* The new key takes the old one's name, so that publishing goes on as before; the old one is kept
- * beside it. Its counter goes with it: it may never sign for this feed again. */
-static enum fc_exit take_over(struct fc_cli *cli, const struct input *input, uint16_t incarnation)
-{
-    char name[FC_HOME_NAME_BYTES_MAX];
-    char *made = NULL, *path = NULL, *retired = NULL;
-    if (input->feed)
-        return FC_EXIT_OK;
-    next_name(input, incarnation, name);
-    enum fc_err err = fc_home_key_path(&cli->home, "feed", name, &made);
-    if (err == FC_OK)
-        err = fc_home_key_path(&cli->home, "feed", input->name, &path);
-    if (err == FC_OK && asprintf(&retired, "%s.retired-%u", path, incarnation - 1u) < 0)
-        err = FC_E_NOMEM;
-    if (err == FC_OK)
-        err = rename_key(path, retired);
-    if (err == FC_OK)
-        err = rename_key(made, path);
-    enum fc_exit status = FC_EXIT_OK;
-    if (err == FC_OK && access(retired, F_OK) == 0)
-        fc_cli_note(cli, "new feed key in %s, the old one in %s", path, retired);
-    else if (err == FC_OK)
-        fc_cli_note(cli, "new feed key in %s", path);
-    else
-        status = fc_cli_fail(cli, err, "%s", path ? path : name);
-    free(made);
-    free(path);
-    free(retired);
-    return status;
-}
-
 static enum fc_exit issue(struct fc_cli *cli, const struct input *input,
                           const struct fc_certificate *certificate,
                           const struct fc_keyfile *recovery)
 {
-    struct fc_buf body = {0}, record = {0};
-    enum fc_exit status = FC_EXIT_OK;
-    enum fc_err err = fc_certificate_body(certificate, &body);
-    if (err == FC_OK)
-        err = fc_record_sign(FC_RECORD_CERTIFICATE, fc_buf_span(&body), &recovery->sign, &record);
-    if (err == FC_OK && input->out)
-        err = fc_file_write(input->out, fc_buf_span(&record), 0644, false);
-    if (err != FC_OK)
-        status = fc_cli_fail(cli, err, "cannot create the recovery certificate");
+    struct fc_buf record = {0};
+    enum fc_exit status = fc_recovery_sign(cli, certificate, recovery, &record);
+    if (status == FC_EXIT_OK && input->out) {
+        enum fc_err err = fc_file_write(input->out, fc_buf_span(&record), 0644, false);
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
+    }
     if (status == FC_EXIT_OK)
         status = fc_governance_submit(cli, fc_buf_span(&record), NULL);
     struct fc_record parsed;
@@ -211,78 +124,72 @@ static enum fc_exit issue(struct fc_cli *cli, const struct input *input,
                    certificate->incarnation);
         }
     }
-    fc_buf_finish(&body);
     fc_buf_finish(&record);
     return status;
 }
 
-static enum fc_exit follow(struct fc_cli *cli, fc_version held, struct fc_certificate *certificate)
+/* The floor would roll back every version that was published after the backup. */
+static enum fc_exit check_current(struct fc_cli *cli, const struct fc_ledger *ledger)
 {
-    struct fc_ledger *ledger;
-    enum fc_exit status = fc_governance_open(cli, NULL, &ledger);
-    if (status != FC_EXIT_OK)
-        return status;
-    enum fc_err err = fc_certificate_recover(ledger, held, certificate);
-    fc_ledger_destroy(ledger);
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_cli_fail(cli, err, "the feed has used up its incarnations");
+    if (!fc_restored_pending(&cli->home) || fc_ledger_node_count(ledger) <= 1)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "refused: this node was " FC_RESTORED_TEXT ", so recovering would roll back "
+                     "newer versions. Run fedcat restore --recovery KEY --via MEMBER-URL, which "
+                     "has peers accept the node and catches up first");
+    return FC_EXIT_REFUSED;
+}
+
+static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struct fc_ledger *ledger,
+                            const struct fc_hash *id, fc_version held)
+{
+    struct fc_certificate next = {0};
+    struct fc_keyfile recovery = {0};
+    char *name = NULL;
+    enum fc_exit status = check_current(cli, ledger);
+    if (status == FC_EXIT_OK)
+        status = fc_recovery_draft(cli, ledger, id, held, 0, &next);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_key(cli, "recovery", input->recovery, &recovery);
+    if (status == FC_EXIT_OK && !fc_key_eq(&recovery.public_key, &next.recovery_key)) {
+        fc_cli_warn(cli, "%s is not the recovery key in the certificate", input->recovery);
+        status = FC_EXIT_REFUSED;
+    }
+    if (status == FC_EXIT_OK)
+        status = choose_name(cli, input, &next.feed_key, &name);
+    if (status == FC_EXIT_OK)
+        status = input->feed ? given_feed_key(cli, input->feed, &next.feed_key)
+                             : fc_recovery_key_create(cli, input->name, next.incarnation,
+                                                      input->seal, &next.feed_key);
+    if (status == FC_EXIT_OK)
+        status = issue(cli, input, &next, &recovery);
+    if (status == FC_EXIT_OK && !input->feed)
+        status = fc_recovery_key_install(cli, input->name, next.incarnation);
+    free(name);
+    fc_keyfile_wipe(&recovery);
+    return status;
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {.recovery = "operator"};
-    char *name = NULL;
     struct fc_client *client = NULL;
-    struct fc_hash id;
-    struct fc_message_participant held;
-    struct fc_record record;
-    struct fc_certificate certificate;
-    struct fc_buf copy = {0};
-    struct fc_keyfile recovery = {0};
+    struct fc_ledger *ledger = NULL;
+    struct fc_hash id = {{0}};
+    struct fc_message_participant held = {0};
     enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &client);
     if (status != FC_EXIT_OK)
         return status;
-    if (fc_client_find_participant(cli, client, input.participant, &id) != FC_OK) {
+    if (fc_client_find_participant(cli, client, input.participant, &id) != FC_OK)
         status = cli->status;
-        goto out;
-    }
-    enum fc_err err = fc_client_participant(client, &id, &held);
-    if (err == FC_OK) {
-        fc_buf_append(&copy, held.certificate.data, held.certificate.len);
-        err = fc_buf_check(&copy);
-    }
-    if (err == FC_OK)
-        err = fc_record_parse(fc_buf_span(&copy), &record);
-    if (err == FC_OK)
-        err = fc_certificate_parse(&record, &certificate);
-    if (err != FC_OK) {
+    if (status == FC_EXIT_OK)
+        status = fc_governance_from(cli, client, &ledger);
+    enum fc_err err = status == FC_EXIT_OK ? fc_client_participant(client, &id, &held) : FC_OK;
+    if (err != FC_OK)
         status = fc_client_fail(cli, client, err, input.participant);
-        goto out;
-    }
     fc_client_close(client);
-    client = NULL;
-    status = fc_governance_key(cli, "recovery", input.recovery, &recovery);
-    if (status == FC_EXIT_OK && !fc_key_eq(&recovery.public_key, &certificate.recovery_key)) {
-        fc_cli_warn(cli, "%s is not the recovery key in the certificate", input.recovery);
-        status = FC_EXIT_REFUSED;
-    }
     if (status == FC_EXIT_OK)
-        status = choose_name(cli, &input, &certificate.feed_key, &name);
-    if (status == FC_EXIT_OK) {
-        status = follow(cli, held.feed.version, &certificate);
-    }
-    if (status == FC_EXIT_OK) {
-        status = new_feed_key(cli, &input, certificate.incarnation, &certificate.feed_key);
-    }
-    if (status == FC_EXIT_OK)
-        status = issue(cli, &input, &certificate, &recovery);
-    if (status == FC_EXIT_OK)
-        status = take_over(cli, &input, certificate.incarnation);
-out:
-    free(name);
-    fc_keyfile_wipe(&recovery);
-    fc_buf_finish(&copy);
-    fc_client_close(client);
+        status = recover(cli, &input, ledger, &id, held.feed.version);
+    fc_ledger_destroy(ledger);
     return status;
 }
 

@@ -3,6 +3,7 @@
 #include "node/control/rpc/call.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/home/lapsed.h"
+#include "node/state/home/restored.h"
 #include "node/state/home/revocation.h"
 
 struct fc_health fc_health_of(const struct fc_service *service)
@@ -21,9 +22,11 @@ struct fc_health fc_health_of(const struct fc_service *service)
 enum fc_err fc_service_health(struct fc_call *call)
 {
     struct fc_health health = fc_health_of(call->service);
-    fc_pack_array(&call->body, 4);
+    const struct fc_home *home = call->service->home;
+    fc_pack_array(&call->body, 5);
     fc_pack_uint(&call->body, health.membership);
-    fc_pack_uint(&call->body, health.expects_peers);
+    fc_pack_uint(&call->body, health.expects_peers && !(home && fc_restored_accepted(home)));
+    fc_pack_uint(&call->body, home && fc_restored_pending(home));
     fc_pack_uint(&call->body, health.lapsed);
     return fc_service_status(call);
 }
@@ -31,9 +34,10 @@ enum fc_err fc_service_health(struct fc_call *call)
 void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out)
 {
     struct fc_health health = {0};
-    fc_unpack_array(in, 4, 4);
+    fc_unpack_array(in, 5, 5);
     health.membership = (enum fc_membership)fc_unpack_uint(in, FC_MEMBERSHIP_REVOKED);
     health.expects_peers = fc_unpack_uint(in, 1) == 1;
+    health.restored = fc_unpack_uint(in, 1) == 1;
     health.lapsed = fc_unpack_uint(in, UINT64_MAX);
     fc_message_get_status(in, out);
     out->health = health;

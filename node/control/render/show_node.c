@@ -14,7 +14,7 @@ const char *fc_show_sync(const struct fc_message_status *status)
     if (status->core.open == 0) {
         return "no peers";
     }
-    if (status->core.loading > 0 || status->core.in_sync_with == 0) {
+    if (status->core.loading > 0 || status->core.in_sync_with == 0 || status->health.restored) {
         return "catching up";
     }
     return "in sync";
@@ -40,6 +40,8 @@ const char *fc_show_unready(const struct fc_message_status *status)
         return "not running";
     if (status->health.membership == FC_MEMBERSHIP_REVOKED)
         return "revoked";
+    if (status->health.restored)
+        return "restored, not caught up";
     if (status->health.membership == FC_MEMBERSHIP_NONE)
         return "not admitted";
     if (core->loading > 0 || (core->open > 0 && core->in_sync_with == 0))
@@ -121,6 +123,7 @@ void fc_show_status_members(struct fc_json *json, const struct fc_message_status
     fc_json_bool(json, "running", status->running);
     fc_json_text(json, "sync", fc_show_sync(status));
     fc_json_bool(json, "ready", fc_show_ready(status));
+    fc_json_bool(json, "restored", status->health.restored);
     fc_json_hash(json, "federation", &status->federation);
     fc_json_span(json, "charter", status->charter_name);
     fc_json_uint(json, "charter_version", status->charter_version);

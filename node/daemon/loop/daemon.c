@@ -338,6 +338,7 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
     fc_bootstrapper_run(&d->boot, now_us);
     fc_bootstrap_report_log(&d->boot, now_us);
     settle(d);
+    fc_restore_watch_run(&d->restore_watch, now_us);
     if (!held_back && !d->lost) {
         enum fc_err err = fc_upkeep_run(&d->upkeep, fc_clock_wall_ms(), d->settled);
         plan_tidying(d);

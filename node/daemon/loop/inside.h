@@ -16,6 +16,7 @@
 #include "node/daemon/tasks/erasure_schedule.h"
 #include "node/daemon/tasks/harvest_schedule.h"
 #include "node/daemon/tasks/indexing.h"
+#include "node/daemon/tasks/restore_watch.h"
 #include "node/daemon/tasks/scrubbing.h"
 #include "node/daemon/tasks/thesaurus_loader.h"
 #include "node/daemon/tasks/timekeeping.h"
@@ -66,6 +67,7 @@ struct fc_daemon {
     struct fc_upkeep upkeep;
     struct fc_timekeeping timekeeping;
     struct fc_alerts troubles;
+    struct fc_restore_watch restore_watch;
     struct fc_indexing indexing;
     struct fc_erasure_schedule erasure;
     struct fc_scrubbing scrubbing;

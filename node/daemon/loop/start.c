@@ -295,6 +295,7 @@ static enum fc_err start(struct fc_daemon *d)
     };
     d->troubles = (struct fc_alerts){.service = &d->service, .log = &d->log};
     d->erasure = (struct fc_erasure_schedule){.home = &d->cli->home, .log = &d->log};
+    fc_restore_watch_init(&d->restore_watch, &d->service, &d->log);
     d->indexing = (struct fc_indexing){.replica = d->replica, .log = &d->log};
     d->scrubbing = (struct fc_scrubbing){.replica = d->replica, .log = &d->log};
     d->service.scrub = fc_scrubbing_answer;

@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "node/http/server/inside.h"
+#include "node/http/server/restore_gate.h"
 #include "store/base/pack.h"
 #include "store/base/percent.h"
 
@@ -329,7 +330,7 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
         } else {
             fc_http_fail(call, 400, "URI", "The path or query is not percent-encoded UTF-8.");
         }
-    } else if (call->route->flags & FC_HTTP_TOKEN) {
+    } else if (!fc_http_restore_gate(call) && (call->route->flags & FC_HTTP_TOKEN)) {
         check_token(call);
     }
 }

@@ -182,6 +182,9 @@ static void network_metrics(struct fc_buf *out, const struct fc_message_status *
     const struct fc_core_status *core = &status->core;
     metric(out, "fedcat_ready", "gauge", "1 while /readyz responds with 200.",
            fc_show_ready(status));
+    metric(out, "fedcat_restored_catching_up", "gauge",
+           "1 while a restored node has not caught up and serves no entries.",
+           status->health.restored);
     metric(out, "fedcat_operator_revoked", "gauge", "1 while this node's operator is revoked.",
            status->health.membership == FC_MEMBERSHIP_REVOKED);
     metric(out, "fedcat_open_peers", "gauge", "Peers with an open session.", core->open);

@@ -106,6 +106,43 @@ static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *clie
     return err;
 }
 
+struct former_key {
+    struct fc_key key;
+    struct fc_hash participant; /* zero: no certificate has named it */
+};
+
+static enum fc_err note_holder(void *ctx, uint64_t index, const struct fc_record *record)
+{
+    struct former_key *former = ctx;
+    struct fc_certificate certificate;
+    (void)index;
+    if (record->type == FC_RECORD_CERTIFICATE &&
+        fc_certificate_parse(record, &certificate) == FC_OK &&
+        fc_key_eq(&certificate.feed_key, &former->key))
+        former->participant = certificate.participant;
+    return FC_OK;
+}
+
+/* Says so and returns true if a recovery has replaced the key. */
+static bool explain_replaced(const struct fc_publisher *publisher)
+{
+    struct former_key former = {.key = publisher->feed_key};
+    struct fc_message_participant now;
+    struct fc_record record;
+    struct fc_certificate standing;
+    if (fc_client_records(publisher->client, note_holder, &former) != FC_OK ||
+        fc_client_participant(publisher->client, &former.participant, &now) != FC_OK ||
+        fc_record_parse(now.certificate, &record) != FC_OK ||
+        fc_certificate_parse(&record, &standing) != FC_OK || standing.incarnation == 1 ||
+        fc_key_eq(&standing.feed_key, &former.key))
+        return false;
+    fc_cli_warn(publisher->cli,
+                "this feed key of %.*s was replaced with the recovery key and no longer signs: "
+                "publish on the node that took over, or run fedcat takeover here",
+                (int)standing.name.len, (const char *)standing.name.data);
+    return true;
+}
+
 static enum fc_err find_participant(struct fc_publisher *publisher)
 {
     struct fc_cli *cli = publisher->cli;
@@ -113,6 +150,10 @@ static enum fc_err find_participant(struct fc_publisher *publisher)
     struct fc_record record;
     struct fc_certificate certificate;
     enum fc_err err = fc_client_by_feed_key(publisher->client, &publisher->feed_key, &participant);
+    if (err == FC_E_MISSING && explain_replaced(publisher)) {
+        cli->status = FC_EXIT_REFUSED;
+        return err;
+    }
     if (err == FC_E_MISSING) {
         char hex[65];
         fc_hex(publisher->feed_key.b, 32, hex);

@@ -1,0 +1,36 @@
+/* Owners: the participants whose recovery keys the operator has supplied. All these functions print
+ * their errors. */
+#ifndef FC_NODE_CMD_RECOVERY_OWNERS_H
+#define FC_NODE_CMD_RECOVERY_OWNERS_H
+
+#include "node/control/cli/cli.h"
+#include "node/state/home/keyfile.h"
+#include "store/ledger/ledger.h"
+
+enum { FC_OWNERS_OPTIONS = 64 }; /* how often --recovery may be given; a folder holds any number */
+
+struct fc_owner {
+    struct fc_keyfile recovery; /* open */
+    char *path;
+    struct fc_hash id;
+    char name[FC_HOME_NAME_BYTES_MAX + 1]; /* of its feed key in keys/ */
+};
+struct fc_owners {
+    struct fc_owner *list;
+    size_t count, cap;
+};
+
+/* Opens each key file, name in keys/, or folder of recovery keys. Finish `owners` either way. */
+enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint32_t count,
+                            struct fc_owners *owners);
+/* Finds each key's participant, and refuses those that a recovery cannot help. */
+enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                struct fc_owners *owners);
+/* Chooses the names of their new feed keys, keeping those of the old node where they are known.
+ * `operator_id` runs this node; `inventory` may be NULL. */
+enum fc_exit fc_owners_name(struct fc_cli *cli, const struct fc_ledger *ledger,
+                            const struct fc_hash *operator_id,
+                            const struct fc_json_value *inventory, struct fc_owners *owners);
+void fc_owners_finish(struct fc_owners *owners);
+
+#endif

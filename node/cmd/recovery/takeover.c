@@ -1,0 +1,244 @@
+#include "node/cmd/recovery/takeover.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/quorum/governance.h"
+#include "node/cmd/recovery/catch_up.h"
+#include "node/cmd/recovery/feed_recovery.h"
+#include "node/cmd/recovery/inventory.h"
+#include "node/control/cli/client.h"
+#include "node/os/terminal.h"
+#include "store/base/append.h"
+#include "store/base/date.h"
+#include "store/os/file.h"
+
+/* HOME/taken-over has a line "NODE-KEY FEED-KEY" for each key that a takeover created here. It
+ * tells them from keys that were copied from another machine, which must never sign. */
+enum { LINE_BYTES = 2 * 65, LIST_BYTES = 64 * 1024 * 1024 };
+
+struct session {
+    struct fc_cli *cli;
+    struct fc_client *client;
+    struct fc_ledger *ledger;
+    struct fc_key node_key;
+    char *list_path;
+    struct fc_buf list;
+    struct fc_json *json;
+};
+
+static void list_line(const struct session *session, const struct fc_key *key,
+                      char line[LINE_BYTES])
+{
+    fc_hex(session->node_key.b, 32, line);
+    fc_hex(key->b, 32, line + 65);
+    line[64] = ' ';
+    line[LINE_BYTES - 1] = '\n';
+}
+
+static bool is_listed(const struct session *session, const struct fc_key *key)
+{
+    char line[LINE_BYTES];
+    list_line(session, key, line);
+    return session->list.len > 0 &&
+           memmem(session->list.data, session->list.len, line, sizeof line) != NULL;
+}
+
+static enum fc_exit add_to_list(struct session *session, const struct fc_key *key)
+{
+    char line[LINE_BYTES];
+    list_line(session, key, line);
+    fc_buf_append(&session->list, line, sizeof line);
+    enum fc_err err = fc_buf_check(&session->list);
+    if (err == FC_OK)
+        err = fc_file_write(session->list_path, fc_buf_span(&session->list), 0600, false);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(session->cli, err, "%s", session->list_path);
+}
+
+/* An empty version proves that the key can sign, and outranks all that the old key signs. */
+static enum fc_err sign_heartbeat(const struct session *session, const struct fc_hash *id)
+{
+    struct fc_buf arguments = {0};
+    fc_pack_array(&arguments, 3);
+    fc_message_put_hash(&arguments, id);
+    fc_pack_array(&arguments, 0);
+    fc_pack_array(&arguments, 0);
+    return fc_client_call(session->client, FC_VERB_AUTHOR, &arguments, NULL);
+}
+
+static enum fc_exit recover(struct session *session, const struct fc_owner *owner, fc_version held)
+{
+    struct fc_cli *cli = session->cli;
+    struct fc_certificate next = {0};
+    struct fc_buf record = {0};
+    enum fc_exit status = fc_recovery_draft(cli, session->ledger, &owner->id, held, 0, &next);
+    if (status == FC_EXIT_OK)
+        status = fc_recovery_key_create(cli, owner->name, next.incarnation, false, &next.feed_key);
+    if (status == FC_EXIT_OK)
+        status = add_to_list(session, &next.feed_key);
+    if (status == FC_EXIT_OK)
+        status = fc_recovery_sign(cli, &next, &owner->recovery, &record);
+    /* The key moves first, because a running node signs with it as soon as it is certified. */
+    if (status == FC_EXIT_OK)
+        status = fc_recovery_key_install(cli, owner->name, next.incarnation);
+    struct fc_hash hash;
+    enum fc_err err = status == FC_EXIT_OK
+                          ? fc_client_submit_record(session->client, fc_buf_span(&record), &hash)
+                          : FC_OK;
+    if (status == FC_EXIT_OK && err == FC_OK)
+        err = sign_heartbeat(session, &owner->id);
+    fc_buf_finish(&record);
+    return err == FC_OK ? status : fc_client_fail(cli, session->client, err, owner->path);
+}
+
+static void report(const struct session *session, const struct fc_owner *owner, struct fc_span name,
+                   const struct fc_feed *kept)
+{
+    char version[FC_VERSION_TEXT_BYTES], date[FC_DATE_TEXT_BYTES];
+    bool any = kept && kept->version != 0;
+    fc_json_object(session->json, NULL);
+    fc_json_hash(session->json, "participant", &owner->id);
+    fc_json_span(session->json, "name", name);
+    fc_json_text(session->json, "key", owner->name);
+    fc_json_bool(session->json, "recovered", kept != NULL);
+    fc_json_text(session->json, "kept", any ? fc_version_text(kept->version, version) : NULL);
+    fc_json_time(session->json, "kept_signed", any ? kept->time_ms : 0);
+    fc_json_end(session->json);
+    if (session->cli->json)
+        return;
+    fc_terminal_put(stdout, name, FC_TEXT_BYTES_MAX, false);
+    if (!kept)
+        puts(": already publishes from this node");
+    else if (!any)
+        puts(": now publishes from this node. No version was found: any that the old node signed "
+             "is lost");
+    else
+        printf(": now publishes from this node. Kept up to version %s of %s; any later version "
+               "that the old node signed is lost, so publish those changes again\n",
+               version, fc_date_text(kept->time_ms, date));
+    if (any && kept->missing > 0)
+        printf("  %" PRIu64 " of its documents have not arrived from any peer yet\n",
+               kept->missing);
+}
+
+static enum fc_exit take_feed(struct session *session, const struct fc_owner *owner)
+{
+    struct fc_participant standing;
+    struct fc_message_participant now;
+    enum fc_err err = fc_ledger_participant(session->ledger, &owner->id, &standing);
+    if (err != FC_OK)
+        return fc_cli_fail(session->cli, err, "%s", owner->path);
+    const struct fc_certificate *certificate = &standing.certificate->certificate;
+    if (is_listed(session, &certificate->feed_key)) {
+        err = sign_heartbeat(session, &owner->id);
+        if (err == FC_OK || err == FC_E_PASSPHRASE) {
+            report(session, owner, certificate->name, NULL);
+            return FC_EXIT_OK;
+        }
+    }
+    err = fc_client_participant(session->client, &owner->id, &now);
+    if (err != FC_OK)
+        return fc_client_fail(session->cli, session->client, err, owner->path);
+    enum fc_exit status = recover(session, owner, now.feed.version);
+    if (status == FC_EXIT_OK)
+        report(session, owner, certificate->name, &now.feed);
+    return status;
+}
+
+static enum fc_exit open_session(struct session *session, const struct fc_takeover *takeover)
+{
+    struct fc_cli *cli = session->cli;
+    struct fc_keyfile key;
+    struct fc_node self = {0};
+    char *key_path = fc_home_path(&cli->home, "keys/node.key");
+    session->list_path = fc_home_path(&cli->home, "taken-over");
+    enum fc_err err = key_path && session->list_path ? fc_keyfile_read(key_path, &key) : FC_E_NOMEM;
+    free(key_path);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/keys/node.key", cli->home.path);
+    session->node_key = key.public_key;
+    err = fc_file_read(session->list_path, LIST_BYTES, &session->list);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return fc_cli_fail(cli, err, "%s", session->list_path);
+    if (fc_client_open(cli, &session->client) != FC_OK)
+        return cli->status;
+    enum fc_exit status = fc_governance_from(cli, session->client, &session->ledger);
+    if (status == FC_EXIT_OK)
+        status = fc_owners_identify(cli, session->ledger, takeover->owners);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (fc_ledger_node(session->ledger, &session->node_key, &self) != FC_OK) {
+        fc_cli_warn(cli, "this node is not a member's node, so peers refuse it: add it with fedcat "
+                         "node add, or run fedcat restore --recovery KEY");
+        return FC_EXIT_REFUSED;
+    }
+    return fc_owners_name(cli, session->ledger, &self.participant, takeover->inventory,
+                          takeover->owners);
+}
+
+static enum fc_exit take_feeds(struct fc_cli *cli, const struct fc_takeover *takeover,
+                               struct fc_json *json)
+{
+    struct session session = {.cli = cli, .json = json};
+    enum fc_exit status = open_session(&session, takeover);
+    size_t count = status == FC_EXIT_OK ? takeover->owners->count : 0, taken = 0;
+    fc_json_array(json, "participants");
+    for (size_t i = 0; i < count; i++) {
+        enum fc_exit one = take_feed(&session, &takeover->owners->list[i]);
+        taken += one == FC_EXIT_OK;
+        status = status == FC_EXIT_OK ? one : status;
+    }
+    fc_json_end(json);
+    fc_ledger_destroy(session.ledger);
+    fc_client_close(session.client);
+    fc_buf_finish(&session.list);
+    free(session.list_path);
+    return taken > 0 && taken < count ? FC_EXIT_PARTLY : status;
+}
+
+/* Keeps the node up while peers receive the recoveries. */
+static enum fc_exit hand_over(struct fc_cli *cli, struct fc_catch_up *run, uint64_t wait_ms)
+{
+    enum fc_exit status = fc_catch_up_wait(cli, run, wait_ms);
+    if (status != FC_EXIT_OK || run->peers > 0)
+        return status;
+    fc_cli_warn(cli, "the peers went away before they received the new keys; run this command "
+                     "again when one is back");
+    return FC_EXIT_PARTLY;
+}
+
+enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
+{
+    struct fc_catch_up run = {0};
+    enum fc_exit status = FC_EXIT_OK;
+    if (!takeover->caught_up) {
+        fc_cli_note(cli, "waiting for the node to catch up with its peers");
+        status = fc_catch_up_start(cli, &run);
+        if (status == FC_EXIT_OK)
+            status = fc_catch_up_wait(cli, &run, takeover->wait_ms);
+        takeover->no_peer = status == FC_EXIT_OK && run.peers == 0;
+        status = takeover->no_peer ? FC_EXIT_FAILED : status;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_uint(json, "peers", run.peers);
+    if (status == FC_EXIT_OK)
+        status = take_feeds(cli, takeover, json);
+    fc_json_end(json);
+    bool taken = status == FC_EXIT_OK || status == FC_EXIT_PARTLY;
+    if (taken && run.peers > 0 && hand_over(cli, &run, takeover->wait_ms) != FC_EXIT_OK)
+        status = FC_EXIT_PARTLY;
+    fc_catch_up_stop(&run);
+    if (taken)
+        fc_inventory_report(cli, takeover->inventory);
+    if (status == FC_EXIT_OK)
+        fc_cli_note(cli, "%s. %s the recovery keys off this machine again",
+                    run.peers > 0 ? "the node is in sync, and peers accept it"
+                                  : "no peer has confirmed this",
+                    fc_client_node_runs(cli) ? "Take" : "Start the node now, and take");
+    if (taken && cli->json)
+        return fc_cli_print_json(cli, json) == FC_EXIT_OK ? status : FC_EXIT_FAILED;
+    fc_json_destroy(json);
+    return status;
+}

@@ -1,0 +1,117 @@
+#include "node/daemon/tasks/restore_watch.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "net/core/core.h"
+#include "node/state/home/keyfile.h"
+#include "node/state/home/restored.h"
+#include "store/ledger/replaced.h"
+
+enum {
+    CHECK_US = 100 * 1000,
+    KEYS_US = 1000 * 1000,
+    ALL_PEERS_US = 1000 * 1000,       /* lets other peers connect, in case the first is behind */
+    SOME_PEERS_US = 30 * 1000 * 1000, /* a peer that never finishes must not block the node */
+};
+
+void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_service *service,
+                           const struct fc_log *log)
+{
+    *watch = (struct fc_restore_watch){
+        .service = service, .log = log, .pending = fc_restored_pending(service->home)};
+    fc_core_withhold(service->core, watch->pending);
+    if (watch->pending)
+        fc_log_say(log, FC_LOG_WARNING, "this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
+}
+
+static bool has_lasted(uint64_t *since_us, bool holds, uint64_t now_us, uint64_t span_us)
+{
+    if (!holds)
+        *since_us = 0;
+    else if (*since_us == 0)
+        *since_us = now_us;
+    return holds && now_us - *since_us >= span_us;
+}
+
+static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
+{
+    const struct fc_service *service = watch->service;
+    struct fc_core_status status;
+    fc_core_get_status(service->core, &status);
+    bool some = status.in_sync_with > 0 && status.loading == 0;
+    bool all = some && status.in_sync_with == status.open;
+    some = has_lasted(&watch->some_us, some, now_us, SOME_PEERS_US);
+    all = has_lasted(&watch->all_us, all, now_us, ALL_PEERS_US);
+    if (some || all ? fc_restored_clear(service->home) != FC_OK
+                    : fc_restored_pending(service->home))
+        return;
+    watch->pending = false;
+    fc_core_withhold(service->core, false);
+    fc_log_say(watch->log, FC_LOG_INFO, "%s: serving entries again",
+               some || all ? "caught up after the restore" : "the operator accepted the restore");
+}
+
+static void check_key(const struct fc_restore_watch *watch, const char *name)
+{
+    const struct fc_certificate *standing = NULL;
+    struct fc_keyfile key;
+    char *path = NULL;
+    if (fc_home_key_path(watch->service->home, "feed", name, &path) == FC_OK &&
+        fc_keyfile_read(path, &key) == FC_OK)
+        standing =
+            fc_ledger_replaced_key(fc_replica_ledger(watch->service->replica), &key.public_key);
+    free(path);
+    if (standing)
+        fc_log_say(watch->log, FC_LOG_WARNING,
+                   "stopped signing with keys/feed-%s.key: %.*s replaced it with the recovery key "
+                   "(incarnation %u), and versions that it signed after number %" PRIu64
+                   " are dropped. Publish on the node that took over, or run fedcat takeover here",
+                   name, (int)standing->name.len, (const char *)standing->name.data,
+                   standing->incarnation, standing->floor);
+}
+
+/* Reads the key files only after a recovery, because a hub may host thousands. */
+static void check_keys(struct fc_restore_watch *watch)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(watch->service->replica);
+    uint64_t incarnations = 0;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant owner;
+        fc_ledger_participant_at(ledger, i, &owner);
+        incarnations += owner.certificate->certificate.incarnation - 1u;
+    }
+    char **names = NULL;
+    size_t count = 0;
+    if (incarnations != watch->incarnations &&
+        fc_home_keys(watch->service->home, "feed", &names, &count) == FC_OK) {
+        watch->incarnations = incarnations;
+        for (size_t i = 0; i < count; i++)
+            check_key(watch, names[i]);
+    }
+    fc_home_names_free(names, count);
+}
+
+/* A failure is harmless: it is tried again. */
+static void forget_acceptance(const struct fc_restore_watch *watch)
+{
+    struct fc_core_status status;
+    if (watch->pending || !fc_restored_accepted(watch->service->home))
+        return;
+    fc_core_get_status(watch->service->core, &status);
+    if (status.in_sync_with > 0)
+        (void)!fc_restored_clear(watch->service->home);
+}
+
+void fc_restore_watch_run(struct fc_restore_watch *watch, uint64_t now_us)
+{
+    if (watch->pending && now_us >= watch->next_us) {
+        watch->next_us = now_us + CHECK_US;
+        check_sync(watch, now_us);
+    }
+    if (now_us >= watch->keys_next_us) {
+        watch->keys_next_us = now_us + KEYS_US;
+        check_keys(watch);
+        forget_acceptance(watch);
+    }
+}

@@ -1,0 +1,24 @@
+/* Restore watch: keeps a restored node from serving entries until it has caught up
+ * (node/state/home/restored.h), and logs feed keys that a recovery elsewhere has replaced. */
+#ifndef FC_NODE_DAEMON_TASKS_RESTORE_WATCH_H
+#define FC_NODE_DAEMON_TASKS_RESTORE_WATCH_H
+
+#include "node/control/rpc/service.h"
+#include "node/state/config/log.h"
+
+struct fc_restore_watch {
+    const struct fc_service *service;
+    const struct fc_log *log;
+    bool pending;
+    uint64_t next_us;
+    uint64_t some_us, all_us; /* since when in sync with some and with all peers; 0: not now */
+    uint64_t keys_next_us;
+    uint64_t incarnations; /* the sum over all participants when the keys were last checked */
+};
+
+/* Call it before the core's first step. */
+void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_service *service,
+                           const struct fc_log *log);
+void fc_restore_watch_run(struct fc_restore_watch *watch, uint64_t now_us);
+
+#endif
