@@ -275,6 +275,8 @@ static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const 
         if (status == FC_EXIT_MISSING)
             fc_cli_fail(cli, FC_E_MISSING, "%s", input->paths[i]);
     }
+    for (size_t i = 0; i < review->count; i++)
+        review->items[i].named = true;
     if (status != FC_EXIT_OK || input->records)
         return status;
     status = fc_review_file(cli, path, ledger, review);
@@ -326,7 +328,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     if (status == FC_EXIT_OK)
         status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
     if (status == FC_EXIT_OK)
-        status = fc_review_check_charters(cli, &guard, input->path_count > 0, &review, &refused);
+        status = fc_review_check_charters(cli, &guard, input->yes, &review, &refused);
     if (status == FC_EXIT_OK)
         status = fc_review_find_duplicates(cli, ledger, input->records, &review);
     fc_review_count(&review, ledger, own->keys, own->count);

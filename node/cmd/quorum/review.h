@@ -17,6 +17,7 @@ struct fc_review_item {
     bool handed_in;   /* received over HTTP and stored only in applications/ */
     bool chosen;
     struct fc_buf duplicates; /* lines that name others with its name, URL or key */
+    bool named;               /* from a file on the command line */
     bool came_complete;       /* one copy of this charter had all its signatures */
     struct fc_buf lapsed; /* the record under an earlier charter that this one repeats; or empty */
     bool unverified;      /* no current governor signed `lapsed` */

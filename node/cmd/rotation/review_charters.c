@@ -33,8 +33,29 @@ static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guar
     return fc_rotation_check_draft(cli, guard, draft);
 }
 
+/* Whether the rotation is over, or the draft is out of date and the review has a fuller one. */
+static bool is_replaced(const struct fc_review *review, const struct fc_ledger *ledger,
+                        const struct fc_review_item *item, const struct fc_next_charter *draft)
+{
+    struct fc_decisions omitted;
+    bool fuller = false;
+    if (fc_ledger_successor(ledger, &draft->charter.previous))
+        return true;
+    for (size_t i = 0; i < review->count && !fuller; i++) {
+        struct fc_next_charter other;
+        fuller = fc_next_charter_read(&review->items[i].parsed, (struct fc_span){0}, &other) &&
+                 fc_hash_eq(&other.charter.previous, &draft->charter.previous) &&
+                 other.charter.carried_count > draft->charter.carried_count;
+    }
+    if (!fuller || item->came_complete ||
+        fc_ledger_omitted(ledger, draft->hashes, &omitted) != FC_OK)
+        return false;
+    free(omitted.list);
+    return omitted.count > 0;
+}
+
 enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
-                                      bool named, struct fc_review *review, bool *refused)
+                                      bool signing, struct fc_review *review, bool *refused)
 {
     struct fc_rotation_guard with_pending = *guard;
     struct fc_buf pending = {0};
@@ -46,10 +67,10 @@ enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotati
         struct fc_next_charter draft;
         if (!fc_next_charter_read(&item->parsed, fc_buf_span(&item->before), &draft))
             continue;
-        bool obsolete = !named && fc_ledger_successor(guard->ledger, &draft.charter.previous);
-        status = obsolete ? FC_EXIT_REFUSED : check_item(cli, &with_pending, item, &draft);
+        bool silent = !item->named && is_replaced(review, guard->ledger, item, &draft);
+        status = silent ? FC_EXIT_REFUSED : check_item(cli, &with_pending, item, &draft);
         if (status == FC_EXIT_REFUSED) {
-            *refused = *refused || named;
+            *refused = *refused || item->named || (signing && !silent);
             fc_review_remove(review, i);
             status = FC_EXIT_OK;
         }
@@ -79,11 +100,21 @@ enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotatio
                                      bool *refused)
 {
     enum fc_exit status = fc_review_check_charters(cli, guard, true, review, refused);
+    bool completed = false;
+    for (size_t i = 0; i < review->count; i++)
+        completed =
+            completed || (review->items[i].parsed.type == FC_RECORD_CHARTER &&
+                          fc_next_charter_complete(&review->items[i].parsed, guard->ledger));
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];
         if (!item->chosen || item->parsed.type != FC_RECORD_CHARTER)
             continue;
-        status = sign_item(cli, guard, signing, item);
+        if (completed && !fc_next_charter_complete(&item->parsed, guard->ledger)) {
+            fc_cli_warn(cli, "a draft of the next charter was not signed: another one is complete");
+            status = FC_EXIT_REFUSED;
+        } else {
+            status = sign_item(cli, guard, signing, item);
+        }
         if (status == FC_EXIT_REFUSED) {
             *refused = true;
             fc_review_remove(review, i--);

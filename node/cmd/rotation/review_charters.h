@@ -7,9 +7,10 @@
 #include "node/cmd/rotation/guard.h"
 
 /* Removes the drafts that are rivals, or that omit decisions in force or complete in this review.
- * Unless `named`, which says that the governor named files, obsolete drafts leave silently. */
+ * It is a refusal only if the governor named the draft's file or is `signing`. Other drafts leave
+ * silently if they have been replaced. */
 enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
-                                      bool named, struct fc_review *review, bool *refused);
+                                      bool signing, struct fc_review *review, bool *refused);
 /* Signs the chosen charters. Call it after the other items were signed. */
 enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                      const struct fc_signing *signing, struct fc_review *review,
