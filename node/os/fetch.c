@@ -28,6 +28,7 @@ struct fc_fetch {
     uint64_t most;  /* bytes of this answer */
     uint64_t taken; /* of them */
     int unwritten;  /* errno of what the file did not take */
+    const atomic_bool *stop;
     bool too_large;
     bool refused; /* the last address, as one that is not asked */
     char error[CURL_ERROR_SIZE];
@@ -71,6 +72,22 @@ static bool keep_public(struct fc_fetch *fetch, bool on)
            !curl_easy_setopt(curl, CURLOPT_OPENSOCKETDATA, fetch);
 }
 
+static int check_stop(void *ctx, curl_off_t down_total, curl_off_t down, curl_off_t up_total,
+                      curl_off_t up)
+{
+    const struct fc_fetch *fetch = ctx;
+    (void)down_total, (void)down, (void)up_total, (void)up;
+    return atomic_load(fetch->stop);
+}
+
+static bool allow_stop(struct fc_fetch *fetch, const atomic_bool *stop)
+{
+    fetch->stop = stop;
+    return !curl_easy_setopt(fetch->curl, CURLOPT_XFERINFOFUNCTION, check_stop) &&
+           !curl_easy_setopt(fetch->curl, CURLOPT_XFERINFODATA, fetch) &&
+           !curl_easy_setopt(fetch->curl, CURLOPT_NOPROGRESS, 0L);
+}
+
 static bool set_up(struct fc_fetch *fetch, const struct fc_fetch_setup *setup)
 {
     char accept[256];
@@ -108,7 +125,7 @@ enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup, struct fc_fetch 
     fetch->timeout_ms = setup->timeout_ms;
     fetch->public_redirects = setup->public_redirects && !setup->public_only;
     fetch->curl = curl_easy_init();
-    if (!fetch->curl || !set_up(fetch, setup) ||
+    if (!fetch->curl || !set_up(fetch, setup) || (setup->stop && !allow_stop(fetch, setup->stop)) ||
         (setup->public_only && !keep_public(fetch, true))) {
         fc_fetch_destroy(fetch);
         return FC_E_NOMEM;

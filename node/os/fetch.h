@@ -2,6 +2,7 @@
 #ifndef FC_NODE_OS_FETCH_H
 #define FC_NODE_OS_FETCH_H
 
+#include <stdatomic.h>
 #include <stdio.h>
 
 #include "store/base/bytes.h"
@@ -18,6 +19,7 @@ struct fc_fetch_setup {
      * those to another host or port are treated as with `public_only`. Not for fc_fetch_ask with a
      * credential or a file. */
     bool public_redirects;
+    const atomic_bool *stop; /* once set, requests fail within about a second; may be NULL */
 };
 struct fc_fetch;
 FC_MUST_USE enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup,

@@ -4,6 +4,7 @@
 
 #include "node/cmd/general/status_bootstrap.h"
 #include "node/cmd/general/status_hubs.h"
+#include "node/cmd/general/status_pending.h"
 #include "node/cmd/rules/block_list.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -276,6 +277,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_show_status_members(json, &status);
         fc_status_bootstrap_json(json, bootstrap);
         fc_status_hubs_json(json, &hubs);
+        fc_status_pending_json(json, &cli->home);
         fc_erasure_json(json, &cli->home, status.now_ms);
         fc_status_blocks_json(json, client);
         fc_key_report_json(json, fc_buf_span(&input->keys));
@@ -285,6 +287,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
     status_text(cli, &status, bootstrap);
     fc_key_report_print(fc_buf_span(&input->keys));
     fc_status_hubs_print(&hubs);
+    fc_status_pending_print(&cli->home, status.running, status.now_ms);
     fc_erasure_print(&cli->home, status.now_ms);
     fc_status_blocks_print(client);
     return FC_EXIT_OK;

@@ -9,6 +9,7 @@
 #include "node/control/rpc/parts.h"
 #include "node/state/home/author.h"
 #include "node/state/home/expiry.h"
+#include "node/state/pending/outbox.h"
 #include "store/base/date.h"
 
 static void say(struct fc_call *call, const char *text)
@@ -147,6 +148,9 @@ enum fc_err fc_service_submit_record(struct fc_call *call)
     if (err == FC_OK) {
         err = fc_replica_add_record(call->replica, bytes);
         call->service->changed = call->service->changed || err == FC_OK;
+    }
+    if (err == FC_OK) {
+        fc_outbox_add(call->service->home, &record);
     }
     if (err == FC_OK || err == FC_E_KNOWN) {
         fc_pack_array(&call->body, 2);

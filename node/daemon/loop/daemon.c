@@ -356,6 +356,7 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
                                     what_else(d, fc_clock_mono_us()));
         }
     }
+    fc_forwarder_run(d->forwarder, d->config, now_us);
     tell_http(d);
     fc_erasure_schedule_run(&d->erasure, d->config->erase_within_seconds * 1000ull, now_us);
     recheck_members(d, now_us);

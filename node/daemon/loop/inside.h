@@ -7,6 +7,7 @@
 #include "net/transport/transport.h"
 #include "net/transport/verify_pool.h"
 #include "node/control/rpc/snapshot.h"
+#include "node/daemon/forward/forwarder.h"
 #include "node/daemon/loop/background_job.h"
 #include "node/daemon/loop/clients.h"
 #include "node/daemon/loop/daemon.h"
@@ -53,6 +54,7 @@ struct fc_daemon {
     struct fc_clients *clients;
     struct fc_background_job *aside;
     struct fc_harvests *harvests;
+    struct fc_forwarder *forwarder;
     struct fc_readers *readers;
     struct fc_front front;
     struct fc_front leaving;  /* its place was taken, and it ends what it has begun */

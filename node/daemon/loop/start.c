@@ -217,6 +217,10 @@ static enum fc_err open_clients(struct fc_daemon *d)
     if (err == FC_OK) {
         err = fc_harvests_create(&d->cli->home, &d->log, &d->harvests);
     }
+    if (err == FC_OK) {
+        const struct fc_forwarder_setup setup = {&d->service, &d->log, fc_daemon_answer, d};
+        err = fc_forwarder_create(&setup, &d->forwarder);
+    }
     if (err == FC_E_BOUND) {
         fc_cli_warn(d->cli, "%s: the socket path is too long (limit: 107 bytes)", path);
         d->cli->status = FC_EXIT_USAGE;
@@ -310,6 +314,7 @@ static enum fc_err start(struct fc_daemon *d)
 static void finish(struct fc_daemon *d)
 {
     fc_erasure_schedule_finish(&d->erasure);
+    fc_forwarder_destroy(d->forwarder);
     fc_harvests_destroy(d->harvests);
     fc_daemon_leave(d);
     fc_front_close(&d->front);

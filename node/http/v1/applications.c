@@ -1,10 +1,15 @@
 /* Requests for admission, and what a governor has signed and others have yet to: kept for governors
  * to find. */
+#include <pthread.h>
 #include <string.h>
 
 #include "node/http/v1/v1.h"
 #include "node/state/home/applications.h"
-#include "node/state/home/cosigned.h"
+#include "node/state/pending/drafts.h"
+#include "node/state/pending/intake.h"
+
+/* Merging reads and rewrites a file: two requests at once must not lose a signature. */
+static pthread_mutex_t queue_lock = PTHREAD_MUTEX_INITIALIZER;
 
 static void refuse(struct fc_http_call *call, enum fc_err err)
 {
@@ -55,48 +60,97 @@ static void answer(struct fc_http_call *call, enum fc_err err, const struct fc_h
     fc_http_reply_json(call, 202, json);
 }
 
-/* Whoever has a governor's signature may leave as many as there is room for. */
-static void keep_signed(struct fc_http_call *call, const struct fc_ledger *ledger,
-                        const struct fc_record *record)
+/* Leaves `out` as it is unless the field has exactly that many bytes in hexadecimal. */
+static void query_hex(const struct fc_http_call *call, const char *name, uint8_t *out, size_t len)
 {
-    struct fc_buf whole = {0};
-    enum fc_err err = fc_cosigned_check(fc_http_home(call), ledger, record, &whole);
-    if (err == FC_OK) {
-        err = fc_applications_keep(fc_http_home(call), fc_buf_span(&whole), &record->hash,
-                                   fc_http_now_ms(call));
+    struct fc_span text;
+    char digits[2 * sizeof(struct fc_sig) + 1] = "";
+    uint8_t bytes[sizeof(struct fc_sig)];
+    if (!fc_http_query(call, name, &text) || text.len != 2 * len) {
+        return;
     }
-    fc_buf_finish(&whole);
-    answer(call, err, &record->hash);
+    memcpy(digits, text.data, text.len);
+    if (fc_unhex(digits, bytes, len) == FC_OK) {
+        memcpy(out, bytes, len);
+    }
+}
+
+/* Returns false if the call has been answered. */
+static bool read_intake(struct fc_http_call *call, struct fc_intake *intake)
+{
+    struct fc_span text;
+    *intake = (struct fc_intake){.now_ms = fc_http_now_ms(call),
+                                 .forwarded = fc_http_query(call, "forwarded", &text)};
+    query_hex(call, "by", intake->voucher.b, sizeof intake->voucher.b);
+    query_hex(call, "signature", intake->signature.b, sizeof intake->signature.b);
+    return fc_http_query_uint(call, "received", FC_NUMBER_MAX, &intake->receipt.received_ms) &&
+           fc_http_query_uint(call, "generation", FC_NUMBER_MAX, &intake->receipt.generation);
+}
+
+static void take(struct fc_http_call *call, const struct fc_ledger *ledger,
+                 const struct fc_intake *intake, const struct fc_record *record)
+{
+    const struct fc_home *home = fc_http_home(call);
+    if (fc_record_is_governed(record->type)) {
+        answer(call, fc_intake_signed(home, ledger, intake, record), &record->hash);
+        return;
+    }
+    enum fc_err err = fc_intake_check(home, ledger, intake, record);
+    /* The node that forwards an application has already applied the limit to its sender. */
+    if (err == FC_OK && !fc_intake_is_vouched(ledger, intake, &record->hash) &&
+        !fc_http_share(call)) {
+        return;
+    }
+    answer(call, err == FC_OK ? fc_intake_keep(home, ledger, intake, record) : err, &record->hash);
 }
 
 static void post_application(struct fc_http_call *call)
 {
-    struct fc_hash hash, federation;
+    struct fc_intake intake;
     struct fc_record record;
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica || !read_intake(call, &intake)) {
+        return;
+    }
+    enum fc_err err = fc_record_parse(fc_http_body(call), &record);
+    if (err != FC_OK) {
+        refuse(call, err);
+        return;
+    }
+    pthread_mutex_lock(&queue_lock);
+    take(call, fc_replica_ledger(replica), &intake, &record);
+    pthread_mutex_unlock(&queue_lock);
+}
+
+static void post_draft(struct fc_http_call *call)
+{
+    struct fc_hash hash;
+    struct fc_span text;
+    const struct fc_home *home = fc_http_home(call);
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica) {
         return;
     }
-    if (fc_record_parse(fc_http_body(call), &record) == FC_OK &&
-        fc_record_is_governed(record.type)) {
-        keep_signed(call, fc_replica_ledger(replica), &record);
-        return;
-    }
-    federation = fc_replica_federation(replica);
+    bool forwarded = fc_http_query(call, "forwarded", &text);
+    pthread_mutex_lock(&queue_lock);
     enum fc_err err =
-        fc_applications_check(fc_http_home(call), &federation, fc_http_body(call), &hash);
-    if (err == FC_OK && !fc_http_share(call)) {
-        return;
+        fc_drafts_keep(home, fc_replica_ledger(replica), fc_http_body(call), forwarded, &hash);
+    pthread_mutex_unlock(&queue_lock);
+    if (err == FC_E_FORMAT) {
+        fc_http_fail(call, 400, fc_err_name(err),
+                     "The body is not a charter written by fedcat charter rotate.");
+    } else if (err == FC_E_AGAIN) {
+        fc_http_fail(call, 503, "APPLICATIONS",
+                     "%d copies of charter drafts are already waiting for this node's governors.",
+                     FC_CHARTER_DRAFTS_MAX);
+    } else {
+        answer(call, err, &hash);
     }
-    if (err == FC_OK) {
-        err = fc_applications_keep(fc_http_home(call), fc_http_body(call), &hash,
-                                   fc_http_now_ms(call));
-    }
-    answer(call, err, &hash);
 }
 
 static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/v1/applications", post_application, FC_APPLICATION_BYTES_MAX, 0},
+    {FC_HTTP_POST, "/v1/charter/drafts", post_draft, FC_CHARTER_DRAFT_BYTES_MAX, 0},
 };
 const struct fc_http_group fc_api_v1_applications = {"applications", routes,
                                                      sizeof routes / sizeof routes[0]};

@@ -13,6 +13,7 @@
 #include "node/os/clock.h"
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/key_problems.h"
+#include "node/state/pending/summary.h"
 
 static const char text_plain[] = "text/plain; charset=utf-8";
 
@@ -293,6 +294,7 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     network_metrics(&out, &status);
     key_metrics(&out, fc_http_home(call), replica);
     http_metrics(&out, &stats);
+    fc_pending_summary_metrics(fc_http_home(call), &out);
     fc_api_source_metrics(fc_http_home(call), &out);
     fc_erasure_metrics(fc_http_home(call), fc_clock_wall_ms(), &out);
     process_metrics(&out, status.started_ms);

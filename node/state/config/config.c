@@ -105,6 +105,8 @@ void fc_config_free(struct fc_config *config)
     fc_home_names_free(config->hubs, config->hubs_count);
     fc_home_names_free(config->http.cors, config->http.cors_count);
     fc_home_names_free(config->http.proxies, config->http.proxies_count);
+    fc_home_names_free(config->governance.forward_to, config->governance.forward_to_count);
+    free(config->governance.webhook);
     free(config->http.public_url);
     free(config->http.catalogue_url);
     free(config->http.site.logo);
@@ -229,6 +231,24 @@ static void append_http(struct fc_buf *out, const struct fc_config_http *http)
     fc_buf_text(out, numbers);
 }
 
+static void append_governance(struct fc_buf *out, const struct fc_config_governance *governance)
+{
+    fc_buf_text(out,
+                "\n# Governors: list the other governors' nodes, so that applications and partly\n"
+                "# signed records reach them and outlive this node.\n");
+    if (governance->forward_to_count == 0 && !governance->webhook) {
+        fc_buf_text(out, "#governance:\n#  forward_to: ['https://node.example']\n");
+        return;
+    }
+    fc_buf_text(out, "governance:\n");
+    append_list(out, "  forward_to", governance->forward_to, governance->forward_to_count);
+    if (governance->webhook) {
+        fc_buf_text(out, "  webhook: ");
+        append_quoted(out, governance->webhook);
+        fc_buf_text(out, "\n");
+    }
+}
+
 enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out)
 {
     char number[128];
@@ -257,6 +277,7 @@ enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out)
         append_quoted(out, config->credential_roots);
         fc_buf_text(out, "\n");
     }
+    append_governance(out, &config->governance);
     fc_buf_text(out,
                 "\n# The HTTP API, by default at 127.0.0.1:7480; listen: '' disables it. To serve "
                 "other\n# machines, configure TLS or put a proxy in front.\nhttp:\n");

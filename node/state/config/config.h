@@ -46,6 +46,12 @@ struct fc_config_bootstrap { /* in addition to those of bootstrap.json */
 };
 enum { FC_CONFIG_ERASE_WITHIN_SECONDS = 24 * 60 * 60 }; /* the default */
 
+enum { FC_FORWARD_TO_MAX = 16 };
+struct fc_config_governance {
+    char **forward_to; /* base URLs of other governors' nodes */
+    uint32_t forward_to_count;
+    char *webhook; /* may contain a secret; NULL or "": none */
+};
 struct fc_config {
     char **listen; /* endpoints to bind; none: the node only dials out */
     uint32_t listen_count;
@@ -60,6 +66,7 @@ struct fc_config {
     char **thesauri; /* SKOS files, or folders of them (node/state/config/thesaurus_files.h) */
     uint32_t thesauri_count;
     struct fc_config_bootstrap bootstrap;
+    struct fc_config_governance governance;
     struct fc_config_log log;
     struct fc_config_http http;
     uint32_t erase_within_seconds; /* how long deleted text may stay on the disk */

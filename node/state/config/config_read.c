@@ -35,6 +35,7 @@ struct field {
     enum kind kind;
     uint32_t min, max; /* bytes of a string, items of a list, or the value of a number */
     bool unset_at_0;   /* of a number: 0 is the default */
+    bool secret;       /* its value is never quoted in a message */
     const struct fc_config_form *form; /* of a text, or the items of a LIST; NULL: any */
 };
 enum { HTTP_LISTEN, HTTP_CERTIFICATE, HTTP_KEY, OTHERS }; /* indexes for check_http() */
@@ -65,6 +66,11 @@ static const struct field fields[] = {
      .form = &fc_config_form_peer},
     {"bootstrap.seeds", LIST_IN(bootstrap.seeds), .max = FC_BOOTFILE_SEEDS_MAX,
      .form = &fc_config_form_seed},
+    {"governance", .kind = SECTION},
+    {"governance.forward_to", LIST_IN(governance.forward_to), .max = FC_FORWARD_TO_MAX,
+     .form = &fc_config_form_url},
+    {"governance.webhook", AS(TEXT, governance.webhook), .max = PATH_BYTES_MAX,
+     .form = &fc_config_form_link, .secret = true},
     {"log", .kind = SECTION},
     {"log.format", AS(WORD, log.format), .words = fc_config_formats, .takes = "text or json"},
     {"log.level", AS(WORD, log.level), .words = fc_config_levels,
@@ -100,6 +106,7 @@ static const struct field fields[] = {
 enum { FIELDS = sizeof fields / sizeof fields[0] };
 
 _Static_assert((int)FC_ENDPOINTS_MAX <= (int)HTTP_CORS_MAX, "the longest list is of origins");
+_Static_assert((int)FC_FORWARD_TO_MAX <= (int)HTTP_CORS_MAX, "read_list has room for forward_to");
 _Static_assert(THESAURI_MAX <= HTTP_CORS_MAX, "read_list has room for the thesauri");
 _Static_assert(BOOTSTRAP_PEERS_MAX <= HTTP_CORS_MAX &&
                    (int)FC_BOOTFILE_SEEDS_MAX <= (int)HTTP_CORS_MAX,
@@ -154,8 +161,8 @@ static enum fc_err check_text(struct reader *reader, const struct fc_yaml_node *
                     len);
     }
     if (field->form && len > 0 && !field->form->fits(node->text)) {
-        return fail(reader, node->line, "%s: \"%s\" is not %s, such as %s", name, show(node).text,
-                    field->form->noun, field->form->like);
+        return fail(reader, node->line, "%s: \"%s\" is not %s, such as %s", name,
+                    field->secret ? "..." : show(node).text, field->form->noun, field->form->like);
     }
     return FC_OK;
 }
@@ -303,7 +310,7 @@ static const struct field *find_field(const char *section, const char *key)
 static enum fc_err fail_at_key(struct reader *reader, const char *section,
                                const struct fc_yaml_node *key)
 {
-    static const char *const sections[] = {"", "bootstrap", "log", "http"};
+    static const char *const sections[] = {"", "bootstrap", "governance", "log", "http"};
     size_t len = 0;
     char names[400];
     for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
@@ -329,10 +336,11 @@ static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node
     if (node->kind != FC_YAML_MAP && !fc_yaml_is_null(node)) { /* null: only comments */
         return fail(reader, node->line, "%s must contain keys with values, such as %s, not '%s'",
                     section[0] ? section : "the file",
-                    strcmp(section, "http") == 0        ? "threads: 2"
-                    : strcmp(section, "log") == 0       ? "level: info"
-                    : strcmp(section, "bootstrap") == 0 ? "seeds: ['seed.example.org']"
-                                                        : "region: 'DE'",
+                    strcmp(section, "http") == 0         ? "threads: 2"
+                    : strcmp(section, "governance") == 0 ? "forward_to: ['https://node.example']"
+                    : strcmp(section, "log") == 0        ? "level: info"
+                    : strcmp(section, "bootstrap") == 0  ? "seeds: ['seed.example.org']"
+                                                         : "region: 'DE'",
                     show(node).text);
     }
     enum fc_err err = FC_OK;

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/state/pending/hash_folder.h"
 #include "store/base/list.h"
 #include "store/os/file.h"
 
@@ -164,8 +165,22 @@ static enum fc_err remove_one(const struct fc_home *home, const char *file)
     return err;
 }
 
+static bool holds_signed(const struct fc_home *home, const char *file)
+{
+    struct fc_buf bytes = {0};
+    struct fc_record record;
+    char *path = path_of(home, file);
+    bool is = path && fc_file_read(path, FC_APPLICATION_BYTES_MAX, &bytes) == FC_OK &&
+              fc_record_parse(fc_buf_span(&bytes), &record) == FC_OK &&
+              fc_record_is_governed(record.type);
+    fc_buf_finish(&bytes);
+    free(path);
+    return is;
+}
+
 /* What came before a time goes; of the rest, how many there are, and the oldest. */
 struct sweeping {
+    bool signed_ones; /* counts governors' records instead of applications */
     uint64_t before_ms, oldest_ms;
     unsigned dropped, left;
     char *oldest; /* among the names */
@@ -181,7 +196,7 @@ static enum fc_err sweep(const struct fc_home *home, char **names, size_t count,
         if (err == FC_OK && came_ms < sweeping->before_ms) {
             err = remove_one(home, names[i]);
             sweeping->dropped += err == FC_OK;
-        } else if (err == FC_OK) {
+        } else if (err == FC_OK && holds_signed(home, names[i]) == sweeping->signed_ones) {
             if (sweeping->left++ == 0 || came_ms < sweeping->oldest_ms) {
                 sweeping->oldest = names[i];
                 sweeping->oldest_ms = came_ms;
@@ -214,12 +229,17 @@ enum fc_err fc_applications_keep(const struct fc_home *home, struct fc_span byte
     char **names;
     size_t count;
     struct sweeping sweeping = {.before_ms = now_ms - FC_APPLICATION_DAYS * 24 * hour_ms};
+    struct fc_record record;
+    sweeping.signed_ones =
+        fc_record_parse(bytes, &record) == FC_OK && fc_record_is_governed(record.type);
     enum fc_err err = names_read(home, &names, &count);
     if (err == FC_OK) {
         err = sweep(home, names, count, &sweeping);
     }
-    if (err == FC_OK && sweeping.left >= FC_APPLICATIONS_MAX) {
-        bool safe = sweeping.oldest_ms + FC_APPLICATION_SAFE_HOURS * hour_ms > now_ms;
+    if (err == FC_OK && sweeping.left >= FC_APPLICATIONS_MAX &&
+        !fc_hash_folder_has(home, &fc_folder_applications, hash)) {
+        bool safe = sweeping.signed_ones ||
+                    sweeping.oldest_ms + FC_APPLICATION_SAFE_HOURS * hour_ms > now_ms;
         err = safe ? FC_E_AGAIN : remove_one(home, sweeping.oldest);
         err = err == FC_E_MISSING ? FC_OK : err;
     }

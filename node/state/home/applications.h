@@ -21,7 +21,8 @@ FC_MUST_USE enum fc_err fc_applications_check(const struct fc_home *home,
                                               const struct fc_hash *federation,
                                               struct fc_span bytes, struct fc_hash *hash);
 /* Keeps what was checked, in the place of an older copy. When the most that may wait do, the oldest
- * goes, if it has waited for FC_APPLICATION_SAFE_HOURS; else FC_E_AGAIN. FC_E_IO, FC_E_FULL. */
+ * goes, if it has waited for FC_APPLICATION_SAFE_HOURS; else FC_E_AGAIN. Governors' records
+ * are counted separately, and never make room. FC_E_IO, FC_E_FULL. */
 FC_MUST_USE enum fc_err fc_applications_keep(const struct fc_home *home, struct fc_span bytes,
                                              const struct fc_hash *hash, uint64_t now_ms);
 /* Drops those that came before a time, and counts them. */

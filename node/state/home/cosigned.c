@@ -44,8 +44,7 @@ bool fc_cosigned_over(const struct fc_ledger *ledger, const struct fc_record *re
     return over;
 }
 
-/* Records signed under an older charter are obsolete, and anyone could replay them. */
-static bool is_current(const struct fc_ledger *ledger, const struct fc_record *record)
+bool fc_cosigned_is_current(const struct fc_ledger *ledger, const struct fc_record *record)
 {
     const struct fc_held *held = fc_ledger_charter(ledger, NULL);
     union fc_record_any *body = calloc(1, sizeof *body);
@@ -131,7 +130,7 @@ enum fc_err fc_cosigned_check(const struct fc_home *home, const struct fc_ledger
         return FC_E_FEDERATION;
     }
     enum fc_err err = fc_record_check_body(record);
-    if (err == FC_OK && !is_current(ledger, record)) {
+    if (err == FC_OK && !fc_cosigned_is_current(ledger, record)) {
         err = FC_E_STALE;
     }
     if (err == FC_OK) {

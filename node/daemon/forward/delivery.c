@@ -1,0 +1,121 @@
+#include "node/daemon/forward/delivery.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/os/fetch.h"
+
+enum { TIMEOUT_MS = 30 * 1000, RESPONSE_BYTES = 256 * 1024 };
+
+/* Text from another server ends up in the log and on terminals. */
+static void make_printable(char *text)
+{
+    for (; *text; text++)
+        if ((unsigned char)*text < ' ' || (unsigned char)*text > '~')
+            *text = '?';
+}
+
+static enum fc_delivery_result judge(struct fc_delivery *delivery,
+                                     const struct fc_delivery_request *request, unsigned status,
+                                     const struct fc_json_value *answer)
+{
+    const char *code = fc_json_get_text(answer, "code");
+    const char *detail = fc_json_get_text(answer, "detail");
+    bool stale = code && strcmp(code, fc_err_name(FC_E_STALE)) == 0;
+    /* A proxy's login page also has status 200. */
+    bool confirmed = fc_json_get(answer, request->finished ? "record" : "application") != NULL;
+    if ((status / 100 == 2 && confirmed) || (request->finished && stale))
+        return FC_DELIVERY_ACCEPTED;
+    if ((!code || !detail) && status != 413) {
+        snprintf(delivery->failure, sizeof delivery->failure,
+                 "HTTP %u, and not from a fedcat node: check the URL and its proxy", status);
+        return FC_DELIVERY_UNSENT;
+    }
+    bool queue_limit = code && (strcmp(code, "SHARE") == 0 || strcmp(code, "APPLICATIONS") == 0);
+    if ((status >= 500 || status == 429) && !queue_limit) {
+        snprintf(delivery->failure, sizeof delivery->failure, "HTTP %u: %s", status, detail);
+        return FC_DELIVERY_UNSENT;
+    }
+    if (status == 400 || status == 404 || status == 405 || status == 413)
+        snprintf(delivery->refusal, sizeof delivery->refusal,
+                 "HTTP %u: the node does not take a record, perhaps because it runs an older "
+                 "release; pass the record on as a file",
+                 status);
+    else
+        snprintf(delivery->refusal, sizeof delivery->refusal, "HTTP %u: %s", status, detail);
+    return FC_DELIVERY_REFUSED;
+}
+
+static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
+                        struct fc_delivery_request *request)
+{
+    struct fc_buf body = {0};
+    struct fc_json_value *answer = NULL;
+    unsigned status = 0;
+    enum fc_err err = fc_fetch_post(fetch, request->url, "application/vnd.fedcat.record",
+                                    fc_buf_span(&request->body), &body, &status, delivery->failure,
+                                    sizeof delivery->failure);
+    if (err == FC_OK) {
+        bool json = fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK;
+        request->result = judge(delivery, request, status, json ? answer : NULL);
+    } else if (!delivery->failure[0]) {
+        snprintf(delivery->failure, sizeof delivery->failure, "%s", fc_err_text(err));
+    }
+    fc_json_free(answer);
+    fc_buf_finish(&body);
+}
+
+static void send_notice(struct fc_delivery *delivery, struct fc_fetch *fetch)
+{
+    struct fc_buf body = {0};
+    char fault[FC_PENDING_ERROR_BYTES];
+    unsigned status = 0;
+    enum fc_err err = fc_fetch_post(fetch, delivery->requests[0].url, "application/json",
+                                    fc_buf_span(&delivery->requests[0].body), &body, &status, fault,
+                                    sizeof fault);
+    fc_buf_finish(&body);
+    if (status / 100 == 2)
+        for (uint32_t i = 0; i < delivery->count; i++)
+            delivery->requests[i].result = FC_DELIVERY_ACCEPTED;
+    else if (err == FC_OK)
+        snprintf(delivery->failure, sizeof delivery->failure, "HTTP %u", status);
+    else
+        snprintf(delivery->failure, sizeof delivery->failure,
+                 "no response: check the host name, the port and the TLS certificate");
+}
+
+static void run(void *ctx)
+{
+    struct fc_delivery *delivery = ctx;
+    const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
+                                         .bytes_max = RESPONSE_BYTES,
+                                         .accept = "application/json",
+                                         .public_redirects = true,
+                                         .stop = delivery->stop};
+    struct fc_fetch *fetch = NULL;
+    enum fc_err err = fc_fetch_create(&setup, &fetch);
+    if (err != FC_OK)
+        snprintf(delivery->failure, sizeof delivery->failure, "%s", fc_err_text(err));
+    else if (delivery->webhook)
+        send_notice(delivery, fetch);
+    for (uint32_t i = 0; !delivery->webhook && i < delivery->count && !delivery->failure[0]; i++)
+        send_record(delivery, fetch, &delivery->requests[i]);
+    fc_fetch_destroy(fetch);
+    make_printable(delivery->failure);
+    make_printable(delivery->refusal);
+}
+
+void fc_delivery_start(struct fc_delivery *delivery)
+{
+    fc_background_call_send(&delivery->call, run, delivery);
+}
+
+void fc_delivery_finish(struct fc_delivery *delivery)
+{
+    fc_background_call_await(&delivery->call);
+    for (uint32_t i = 0; i < delivery->count; i++) {
+        free(delivery->requests[i].url);
+        fc_buf_finish(&delivery->requests[i].body);
+    }
+    memset(delivery, 0, sizeof *delivery);
+}

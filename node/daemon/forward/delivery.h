@@ -1,0 +1,39 @@
+/* Delivery: a batch of HTTP requests to one destination, sent on a thread of its own, so that a
+ * slow destination delays neither the event loop nor the other destinations. */
+#ifndef FC_NODE_DAEMON_FORWARD_DELIVERY_H
+#define FC_NODE_DAEMON_FORWARD_DELIVERY_H
+
+#include "node/os/background_call.h"
+#include "node/state/pending/summary.h"
+#include "store/base/crypto.h"
+
+enum { FC_DELIVERY_REQUESTS = 64 };
+
+enum fc_delivery_result {
+    FC_DELIVERY_UNSENT, /* the destination failed at or before this request */
+    FC_DELIVERY_ACCEPTED,
+    FC_DELIVERY_REFUSED, /* the node works, but does not take this item now */
+};
+struct fc_delivery { /* all zero: empty and idle */
+    struct fc_background_call call;
+    const atomic_bool *stop;
+    /* The webhook's notice is in the first request and covers all of them. Its errors never quote
+     * the URL or the response. */
+    bool webhook;
+    struct fc_delivery_request {
+        struct fc_hash version; /* of the work item */
+        char *url;              /* owned */
+        struct fc_buf body;
+        bool finished; /* the record has all its signatures */
+        enum fc_delivery_result result;
+    } requests[FC_DELIVERY_REQUESTS];
+    uint32_t count;
+    char failure[FC_PENDING_ERROR_BYTES], refusal[FC_PENDING_ERROR_BYTES]; /* or empty */
+};
+
+/* The results are valid once `call` has been awaited. */
+void fc_delivery_start(struct fc_delivery *delivery);
+/* Waits for the thread and empties the batch. */
+void fc_delivery_finish(struct fc_delivery *delivery);
+
+#endif

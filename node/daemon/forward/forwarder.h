@@ -1,0 +1,24 @@
+/* Forwarder: the event loop's side of forwarding pending work (docs/forwarding.md). It schedules
+ * rounds on a background thread, and submits the records that they find complete. */
+#ifndef FC_NODE_DAEMON_FORWARD_FORWARDER_H
+#define FC_NODE_DAEMON_FORWARD_FORWARDER_H
+
+#include "node/control/rpc/service.h"
+#include "node/state/config/log.h"
+
+struct fc_forwarder;
+struct fc_forwarder_setup { /* all borrowed */
+    const struct fc_service *service;
+    const struct fc_log *log;
+    void (*answer)(void *ctx, struct fc_span request, struct fc_buf *response);
+    void *ctx;
+};
+FC_MUST_USE enum fc_err fc_forwarder_create(const struct fc_forwarder_setup *setup,
+                                            struct fc_forwarder **out);
+/* Cancels the deliveries in progress, which are repeated after a restart. Accepts NULL. */
+void fc_forwarder_destroy(struct fc_forwarder *forwarder);
+/* Call at every turn of the loop, outside a transaction. */
+void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *config,
+                      uint64_t now_us);
+
+#endif

@@ -1,0 +1,135 @@
+#include "node/daemon/forward/requests.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/render/record_text.h"
+#include "node/state/home/keyfile.h"
+#include "store/base/append.h"
+
+enum { QUERY_BYTES = 400 };
+
+/* Appends the operator's signature of the receipt, which exempts the application from the
+ * receiver's limit per address. A sealed or absent feed key leaves the query unsigned. */
+static void sign_receipt(const struct fc_forward_source *source, const struct fc_work_item *item,
+                         char query[QUERY_BYTES])
+{
+    struct fc_keyfile key;
+    char *path = NULL, by[65], signature[129];
+    if (!fc_hash_is_zero(&source->operator_id) &&
+        fc_home_key_path(source->home, "feed", source->operator_name, &path) == FC_OK &&
+        fc_keyfile_open(path, fc_span(NULL, 0), &key) == FC_OK) {
+        struct fc_hash hash = fc_receipt_hash(&item->record.hash, &item->receipt);
+        struct fc_sig sig = fc_sign(&key.sign, &hash);
+        size_t len = strlen(query);
+        fc_keyfile_wipe(&key);
+        fc_hex(source->operator_id.b, sizeof source->operator_id.b, by);
+        fc_hex(sig.b, sizeof sig.b, signature);
+        snprintf(query + len, QUERY_BYTES - len, "&by=%s&signature=%s", by, signature);
+    }
+    free(path);
+}
+
+static enum fc_err build_record(const struct fc_forward_source *source, const char *base,
+                                const struct fc_work_item *item,
+                                struct fc_delivery_request *request)
+{
+    static const char *const paths[] = {
+        [FC_WORK_FINISHED] = "/v1/records",
+        [FC_WORK_PARTLY_SIGNED] = "/v1/applications?forwarded=1",
+        [FC_WORK_CHARTER] = "/v1/charter/drafts?forwarded=1",
+        [FC_WORK_APPLICATION] = "/v1/applications?forwarded=1",
+    };
+    char query[QUERY_BYTES] = "";
+    if (item->kind == FC_WORK_APPLICATION) {
+        snprintf(query, sizeof query, "&received=%" PRIu64 "&generation=%" PRIu64,
+                 item->receipt.received_ms, item->receipt.generation);
+        sign_receipt(source, item, query);
+    }
+    if (asprintf(&request->url, "%s%s%s", base, paths[item->kind], query) < 0) {
+        request->url = NULL;
+        return FC_E_NOMEM;
+    }
+    request->finished = item->kind == FC_WORK_FINISHED;
+    fc_buf_put(&request->body, fc_buf_span(&item->bytes));
+    return fc_buf_check(&request->body);
+}
+
+static void item_json(struct fc_json *json, const struct fc_work_item *item)
+{
+    char line[FC_RECORD_LINE_BYTES];
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "id", &item->record.hash);
+    fc_json_text(json, "type", fc_record_type_name(item->record.type));
+    fc_json_text(json, "summary", fc_record_line(&item->record, line));
+    fc_json_uint(json, "signatures",
+                 item->kind == FC_WORK_APPLICATION ? 0 : item->record.signature_count);
+    fc_json_time(json, "since", item->since_ms);
+    fc_json_end(json);
+}
+
+/* Chat services render "text" as markup, so it never contains what an applicant wrote. */
+static enum fc_err build_notice(const struct fc_forward_source *source, const struct fc_work *work,
+                                const struct fc_work_item *const *news, uint32_t news_count,
+                                struct fc_buf *out)
+{
+    const struct fc_held *first = fc_ledger_charter_version(source->ledger, 1);
+    char text[160], node[65];
+    size_t decisions = 0;
+    for (size_t i = 0; i < work->count; i++)
+        decisions += fc_work_is_decision(&work->items[i]);
+    fc_hex(source->node_key.b, sizeof source->node_key.b, node);
+    snprintf(text, sizeof text, "fedcat node %.12s: %zu pending for governors; run fedcat review",
+             node, decisions);
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "event", "pending");
+    fc_json_text(json, "text", text);
+    if (first)
+        fc_json_hash(json, "federation", &first->record.hash);
+    fc_json_text(json, "node", node);
+    fc_json_uint(json, "pending", decisions);
+    fc_json_array(json, "items");
+    for (uint32_t i = 0; i < news_count; i++)
+        item_json(json, news[i]);
+    fc_json_end(json);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, out);
+    fc_json_destroy(json);
+    return err;
+}
+
+enum fc_err fc_forward_send_due(const struct fc_forward_source *source,
+                                struct fc_destination *destination, const struct fc_work *work,
+                                uint64_t now_ms)
+{
+    struct fc_delivery *delivery = &destination->delivery;
+    const struct fc_work_item *due[FC_DELIVERY_REQUESTS];
+    enum fc_err err = FC_OK;
+    if (delivery->count > 0)
+        return FC_OK;
+    delivery->webhook = destination->role == FC_DESTINATION_WEBHOOK;
+    delivery->stop = &destination->stop;
+    for (size_t i = 0; i < work->count && delivery->count < FC_DELIVERY_REQUESTS; i++) {
+        const struct fc_work_item *item = &work->items[i];
+        if (err != FC_OK || !fc_destination_is_due(destination, item, now_ms))
+            continue;
+        struct fc_delivery_request *request = &delivery->requests[delivery->count];
+        due[delivery->count++] = item;
+        request->version = item->version;
+        if (!delivery->webhook)
+            err = build_record(source, destination->url, item, request);
+    }
+    if (delivery->webhook && delivery->count > 0) {
+        delivery->requests[0].url = strdup(destination->url);
+        err = delivery->requests[0].url
+                  ? build_notice(source, work, due, delivery->count, &delivery->requests[0].body)
+                  : FC_E_NOMEM;
+    }
+    if (err == FC_OK && delivery->count > 0)
+        fc_delivery_start(delivery);
+    else
+        fc_delivery_finish(delivery);
+    return err;
+}

@@ -1,0 +1,129 @@
+#include "node/state/pending/hash_folder.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "node/state/home/record_file.h"
+#include "store/base/list.h"
+#include "store/os/file.h"
+
+const struct fc_hash_folder fc_folder_applications = {"applications", ".fcr"},
+                            fc_folder_receipts = {"forwarding/receipts", ".json"},
+                            fc_folder_dropped = {"forwarding/dropped", ""},
+                            fc_folder_drafts = {"forwarding/drafts", ".fcr"},
+                            fc_folder_outbox = {"forwarding/outbox", ""},
+                            fc_folder_destinations = {"forwarding/destinations", ".json"};
+
+static bool parse_name(const char *text, const char *suffix, struct fc_hash *name)
+{
+    char digits[65] = "";
+    if (strspn(text, "0123456789abcdef") != 64 || strcmp(text + 64, suffix) != 0)
+        return false;
+    memcpy(digits, text, 64);
+    return fc_unhex(digits, name->b, sizeof name->b) == FC_OK;
+}
+
+static int by_name(const void *a, const void *b)
+{
+    return fc_hash_cmp(&((const struct fc_hash_file *)a)->name,
+                       &((const struct fc_hash_file *)b)->name);
+}
+
+enum fc_err fc_hash_folder_list(const struct fc_home *home, const struct fc_hash_folder *folder,
+                                struct fc_hash_files *out)
+{
+    *out = (struct fc_hash_files){0};
+    char *path = fc_home_path(home, folder->path);
+    if (!path)
+        return FC_E_NOMEM;
+    DIR *directory = opendir(path);
+    enum fc_err err = directory || errno == ENOENT ? FC_OK : FC_E_IO;
+    free(path);
+    if (!directory)
+        return err;
+    for (struct dirent *at = readdir(directory); at && err == FC_OK; at = readdir(directory)) {
+        struct fc_hash_file file;
+        struct stat status;
+        if (!parse_name(at->d_name, folder->suffix, &file.name) ||
+            fstatat(dirfd(directory), at->d_name, &status, 0) != 0)
+            continue;
+        file.written_ms =
+            (uint64_t)status.st_mtim.tv_sec * 1000 + (uint64_t)status.st_mtim.tv_nsec / 1000000;
+        if (fc_list_room_of(out->files, out->count))
+            out->files[out->count++] = file;
+        else
+            err = FC_E_NOMEM;
+    }
+    closedir(directory);
+    if (out->count > 1)
+        qsort(out->files, out->count, sizeof *out->files, by_name);
+    return err;
+}
+
+char *fc_hash_folder_path(const struct fc_home *home, const struct fc_hash_folder *folder,
+                          const struct fc_hash *name)
+{
+    char digits[65], *path = NULL;
+    fc_hex(name->b, sizeof name->b, digits);
+    int len = asprintf(&path, "%s/%s/%s%s", home->path, folder->path, digits, folder->suffix);
+    return len < 0 ? NULL : path;
+}
+
+bool fc_hash_folder_has(const struct fc_home *home, const struct fc_hash_folder *folder,
+                        const struct fc_hash *name)
+{
+    char *path = fc_hash_folder_path(home, folder, name);
+    bool has = path && access(path, F_OK) == 0;
+    free(path);
+    return has;
+}
+
+enum fc_err fc_hash_folder_read(const struct fc_home *home, const struct fc_hash_folder *folder,
+                                const struct fc_hash *name, struct fc_buf *out)
+{
+    char *path = fc_hash_folder_path(home, folder, name);
+    enum fc_err err = path ? fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, out) : FC_E_NOMEM;
+    free(path);
+    return err;
+}
+
+/* Takes ownership of `path`, which lies inside the home. */
+static enum fc_err write_path(const struct fc_home *home, char *path, struct fc_span bytes)
+{
+    enum fc_err err = path ? FC_OK : FC_E_NOMEM;
+    char *slash = path ? path + strlen(home->path) : NULL;
+    while (err == FC_OK && (slash = strchr(slash + 1, '/'))) {
+        *slash = 0;
+        if (mkdir(path, 0700) != 0 && errno != EEXIST)
+            err = fc_file_error(errno);
+        *slash = '/';
+    }
+    if (err == FC_OK)
+        err = fc_file_write(path, bytes, 0600, false);
+    free(path);
+    return err;
+}
+
+enum fc_err fc_hash_folder_write(const struct fc_home *home, const struct fc_hash_folder *folder,
+                                 const struct fc_hash *name, struct fc_span bytes)
+{
+    return write_path(home, fc_hash_folder_path(home, folder, name), bytes);
+}
+
+enum fc_err fc_home_write_nested(const struct fc_home *home, const char *name, struct fc_span bytes)
+{
+    return write_path(home, fc_home_path(home, name), bytes);
+}
+
+void fc_hash_folder_remove(const struct fc_home *home, const struct fc_hash_folder *folder,
+                           const struct fc_hash *name)
+{
+    char *path = fc_hash_folder_path(home, folder, name);
+    if (path)
+        unlink(path);
+    free(path);
+}

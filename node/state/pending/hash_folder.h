@@ -1,0 +1,45 @@
+/* Folders of the home whose files are named by a hash: HOME/<folder>/<64 digits><suffix>. */
+#ifndef FC_NODE_STATE_PENDING_HASH_FOLDER_H
+#define FC_NODE_STATE_PENDING_HASH_FOLDER_H
+
+#include "node/state/home/home.h"
+#include "store/base/crypto.h"
+
+struct fc_hash_folder {
+    const char *path, *suffix; /* `path` is relative to the home */
+};
+extern const struct fc_hash_folder fc_folder_applications, fc_folder_receipts, fc_folder_dropped,
+    fc_folder_drafts, fc_folder_outbox, fc_folder_destinations;
+
+struct fc_hash_files {
+    struct fc_hash_file {
+        struct fc_hash name;
+        uint64_t written_ms;
+    } * files;
+    size_t count;
+};
+/* Lists the files in order of name. A missing folder is empty. The caller frees `out->files`, also
+ * on failure. Errors: FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_hash_folder_list(const struct fc_home *home,
+                                            const struct fc_hash_folder *folder,
+                                            struct fc_hash_files *out);
+/* The file's path, on the heap; NULL when out of memory. */
+char *fc_hash_folder_path(const struct fc_home *home, const struct fc_hash_folder *folder,
+                          const struct fc_hash *name);
+bool fc_hash_folder_has(const struct fc_home *home, const struct fc_hash_folder *folder,
+                        const struct fc_hash *name);
+/* Appends the file's bytes. Errors as for fc_file_read. */
+FC_MUST_USE enum fc_err fc_hash_folder_read(const struct fc_home *home,
+                                            const struct fc_hash_folder *folder,
+                                            const struct fc_hash *name, struct fc_buf *out);
+/* Replaces the file atomically, creating the folder if necessary. Errors as for fc_file_write. */
+FC_MUST_USE enum fc_err fc_hash_folder_write(const struct fc_home *home,
+                                             const struct fc_hash_folder *folder,
+                                             const struct fc_hash *name, struct fc_span bytes);
+void fc_hash_folder_remove(const struct fc_home *home, const struct fc_hash_folder *folder,
+                           const struct fc_hash *name);
+/* Like fc_hash_folder_write, for any path relative to the home. */
+FC_MUST_USE enum fc_err fc_home_write_nested(const struct fc_home *home, const char *name,
+                                             struct fc_span bytes);
+
+#endif

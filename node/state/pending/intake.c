@@ -1,0 +1,89 @@
+#include "node/state/pending/intake.h"
+
+#include "node/state/home/applications.h"
+#include "node/state/home/cosigned.h"
+#include "node/state/pending/hash_folder.h"
+
+static const uint64_t skew_ms = 5ull * 60 * 1000,
+                      lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600 * 1000;
+
+bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_intake *intake,
+                          const struct fc_hash *application)
+{
+    struct fc_participant member;
+    struct fc_hash hash = fc_receipt_hash(application, &intake->receipt);
+    return intake->forwarded && fc_ledger_participant(ledger, &intake->voucher, &member) == FC_OK &&
+           !member.revocation &&
+           fc_verify(&member.certificate->certificate.feed_key, &hash, &intake->signature);
+}
+
+/* A certificate's start decides precedence among publishers, so strangers may not backdate it. */
+static struct fc_receipt receipt_of(const struct fc_ledger *ledger, const struct fc_intake *intake,
+                                    const struct fc_record *application)
+{
+    struct fc_receipt own = {intake->now_ms, fc_receipt_generation(ledger, application)};
+    const struct fc_receipt *claimed = &intake->receipt;
+    if (!fc_intake_is_vouched(ledger, intake, &application->hash) ||
+        claimed->received_ms > intake->now_ms + skew_ms ||
+        claimed->received_ms + lifetime_ms < intake->now_ms ||
+        claimed->generation > own.generation + 1)
+        return own;
+    return *claimed;
+}
+
+enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *ledger,
+                            const struct fc_intake *intake, const struct fc_record *application)
+{
+    const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
+    struct fc_receipt stored;
+    struct fc_hash hash;
+    enum fc_err err =
+        first ? fc_applications_check(home, &first->record.hash, application->bytes, &hash)
+              : FC_E_FEDERATION;
+    if (err != FC_OK && err != FC_E_KNOWN)
+        return err;
+    uint64_t generation = fc_receipt_generation(ledger, application);
+    if (intake->forwarded && (intake->receipt.generation < generation ||
+                              fc_hash_folder_has(home, &fc_folder_dropped, &hash)))
+        return FC_E_KNOWN;
+    if (err == FC_OK)
+        return err;
+    if (!fc_receipt_read(home, &hash, &stored))
+        return generation > 0 ? FC_OK : FC_E_KNOWN;
+    if (stored.generation < generation) /* the same application again asks for a renewal */
+        return FC_OK;
+    /* The applicant may have applied at several nodes: all keep the earliest receipt. */
+    struct fc_receipt receipt = receipt_of(ledger, intake, application);
+    if (receipt.generation == stored.generation && receipt.received_ms < stored.received_ms)
+        err = fc_receipt_write(home, &hash, &receipt);
+    return err == FC_OK ? FC_E_KNOWN : err;
+}
+
+enum fc_err fc_intake_keep(const struct fc_home *home, const struct fc_ledger *ledger,
+                           const struct fc_intake *intake, const struct fc_record *application)
+{
+    const struct fc_hash *hash = &application->hash;
+    struct fc_receipt receipt = receipt_of(ledger, intake, application);
+    /* The receipt comes first, so that the forwarder never sees the application without it. */
+    enum fc_err err = fc_receipt_write(home, hash, &receipt);
+    if (err == FC_OK)
+        err = fc_applications_keep(home, application->bytes, hash, intake->now_ms);
+    fc_hash_folder_remove(home, err == FC_OK ? &fc_folder_dropped : &fc_folder_receipts, hash);
+    return err;
+}
+
+enum fc_err fc_intake_signed(const struct fc_home *home, const struct fc_ledger *ledger,
+                             const struct fc_intake *intake, const struct fc_record *record)
+{
+    struct fc_buf merged = {0};
+    if (intake->forwarded && (fc_hash_folder_has(home, &fc_folder_dropped, &record->hash) ||
+                              fc_cosigned_over(ledger, record)))
+        return FC_E_KNOWN;
+    enum fc_err err = fc_cosigned_check(home, ledger, record, &merged);
+    if (err == FC_OK)
+        err = fc_applications_keep(home, fc_buf_span(&merged), &record->hash, intake->now_ms);
+    if (err == FC_OK)
+        fc_hash_folder_remove(home, &fc_folder_dropped, &record->hash);
+    fc_buf_finish(&merged);
+    return err;
+}

@@ -1,0 +1,36 @@
+/* Receipts: when an application first reached the federation, and in which state it found its
+ * participant. A receipt travels with a forwarded application, so that governors on different nodes
+ * derive the same certificate from it, and all nodes agree on when it has been answered. */
+#ifndef FC_NODE_STATE_PENDING_RECEIPT_H
+#define FC_NODE_STATE_PENDING_RECEIPT_H
+
+#include "node/state/home/home.h"
+#include "store/ledger/ledger.h"
+
+struct fc_receipt {
+    uint64_t received_ms;
+    uint64_t generation; /* the participant's highest g at that time; 0 for a newcomer */
+};
+
+/* Returns false if the application has no readable receipt. */
+bool fc_receipt_read(const struct fc_home *home, const struct fc_hash *application,
+                     struct fc_receipt *out);
+FC_MUST_USE enum fc_err fc_receipt_write(const struct fc_home *home,
+                                         const struct fc_hash *application,
+                                         const struct fc_receipt *receipt);
+/* The hash that a forwarding node's operator signs to vouch for a receipt. */
+struct fc_hash fc_receipt_hash(const struct fc_hash *application, const struct fc_receipt *receipt);
+
+/* The applicant's id; zero if the record is not a valid application. */
+struct fc_hash fc_receipt_applicant(const struct fc_record *application);
+/* The highest g that the ledger has for the applicant. */
+uint64_t fc_receipt_generation(const struct fc_ledger *ledger, const struct fc_record *application);
+/* Whether governors have decided on the applicant since the application arrived. `came_ms` stands
+ * in for a missing receipt. */
+bool fc_receipt_answered(const struct fc_home *home, const struct fc_ledger *ledger,
+                         const struct fc_record *application, uint64_t came_ms);
+/* When a certificate for this application becomes valid; 0 if there is no current receipt. */
+uint64_t fc_receipt_valid_from(const struct fc_home *home, const struct fc_ledger *ledger,
+                               const struct fc_record *application);
+
+#endif

@@ -1,0 +1,101 @@
+#include "node/state/pending/summary.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/state/pending/hash_folder.h"
+#include "store/base/append.h"
+#include "store/os/file.h"
+
+enum { SUMMARY_BYTES = 64 * 1024 };
+static const char summary_file[] = "forwarding/summary.json";
+
+static void read_destinations(const struct fc_json_value *list, struct fc_pending_summary *out)
+{
+    const size_t room = sizeof out->destinations / sizeof out->destinations[0];
+    for (size_t i = 0; i < fc_json_count(list) && out->destination_count < room; i++) {
+        struct fc_pending_destination *one = &out->destinations[out->destination_count];
+        const struct fc_json_value *value = fc_json_at(list, i);
+        const char *name = fc_json_get_text(value, "name");
+        const char *error = fc_json_get_text(value, "error");
+        if (!name || !error || fc_json_get_uint(value, "undelivered", &one->undelivered) != FC_OK)
+            continue;
+        snprintf(one->name, sizeof one->name, "%s", name);
+        snprintf(one->error, sizeof one->error, "%s", error);
+        out->destination_count++;
+    }
+}
+
+void fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summary *out)
+{
+    struct fc_buf bytes = {0};
+    struct fc_json_value *value = NULL;
+    char *path = fc_home_path(home, summary_file);
+    memset(out, 0, sizeof *out);
+    if (path && fc_file_read(path, SUMMARY_BYTES, &bytes) == FC_OK &&
+        fc_json_parse(fc_buf_span(&bytes), &value, NULL) == FC_OK &&
+        fc_json_get_uint(value, "decisions", &out->decisions) == FC_OK &&
+        fc_json_get_uint(value, "oldest_ms", &out->oldest_ms) == FC_OK)
+        read_destinations(fc_json_get(value, "destinations"), out);
+    fc_json_free(value);
+    fc_buf_finish(&bytes);
+    free(path);
+}
+
+enum fc_err fc_pending_summary_write(const struct fc_home *home,
+                                     const struct fc_pending_summary *summary)
+{
+    struct fc_buf bytes = {0};
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_uint(json, "decisions", summary->decisions);
+    fc_json_uint(json, "oldest_ms", summary->oldest_ms);
+    fc_json_array(json, "destinations");
+    for (uint32_t i = 0; i < summary->destination_count; i++) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "name", summary->destinations[i].name);
+        fc_json_uint(json, "undelivered", summary->destinations[i].undelivered);
+        fc_json_text(json, "error", summary->destinations[i].error);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, &bytes);
+    fc_json_destroy(json);
+    if (err == FC_OK)
+        err = fc_home_write_nested(home, summary_file, fc_buf_span(&bytes));
+    fc_buf_finish(&bytes);
+    return err;
+}
+
+uint32_t fc_pending_summary_failing(const struct fc_pending_summary *summary)
+{
+    uint32_t failing = 0;
+    for (uint32_t i = 0; i < summary->destination_count; i++)
+        failing += summary->destinations[i].error[0] != 0;
+    return failing;
+}
+
+static void gauge(struct fc_buf *out, const char *name, const char *help, uint64_t value)
+{
+    char text[400];
+    snprintf(text, sizeof text, "# HELP %s %s\n# TYPE %s gauge\n%s %" PRIu64 "\n", name, help, name,
+             name, value);
+    fc_buf_text(out, text);
+}
+
+void fc_pending_summary_metrics(const struct fc_home *home, struct fc_buf *out)
+{
+    struct fc_pending_summary summary;
+    fc_pending_summary_read(home, &summary);
+    gauge(out, "fedcat_pending_decisions",
+          "Applications and partly signed records that wait for governors on this node.",
+          summary.decisions);
+    gauge(out, "fedcat_pending_oldest_timestamp_seconds",
+          "Since when the oldest pending decision has waited; 0 if there is none.",
+          summary.oldest_ms / 1000);
+    gauge(out, "fedcat_forwarding_failing",
+          "Destinations of pending work, including the webhook, that fail or refuse something.",
+          fc_pending_summary_failing(&summary));
+}

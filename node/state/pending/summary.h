@@ -1,0 +1,30 @@
+/* Summary of pending work and of its destinations, which the running node keeps in
+ * HOME/forwarding/summary.json for `status` and /metrics. */
+#ifndef FC_NODE_STATE_PENDING_SUMMARY_H
+#define FC_NODE_STATE_PENDING_SUMMARY_H
+
+#include "node/state/config/config.h"
+#include "node/state/pending/outbox.h"
+#include "store/json/json.h"
+
+enum { FC_PENDING_ERROR_BYTES = 256 };
+
+struct fc_pending_summary {
+    uint64_t decisions, oldest_ms; /* oldest_ms is 0 if there are none */
+    struct fc_pending_destination {
+        char name[FC_OUTBOX_URL_BYTES]; /* a node's URL, or "webhook", whose URL may be secret */
+        uint64_t undelivered;
+        char error[FC_PENDING_ERROR_BYTES]; /* empty unless it fails or refuses something */
+    } destinations[FC_FORWARD_TO_MAX + 2];
+    uint32_t destination_count;
+};
+
+/* Reads a missing or damaged file as an empty summary. */
+void fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summary *out);
+FC_MUST_USE enum fc_err fc_pending_summary_write(const struct fc_home *home,
+                                                 const struct fc_pending_summary *summary);
+uint32_t fc_pending_summary_failing(const struct fc_pending_summary *summary);
+/* Appends the metrics in the Prometheus text format. */
+void fc_pending_summary_metrics(const struct fc_home *home, struct fc_buf *out);
+
+#endif

@@ -1,0 +1,294 @@
+#include "node/state/pending/work.h"
+
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "node/state/home/applications.h"
+#include "node/state/home/cosigned.h"
+#include "node/state/home/record_file.h"
+#include "node/state/pending/drafts.h"
+#include "node/state/pending/hash_folder.h"
+#include "store/base/append.h"
+#include "store/base/list.h"
+
+static const uint64_t hour_ms = 3600000, lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600000;
+
+struct scan {
+    const struct fc_home *home;
+    const struct fc_ledger *ledger;
+    uint64_t now_ms;
+    struct fc_work *work;
+    enum fc_err err; /* the first failure */
+};
+
+void fc_work_finish(struct fc_work *work)
+{
+    for (size_t i = 0; i < work->count; i++)
+        fc_buf_finish(&work->items[i].bytes);
+    free(work->items);
+    *work = (struct fc_work){0};
+}
+
+static void note(struct scan *scan, enum fc_err err)
+{
+    scan->err = scan->err == FC_OK ? err : scan->err;
+}
+
+/* Returns NULL on failure. */
+static struct fc_work_item *add(struct scan *scan, enum fc_work_kind kind, struct fc_span before,
+                                const struct fc_record *record, uint64_t written_ms)
+{
+    struct fc_work *work = scan->work;
+    struct fc_work_item item = {.kind = kind, .since_ms = written_ms, .changed_ms = written_ms};
+    fc_buf_put(&item.bytes, before);
+    fc_buf_put(&item.bytes, record->bytes);
+    if (fc_buf_check(&item.bytes) != FC_OK || !fc_list_room_of(work->items, work->count) ||
+        fc_record_parse(fc_span(item.bytes.data + before.len, record->bytes.len), &item.record) !=
+            FC_OK) {
+        fc_buf_finish(&item.bytes);
+        note(scan, FC_E_NOMEM);
+        return NULL;
+    }
+    item.version = kind == FC_WORK_FINISHED ? record->hash : fc_sha256(record->bytes);
+    work->items[work->count] = item;
+    return &work->items[work->count++];
+}
+
+static struct fc_work_item *find(const struct scan *scan, const struct fc_hash *hash)
+{
+    for (size_t i = 0; i < scan->work->count; i++)
+        if (fc_hash_eq(&scan->work->items[i].record.hash, hash))
+            return &scan->work->items[i];
+    return NULL;
+}
+
+static void merge(struct scan *scan, struct fc_work_item *item, const struct fc_record *record,
+                  uint64_t written_ms)
+{
+    struct fc_buf both = {0};
+    struct fc_record parsed;
+    if (fc_cosigned_merge(&item->record, record, &both) != FC_OK ||
+        fc_record_parse(fc_buf_span(&both), &parsed) != FC_OK) {
+        fc_buf_finish(&both);
+        note(scan, FC_E_NOMEM);
+        return;
+    }
+    fc_buf_finish(&item->bytes);
+    item->bytes = both;
+    item->record = parsed;
+    item->version = fc_sha256(parsed.bytes);
+    item->since_ms = written_ms < item->since_ms ? written_ms : item->since_ms;
+    item->changed_ms = written_ms > item->changed_ms ? written_ms : item->changed_ms;
+}
+
+/* The take_ functions return false if the record needs nothing more. */
+
+static bool take_governed(struct scan *scan, const struct fc_record *record, uint64_t written_ms)
+{
+    if (fc_cosigned_over(scan->ledger, record))
+        return false;
+    /* One that a new charter has made obsolete stays for `review` to report. */
+    if (!fc_cosigned_is_current(scan->ledger, record))
+        return true;
+    struct fc_work_item *copy = find(scan, &record->hash);
+    if (copy)
+        merge(scan, copy, record, written_ms);
+    else
+        add(scan, FC_WORK_PARTLY_SIGNED, fc_span_str(""), record, written_ms);
+    return true;
+}
+
+static bool take_charter(struct scan *scan, struct fc_span carry, const struct fc_record *record,
+                         uint64_t written_ms)
+{
+    if (!fc_drafts_is_open(scan->ledger, record))
+        return false;
+    bool repeated = find(scan, &record->hash) != NULL;
+    struct fc_work_item *item = add(scan, FC_WORK_CHARTER, carry, record, written_ms);
+    if (item)
+        item->repeated = repeated;
+    return true;
+}
+
+static bool is_being_certified(const struct scan *scan, const struct fc_hash *applicant)
+{
+    for (size_t i = 0; i < scan->work->count; i++) {
+        const struct fc_work_item *item = &scan->work->items[i];
+        struct fc_certificate certificate;
+        if (item->kind == FC_WORK_PARTLY_SIGNED && item->record.type == FC_RECORD_CERTIFICATE &&
+            fc_certificate_parse(&item->record, &certificate) == FC_OK &&
+            fc_hash_eq(&certificate.participant, applicant))
+            return true;
+    }
+    return false;
+}
+
+static bool take_application(struct scan *scan, const struct fc_record *record, uint64_t written_ms)
+{
+    struct fc_hash applicant = fc_receipt_applicant(record);
+    struct fc_receipt receipt;
+    if (fc_receipt_answered(scan->home, scan->ledger, record, written_ms / 1000 * 1000))
+        return false;
+    if (is_being_certified(scan, &applicant) || find(scan, &record->hash))
+        return true;
+    if (!fc_receipt_read(scan->home, &record->hash, &receipt)) { /* stored by an older release */
+        receipt = (struct fc_receipt){written_ms, fc_receipt_generation(scan->ledger, record)};
+        note(scan, fc_receipt_write(scan->home, &record->hash, &receipt));
+    }
+    struct fc_work_item *item =
+        add(scan, FC_WORK_APPLICATION, fc_span_str(""), record, receipt.received_ms);
+    if (item) {
+        item->receipt = receipt;
+        item->version = fc_receipt_hash(&record->hash, &receipt);
+    }
+    return true;
+}
+
+static bool take_signed(struct scan *scan, const struct fc_record_file *file, uint64_t written_ms)
+{
+    struct fc_span carry = fc_span_str("");
+    bool open = false;
+    for (size_t i = 0; i < file->count; i++) {
+        const struct fc_record *record = &file->records[i];
+        if (record->type == FC_RECORD_APPLICATION)
+            open = true;
+        else if (record->signature_count > 0 &&
+                 !fc_hash_folder_has(scan->home, &fc_folder_dropped, &record->hash))
+            open |= fc_record_is_governed(record->type)
+                        ? take_governed(scan, record, written_ms)
+                        : take_charter(scan, carry, record, written_ms);
+        carry = record->type == FC_RECORD_CARRY ? record->bytes : fc_span_str("");
+    }
+    return open;
+}
+
+/* The visit_ functions return false if the file is to be deleted. */
+typedef bool visit_function(struct scan *scan, const struct fc_hash_folder *folder,
+                            const struct fc_hash_file *entry);
+
+static bool read_records(const struct scan *scan, const struct fc_hash_folder *folder,
+                         const struct fc_hash_file *entry, struct fc_record_file *file)
+{
+    return fc_hash_folder_read(scan->home, folder, &entry->name, &file->bytes) == FC_OK &&
+           fc_record_file_split(file) == FC_OK;
+}
+
+static bool visit_signed(struct scan *scan, const struct fc_hash_folder *folder,
+                         const struct fc_hash_file *entry)
+{
+    struct fc_record_file file = {0};
+    bool keep =
+        !read_records(scan, folder, entry, &file) || take_signed(scan, &file, entry->written_ms);
+    fc_record_file_finish(&file);
+    return keep;
+}
+
+static bool visit_application(struct scan *scan, const struct fc_hash_folder *folder,
+                              const struct fc_hash_file *entry)
+{
+    struct fc_record_file file = {0};
+    bool keep = !read_records(scan, folder, entry, &file) ||
+                file.records[0].type != FC_RECORD_APPLICATION ||
+                take_application(scan, &file.records[0], entry->written_ms);
+    fc_record_file_finish(&file);
+    return keep;
+}
+
+static bool visit_finished(struct scan *scan, const struct fc_hash_folder *folder,
+                           const struct fc_hash_file *entry)
+{
+    const struct fc_held *held = fc_ledger_find(scan->ledger, &entry->name);
+    (void)folder;
+    if (!held) /* superseded, or submitted after this snapshot of the ledger was taken */
+        return entry->written_ms + hour_ms > scan->now_ms;
+    add(scan, FC_WORK_FINISHED, fc_span_str(""), &held->record, entry->written_ms);
+    const struct fc_held *carry = held->record.type == FC_RECORD_CHARTER
+                                      ? fc_ledger_carry(scan->ledger, held->charter.version)
+                                      : NULL;
+    if (carry)
+        add(scan, FC_WORK_FINISHED, fc_span_str(""), &carry->record, entry->written_ms);
+    return true;
+}
+
+static bool visit_receipt(struct scan *scan, const struct fc_hash_folder *folder,
+                          const struct fc_hash_file *entry)
+{
+    (void)folder;
+    return entry->written_ms + hour_ms > scan->now_ms ||
+           fc_hash_folder_has(scan->home, &fc_folder_applications, &entry->name);
+}
+
+/* `visit` may be NULL, to delete only what has expired. */
+static void walk(struct scan *scan, const struct fc_hash_folder *folder, visit_function *visit)
+{
+    struct fc_hash_files list;
+    note(scan, fc_hash_folder_list(scan->home, folder, &list));
+    for (size_t i = 0; i < list.count && scan->err == FC_OK; i++) {
+        const struct fc_hash_file *entry = &list.files[i];
+        if (entry->written_ms + lifetime_ms < scan->now_ms ||
+            (visit && !visit(scan, folder, entry)))
+            fc_hash_folder_remove(scan->home, folder, &entry->name);
+    }
+    free(list.files);
+}
+
+/* The file belongs to `review`, which rewrites it; it is only read here. */
+static void read_to_sign(struct scan *scan)
+{
+    struct fc_record_file file;
+    struct stat status;
+    char *path = fc_home_path(scan->home, "to-sign.fcr");
+    if (path && stat(path, &status) == 0 && fc_record_file_read(path, &file) == FC_OK) {
+        uint64_t written_ms = (uint64_t)status.st_mtim.tv_sec * 1000;
+        if (written_ms + lifetime_ms >= scan->now_ms)
+            take_signed(scan, &file, written_ms);
+        fc_record_file_finish(&file);
+    }
+    free(path);
+}
+
+static int by_urgency(const void *a, const void *b)
+{
+    const struct fc_work_item *x = a, *y = b;
+    if (x->kind != y->kind)
+        return x->kind < y->kind ? -1 : 1;
+    if (x->since_ms != y->since_ms)
+        return x->since_ms < y->since_ms ? -1 : 1;
+    if (x->record.type != y->record.type) /* a charter before its carry list */
+        return x->record.type < y->record.type ? -1 : 1;
+    return fc_hash_cmp(&x->version, &y->version);
+}
+
+enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *ledger,
+                            uint64_t now_ms, struct fc_work *out)
+{
+    struct scan scan = {home, ledger, now_ms, out, FC_OK};
+    *out = (struct fc_work){0};
+    walk(&scan, &fc_folder_applications, visit_signed);
+    walk(&scan, &fc_folder_drafts, visit_signed);
+    read_to_sign(&scan);
+    walk(&scan, &fc_folder_applications, visit_application);
+    walk(&scan, &fc_folder_outbox, visit_finished);
+    walk(&scan, &fc_folder_receipts, visit_receipt);
+    walk(&scan, &fc_folder_dropped, NULL);
+    if (out->count > 1)
+        qsort(out->items, out->count, sizeof *out->items, by_urgency);
+    return scan.err;
+}
+
+bool fc_work_is_decision(const struct fc_work_item *item)
+{
+    return item->kind != FC_WORK_FINISHED && !item->repeated;
+}
+
+bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_item *item)
+{
+    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
+    uint32_t valid = 0;
+    if (item->kind != FC_WORK_PARTLY_SIGNED || !held ||
+        item->record.signature_count < held->charter.admit)
+        return false;
+    for (uint32_t i = 0; i < held->charter.governor_count; i++)
+        valid += fc_record_signed_by(&item->record, &held->charter.governors[i].key);
+    return valid >= held->charter.admit;
+}

@@ -1,0 +1,39 @@
+/* Pending governance work of a node, collected from applications/, to-sign.fcr, the charter drafts
+ * and the outbox. */
+#ifndef FC_NODE_STATE_PENDING_WORK_H
+#define FC_NODE_STATE_PENDING_WORK_H
+
+#include "node/state/pending/receipt.h"
+
+enum fc_work_kind { /* in the order in which they are sent */
+                    FC_WORK_FINISHED,
+                    FC_WORK_PARTLY_SIGNED,
+                    FC_WORK_CHARTER,
+                    FC_WORK_APPLICATION,
+};
+struct fc_work_item {
+    enum fc_work_kind kind;
+    struct fc_buf bytes;     /* the record; a charter draft follows its carry list */
+    struct fc_record record; /* points into `bytes` */
+    struct fc_hash version;  /* changes whenever there is something new to forward */
+    uint64_t since_ms, changed_ms;
+    struct fc_receipt receipt; /* of an application */
+    bool repeated;             /* another copy of a charter draft that is listed earlier */
+};
+struct fc_work {
+    struct fc_work_item *items;
+    size_t count;
+};
+
+/* Collects the work, merging the signatures of governed records, and deletes the queue files of
+ * what is done or has expired. Errors: FC_E_IO, FC_E_NOMEM. The caller finishes `out` either way.
+ */
+FC_MUST_USE enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *ledger,
+                                        uint64_t now_ms, struct fc_work *out);
+void fc_work_finish(struct fc_work *work);
+/* Whether the item counts as one decision that waits for governors. */
+bool fc_work_is_decision(const struct fc_work_item *item);
+/* Whether a partly signed record has collected enough valid signatures. */
+bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_item *item);
+
+#endif
