@@ -5,6 +5,7 @@
 #include "node/control/render/record_text.h"
 #include "node/os/clock.h"
 #include "node/state/home/applications.h"
+#include "node/state/pending/dropping.h"
 #include "store/base/date.h"
 #include "store/os/file.h"
 
@@ -99,12 +100,11 @@ static enum fc_err drop(struct fc_cli *cli, const struct input *input, size_t *b
     unsigned dropped = (unsigned)input->count;
     enum fc_err err;
     if (input->count > 0) {
-        err = fc_applications_drop(&cli->home, (const char *const *)input->which,
-                                   (size_t)input->count, bad);
+        err = fc_dropping_by_id(&cli->home, (const char *const *)input->which, (size_t)input->count,
+                                bad);
     } else {
         uint64_t older_ms = input->older_ms < now_ms ? input->older_ms : now_ms;
-        err = fc_applications_drop_before(&cli->home, input->all ? UINT64_MAX : now_ms - older_ms,
-                                          &dropped);
+        err = fc_dropping_by_age(&cli->home, input->all ? UINT64_MAX : now_ms - older_ms, &dropped);
     }
     if (err == FC_OK) {
         fc_cli_note(cli, "%u dropped", dropped);

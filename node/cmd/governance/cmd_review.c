@@ -4,9 +4,11 @@
 #include <unistd.h>
 
 #include "node/cmd/membership/review_warnings.h"
+#include "node/cmd/quorum/member_client.h"
 #include "node/cmd/quorum/outcome.h"
 #include "node/cmd/quorum/own_keys.h"
 #include "node/cmd/quorum/review.h"
+#include "node/cmd/quorum/review_forwarded.h"
 #include "node/cmd/quorum/signing.h"
 #include "node/cmd/quorum/summary.h"
 #include "node/cmd/rotation/review_charters.h"
@@ -14,6 +16,7 @@
 #include "node/cmd/rules/entry_preview.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/cli/prompt.h"
+#include "node/state/pending/outbox.h"
 
 enum { ONLY_MAX = 256, ID_DIGITS = 8, MEMBERS_MAX = 32 };
 
@@ -50,8 +53,8 @@ static const struct fc_option options[] = {
      "directory)",
      FC_TEXT(out)},
     {"send", 's', "URL",
-     "Send records that need more signatures to the node at this URL, where other governors find "
-     "them with fedcat review (may be repeated)",
+     "Send the signed records to the node at this URL now; its governors find those that need more "
+     "signatures with fedcat review (may be repeated, or several URLs)",
      FC_TEXTS(members, member_count)},
     FC_ARGUMENTS(paths, path_count, NULL),
     {0}};
@@ -59,6 +62,16 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
+    int files = 0;
+    for (int i = 0; i < input->path_count; i++) { /* --send URL URL... */
+        if (input->member_count == 0 || !fc_member_is_url(input->paths[i]))
+            input->paths[files++] = input->paths[i];
+        else if (input->member_count < MEMBERS_MAX)
+            input->members[input->member_count++] = input->paths[i];
+        else
+            argp_error(state, "--send takes at most %d URLs", MEMBERS_MAX);
+    }
+    input->path_count = files;
     if (input->records && (!input->out || input->path_count == 0))
         argp_error(state, "--records requires FILE and --out, because no node is consulted");
 }
@@ -249,16 +262,23 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
         if (status == FC_EXIT_OK && kept == 0 && written > 0)
             unlink(path);
     }
-    for (uint32_t i = 0; i < input->member_count && status == FC_EXIT_OK; i++)
-        status = fc_outcome_send(cli, input->members[i], input->records != NULL, review);
+    if (status == FC_EXIT_OK && complete > 0)
+        status = fc_outcome_report(cli, ledger, review, complete);
+    bool saved = status == FC_EXIT_OK;
+    for (uint32_t i = 0; i < input->member_count && saved; i++) {
+        enum fc_exit sent = fc_outcome_send(cli, input->members[i], !input->records, review);
+        status = status == FC_EXIT_OK ? sent : status;
+    }
     if (cli->json)
         return status == FC_EXIT_OK ? report_json(cli, review, ledger, path, kept) : status;
-    if (status == FC_EXIT_OK && complete > 0)
-        printf("%zu complete and submitted; this node will broadcast them\n", complete);
     if (status != FC_EXIT_OK || kept == 0 || input->member_count > 0)
         return status;
     if (input->records)
         printf("%zu written to %s: send it back, to be passed to fedcat review\n", kept, path);
+    else if (!input->out && fc_outbox_forwards(&cli->home))
+        printf("%zu need more signatures: the running node forwards them to the other governors; "
+               "see fedcat status\n",
+               kept);
     else
         printf("%zu need more signatures: send %s to another governor to pass to fedcat review, or "
                "use --send with a governor's node\n",
@@ -282,6 +302,8 @@ static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const 
     status = fc_review_file(cli, path, ledger, review);
     if (status == FC_EXIT_OK || status == FC_EXIT_MISSING)
         status = fc_review_applications(cli, ledger, review);
+    if (status == FC_EXIT_OK)
+        status = fc_review_drafts(cli, ledger, review);
     if (status == FC_EXIT_OK)
         status = fc_review_blocked(cli, ledger, review);
     return status == FC_EXIT_OK ? fc_review_ending(cli, ledger, review) : status;
@@ -318,6 +340,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
 {
     struct fc_review review = {0};
     bool any = false, ready = false; /* a returned file may already be fully signed */
+    bool queued = input->yes && input->path_count > 0 && !input->records; /* to be forwarded */
     bool refused = false;
     struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->records != NULL};
     if (!input->records)
@@ -332,6 +355,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     if (status == FC_EXIT_OK)
         status = fc_review_find_duplicates(cli, ledger, input->records, &review);
     fc_review_count(&review, ledger, own->keys, own->count);
+    fc_review_keep_one_certificate(&review);
     if (status == FC_EXIT_OK && !cli->json)
         show(cli, &review, ledger);
     if (status == FC_EXIT_OK)
@@ -342,7 +366,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     }
     if (status == FC_EXIT_OK && any)
         status = sign(cli, own, &guard, &review, &refused);
-    if (status == FC_EXIT_OK && (any || ready || input->member_count > 0))
+    if (status == FC_EXIT_OK && (any || ready || queued || input->member_count > 0))
         status = finish(cli, input, path, ledger, &review);
     else if (status == FC_EXIT_OK && cli->json)
         status = report_json(cli, &review, ledger, path, 0);
@@ -389,7 +413,8 @@ const struct fc_command fc_command_review = {
             "lapsed in a charter rotation and certificates "
             "that expire within 30 days, and signs all of them or those you choose. Records that "
             "then have enough signatures are submitted. The rest are collected in to-sign.fcr for "
-            "another governor to review, or sent to a governor's node with --send. FILE adds "
+            "another governor to review, and forwarded to the nodes in governance.forward_to or "
+            "--send. FILE adds "
             "applications, certificates, revocations, takedowns or charters that someone sent you.",
     .example = "fedcat review --key alice.key",
     .options = options,

@@ -5,6 +5,8 @@
 #include "node/cmd/quorum/governance.h"
 #include "node/os/clock.h"
 #include "node/state/config/public_address.h"
+#include "node/state/home/expiry.h"
+#include "node/state/pending/receipt.h"
 #include "store/ledger/restart.h"
 
 static uint64_t pick(uint64_t given, uint64_t otherwise)
@@ -110,7 +112,30 @@ static void drop_bad_endpoints(struct fc_cli *cli, struct fc_certificate *certif
     certificate->endpoint_count = kept;
 }
 
-static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate,
+/* Governors who sign on different nodes, at different times, must produce the same certificate. It
+ * therefore starts at a time that they all know, if that is recent and the period is the default.
+ */
+static void start_at(struct fc_certificate *certificate, const struct fc_admission *terms,
+                     uint64_t start_ms)
+{
+    const uint64_t day_ms = 86400000, now_ms = certificate->not_before_ms;
+    if (terms->days != FC_ADMISSION_DAYS || start_ms > now_ms + day_ms ||
+        start_ms + 2 * FC_EXPIRY_SOON_DAYS * day_ms < now_ms)
+        return;
+    certificate->not_before_ms = start_ms;
+    certificate->not_after_ms = start_ms + terms->days * day_ms;
+}
+
+/* When the renewal was first offered: the start of the certificate's last 30 days. */
+static uint64_t renewal_start(const struct fc_certificate *standing)
+{
+    const uint64_t notice_ms = FC_EXPIRY_SOON_DAYS * 86400000ull;
+    return standing->not_after_ms - standing->not_before_ms > notice_ms
+               ? standing->not_after_ms - notice_ms
+               : standing->not_before_ms + 1;
+}
+
+static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate, uint64_t start_ms,
                           const struct fc_ledger *ledger, const struct fc_admission *terms,
                           struct fc_buf *out)
 {
@@ -119,6 +144,7 @@ static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate
     if (!charter)
         return status;
     fill_in(certificate, ledger, charter, terms);
+    start_at(certificate, terms, start_ms);
     drop_bad_endpoints(cli, certificate);
     if (terms->spent && fc_certificate_restart(ledger, terms->spent, certificate) != FC_OK) {
         fc_cli_warn(cli, "--restart-after cannot be the last version that this feed signed: use "
@@ -147,7 +173,8 @@ enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
     if (status == FC_EXIT_OK)
         status = check_owner(cli, from, ledger, &asked->wanted);
     if (status == FC_EXIT_OK)
-        status = grant(cli, &asked->wanted, ledger, terms, out);
+        status = grant(cli, &asked->wanted, fc_receipt_valid_from(&cli->home, ledger, application),
+                       ledger, terms, out);
     free(asked);
     return status;
 }
@@ -157,7 +184,8 @@ enum fc_exit fc_admission_renewal(struct fc_cli *cli, const struct fc_participan
                                   struct fc_buf *out)
 {
     struct fc_certificate certificate = participant->certificate->certificate;
-    return grant(cli, &certificate, ledger, terms, out);
+    return grant(cli, &certificate, renewal_start(&participant->certificate->certificate), ledger,
+                 terms, out);
 }
 
 enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *application,

@@ -239,6 +239,11 @@ enum fc_exit fc_member_hand_in(struct fc_member *member, struct fc_span record)
     return give(member, "/v1/applications", record);
 }
 
+enum fc_exit fc_member_propose_charter(struct fc_member *member, struct fc_span records)
+{
+    return give(member, "/v1/charter/drafts", records);
+}
+
 enum fc_exit fc_member_submit(struct fc_member *member, struct fc_span record)
 {
     return give(member, "/v1/records", record);

@@ -23,6 +23,8 @@ enum fc_exit fc_member_nodes(struct fc_member *member, const struct fc_key *from
 enum fc_exit fc_member_records(struct fc_member *member, struct fc_buf *out);
 /* Submits an application, or a record that lacks signatures, for governors to review. */
 enum fc_exit fc_member_hand_in(struct fc_member *member, struct fc_span record);
+/* Submits a charter that lacks signatures, after its carry list, for governors to review. */
+enum fc_exit fc_member_propose_charter(struct fc_member *member, struct fc_span records);
 /* Submits a fully signed record, which the node broadcasts. */
 enum fc_exit fc_member_submit(struct fc_member *member, struct fc_span record);
 

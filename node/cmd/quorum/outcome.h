@@ -13,10 +13,16 @@ enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_com
 enum fc_exit fc_outcome_hand_in(struct fc_cli *cli, const struct fc_review *review, size_t *count);
 /* Removes the handled items from applications/. */
 void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review);
-/* Sends the partly signed records to the node at `url` for its governors to review, and, if
- * `also_complete`, the fully signed ones for it to broadcast. Charters are not sent: they need
- * their carry list and are passed on as files. */
-enum fc_exit fc_outcome_send(struct fc_cli *cli, const char *url, bool also_complete,
+/* Sends the signed records to the nodes at `urls`, which are separated by commas: partly signed
+ * ones for their governors to review, and finished ones to be broadcast. A failure does not stop
+ * the rest; the first is returned. Unless this node has accepted them (`submitted`), even finished
+ * charters are sent for review, which checks what they would undo. */
+enum fc_exit fc_outcome_send(struct fc_cli *cli, const char *urls, bool submitted,
                              const struct fc_review *review);
+/* Reports that `count` finished records were submitted to this node. If peers did not accept the
+ * node according to `ledger`, it cannot broadcast them: they are then also written to a file, which
+ * is named. */
+enum fc_exit fc_outcome_report(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               const struct fc_review *review, size_t count);
 
 #endif

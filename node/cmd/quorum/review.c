@@ -11,6 +11,7 @@
 #include "node/state/home/applications.h"
 #include "node/state/home/cosigned.h"
 #include "node/state/home/expiry.h"
+#include "node/state/pending/receipt.h"
 #include "store/base/list.h"
 
 static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
@@ -87,20 +88,6 @@ static bool is_answered_by_others(const struct fc_review *review, const struct f
 }
 
 /* -- applications ------------------------------------------------------------------------------ */
-
-/* Whether a certificate was signed after the application arrived, so that it needs no review. */
-static bool is_answered(const struct fc_ledger *ledger, const struct fc_record *record,
-                        uint64_t came_ms)
-{
-    struct fc_application *application = calloc(1, sizeof *application);
-    struct fc_participant known;
-    bool answered =
-        application && fc_application_parse(record, application) == FC_OK &&
-        fc_ledger_participant(ledger, &application->wanted.participant, &known) == FC_OK &&
-        known.certificate->certificate.not_before_ms >= came_ms;
-    free(application);
-    return answered;
-}
 
 static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *ledger,
                                     const struct fc_record *record, struct fc_review *review)
@@ -221,7 +208,8 @@ static enum fc_err take_record(void *ctx, const struct fc_record *record, uint64
 static enum fc_err take_application(void *ctx, const struct fc_record *record, uint64_t came_ms)
 {
     struct gathering *at = ctx;
-    if (record->type == FC_RECORD_APPLICATION && !is_answered(at->ledger, record, came_ms))
+    if (record->type == FC_RECORD_APPLICATION &&
+        !fc_receipt_answered(&at->cli->home, at->ledger, record, came_ms))
         at->status = add_application(at->cli, at->ledger, record, at->review);
     return at->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
 }

@@ -9,6 +9,7 @@
 #include "node/cmd/setup/renewal.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
+#include "node/state/pending/outbox.h"
 #include "store/os/file.h"
 
 /* -- the application --------------------------------------------------------------------------- */
@@ -134,6 +135,9 @@ static enum fc_exit apply_to(struct fc_join *join, struct fc_ask *ask, struct fc
         status = sign_new(cli, operator, path, federation, &application);
     if (status == FC_EXIT_OK)
         status = fc_join_submit(join, fc_buf_span(&application));
+    if (status == FC_EXIT_OK && submitted_to(join) &&
+        fc_outbox_set_sponsor(&cli->home, submitted_to(join)) != FC_OK)
+        fc_cli_warn(cli, "cannot write to %s/forwarding", cli->home.path);
     if (status == FC_EXIT_OK)
         status = report(join, path, &application);
     fc_renewal_finish(&renewal);

@@ -9,12 +9,10 @@
 
 static const char sponsor_file[] = "forwarding/applied-at";
 
-static bool has_destination(const struct fc_home *home)
+bool fc_outbox_forwards(const struct fc_home *home)
 {
     char text[FC_OUTBOX_URL_BYTES];
     struct fc_config *config = NULL;
-    if (fc_outbox_sponsor(home, text))
-        return true;
     bool has = fc_config_load(home, &config, text, sizeof text) == FC_OK &&
                config->governance.forward_to_count > 0;
     fc_config_free(config);
@@ -23,8 +21,10 @@ static bool has_destination(const struct fc_home *home)
 
 void fc_outbox_add(const struct fc_home *home, const struct fc_record *record)
 {
+    char sponsor[FC_OUTBOX_URL_BYTES];
     bool successor = record->type == FC_RECORD_CHARTER && !fc_hash_is_zero(&record->federation);
-    if (!home || !(successor || fc_record_is_governed(record->type)) || !has_destination(home))
+    if (!home || !(successor || fc_record_is_governed(record->type)) ||
+        !(fc_outbox_sponsor(home, sponsor) || fc_outbox_forwards(home)))
         return;
     struct fc_hash_files queued;
     enum fc_err err = fc_hash_folder_list(home, &fc_folder_outbox, &queued);

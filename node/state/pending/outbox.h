@@ -12,6 +12,9 @@ enum { FC_OUTBOX_MAX = 1024, FC_OUTBOX_URL_BYTES = 512 };
  * effort: gossip carries the record even if the outbox is full or cannot be written. */
 void fc_outbox_add(const struct fc_home *home, const struct fc_record *record);
 
+/* Whether fedcat.yaml names nodes to forward to. */
+bool fc_outbox_forwards(const struct fc_home *home);
+
 /* Remembers the node at which the operator applied. Until a peer accepts this node, that is the
  * only place to which it can send its own certificate. */
 FC_MUST_USE enum fc_err fc_outbox_set_sponsor(const struct fc_home *home, const char *url);

@@ -1,0 +1,163 @@
+#include "node/state/pending/dropping.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/state/home/record_file.h"
+#include "node/state/pending/hash_folder.h"
+#include "store/base/append.h"
+#include "store/base/list.h"
+#include "store/os/file.h"
+
+/* One pending record; a record may be listed more than once. */
+struct entry {
+    struct fc_hash id;
+    const struct fc_hash_folder *folder; /* NULL: it is in to-sign.fcr */
+    struct fc_hash_file file;
+};
+struct entries {
+    struct entry *items;
+    size_t count;
+    char *to_sign_path;
+    struct fc_record_file to_sign;
+};
+
+static enum fc_err add(struct entries *all, struct entry entry)
+{
+    if (!fc_list_room_of(all->items, all->count))
+        return FC_E_NOMEM;
+    all->items[all->count++] = entry;
+    return FC_OK;
+}
+
+static enum fc_err list_folder(const struct fc_home *home, const struct fc_hash_folder *folder,
+                               struct entries *all)
+{
+    struct fc_hash_files list;
+    enum fc_err err = fc_hash_folder_list(home, folder, &list);
+    for (size_t i = 0; i < list.count && err == FC_OK; i++) {
+        struct entry entry = {list.files[i].name, folder, list.files[i]};
+        struct fc_record_file file = {0};
+        if (folder == &fc_folder_drafts &&
+            fc_hash_folder_read(home, folder, &entry.file.name, &file.bytes) == FC_OK &&
+            fc_record_file_split(&file) == FC_OK)
+            entry.id = file.records[file.count - 1].hash;
+        fc_record_file_finish(&file);
+        err = add(all, entry);
+    }
+    free(list.files);
+    return err;
+}
+
+/* The caller calls finish() either way. */
+static enum fc_err list_all(const struct fc_home *home, struct entries *all)
+{
+    *all = (struct entries){.to_sign_path = fc_home_path(home, "to-sign.fcr")};
+    if (!all->to_sign_path)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_record_file_read(all->to_sign_path, &all->to_sign);
+    err = err == FC_E_NOMEM ? err : list_folder(home, &fc_folder_applications, all);
+    if (err == FC_OK)
+        err = list_folder(home, &fc_folder_drafts, all);
+    for (size_t i = 0; i < all->to_sign.count && err == FC_OK; i++)
+        if (all->to_sign.records[i].type != FC_RECORD_CARRY)
+            err = add(all, (struct entry){.id = all->to_sign.records[i].hash});
+    return err;
+}
+
+static void finish(struct entries *all)
+{
+    fc_record_file_finish(&all->to_sign);
+    free(all->to_sign_path);
+    free(all->items);
+}
+
+static enum fc_err drop(const struct fc_home *home, const struct entries *all,
+                        const struct fc_hash *id)
+{
+    enum fc_err err = fc_hash_folder_write(home, &fc_folder_dropped, id, fc_span_str(""));
+    for (size_t i = 0; i < all->count && err == FC_OK; i++)
+        if (all->items[i].folder && fc_hash_eq(&all->items[i].id, id))
+            fc_hash_folder_remove(home, all->items[i].folder, &all->items[i].file.name);
+    return err;
+}
+
+/* Rewrites to-sign.fcr without what has been dropped. A carry list goes with the next record. */
+static enum fc_err prune_to_sign(const struct fc_home *home, const struct entries *all)
+{
+    const struct fc_record_file *file = &all->to_sign;
+    struct fc_buf kept = {0};
+    for (size_t i = 0; i < file->count; i++) {
+        size_t owner = i + (file->records[i].type == FC_RECORD_CARRY && i + 1 < file->count);
+        if (!fc_hash_folder_has(home, &fc_folder_dropped, &file->records[owner].hash))
+            fc_buf_put(&kept, file->records[i].bytes);
+    }
+    enum fc_err err = fc_buf_check(&kept);
+    if (err == FC_OK && kept.len < file->bytes.len && kept.len > 0)
+        err = fc_file_write(all->to_sign_path, fc_buf_span(&kept), 0644, false);
+    else if (err == FC_OK && kept.len < file->bytes.len && unlink(all->to_sign_path) != 0)
+        err = FC_E_IO;
+    fc_buf_finish(&kept);
+    return err;
+}
+
+static enum fc_err find(const struct entries *all, const char *prefix, struct fc_hash *id)
+{
+    size_t len = strlen(prefix);
+    bool found = false;
+    if (len == 0 || len > 64 || strspn(prefix, "0123456789abcdef") != len)
+        return FC_E_ARG;
+    for (size_t i = 0; i < all->count; i++) {
+        char digits[65];
+        fc_hex(all->items[i].id.b, sizeof all->items[i].id.b, digits);
+        if (strncmp(digits, prefix, len) != 0)
+            continue;
+        if (found && !fc_hash_eq(id, &all->items[i].id))
+            return FC_E_ARG;
+        found = true;
+        *id = all->items[i].id;
+    }
+    return found ? FC_OK : FC_E_MISSING;
+}
+
+enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *prefixes, size_t count,
+                              size_t *bad)
+{
+    struct entries all;
+    struct fc_hash id;
+    enum fc_err err = list_all(home, &all);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        *bad = i;
+        err = find(&all, prefixes[i], &id);
+    }
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        *bad = i;
+        err = find(&all, prefixes[i], &id);
+        if (err == FC_OK)
+            err = drop(home, &all, &id);
+    }
+    if (err == FC_OK)
+        err = prune_to_sign(home, &all);
+    finish(&all);
+    return err;
+}
+
+enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms, unsigned *dropped)
+{
+    struct entries all;
+    enum fc_err err = list_all(home, &all);
+    *dropped = 0;
+    for (size_t i = 0; i < all.count && err == FC_OK; i++) {
+        const struct entry *entry = &all.items[i];
+        if (entry->folder && entry->file.written_ms / 1000 * 1000 < before_ms &&
+            fc_hash_folder_has(home, entry->folder, &entry->file.name)) {
+            err = drop(home, &all, &entry->id);
+            *dropped += err == FC_OK;
+        }
+    }
+    if (err == FC_OK)
+        err = prune_to_sign(home, &all);
+    finish(&all);
+    return err;
+}

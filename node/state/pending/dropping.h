@@ -1,0 +1,16 @@
+/* Dropping pending work at a governor's request. What was dropped is remembered, so that it is
+ * neither forwarded from this node nor brought back by another. */
+#ifndef FC_NODE_STATE_PENDING_DROPPING_H
+#define FC_NODE_STATE_PENDING_DROPPING_H
+
+#include "node/state/home/home.h"
+
+/* As fc_applications_drop, but a prefix may also name a charter draft or a record in
+ * to-sign.fcr. */
+FC_MUST_USE enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *prefixes,
+                                          size_t count, size_t *bad);
+/* Drops and counts what was received over HTTP before a time. */
+FC_MUST_USE enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms,
+                                           unsigned *dropped);
+
+#endif
