@@ -41,6 +41,7 @@ jq -e .paused two/sources/portal/source.json >/dev/null || fail "the source was 
 leave --as alpha.example --yes --json -o alpha.fcr | jq -e '.confirmed_by_peer and .nodes_retired == 0' >/dev/null
 entries one 3 || fail "the peer still has the hosted participant's entry"
 fc one review alpha.fcr "${both[@]}" --yes | grep "remove all entries of Alpha" >/dev/null
+fc one review applications.fcr </dev/null 2>/dev/null | grep "signing lifts the revocation" >/dev/null
 removed() { leave --as alpha.example --yes | grep -q "already been removed"; }
 eventually 60 removed
 

@@ -80,6 +80,18 @@ static void put_reason(FILE *out, struct fc_span reason)
     fputc('\n', out);
 }
 
+/* Anyone can resubmit the old application of a participant that was revoked. */
+static void put_lifted(FILE *out, const struct fc_certificate *certificate,
+                       const struct fc_ledger *ledger)
+{
+    struct fc_participant known;
+    if (!ledger || fc_ledger_participant(ledger, &certificate->participant, &known) != FC_OK ||
+        !known.revocation || known.revocation->revocation.g >= certificate->g)
+        return;
+    fputs("    WARNING: this participant is revoked, and signing lifts the revocation", out);
+    put_reason(out, known.revocation->revocation.reason);
+}
+
 static void put_revocation(FILE *out, const struct fc_revocation *revocation,
                            const struct fc_ledger *ledger)
 {
@@ -122,6 +134,7 @@ void fc_summary_print(const struct fc_record *record, const struct fc_ledger *le
         put_applicant(out, &body->application.wanted);
     } else if (record->type == FC_RECORD_CERTIFICATE) {
         put_certificate(out, &body->certificate);
+        put_lifted(out, &body->certificate, ledger);
     } else if (record->type == FC_RECORD_CHARTER) {
         put_charter(out, &body->charter);
     } else if (record->type == FC_RECORD_REVOCATION) {

@@ -215,8 +215,8 @@ static void report_founded(struct fc_cli *cli, const struct fc_draft *draft, boo
     if (draft->terms->governor_count > 1)
         puts("\nOnce other governors run nodes, list their URLs under governance.forward_to in\n"
              "fedcat.yaml, and have them list this one: pending decisions then reach all of you.");
-    fc_cli_note(cli, "\nBack up keys/ elsewhere: you need governor-*.key to admit participants and "
-                     "recovery-*.key to replace a stolen key.");
+    fc_cli_note(cli, "\nStore keys/governor-*.key and keys/recovery-*.key off this machine: you "
+                     "need them to admit participants and to replace a lost or stolen feed key.");
 }
 
 static enum fc_exit go_on(struct fc_cli *cli, const char *path)
