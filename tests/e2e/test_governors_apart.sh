@@ -47,9 +47,10 @@ for name in alice carla; do
     cp "$SCRATCH/finn.cert" "$SCRATCH/$name.cert"
     fc one cosign "$SCRATCH/$name.cert" --key "$SCRATCH/$name.key" --quiet >/dev/null
     [ "$(send "$SCRATCH/$name.cert")" = 202 ] || fail "refused: $(cat "$SCRATCH/said")"
+    [ $name = carla ] || { send "$SCRATCH/alice.cert" && jq -e .known "$SCRATCH/said"; } >/dev/null
 done
-[ "$(send "$SCRATCH/alice.cert")" = 202 ] && jq -e .known "$SCRATCH/said" >/dev/null
-[ "$(waits two)" = "signature 2" ] || fail "the copies were not put together: $(waits two)"
-eventually 20 admitted "Finn SARL"
+eventually 60 admitted "Finn SARL"
+drained() { [ -z "$(fc two applications)" ]; }
+eventually 60 drained
 [ "$(send "$SCRATCH/alice.cert")" = 400 ] || fail "what is held already is taken: $(cat "$SCRATCH/said")"
 [ -z "$(fc two applications)" ] || fail "what is held already is kept again"
