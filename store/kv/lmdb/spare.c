@@ -3,10 +3,12 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "store/kv/lmdb/files.h"
+#include "store/os/path.h"
 
 #define LOCK_FILE  FC_LMDB_DATA "-lock"
 #define SPARE_DATA FC_LMDB_SPARE "/" FC_LMDB_DATA
@@ -70,6 +72,17 @@ static int inherit(int dir, const char *name, int flags, const struct stat *old)
     return rc;
 }
 
+static int rename_spare(const char *dir)
+{
+    char *from = fc_path_join(dir, SPARE_DATA), *to = fc_path_join(dir, FC_LMDB_DATA);
+    int rc = from && to ? 0 : ENOMEM;
+    if (rc == 0 && rename(from, to) != 0)
+        rc = errno;
+    free(from);
+    free(to);
+    return rc;
+}
+
 enum fc_err fc_lmdb_spare_move(const char *dir)
 {
     struct stat old;
@@ -84,8 +97,8 @@ enum fc_err fc_lmdb_spare_move(const char *dir)
         rc = remove_at(parent, LOCK_FILE, 0);
     if (rc == 0)
         rc = inherit(parent, LOCK_FILE, O_CREAT, &old);
-    if (rc == 0 && renameat(parent, SPARE_DATA, parent, FC_LMDB_DATA) != 0)
-        rc = errno;
+    if (rc == 0)
+        rc = rename_spare(dir);
     close(parent);
     return fc_lmdb_errno(rc);
 }

@@ -371,6 +371,26 @@ static void test_a_full_disk_loses_nothing(void **state)
     assert_int_equal(fc_test_verify(&world->node, false), 0);
 }
 
+static void test_a_pass_waits_for_a_long_reader_and_survives_a_cleared_table(void **state)
+{
+    struct world *world = *state;
+    struct fc_scrub *scrub;
+    enum fc_scrub_state stage = FC_SCRUB_WORKING;
+    change(world, 0, KEYS, false);
+    change(world, 0, 50, true);
+    ok(fc_scrub_create(world->node.replica, &scrub));
+    while (stage == FC_SCRUB_WORKING)
+        ok(fc_scrub_step(scrub, WHOLE, true, &stage));
+    assert_int_equal(stage, FC_SCRUB_WAITING);
+    assert_true(traces(world) > 0);
+    ok(fc_replica_reindex(world->node.replica, NULL, NULL));
+    while (stage != FC_SCRUB_DONE)
+        ok(fc_scrub_step(scrub, WHOLE, false, &stage));
+    fc_scrub_destroy(scrub);
+    assert_int_equal(traces(world), 0);
+    assert_int_equal(fc_test_verify(&world->node, false), 0);
+}
+
 struct looker {
     struct fc_reader *reader;
     const struct fc_hash *participant;
@@ -479,6 +499,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_a_dropped_feed_leaves_nothing, setup, teardown),
         cmocka_unit_test_setup_teardown(test_only_removals_call_for_a_pass, setup, teardown),
         cmocka_unit_test_setup_teardown(test_a_full_disk_loses_nothing, setup, teardown),
+        cmocka_unit_test_setup_teardown(
+            test_a_pass_waits_for_a_long_reader_and_survives_a_cleared_table, setup, teardown),
         cmocka_unit_test_setup_teardown(test_readers_go_on_across_the_switch, setup, teardown),
         cmocka_unit_test_setup_teardown(test_a_kill_loses_nothing, tempdir_setup, tempdir_teardown),
     };
