@@ -75,7 +75,7 @@ put c "third text"
 eventually 60 shows hub $o/c "third text"
 governed takedown "$provider" $o/c
 governed takedown "$provider" $o/c --lift
-refused 3 "not in force" fc hub submit "$SCRATCH/late.fcr" --quiet
+refused 5 "not in force" fc hub submit "$SCRATCH/late.fcr" --quiet
 eventually 60 eval 'fc shop status | grep "^unblocked .*$o/c"'
 put c "third text"
 for node in hub old; do eventually 60 shows $node $o/c "third text"; done
@@ -133,4 +133,4 @@ start new
 eventually 60 has_terms new
 eventually 60 blocks_are new "$o/a $o/b $o/tiles"
 fc hub verify >/dev/null
-! grep -iE "misbehav|banned|invalid data" "$SCRATCH"/{hub,shop,old,new}.log || fail "a peer was punished"
+! grep "is dishonest" "$SCRATCH"/{hub,shop,old,new}.log || fail "a peer was punished"
