@@ -377,6 +377,16 @@ void fc_core_withhold(struct fc_core *core, bool withhold)
     core->withholding = withhold;
 }
 
+bool fc_core_has_current_peer(const struct fc_core *core)
+{
+    for (uint32_t i = 0; i < core->session_count; i++) {
+        const struct fc_session *session = core->sessions[i];
+        if (!session->unproven && !session->outdated && fc_cursor_is_synced(session))
+            return true;
+    }
+    return false;
+}
+
 uint64_t fc_core_deadline_us(const struct fc_core *core)
 {
     return core->deadline_us;

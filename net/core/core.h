@@ -53,6 +53,9 @@ void fc_core_hub_at(struct fc_core *core, size_t index, struct fc_named_hub *out
 /* While `withhold` is set, peers get records and heads but no entries or contents: their requests
  * for feeds wait. For a store that may hold what has since been erased. Call it between steps. */
 void fc_core_withhold(struct fc_core *core, bool withhold);
+/* Whether the node is in sync with a peer that has not asked for any withheld feed. A peer that has
+ * is behind this node, and says nothing about what was erased since. */
+bool fc_core_has_current_peer(const struct fc_core *core);
 
 /* What `status` and `peers` show. */
 enum fc_peer_state { FC_PEER_DIALLING, FC_PEER_GREETING, FC_PEER_CHARTERS, FC_PEER_OPEN };

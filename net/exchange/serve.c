@@ -83,6 +83,14 @@ static struct fc_served *served_new(struct fc_core *core, struct fc_session *ses
     return NULL;
 }
 
+static bool held_before(struct fc_core *core, const struct fc_session *session,
+                        const struct fc_hash *participant)
+{
+    struct fc_feed feed;
+    return fc_replica_feed(core->config.replica, participant, &feed) == FC_OK &&
+           feed.accepted_ms + (core->now_us - session->opened_us) / 1000 < core->wall_ms;
+}
+
 static void begin(struct fc_core *core, struct fc_session *session, const struct fc_served *asked)
 {
     struct fc_served *served = served_find(session, asked->id);
@@ -90,6 +98,8 @@ static void begin(struct fc_core *core, struct fc_session *session, const struct
         served = served_new(core, session);
     if (!served)
         return; /* more at once than any honest peer asks for */
+    if (core->withholding && held_before(core, session, &asked->participant))
+        session->outdated = true;
     *served = *asked;
     served->used = served->first = true;
     served->mode = served->since == 0 ? FC_MODE_WHOLE : FC_MODE_CHANGES;

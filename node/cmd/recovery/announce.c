@@ -48,6 +48,21 @@ static void list_nodes(const struct plan *plan)
     }
 }
 
+/* An owner whose nodes are all retired, as after an interrupted run; otherwise the first. */
+static const struct fc_owner *former_operator(const struct plan *plan)
+{
+    const struct fc_owners *owners = plan->announcement->owners;
+    for (size_t i = 0; i < owners->count; i++) {
+        for (size_t j = 0; j < fc_ledger_record_count(plan->ledger); j++) {
+            const struct fc_held *held = fc_ledger_record_at(plan->ledger, j);
+            if (held->record.type == FC_RECORD_DESCRIPTOR &&
+                fc_hash_eq(&held->descriptor.participant, &owners->list[i].id))
+                return &owners->list[i];
+        }
+    }
+    return &owners->list[0];
+}
+
 /* The dead node is the one that --replaces or the backup names, or else the owners' only node. */
 static enum fc_exit find_dead(struct plan *plan)
 {
@@ -76,7 +91,7 @@ static enum fc_exit find_dead(struct plan *plan)
         }
     }
     if (count == 0)
-        plan->host = &given->owners->list[0];
+        plan->host = former_operator(plan);
     plan->retires = count == 1 && !named && !given->replaces;
     if (none || plan->retires || (count == 0 && !given->replaces))
         return FC_EXIT_OK;
@@ -158,8 +173,7 @@ static enum fc_exit sign_records(const struct plan *plan, const struct fc_certif
                                  .region = fc_span_str(""),
                                  .retired = true};
     describe_self(plan->config, &self);
-    /* This order lets an interrupted run tell that the dead node is retired: its own node exists.
-     */
+    /* The retirement comes first: a run that finds its own node takes it as done. */
     enum fc_err err = plan->retires ? sign_descriptor(plan, &dead, &key, records) : FC_OK;
     if (err == FC_OK)
         err = sign_descriptor(plan, &self, &key, records);

@@ -142,6 +142,19 @@ static enum fc_exit identify(struct fc_cli *cli, struct fc_owners *owners)
     return status;
 }
 
+/* An old backup may not know the node that died last. */
+static void report_other_nodes(struct fc_cli *cli, const struct fc_key *node_key)
+{
+    struct fc_ledger *ledger = NULL;
+    struct fc_node self;
+    fc_governance_try(cli, NULL, &ledger);
+    if (ledger && fc_ledger_node(ledger, node_key, &self) == FC_OK &&
+        fc_ledger_participant_node_count(ledger, &self.participant) > 1)
+        fc_cli_warn(cli, "the operator has other nodes (see fedcat node); retire any that is dead "
+                         "with fedcat node drop");
+    fc_ledger_destroy(ledger);
+}
+
 static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *input,
                                     struct fc_owners *owners, struct fc_members *members)
 {
@@ -166,12 +179,15 @@ static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *inpu
         explain_file(cli);
     if (status == FC_EXIT_OK)
         status = fc_takeover_run(cli, &takeover);
+    if (status == FC_EXIT_OK)
+        report_other_nodes(cli, &announcement.node_key);
     if (takeover.no_peer)
-        fc_cli_warn(cli,
-                    "the restore is not finished: no peer has accepted this node yet. %s, then run "
-                    "this command again. If the federation has no other node, add --caught-up",
-                    delivered ? "Check the addresses and firewalls (see catch-up.log in the home)"
-                              : "Pass the file on");
+        fc_cli_warn(
+            cli,
+            "the restore is not finished: no current peer has accepted this node yet. %s, then run "
+            "this command again. If the federation has no other node, add --caught-up",
+            delivered ? "Check the addresses and firewalls (see catch-up.log in the home)"
+                      : "Pass the file on");
     fc_json_free(inventory);
     return status;
 }

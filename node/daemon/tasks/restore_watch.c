@@ -39,7 +39,7 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
     const struct fc_service *service = watch->service;
     struct fc_core_status status;
     fc_core_get_status(service->core, &status);
-    bool some = status.in_sync_with > 0 && status.loading == 0;
+    bool some = status.loading == 0 && fc_core_has_current_peer(service->core);
     bool all = some && status.in_sync_with == status.open;
     some = has_lasted(&watch->some_us, some, now_us, SOME_PEERS_US);
     all = has_lasted(&watch->all_us, all, now_us, ALL_PEERS_US);
