@@ -1,6 +1,6 @@
 #include "node/cmd/rules/block_list.h"
 
-#include "node/control/rules/rules_client.h"
+#include "node/control/cli/rules_client.h"
 #include "node/os/terminal.h"
 
 static enum fc_err put_json(void *ctx, const struct fc_block *block)

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "node/control/rules/rules_client.h"
+#include "node/control/cli/rules_client.h"
 #include "node/os/terminal.h"
 #include "store/base/text.h"
 #include "store/record/rule.h"

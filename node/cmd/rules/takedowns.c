@@ -1,6 +1,6 @@
 #include "node/cmd/rules/takedowns.h"
 
-#include "node/control/rules/rules_client.h"
+#include "node/control/cli/rules_client.h"
 #include "store/ledger/rules.h"
 
 enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_takedown *takedown,

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "node/control/cli/passphrase.h"
-#include "node/control/rules/rules_client.h"
+#include "node/control/cli/rules_client.h"
 #include "node/os/clock.h"
 #include "node/state/config/config.h"
 #include "node/state/home/expiry.h"

@@ -1,7 +1,7 @@
 /* `fedcat rules set` and `fedcat rules get`: sections of the federation's rules. */
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/rules/takedowns.h"
-#include "node/control/rules/rules_client.h"
+#include "node/control/cli/rules_client.h"
 #include "node/ingest/publish/publisher.h"
 #include "store/ledger/rules.h"
 #include "store/os/file.h"

@@ -1,6 +1,6 @@
 /* Asks a node about the rules: blocked keys, the entries they cover, and sections. */
-#ifndef FC_NODE_CONTROL_RULES_RULES_CLIENT_H
-#define FC_NODE_CONTROL_RULES_RULES_CLIENT_H
+#ifndef FC_NODE_CONTROL_CLI_RULES_CLIENT_H
+#define FC_NODE_CONTROL_CLI_RULES_CLIENT_H
 
 #include "node/control/cli/client.h"
 

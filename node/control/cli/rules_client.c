@@ -1,4 +1,4 @@
-#include "node/control/rules/rules_client.h"
+#include "node/control/cli/rules_client.h"
 
 #include "store/rules/section.h"
 
