@@ -1,0 +1,117 @@
+/* A decision that rival charters omit counts again during their dispute, but deletes nothing. */
+#include "tests/support/replica_case.h"
+
+#include "store/ledger/frozen.h"
+
+/* Adds a successor of the first charter that carries the certificate and, if given, `decision`. */
+static struct fc_hash add_rival(struct fc_test_case *test, const char *label,
+                                const struct fc_buf *decision)
+{
+    struct fc_test_federation rival = test->fed;
+    struct fc_hash carried[2] = {test->acme.certificate_hash};
+    rival.charter_record = rival.carry_record = (struct fc_buf){0};
+    if (decision)
+        carried[1] = fc_test_parse(decision).hash;
+    fc_test_rotate(&rival, label, 3, carried, decision ? 2 : 1);
+    assert_ok(fc_test_add(&test->a, &rival.charter_record));
+    enum fc_err err = fc_test_add(&test->a, &rival.carry_record);
+    assert_true(err == FC_OK || err == FC_E_KNOWN);
+    struct fc_hash hash = rival.charter_hash;
+    fc_test_federation_finish(&rival);
+    return hash;
+}
+
+/* The decision arrives after a rotation that omits it, and then a rival appears. */
+static void dispute(struct fc_test_case *test, const struct fc_buf *decision, bool rival_carries,
+                    struct fc_hash *first)
+{
+    bool disputed;
+    *first = add_rival(test, "left", NULL);
+    assert_ok(fc_test_add(&test->a, decision));
+    add_rival(test, "right", rival_carries ? decision : NULL);
+    fc_ledger_charter(fc_replica_ledger(test->a.replica), &disputed);
+    assert_true(disputed);
+    assert_int_equal(fc_test_verify(&test->a, false), 0);
+}
+
+static void expect_kept_by_pin(struct fc_test_case *test, const struct fc_hash *charter)
+{
+    assert_ok(fc_replica_begin(test->a.replica));
+    assert_ok(fc_replica_pin(test->a.replica, charter));
+    assert_ok(fc_replica_commit(test->a.replica));
+    fc_test_expect(&test->a, &test->acme.id, "urn:one", "{\"a\":1}");
+    assert_int_equal(fc_test_verify(&test->a, false), 0);
+}
+
+static void revoke_and_pin(struct fc_test_case *test, enum fc_revocation_mode mode,
+                           bool rival_carries)
+{
+    struct fc_buf revocation = {0};
+    struct fc_hash first;
+    fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
+    fc_test_revocation(&test->acme, &test->fed, 0, mode, &revocation);
+    dispute(test, &revocation, rival_carries, &first);
+    assert_true(
+        fc_frozen_awaits_pin(fc_replica_ledger(test->a.replica), &test->acme.certificate_hash));
+    expect_kept_by_pin(test, &first);
+    fc_buf_finish(&revocation);
+}
+
+static void test_a_removal_that_both_omit(void **state)
+{
+    revoke_and_pin(*state, FC_REVOKE_REMOVE, false);
+}
+
+static void test_a_removal_that_one_omits(void **state)
+{
+    revoke_and_pin(*state, FC_REVOKE_REMOVE, true);
+}
+
+static void test_a_freeze_that_both_omit(void **state)
+{
+    revoke_and_pin(*state, FC_REVOKE_FREEZE, false);
+}
+
+static void take_down(struct fc_test_case *test, bool rival_carries, struct fc_hash *first)
+{
+    struct fc_buf takedown = {0}, hold = {0};
+    struct fc_content frame;
+    struct fc_hash key = hash_of("urn:one");
+    fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
+    assert_ok(fc_replica_content_frame(test->a.replica, &test->acme.id, &key, &hold, &frame));
+    struct fc_hash commitment = fc_commitment(frame.salt, fc_span_str("{\"a\":1}"));
+    fc_test_takedown(&test->acme, &test->fed, &key, &commitment, &takedown);
+    dispute(test, &takedown, rival_carries, first);
+    fc_buf_finish(&takedown);
+    fc_buf_finish(&hold);
+}
+
+static void test_a_takedown_that_both_omit(void **state)
+{
+    struct fc_hash first;
+    take_down(*state, false, &first);
+    expect_kept_by_pin(*state, &first);
+}
+
+static void test_a_takedown_that_one_carries_holds(void **state)
+{
+    struct fc_test_case *test = *state;
+    struct fc_hash first, key = hash_of("urn:one");
+    struct fc_buf content = {0};
+    take_down(test, true, &first);
+    assert_int_equal(fc_replica_content(test->a.replica, &test->acme.id, &key, &content),
+                     FC_E_WITHHELD);
+    fc_buf_finish(&content);
+}
+
+int main(void)
+{
+    static const struct CMUnitTest tests[] = {
+        FC_TEST_BOTH(test_a_removal_that_both_omit),
+        FC_TEST_BOTH(test_a_removal_that_one_omits),
+        FC_TEST_BOTH(test_a_freeze_that_both_omit),
+        FC_TEST_BOTH(test_a_takedown_that_both_omit),
+        FC_TEST_BOTH(test_a_takedown_that_one_carries_holds),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
