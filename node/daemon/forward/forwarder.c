@@ -20,6 +20,7 @@ struct fc_forwarder {
     struct fc_forward_round round;
     struct fc_ledger *ledger; /* the snapshot of a round in progress, or NULL */
     struct fc_hash inputs;    /* fingerprint at the start of the last round */
+    uint64_t arrivals;        /* the arrival log's length at that time */
     uint64_t look_us, idle_until_us;
     uint64_t submit_us; /* no submissions before this, after the store has refused one */
 };
@@ -160,9 +161,12 @@ void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *co
     if (set_targets(&forwarder->round, config) != FC_OK)
         return;
     struct fc_hash inputs = fingerprint(&forwarder->round);
-    if (forwarder->round.busy || now_us >= forwarder->idle_until_us ||
+    uint64_t arrivals = fc_replica_arrival_mark(forwarder->setup.service->replica).index;
+    bool news = forwarder->round.waiting && arrivals != forwarder->arrivals;
+    if (forwarder->round.busy || news || now_us >= forwarder->idle_until_us ||
         !fc_hash_eq(&inputs, &forwarder->inputs)) {
         forwarder->inputs = inputs;
+        forwarder->arrivals = arrivals;
         forwarder->idle_until_us = now_us + IDLE_US;
         start_round(forwarder, config);
     }

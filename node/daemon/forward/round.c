@@ -106,9 +106,11 @@ static void conclude_items(struct fc_forward_round *round, const struct fc_work 
     for (size_t i = 0; i < work->count; i++) {
         const struct fc_work_item *item = &work->items[i];
         bool settled = now_ms < item->changed_ms || now_ms - item->changed_ms >= SETTLE_MS;
+        bool complete = fc_work_is_complete(round->source.ledger, item);
+        round->busy = round->busy || complete || item->kind == FC_WORK_FINISHED;
         if (item->kind == FC_WORK_FINISHED && is_delivered(round, work, i))
             fc_hash_folder_remove(round->source.home, &fc_folder_outbox, &item->record.hash);
-        else if (settled && fc_work_is_complete(round->source.ledger, item))
+        else if (settled && complete)
             fc_buf_put(&round->complete, item->record.bytes);
     }
 }
@@ -142,6 +144,7 @@ static enum fc_err summarise(struct fc_forward_round *round, const struct fc_wor
     for (uint32_t i = 0; i < round->destination_count; i++) {
         struct fc_pending_destination *one = &next.destinations[next.destination_count];
         fc_destination_summarise(round->destinations[i], work, one);
+        round->busy = round->busy || one->undelivered > 0;
         if (round->destinations[i]->role != FC_DESTINATION_SPONSOR || one->undelivered > 0)
             next.destination_count++;
         else
@@ -181,7 +184,8 @@ void fc_forward_round_run(void *ctx)
     enum fc_err err = match_targets(round);
     if (err == FC_OK)
         err = fc_work_collect(round->source.home, round->source.ledger, now_ms, &work);
-    round->busy = work.count > 0;
+    round->waiting = work.count > 0;
+    round->busy = false;
     if (err == FC_OK)
         err = forward(round, &work, now_ms);
     if (err != FC_OK && err != round->err)

@@ -20,7 +20,8 @@ struct fc_forward_round {
     uint32_t target_count;
     /* Output. */
     struct fc_buf complete; /* records that have collected their signatures, back to back */
-    bool busy;              /* there is work, so the next round is due soon */
+    bool waiting;           /* there is work, which a new record in the ledger may conclude */
+    bool busy; /* something is to be delivered or submitted, so the next round is due soon */
     /* Kept from round to round. */
     struct fc_destination *destinations[FC_FORWARD_DESTINATIONS];
     uint32_t destination_count;

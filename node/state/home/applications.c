@@ -8,7 +8,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "node/state/pending/hash_folder.h"
 #include "store/base/list.h"
 #include "store/os/file.h"
 
@@ -222,6 +221,18 @@ enum fc_err fc_applications_drop_before(const struct fc_home *home, uint64_t bef
     return err;
 }
 
+static bool is_listed(char **names, size_t count, const struct fc_hash *hash)
+{
+    char digits[65];
+    fc_hex(hash->b, 32, digits);
+    for (size_t i = 0; i < count; i++) {
+        if (strncmp(names[i], digits, 64) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 enum fc_err fc_applications_keep(const struct fc_home *home, struct fc_span bytes,
                                  const struct fc_hash *hash, uint64_t now_ms)
 {
@@ -236,8 +247,7 @@ enum fc_err fc_applications_keep(const struct fc_home *home, struct fc_span byte
     if (err == FC_OK) {
         err = sweep(home, names, count, &sweeping);
     }
-    if (err == FC_OK && sweeping.left >= FC_APPLICATIONS_MAX &&
-        !fc_hash_folder_has(home, &fc_folder_applications, hash)) {
+    if (err == FC_OK && sweeping.left >= FC_APPLICATIONS_MAX && !is_listed(names, count, hash)) {
         bool safe = sweeping.signed_ones ||
                     sweeping.oldest_ms + FC_APPLICATION_SAFE_HOURS * hour_ms > now_ms;
         err = safe ? FC_E_AGAIN : remove_one(home, sweeping.oldest);

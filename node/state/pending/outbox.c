@@ -28,7 +28,7 @@ void fc_outbox_add(const struct fc_home *home, const struct fc_record *record)
         return;
     struct fc_hash_files queued;
     enum fc_err err = fc_hash_folder_list(home, &fc_folder_outbox, &queued);
-    if (err == FC_OK && queued.count < FC_OUTBOX_MAX)
+    if (err == FC_OK && queued.count < FC_FINISHED_QUEUED_MAX)
         err = fc_hash_folder_write(home, &fc_folder_outbox, &record->hash, fc_span_str(""));
     (void)err;
     free(queued.files);

@@ -6,7 +6,7 @@
 #include "node/state/home/home.h"
 #include "store/record/record.h"
 
-enum { FC_OUTBOX_MAX = 1024, FC_OUTBOX_URL_BYTES = 512 };
+enum { FC_FINISHED_QUEUED_MAX = 1024, FC_OUTBOX_URL_BYTES = 512 };
 
 /* Queues a record that is new to this node, if it is a later charter or a governed record. Best
  * effort: gossip carries the record even if the outbox is full or cannot be written. */
