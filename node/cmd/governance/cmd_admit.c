@@ -1,4 +1,4 @@
-#include "node/cmd/membership/duplicates.h"
+#include "node/cmd/checks/duplicates.h"
 #include "node/cmd/quorum/admission.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/summary.h"

@@ -2,8 +2,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "node/cmd/checks/identity.h"
 #include "node/cmd/membership/dependants.h"
-#include "node/cmd/membership/identity.h"
 #include "node/cmd/membership/peer_wait.h"
 #include "node/cmd/membership/withdraw.h"
 #include "node/cmd/quorum/governance.h"

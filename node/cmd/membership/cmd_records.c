@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/membership/records_age.h"
+#include "node/cmd/checks/records_age.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/member_client.h"
 #include "store/os/file.h"

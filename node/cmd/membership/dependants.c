@@ -1,6 +1,6 @@
 #include "node/cmd/membership/dependants.h"
 
-#include "node/cmd/membership/identity.h"
+#include "node/cmd/checks/identity.h"
 #include "store/proof/proof.h"
 
 static bool warn_hosted(struct fc_cli *cli, const struct fc_ledger *ledger,

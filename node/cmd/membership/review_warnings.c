@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "node/cmd/membership/duplicates.h"
-#include "node/cmd/membership/records_age.h"
+#include "node/cmd/checks/duplicates.h"
+#include "node/cmd/checks/records_age.h"
 
 enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledger *ledger,
                                        const char *records, struct fc_review *review)

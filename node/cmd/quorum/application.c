@@ -1,6 +1,6 @@
 #include "node/cmd/quorum/application.h"
 
-#include "node/cmd/membership/identity.h"
+#include "node/cmd/checks/identity.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/state/config/public_address.h"
 

@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "node/cmd/membership/records_age.h"
+#include "node/cmd/checks/records_age.h"
 #include "node/cmd/rules/takedowns.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"

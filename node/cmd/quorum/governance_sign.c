@@ -1,8 +1,8 @@
 /* Files that gather signatures: who signed, how many are still missing, what to do next. */
 #include <stdlib.h>
 
-#include "node/cmd/membership/duplicates.h"
-#include "node/cmd/membership/records_age.h"
+#include "node/cmd/checks/duplicates.h"
+#include "node/cmd/checks/records_age.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/signing.h"
 #include "node/cmd/quorum/summary.h"

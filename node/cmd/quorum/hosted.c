@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/cmd/membership/identity.h"
+#include "node/cmd/checks/identity.h"
 
 enum { COLUMNS = 3, FAULTS_MAX = 20, HASH_DIGITS = 12 };
 

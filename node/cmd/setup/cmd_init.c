@@ -1,4 +1,4 @@
-#include "node/cmd/membership/identity.h"
+#include "node/cmd/checks/identity.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/setup/new_node.h"
 #include "node/control/cli/cli.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/membership/identity.h"
+#include "node/cmd/checks/identity.h"
 #include "node/control/cli/passphrase.h"
 #include "node/state/config/config.h"
 #include "store/os/file.h"

@@ -1,6 +1,6 @@
 #include "node/cmd/setup/renewal.h"
 
-#include "node/cmd/membership/identity.h"
+#include "node/cmd/checks/identity.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/state/config/config.h"
 

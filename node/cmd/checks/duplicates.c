@@ -1,4 +1,4 @@
-#include "node/cmd/membership/duplicates.h"
+#include "node/cmd/checks/duplicates.h"
 
 #include <search.h>
 #include <stdlib.h>

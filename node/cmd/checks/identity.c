@@ -1,4 +1,4 @@
-#include "node/cmd/membership/identity.h"
+#include "node/cmd/checks/identity.h"
 
 #include <stdlib.h>
 #include <sys/stat.h>

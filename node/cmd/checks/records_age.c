@@ -1,4 +1,4 @@
-#include "node/cmd/membership/records_age.h"
+#include "node/cmd/checks/records_age.h"
 
 #include <stdlib.h>
 #include <sys/stat.h>

@@ -1,6 +1,6 @@
 /* Identity of a home: which participant its keys belong to, also when some are stored elsewhere. */
-#ifndef FC_NODE_CMD_MEMBERSHIP_IDENTITY_H
-#define FC_NODE_CMD_MEMBERSHIP_IDENTITY_H
+#ifndef FC_NODE_CMD_CHECKS_IDENTITY_H
+#define FC_NODE_CMD_CHECKS_IDENTITY_H
 
 #include "node/state/home/home.h"
 #include "store/ledger/ledger.h"

@@ -1,6 +1,6 @@
 /* Staleness warnings for the records file that a governor without a node relies on. */
-#ifndef FC_NODE_CMD_MEMBERSHIP_RECORDS_AGE_H
-#define FC_NODE_CMD_MEMBERSHIP_RECORDS_AGE_H
+#ifndef FC_NODE_CMD_CHECKS_RECORDS_AGE_H
+#define FC_NODE_CMD_CHECKS_RECORDS_AGE_H
 
 #include "node/control/cli/cli.h"
 #include "store/ledger/ledger.h"

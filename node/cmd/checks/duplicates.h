@@ -1,6 +1,6 @@
 /* Duplicate detection: applicants whose name, URL or key is a member's or another applicant's. */
-#ifndef FC_NODE_CMD_MEMBERSHIP_DUPLICATES_H
-#define FC_NODE_CMD_MEMBERSHIP_DUPLICATES_H
+#ifndef FC_NODE_CMD_CHECKS_DUPLICATES_H
+#define FC_NODE_CMD_CHECKS_DUPLICATES_H
 
 #include "node/control/cli/cli.h"
 #include "node/state/home/record_file.h"
