@@ -120,7 +120,7 @@ const asked = {
   ],
   apply: [[{ body: file("late.app") }, 202], [{ body: "x" }, 400],
     [{ body: Buffer.alloc(16385) }, 413]],
-  proposeCharter: [[{ body: "x" }, 400]],
+  proposeCharter: [[{ body: file("draft.fcr") }, 202], [{ body: "x" }, 400]],
   participants: [[{ query: { limit: 1 } }, 200], [{ query: { limit: "x" } }, 400]],
   participant: [[{ path: at() }, 200], [{ path: at(none) }, 404]],
   history: [[{ path: at(), query: { limit: 1 } }, 200], [{ path: at(), query: { below: "x" } }, 400]],
