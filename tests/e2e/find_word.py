@@ -33,7 +33,7 @@ def decompress(data, dictionary):
 def contains(data, word):
     start = data.find(MAGIC)
     while start >= 0:
-        frame = data[start : start + FRAME_BYTES]
+        frame = data[start:start + FRAME_BYTES]
         if any(word in decompress(frame, dictionary).lower() for dictionary in (DICTIONARY, b"")):
             return True
         start = data.find(MAGIC, start + 1)

@@ -18,7 +18,7 @@ clean() { # DIRECTORY WORD
 }
 publish() { # NODE NAME TEXT
     offer "$SCRATCH/docs" "$2" "$3"
-    fc "$1" publish "$SCRATCH/docs/$2.json" >/dev/null
+    fc "$1" publish "$SCRATCH/docs/$2.json" >/dev/null 2>>"$SCRATCH/publish.log"
 }
 holds() { # NODE NAME
     fc "$1" get "https://offers.example/$2" >/dev/null 2>&1
@@ -54,18 +54,18 @@ grep -q 'move it out' "$SCRATCH/out" || fail "no warning: $(cat "$SCRATCH/out")"
 start two
 fc one takedown "Operator of one" https://offers.example/withheld --reason "court order" \
     --key "$SCRATCH/alice.key" --key "$SCRATCH/bruno.key" --out "$SCRATCH/down.fcr" >/dev/null 2>&1
-fc one submit "$SCRATCH/down.fcr" >/dev/null
+fc one submit "$SCRATCH/down.fcr" >/dev/null 2>&1
 fc one delete https://offers.example/deleted >/dev/null
 eventually 60 lacks two deleted
 eventually 60 lacks two withheld
 
 # what harvests, applicants and crashes leave
 source=$SCRATCH/two/sources/portal
-mkdir -p "$source/pages" "$SCRATCH/two/applications" "$SCRATCH/two/store.restore"
+mkdir -p "$source/pages" "$SCRATCH"/two/{applications,forwarding/drafts,store.restore}
 echo '{"harvests":[{"entries":7,"failed":[{"entry":"x","error":"Erasemann"}]}]}' >"$source/report.json"
 expired=$SCRATCH/two/applications/$(printf '%064d' 1).fcr
 for file in "$source"/{pages/1,pages/2.aB3dEf,report.json.aB3dEf} "$expired"{,.aB3dEf} \
-    "$SCRATCH"/two/{store.restore/data.mdb,to-sign.fcr.aB3dEf}; do
+    "$SCRATCH"/two/{store.restore/data.mdb,to-sign.fcr.aB3dEf,"forwarding/drafts/${expired##*/}.aB3dEf"}; do
     echo Erasemann >"$file"
     touch -d '31 days ago' "$file"
 done
@@ -91,9 +91,7 @@ publish one last Lastmann
 fc one erase >/dev/null
 kill_hard one
 fc one status >/dev/null # applies the journal, as a rollback requires
-[ -z "${RELEASED:-}" ] || PROGRAM[one]=$RELEASED
-publish one after Aftermann
-unset 'PROGRAM[one]'
+FEDCAT=${RELEASED:-$FEDCAT} publish one after Aftermann
 fc one delete https://offers.example/after >/dev/null
 fc one erase >/dev/null
 clean one Aftermann

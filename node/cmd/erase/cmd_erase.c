@@ -59,6 +59,8 @@ static void erase_store(struct fc_erase_pass *pass)
     enum fc_err err = scrub(pass->client);
     if (err == FC_OK)
         fc_erase_done(pass, "store", "erased deleted text in the database, index and journal");
+    else if (err == FC_E_CLOSED)
+        fc_erase_left(pass, "store", "the node stopped during the pass; erase again");
     else
         fc_erase_left(pass, "store", fc_client_explain(pass->client, err));
 }
