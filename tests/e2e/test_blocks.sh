@@ -89,7 +89,7 @@ for node in hub old; do eventually 60 shows $node $o/c "third text"; done
         echo "<$o/tiles> dcat:distribution [ dct:description \"$padding\"; dcat:downloadURL <$o/$i> ]."
     done
 } >"$SCRATCH/tiles.ttl"
-fc shop import --quiet "$SCRATCH/tiles.ttl" 2>/dev/null
+fc shop import --quiet "$SCRATCH/tiles.ttl" >/dev/null 2>&1
 part=$(fc shop get $o/tiles | grep -o 'https://[^"]*fedcat-part-[01]*' | sed -n 1p)
 eventually 60 shows hub "$part"
 eventually 60 shows hub $o/tiles
@@ -99,7 +99,7 @@ fc hub takedown "$provider" $o/tiles --local --lift --quiet
 governed takedown "$provider" $o/tiles
 for node in hub shop old; do eventually 60 withheld $node "$part"; done
 sed -i 's/tile tile/tyle tile/' "$SCRATCH/tiles.ttl"
-fc shop import --quiet "$SCRATCH/tiles.ttl" 2>/dev/null
+fc shop import --quiet "$SCRATCH/tiles.ttl" >/dev/null 2>&1
 eventually 60 same_digest hub shop
 withheld hub "$part" || fail "a new version of a part is shown"
 
@@ -107,11 +107,11 @@ withheld hub "$part" || fail "a new version of a part is shown"
 seq 100000 >"$SCRATCH/terms"
 has_terms() { fc "$1" rules get terms | cmp -s - "$SCRATCH/terms"; }
 entries() { fc hub digest --json | jq .entries; }
-listed=$(fc hub list "Operator of hub" --json | wc -l)
+listed=$(fc hub list -p "Operator of hub" --json | wc -l)
 before=$(entries)
 governed rules set terms "$SCRATCH/terms"
 carriers=$(($(entries) - before))
-[ $carriers = 4 ] && [ "$(fc hub list "Operator of hub" --json | wc -l)" = "$listed" ]
+[ $carriers = 4 ] && [ "$(fc hub list -p "Operator of hub" --json | wc -l)" = "$listed" ]
 eventually 60 has_terms shop
 key=$(fc hub history "Operator of hub" --json | grep -o 'urn:fedcat:rules:[^"]*' | sed -n 1p)
 fc hub delete "$key" --quiet >/dev/null
