@@ -94,7 +94,7 @@ enum fc_err fc_rules_section(struct fc_replica *replica, struct fc_span name, st
     struct fc_ruling ruling = fc_ledger_ruling(replica->ledger, &replica->federation, &name_hash);
     if (ruling.rule.kind != FC_RULE_SECTION)
         return FC_E_MISSING;
-    return fc_section_read(&ruling.held->takedown.commitment, fetch, replica, out);
+    return fc_section_join(&ruling.held->takedown.commitment, fetch, replica, out);
 }
 
 struct listing {

@@ -8,7 +8,7 @@
 #include "store/rules/section.h"
 
 /* Appends the data of the section in force. FC_E_MISSING: there is no such section. FC_E_AGAIN:
- * some of it has not arrived. Errors of fc_section_read and of the store. */
+ * some of it has not arrived. Errors of fc_section_join and of the store. */
 FC_MUST_USE enum fc_err fc_rules_section(struct fc_replica *replica, struct fc_span name,
                                          struct fc_buf *out);
 

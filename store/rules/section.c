@@ -78,7 +78,7 @@ static enum fc_err fetch_checked(const struct fc_hash *hash, fc_piece_fetch *fet
     return fc_hash_eq(&actual, hash) ? FC_OK : FC_E_SIGNATURE;
 }
 
-enum fc_err fc_section_read(const struct fc_hash *manifest, fc_piece_fetch *fetch, void *ctx,
+enum fc_err fc_section_join(const struct fc_hash *manifest, fc_piece_fetch *fetch, void *ctx,
                             struct fc_buf *out)
 {
     struct fc_buf listing = {0}, piece = {0};

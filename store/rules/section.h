@@ -36,7 +36,7 @@ struct fc_span fc_carrier_key(const struct fc_hash *piece, char out[FC_CARRIER_K
 typedef enum fc_err fc_piece_fetch(void *ctx, const struct fc_hash *hash, struct fc_buf *out);
 /* Appends the data whose manifest has this hash. FC_E_SIGNATURE: a piece does not match its hash.
  * FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM, and the errors of `fetch`. */
-FC_MUST_USE enum fc_err fc_section_read(const struct fc_hash *manifest, fc_piece_fetch *fetch,
+FC_MUST_USE enum fc_err fc_section_join(const struct fc_hash *manifest, fc_piece_fetch *fetch,
                                         void *ctx, struct fc_buf *out);
 
 #endif

@@ -29,7 +29,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         (void)fc_manifest_piece(&manifest, i);
     /* The input stands in for every piece, and cannot contain its own hash. */
     struct fc_hash hash = fc_piece_hash(input);
-    enum fc_err err = fc_section_read(&hash, fetch_input, &input, &out);
+    enum fc_err err = fc_section_join(&hash, fetch_input, &input, &out);
     assert((err == FC_OK) == (valid && manifest.count == 0));
     fc_buf_finish(&out);
     return 0;

@@ -108,7 +108,7 @@ static enum fc_err fetch_piece(void *ctx, const struct fc_hash *hash, struct fc_
 enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *manifest,
                               struct fc_buf *out)
 {
-    return fc_section_read(manifest, fetch_piece, client, out);
+    return fc_section_join(manifest, fetch_piece, client, out);
 }
 
 static enum fc_err warn(void *ctx, const struct fc_block *block)

@@ -31,7 +31,7 @@ FC_MUST_USE enum fc_err fc_client_covered(
     void *ctx);
 
 /* Appends the data of the section whose manifest has this hash. FC_E_MISSING: the node lacks some
- * of it. Errors of fc_section_read. */
+ * of it. Errors of fc_section_join. */
 FC_MUST_USE enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *manifest,
                                           struct fc_buf *out);
 

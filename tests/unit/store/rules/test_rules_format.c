@@ -78,11 +78,11 @@ static void check_section(const json_t *row)
     assert_hex(fc_span(hash.b, sizeof hash.b), text_of(row, "hash"));
     assert_true(fc_part_is(fc_carrier_key(&hash, key)));
     assert_string_equal(key, text_of(row, "key"));
-    assert_int_equal(fc_section_read(&hash, fetch, &source, &out), FC_OK);
+    assert_int_equal(fc_section_join(&hash, fetch, &source, &out), FC_OK);
     assert_true(fc_span_eq(fc_buf_span(&out), fc_buf_span(&source.data)));
     if (source.data.len > 0) {
         source.data.data[0] ^= 1;
-        assert_int_equal(fc_section_read(&hash, fetch, &source, &out), FC_E_SIGNATURE);
+        assert_int_equal(fc_section_join(&hash, fetch, &source, &out), FC_E_SIGNATURE);
     }
     fc_buf_finish(&source.data);
     fc_buf_finish(&source.manifest);
