@@ -19,10 +19,11 @@ static bool warn_hosted(struct fc_cli *cli, const struct fc_ledger *ledger,
             fc_hash_eq(&hosted.id, leaver))
             continue;
         struct fc_span name = hosted.certificate->certificate.name;
-        fc_cli_warn(cli,
-                    "warning: \"%.*s\" is hosted on this node and could no longer publish: move it "
-                    "to another node, or first run fedcat leave --as %s",
-                    (int)name.len, (const char *)name.data, names[i]);
+        fc_cli_warn(
+            cli,
+            "warning: \"%.*s\" is hosted on this node and could no longer publish: move it "
+            "to another node, or first run fedcat leave --as %s and have its removal signed",
+            (int)name.len, (const char *)name.data, names[i]);
         any = true;
     }
     fc_home_names_free(names, count);

@@ -76,7 +76,8 @@ static void print_destination(const struct fc_join *join, const char *path)
     puts(" for its governors to sign:");
 }
 
-static enum fc_exit report(const struct fc_join *join, const char *path, const struct fc_buf *bytes)
+static enum fc_exit report(const struct fc_join *join, const char *path, const struct fc_buf *bytes,
+                           bool member)
 {
     struct fc_cli *cli = join->cli;
     struct fc_record record;
@@ -89,6 +90,10 @@ static enum fc_exit report(const struct fc_join *join, const char *path, const s
         status = fc_cli_fail(cli, err, "%s", path);
     } else if (cli->json) {
         status = report_json(join, path, &application->wanted);
+    } else if (member) {
+        print_destination(join, path);
+        printf("renew the certificate of %.*s\n", (int)application->wanted.name.len,
+               (const char *)application->wanted.name.data);
     } else {
         print_destination(join, path);
         fc_summary_print(&record, NULL, stdout);
@@ -139,7 +144,7 @@ static enum fc_exit apply_to(struct fc_join *join, struct fc_ask *ask, struct fc
         fc_outbox_set_sponsor(&cli->home, submitted_to(join)) != FC_OK)
         fc_cli_warn(cli, "cannot write to %s/forwarding", cli->home.path);
     if (status == FC_EXIT_OK)
-        status = report(join, path, &application);
+        status = report(join, path, &application, renewal.member.certificate != NULL);
     fc_renewal_finish(&renewal);
     fc_buf_finish(&application);
     return status;
