@@ -10,7 +10,7 @@
 #include "store/kv/lmdb/files.h"
 #include "store/os/path.h"
 
-#define LOCK_FILE  FC_LMDB_DATA "-lock"
+#define LOCK_FILE  (FC_LMDB_DATA "-lock")
 #define SPARE_DATA FC_LMDB_SPARE "/" FC_LMDB_DATA
 
 static int open_directory(const char *dir)
