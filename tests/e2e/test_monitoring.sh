@@ -1,40 +1,30 @@
 #!/bin/bash
-# The alerts and the dashboard that come with the package ask for what a node measures, and the alerts
-# are raised when they should be.
+# The shipped alerts and dashboard use only metrics that a node exports, and each alert fires when it
+# should. tests/runbooks/pages checks the links to the runbooks.
 . "$(dirname "$0")/lib.sh"
 require promtool
 shipped=$(cd "$(dirname "$0")/../../node/packaging/monitoring" && pwd)
+rules=$shipped/fedcat.rules.yml
+
+"$(dirname "$0")/../runbooks/alert_tests.py" "$rules" >"$SCRATCH/alerts.yml"
+promtool check rules "$rules" >"$SCRATCH/out" 2>&1 || fail "rules: $(cat "$SCRATCH/out")"
+promtool test rules "$SCRATCH/alerts.yml" >"$SCRATCH/out" 2>&1 || fail "alerts: $(cat "$SCRATCH/out")"
+
+# The dashboard's queries are valid if they are valid as recording rules.
+jq '{groups: [{name: "dashboard", rules: [.panels[].targets[].expr] | to_entries |
+    map({record: "query_\(.key)", expr: .value})}]}' "$shipped/fedcat-dashboard.json" >"$SCRATCH/queries.yml"
+promtool check rules "$SCRATCH/queries.yml" >"$SCRATCH/out" 2>&1 || fail "dashboard: $(cat "$SCRATCH/out")"
 
 found solo
 url=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
 curl --silent --fail "$url/metrics" >"$SCRATCH/metrics" || fail "no metrics"
 promtool check metrics <"$SCRATCH/metrics" || fail "promtool rejects the metrics"
-grep -oh 'fedcat_[a-z_]*' "$shipped"/* | sort -u >"$SCRATCH/names"
+grep -ohE '(fedcat|process)_[a-z_]+' "$shipped"/* | sort -u >"$SCRATCH/names"
 while read -r name; do
-    grep -q "^# TYPE $name " "$SCRATCH/metrics" || fail "a node does not measure $name"
+    grep -q "^${name}[ {]" "$SCRATCH/metrics" || fail "a node does not export $name"
 done <"$SCRATCH/names"
-jq -e '.panels | length > 5' "$shipped/fedcat-dashboard.json" >/dev/null || fail "the dashboard is no dashboard"
-
-cat >"$SCRATCH/alerts.yml" <<END
-rule_files: [$shipped/fedcat.rules.yml]
-tests:
-  - interval: 1m
-    input_series:
-      - {series: 'up{job="fedcat",instance="a"}', values: '1x5 0x30'}
-      - {series: 'fedcat_open_peers{instance="b"}', values: '3x5 0x30'}
-      - {series: 'fedcat_participants{instance="b"}', values: '4x40'}
-      - {series: 'fedcat_open_peers{instance="first"}', values: '0x40'}
-      - {series: 'fedcat_participants{instance="first"}', values: '1x40'}
-    alert_rule_test:
-      - {eval_time: 8m, alertname: FedcatDown}
-      - {eval_time: 12m, alertname: FedcatDown, exp_alerts: [{exp_labels: {job: fedcat, instance: a, severity: critical}, exp_annotations: {summary: 'a is not responding', description: 'The node is stopped or cannot be reached: journalctl --unit fedcat'}}]}
-      - {eval_time: 15m, alertname: FedcatAlone}
-      - eval_time: 25m
-        alertname: FedcatAlone
-        exp_alerts:
-          - exp_labels: {instance: b, severity: warning}
-            exp_annotations:
-              summary: b has no connection to any peer
-              description: "It can neither receive nor send updates. Check the network and the node's port: fedcat peers"
-END
-promtool test rules "$SCRATCH/alerts.yml" >"$SCRATCH/out" 2>&1 || fail "alerts: $(cat "$SCRATCH/out")"
+grep -ohE 'fedcat_[a-z_]+\{[^}]*\}' "$rules" "$(dirname "$0")/../runbooks/alert_cases.txt" |
+    tr -d '!' | sort -u >"$SCRATCH/selectors"
+while read -r selector; do
+    grep -qF "$selector " "$SCRATCH/metrics" || fail "a node does not export $selector"
+done <"$SCRATCH/selectors"

@@ -1,6 +1,6 @@
 # Alerts for Prometheus. Scrape each node's /metrics under the job name fedcat:
 #   scrape_configs: [{job_name: fedcat, static_configs: [{targets: ['localhost:7480']}]}]
-# and list this file under rule_files. docs/troubleshooting.md has the remedies.
+# and list this file under rule_files. If you publish the manual elsewhere, change runbook_url.
 groups:
   - name: fedcat
     rules:
@@ -11,6 +11,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not responding"
           description: "The node is stopped or cannot be reached: journalctl --unit fedcat"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatdown
       - alert: FedcatAlone
         expr: fedcat_open_peers == 0 and fedcat_participants > 1
         for: 15m
@@ -18,6 +19,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no connection to any peer"
           description: "It can neither receive nor send updates. Check the network and the node's port: fedcat peers"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatalone
       - alert: FedcatBehind
         expr: fedcat_open_peers > 0 and time() - fedcat_synced_timestamp_seconds > 3600
         for: 15m
@@ -25,12 +27,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not been in sync with any peer for an hour"
           description: "Its disk may be full, or its clock wrong: journalctl --unit fedcat"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatbehind
       - alert: FedcatDiskFull
         expr: fedcat_store_failing == 1
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot write to its database"
           description: "Usually its disk is full. It still serves reads, and resumes writing when there is space: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatdiskfull
       - alert: FedcatNoNames
         expr: fedcat_unanswered_hosts > 0
         for: 10m
@@ -38,6 +42,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot resolve its peers' host names"
           description: "No name server responds. Existing connections continue, but new ones fail: check /etc/resolv.conf"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatnonames
       - alert: FedcatClock
         expr: fedcat_clock_doubtful == 1
         for: 5m
@@ -45,6 +50,7 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.instance }} disagrees with its peers"
           description: "It signs nothing while its clock is ahead. Set the clock, and signing resumes: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatclock
       - alert: FedcatContentsMissing
         expr: fedcat_missing_contents > 0
         for: 6h
@@ -52,18 +58,21 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is waiting for {{ $value }} documents"
           description: "No reachable peer has them: the provider's own node may be down"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatcontentsmissing
       - alert: FedcatGovernanceHalted
         expr: fedcat_disputed == 1
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has two rival charters"
           description: "Nobody can be admitted or removed until governors agree and operators pin one: fedcat log --type evidence --full"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatgovernancehalted
       - alert: FedcatFeedContested
-        expr: increase(fedcat_contested_feeds[1h]) > 0
+        expr: fedcat_contested_feeds > min_over_time(fedcat_contested_feeds[1h])
         labels: {severity: warning}
         annotations:
           summary: "A participant's key signed two versions with the same number"
           description: "The key may have been stolen or copied with a disk. Its owner must replace it: fedcat recover"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatfeedcontested
       - alert: FedcatErrors
         expr: rate(fedcat_http_responses_total{class="5xx"}[10m]) > 0.1
         for: 10m
@@ -71,3 +80,112 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is returning server errors"
           description: "It may be overloaded, or its disk may be failing: journalctl --unit fedcat"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcaterrors
+      - alert: FedcatNotReady
+        expr: fedcat_ready == 0 unless (fedcat_operator_revoked == 1 or fedcat_restored_catching_up == 1)
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has not been ready for an hour"
+          description: "It is not admitted, has reached no peer, or is still catching up: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatnotready
+      - alert: FedcatOperatorRevoked
+        expr: fedcat_operator_revoked == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The governors have revoked the operator of {{ $labels.instance }}"
+          description: "Peers refuse the node, so its catalogue is no longer updated: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatoperatorrevoked
+      - alert: FedcatCertificateEnding
+        expr: fedcat_ending_certificates > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "A participant's certificate on {{ $labels.instance }} expires within 30 days, or has expired"
+          description: "Ask the governors to renew it: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatcertificateending
+      - alert: FedcatOperatorCertificateEnding
+        expr: (fedcat_certificate_end_timestamp_seconds > 0) - time() < 7 * 86400
+        labels: {severity: critical}
+        annotations:
+          summary: "The operator's certificate of {{ $labels.instance }} expires within 7 days, or has expired"
+          description: "After that, its entries are marked as expired and it cannot publish: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatoperatorcertificateending
+      - alert: FedcatTlsCertificateEnding
+        expr: (fedcat_tls_certificate_end_timestamp_seconds > 0) - time() < 14 * 86400
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The TLS certificate of {{ $labels.instance }} expires within 14 days, or has expired"
+          description: "Renew it, and reload the node so that it uses the new one"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcattlscertificateending
+      - alert: FedcatKeyCannotSign
+        expr: fedcat_unusable_keys{reason!="sealed"} > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "A feed key on {{ $labels.instance }} cannot sign: {{ $labels.reason }}"
+          description: "Its participant can neither publish nor delete entries: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatkeycannotsign
+      - alert: FedcatFeedHeldBack
+        expr: fedcat_held_back_feeds > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Other nodes hold back a feed of {{ $labels.instance }}"
+          description: "A version is dated in the future, so later changes do not spread: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatfeedheldback
+      - alert: FedcatCheckpointsDiffer
+        expr: fedcat_differing_checkpoints > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} holds a different catalogue than other nodes"
+          description: "Either this node or the others are cut off from updates: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatcheckpointsdiffer
+      - alert: FedcatDecisionsPending
+        expr: time() - (fedcat_pending_oldest_timestamp_seconds > 0) > 3 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "An application or a decision on {{ $labels.instance }} has waited for 3 days"
+          description: "A governor must sign or drop it: fedcat review"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatdecisionspending
+      - alert: FedcatForwardingFailing
+        expr: fedcat_forwarding_failing > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot forward pending decisions, or call its webhook"
+          description: "Governors may not learn of them: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatforwardingfailing
+      - alert: FedcatDecisionsLapsed
+        expr: fedcat_lapsed_decisions > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} knows of decisions that lapsed when the governors changed"
+          description: "A removed participant may be active again, or an admitted one missing: fedcat review"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatdecisionslapsed
+      - alert: FedcatEntriesBlocked
+        expr: fedcat_blocked_entries > 0
+        labels: {severity: info}
+        annotations:
+          summary: "The governors have blocked entries of a participant on {{ $labels.instance }}"
+          description: "No node serves them until the block is lifted: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatentriesblocked
+      - alert: FedcatErasureOverdue
+        expr: fedcat_erasure_overdue == 1
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "Deleted text may still be in the files of {{ $labels.instance }}"
+          description: "Erasure has not succeeded within erase_within: fedcat erase"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcaterasureoverdue
+      - alert: FedcatRestoreIncomplete
+        expr: fedcat_restored_catching_up == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} was restored and has not caught up"
+          description: "It may hold entries that were deleted since the backup, and is not ready: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatrestoreincomplete
