@@ -80,6 +80,8 @@ foreach(script ${scripts})
                               PRINT_CONTEXT=$<TARGET_FILE:print_context>)
 endforeach()
 
+add_subdirectory(runbooks)
+
 if(FEDCAT_SANITIZE)
     fc_add_test(sim_check COMMAND fedcat-sim check --count 15 --quiet)
     return()
