@@ -76,7 +76,7 @@ static void take_down(struct fc_test_case *test, bool rival_carries, struct fc_h
 {
     struct fc_buf takedown = {0}, hold = {0};
     struct fc_content frame;
-    struct fc_hash key = hash_of("urn:one");
+    struct fc_hash key = fc_key_hash(fc_span_str("urn:one"));
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     assert_ok(fc_replica_content_frame(test->a.replica, &test->acme.id, &key, &hold, &frame));
     struct fc_hash commitment = fc_commitment(frame.salt, fc_span_str("{\"a\":1}"));
@@ -96,7 +96,7 @@ static void test_a_takedown_that_both_omit(void **state)
 static void test_a_takedown_that_one_carries_holds(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_hash first, key = hash_of("urn:one");
+    struct fc_hash first, key = fc_key_hash(fc_span_str("urn:one"));
     struct fc_buf content = {0};
     take_down(test, true, &first);
     assert_int_equal(fc_replica_content(test->a.replica, &test->acme.id, &key, &content),
