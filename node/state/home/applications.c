@@ -195,7 +195,8 @@ static enum fc_err sweep(const struct fc_home *home, char **names, size_t count,
         if (err == FC_OK && came_ms < sweeping->before_ms) {
             err = remove_one(home, names[i]);
             sweeping->dropped += err == FC_OK;
-        } else if (err == FC_OK && holds_signed(home, names[i]) == sweeping->signed_ones) {
+        } else if (err == FC_OK && (count < FC_APPLICATIONS_MAX || /* no quota can be full */
+                                    holds_signed(home, names[i]) == sweeping->signed_ones)) {
             if (sweeping->left++ == 0 || came_ms < sweeping->oldest_ms) {
                 sweeping->oldest = names[i];
                 sweeping->oldest_ms = came_ms;
