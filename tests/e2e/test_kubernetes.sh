@@ -3,7 +3,7 @@
 # home whose modes were changed as the kubelet changes them for fsGroup.
 . "$(dirname "$0")/lib.sh"
 manifest=$(realpath "$(dirname "$0")/../../node/packaging/container/kubernetes.yaml")
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 
 # The probe's port is the one that the node listens on, at every address. Here it is on loopback.
 probed=$(sed -n 's/.*httpGet: {path: \(.*\), port: http}/\1/p' "$manifest")
@@ -19,11 +19,11 @@ mount_volume() {
     find pod -type f -exec chmod ug+rw {} +
     find pod -type d -exec chmod ug+rwx,g+s {} +
 }
-run_pod() { cd pod && PATH=$SCRATCH/bin:$PATH FEDCAT_HOME=$PWD exec sh ../start.sh; }
+run_pod() { exec env -C pod PATH="$SCRATCH/bin:$PATH" FEDCAT_HOME="$SCRATCH/pod" sh ../start.sh; }
 start_pod() {
     mount_volume
     run_pod 2>>pod.log &
-    PID[pod]=$!
+    PID["pod"]=$!
 }
 ready() { curl -sf "http://127.0.0.1:$port$probed"; }
 

@@ -1,7 +1,7 @@
 #!/bin/bash
 # `fedcat leave`: for a hosted participant and for an operator with two nodes.
 . "$(dirname "$0")/lib.sh"
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 
 both=(--key alice.key --key bruno.key)
 entries() { [ "$(fc "$1" digest --json | field entries)" = "$2" ]; }

@@ -2,7 +2,7 @@
 # Renewal with the recovery key stored elsewhere never creates a second participant, governors are
 # warned of duplicates, and placeholders for "no address" stay out of certificates.
 . "$(dirname "$0")/lib.sh"
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 
 both=(--key alice.key --key bruno.key)
 sign() { fc one review "${both[@]}" "$@"; }

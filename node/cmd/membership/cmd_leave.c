@@ -48,14 +48,6 @@ struct leaving {
 
 /* -- before anything changes ------------------------------------------------------------------- */
 
-static enum fc_err count_entries(struct leaving *at, uint64_t *entries)
-{
-    struct fc_message_participant held;
-    enum fc_err err = fc_client_participant(at->wait.client, &at->member.id, &held);
-    *entries = err == FC_OK ? held.feed.entries : 0;
-    return err;
-}
-
 static bool has_other_nodes(const struct leaving *at)
 {
     for (size_t i = 0; i < fc_ledger_node_count(at->ledger); i++) {
@@ -117,7 +109,7 @@ static enum fc_exit wait_for_peer(struct leaving *at)
     uint64_t entries = 0;
     enum fc_err err = at->needs_peer ? fc_peer_wait_replicated(&at->wait) : FC_OK;
     if (err == FC_OK)
-        err = count_entries(at, &entries);
+        err = fc_withdraw_count(&at->publisher, &entries);
     if (err == FC_OK && entries == 0)
         return FC_EXIT_OK;
     if (err == FC_OK)
@@ -252,7 +244,7 @@ static enum fc_exit leave(struct leaving *at, const char *path)
     const struct fc_held *charter = fc_governance_charter(at->cli, at->ledger, &status);
     if (!charter)
         return status;
-    enum fc_err err = count_entries(at, &entries);
+    enum fc_err err = fc_withdraw_count(&at->publisher, &entries);
     if (err != FC_OK)
         return fc_client_fail(at->cli, at->wait.client, err, at->publisher.name);
     status = confirm(at, entries);

@@ -7,7 +7,7 @@
 
 #include "node/os/clock.h"
 #include "node/state/sources/source.h"
-#include "store/base/list.h"
+#include "store/rules/section.h"
 
 enum { POLL_MS = 200, DELETES_PER_DELTA = 512 /* with the longest keys, these fit one delta */ };
 
@@ -77,9 +77,29 @@ struct keys {
     uint64_t count;
 };
 
+/* The node would publish a part of the federation's rules again if it were deleted. */
+static bool carries_rules(const struct fc_message_entry *entry)
+{
+    return fc_span_eq(entry->entry.media_type, fc_span_str(FC_CARRIER_MEDIA_TYPE));
+}
+
+static enum fc_err count_one(void *ctx, const struct fc_message_entry *entry)
+{
+    *(uint64_t *)ctx += !carries_rules(entry);
+    return FC_OK;
+}
+
+enum fc_err fc_withdraw_count(const struct fc_publisher *publisher, uint64_t *count)
+{
+    *count = 0;
+    return fc_client_entries(publisher->client, &publisher->participant, count_one, count);
+}
+
 static enum fc_err collect(void *ctx, const struct fc_message_entry *entry)
 {
     struct keys *keys = ctx;
+    if (carries_rules(entry))
+        return FC_OK;
     fc_pack_bin(&keys->bytes, entry->entry.key);
     keys->count++;
     return fc_buf_check(&keys->bytes);
