@@ -6,9 +6,9 @@ require promtool
 shipped=$(cd "$(dirname "$0")/../../node/packaging/monitoring" && pwd)
 rules=$shipped/fedcat.rules.yml
 
-"$(dirname "$0")/../runbooks/alert_tests.py" "$rules" >"$SCRATCH/alerts.yml"
+"$(dirname "$0")/../runbooks/alert_tests.py" "$rules" "$SCRATCH"
 promtool check rules "$rules" >"$SCRATCH/out" 2>&1 || fail "rules: $(cat "$SCRATCH/out")"
-promtool test rules "$SCRATCH/alerts.yml" >"$SCRATCH/out" 2>&1 || fail "alerts: $(cat "$SCRATCH/out")"
+promtool test rules "$SCRATCH"/alerts-*.yml >"$SCRATCH/out" 2>&1 || fail "alerts: $(cat "$SCRATCH/out")"
 
 # The dashboard's queries are valid if they are valid as recording rules.
 jq '{groups: [{name: "dashboard", rules: [.panels[].targets[].expr] | to_entries |

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Prints the cases of alert_cases.txt as a test file for `promtool test rules`.
+"""Writes the cases of alert_cases.txt as test files for `promtool test rules`.
 
-Usage: alert_tests.py RULES. Fails if an alert lacks a case in which it fires or is quiet.
+Usage: alert_tests.py RULES FOLDER. Fails if an alert lacks a case in which it fires or is quiet.
 """
 
 import json
@@ -27,7 +27,7 @@ def case(alert: str, outcome: str, minute: str, inputs: list[str]) -> dict[str, 
     }
 
 
-def main(rules: Path) -> None:
+def main(rules: Path, folder: Path) -> None:
     lines = Path(__file__).with_name("alert_cases.txt").read_text(encoding="utf-8").splitlines()
     rows = [("Fedcat" + line).split() for line in lines if not line.startswith("#")]
     alerts = re.findall(r"- alert: (\w+)", rules.read_text(encoding="utf-8"))
@@ -35,9 +35,13 @@ def main(rules: Path) -> None:
     unmatched = wanted.symmetric_difference((row[0], row[1]) for row in rows)
     if unmatched:
         sys.exit(f"alert_cases.txt does not match the rules: {sorted(unmatched)}")
-    tests = [case(row[0], row[1], row[2], row[3:]) for row in rows]
-    json.dump({"rule_files": [str(rules)], "tests": tests}, sys.stdout, indent=1)
+    # Long cases are evaluated less often, to save time.
+    for interval, long in (("1m", False), ("1h", True)):
+        tests = [case(row[0], row[1], row[2], row[3:]) for row in rows
+                 if (int(row[2]) > 120) == long]
+        content = {"rule_files": [str(rules)], "evaluation_interval": interval, "tests": tests}
+        (folder / f"alerts-{interval}.yml").write_text(json.dumps(content), encoding="utf-8")
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]))
+    main(Path(sys.argv[1]), Path(sys.argv[2]))
