@@ -8,7 +8,7 @@
 #include "node/cmd/rules/block_list.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/control/health/key_report.h"
+#include "node/control/cli/key_report.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/os/clock.h"

@@ -4,7 +4,7 @@
 #define FC_NODE_CONTROL_RPC_MESSAGE_H
 
 #include "net/core/core.h"
-#include "node/control/health/health.h"
+#include "node/control/rpc/health.h"
 #include "node/control/rpc/held_back.h"
 #include "store/base/pack.h"
 #include "store/replica/replica.h"

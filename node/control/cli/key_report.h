@@ -1,6 +1,6 @@
 /* The part of `status` on feed keys that cannot sign. */
-#ifndef FC_NODE_CONTROL_HEALTH_KEY_REPORT_H
-#define FC_NODE_CONTROL_HEALTH_KEY_REPORT_H
+#ifndef FC_NODE_CONTROL_CLI_KEY_REPORT_H
+#define FC_NODE_CONTROL_CLI_KEY_REPORT_H
 
 #include "node/control/cli/client.h"
 #include "store/json/json.h"

@@ -1,4 +1,4 @@
-#include "node/control/health/health.h"
+#include "node/control/rpc/health.h"
 
 #include "node/control/rpc/call.h"
 #include "node/state/home/key_problems.h"

@@ -1,4 +1,4 @@
-#include "node/control/health/key_report.h"
+#include "node/control/cli/key_report.h"
 
 #include "node/os/terminal.h"
 #include "node/state/home/key_problems.h"

@@ -1,7 +1,7 @@
 /* What readiness depends on besides the peers' state: whether the node is a member, and whether it
  * has anybody to synchronise with. */
-#ifndef FC_NODE_CONTROL_HEALTH_HEALTH_H
-#define FC_NODE_CONTROL_HEALTH_HEALTH_H
+#ifndef FC_NODE_CONTROL_RPC_HEALTH_H
+#define FC_NODE_CONTROL_RPC_HEALTH_H
 
 #include "store/base/pack.h"
 
