@@ -1,5 +1,8 @@
 /* Carry lists: which records under older charters still count. */
+#include <string.h>
+
 #include "store/base/merkle.h"
+#include "store/base/sorted.h"
 #include "store/ledger/lapse.h"
 #include "store/ledger/priv.h"
 
@@ -60,6 +63,13 @@ enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot
     if (waiting < LEDGER_CARRIES_WAITING_MAX)
         *displaced = NULL;
     return waiting < LEDGER_CARRIES_WAITING_MAX || *displaced ? FC_OK : FC_E_UNKNOWN;
+}
+
+bool fc_carry_lists(struct fc_span hashes, const struct fc_hash *hash)
+{
+    size_t count = hashes.len / 32;
+    size_t at = fc_lower_bound(i, count, memcmp(hashes.data + 32 * i, hash->b, 32) < 0);
+    return at < count && memcmp(hashes.data + 32 * at, hash->b, 32) == 0;
 }
 
 static bool carries(const struct slot *carry, const struct fc_hash *record)

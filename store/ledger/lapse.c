@@ -1,15 +1,7 @@
 #include "store/ledger/lapse.h"
 
 #include "store/base/list.h"
-#include "store/base/sorted.h"
 #include "store/ledger/priv.h"
-
-bool fc_carry_lists(struct fc_span hashes, const struct fc_hash *hash)
-{
-    size_t count = hashes.len / 32;
-    size_t at = fc_lower_bound(i, count, memcmp(hashes.data + 32 * i, hash->b, 32) < 0);
-    return at < count && memcmp(hashes.data + 32 * at, hash->b, 32) == 0;
-}
 
 static const struct fc_hash *participant_of(const struct fc_held *held)
 {

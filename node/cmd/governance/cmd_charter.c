@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "node/cmd/quorum/governance.h"
-#include "node/cmd/rotation/drafts.h"
+#include "node/cmd/quorum/next_charter.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "store/base/merkle.h"

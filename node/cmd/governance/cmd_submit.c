@@ -1,6 +1,6 @@
 #include <stdlib.h>
 
-#include "node/cmd/rotation/submission.h"
+#include "node/cmd/quorum/rotation_guard.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"

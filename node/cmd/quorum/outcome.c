@@ -5,7 +5,7 @@
 
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/member_client.h"
-#include "node/cmd/rotation/submission.h"
+#include "node/cmd/quorum/rotation_guard.h"
 #include "node/state/home/applications.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/pending/hash_folder.h"

@@ -4,7 +4,7 @@
 #define FC_NODE_CMD_ROTATION_REVIEW_CHARTERS_H
 
 #include "node/cmd/quorum/review.h"
-#include "node/cmd/rotation/guard.h"
+#include "node/cmd/quorum/rotation_guard.h"
 
 /* Removes the drafts that are rivals, or that omit decisions in force or complete in this review.
  * It is a refusal only if the governor named the draft's file or is `signing`. Other drafts leave

@@ -58,7 +58,7 @@ static void two_governors_sign_one_after_the_other(void **state)
         {"charter rotate --name Next --key alice.key --out next.fcr", 0, "1 of 2", ""},
         {"review gone.fcr next.fcr --key carla.key --yes", FC_EXIT_REFUSED,
          "1 complete and submitted", "remove all entries of Alpha"},
-        {"charter refresh next.fcr --key alice.key", 0, "1 of 2", NULL},
+        {"charter refresh next.fcr --key alice.key", 0, "1 of 2", "carries over 1 more"},
         {"review next.fcr --key carla.key --yes", 0, "1 complete and submitted", NULL},
         {"charter show", 0, "charter 2 of Next", NULL},
     };

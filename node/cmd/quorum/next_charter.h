@@ -3,8 +3,8 @@
  * KEYFILE.charters lists the drafts that a governor's key has signed, and HOME/charters.fcr those
  * that were signed or reviewed in a home. Both are record files, oldest draft first, and hold only
  * the drafts that follow the latest predecessor. */
-#ifndef FC_NODE_CMD_ROTATION_DRAFTS_H
-#define FC_NODE_CMD_ROTATION_DRAFTS_H
+#ifndef FC_NODE_CMD_QUORUM_NEXT_CHARTER_H
+#define FC_NODE_CMD_QUORUM_NEXT_CHARTER_H
 
 #include "node/control/cli/cli.h"
 #include "node/state/home/record_file.h"

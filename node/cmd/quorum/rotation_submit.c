@@ -1,8 +1,7 @@
-#include "node/cmd/rotation/submission.h"
-
+/* Submits governors' records to this node, with the checks and reports that a rotation needs. */
 #include <stdlib.h>
 
-#include "node/cmd/rotation/guard.h"
+#include "node/cmd/quorum/rotation_guard.h"
 #include "node/control/cli/client.h"
 #include "store/ledger/lapse.h"
 

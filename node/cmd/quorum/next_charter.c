@@ -1,4 +1,4 @@
-#include "node/cmd/rotation/drafts.h"
+#include "node/cmd/quorum/next_charter.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "node/cmd/rotation/guard.h"
+#include "node/cmd/quorum/rotation_guard.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,10 +1,11 @@
 /* Checks that keep a charter rotation from undoing decisions or from creating rival charters. Each
  * prints why it refuses. Records other than a next charter pass. */
-#ifndef FC_NODE_CMD_ROTATION_GUARD_H
-#define FC_NODE_CMD_ROTATION_GUARD_H
+#ifndef FC_NODE_CMD_QUORUM_ROTATION_GUARD_H
+#define FC_NODE_CMD_QUORUM_ROTATION_GUARD_H
 
+#include "node/cmd/quorum/governance.h"
+#include "node/cmd/quorum/next_charter.h"
 #include "node/cmd/quorum/signing.h"
-#include "node/cmd/rotation/drafts.h"
 
 struct fc_rotation_guard {
     const struct fc_ledger *ledger; /* NULL: there is neither a node nor a records file */
@@ -30,6 +31,11 @@ enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard
  * that would leave no participant is refused. */
 enum fc_exit fc_rotation_check_submission(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                           const struct fc_next_charter *draft);
+/* Like fc_governance_submit. It submits nothing if a charter fails fc_rotation_check_submission.
+ * A decision that the node stores but that does not count gives FC_EXIT_REFUSED, unless the records
+ * include a charter, as a file of all records does. */
+enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool allow_rival,
+                                enum fc_submitted *became);
 /* Warns, before a decision is signed, if the home or the keys know of a pending next charter. */
 void fc_rotation_warn_pending(struct fc_cli *cli, const struct fc_ledger *ledger,
                               const struct fc_signing *signing);
