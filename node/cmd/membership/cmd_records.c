@@ -84,7 +84,8 @@ static enum fc_exit check_replaced(struct fc_cli *cli, const char *path,
     return problem ? FC_EXIT_REFUSED : FC_EXIT_OK;
 }
 
-static int by_type_and_hash(const void *a, const void *b)
+/* A record comes after those that it depends on, so that the file can also be submitted. */
+static int by_dependency(const void *a, const void *b)
 {
     const struct fc_held *one = *(const struct fc_held *const *)a;
     const struct fc_held *other = *(const struct fc_held *const *)b;
@@ -92,6 +93,10 @@ static int by_type_and_hash(const void *a, const void *b)
         return one->record.type < other->record.type ? -1 : 1;
     if (one->record.type == FC_RECORD_CHARTER && one->charter.version != other->charter.version)
         return one->charter.version < other->charter.version ? -1 : 1;
+    if (one->record.type == FC_RECORD_CERTIFICATE && one->certificate.r != other->certificate.r)
+        return one->certificate.r < other->certificate.r ? -1 : 1;
+    if (one->record.type == FC_RECORD_CERTIFICATE && one->certificate.g != other->certificate.g)
+        return one->certificate.g < other->certificate.g ? -1 : 1;
     return fc_hash_cmp(&one->record.hash, &other->record.hash);
 }
 
@@ -117,7 +122,7 @@ static enum fc_err write_records(const struct fc_ledger *ledger, const char *pat
             list[(*count)++] = fc_ledger_record_at(ledger, i);
     if (checkpoint)
         list[(*count)++] = checkpoint;
-    qsort(list, *count, sizeof(void *), by_type_and_hash);
+    qsort(list, *count, sizeof(void *), by_dependency);
     for (size_t i = 0; i < *count; i++)
         fc_buf_append(&bytes, list[i]->record.bytes.data, list[i]->record.bytes.len);
     enum fc_err err = fc_buf_check(&bytes);

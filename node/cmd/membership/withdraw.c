@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/file.h>
 #include <unistd.h>
 
@@ -80,7 +81,11 @@ struct keys {
 /* The node would publish a part of the federation's rules again if it were deleted. */
 static bool carries_rules(const struct fc_message_entry *entry)
 {
-    return fc_span_eq(entry->entry.media_type, fc_span_str(FC_CARRIER_MEDIA_TYPE));
+    char any[FC_CARRIER_KEY_BYTES];
+    struct fc_span pattern = fc_carrier_key(&(struct fc_hash){{0}}, any), key = entry->entry.key;
+    size_t prefix =
+        pattern.len - 2 * sizeof(struct fc_hash); /* the hash, in hexadecimal, is last */
+    return key.len == pattern.len && memcmp(key.data, pattern.data, prefix) == 0;
 }
 
 static enum fc_err count_one(void *ctx, const struct fc_message_entry *entry)
