@@ -83,8 +83,7 @@ static bool carries_rules(const struct fc_message_entry *entry)
 {
     char any[FC_CARRIER_KEY_BYTES];
     struct fc_span pattern = fc_carrier_key(&(struct fc_hash){{0}}, any), key = entry->entry.key;
-    size_t prefix =
-        pattern.len - 2 * sizeof(struct fc_hash); /* the hash, in hexadecimal, is last */
+    size_t prefix = strcspn(any, "0"); /* up to the hash */
     return key.len == pattern.len && memcmp(key.data, pattern.data, prefix) == 0;
 }
 
