@@ -3,7 +3,7 @@
 # second complete charter comes about.
 . "$(dirname "$0")/lib.sh"
 
-cd "$SCRATCH"
+cd "$SCRATCH" || exit 1
 state() { fc one participants --json | jq -r --arg name "$1" 'select(.name == $name) | .state'; }
 lapsed_is() { [ "$(fc "$1" status --json | jq .lapsed)" = "$2" ]; }
 version_is() { [ "$(fc "$1" status --json | jq .charter_version)" = "$2" ]; }
@@ -39,7 +39,8 @@ records fresh.fcr
 for command in "one charter sign" "one cosign" "one review --yes" \
     "desk charter sign --records fresh.fcr" "one charter sign --records old.fcr" \
     "desk review --yes --records fresh.fcr -o back.fcr"; do
-    unsigned fc $command next.fcr -k carla.key
+    read -ra words <<<"$command"
+    unsigned fc "${words[@]}" next.fcr -k carla.key
     said "remove all entries of Fraud"
     said Early
     cmp next.fcr stale.fcr
