@@ -24,8 +24,8 @@ id=$(fc one status --json | field federation)
 # The second hub completes its own certificate while no peer accepts it, without any configuration.
 apply two one
 start two
-sign one alice --send "http://127.0.0.1:$(new_port)" "$(page_of two)" 2>/dev/null 7>/dev/null &
-wait $! && fail "a URL that does not answer went unreported"
+expect 1 fc one review --yes --key "$SCRATCH/alice.key" \
+    --send "http://127.0.0.1:$(new_port)" "$(page_of two)" >/dev/null 2>&1 # the first is down
 sign two bruno
 grep -q "fedcat submit .*/finished.fcr" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
 eventually 60 admitted one two
@@ -48,7 +48,7 @@ class Hook(http.server.BaseHTTPRequestHandler):
         self.end_headers()
 http.server.HTTPServer(("127.0.0.1", int(sys.argv[1])), Hook).serve_forever()
 END
-PID[hook]=$!
+PID["hook"]=$!
 configure one "  forward_to: ['$(page_of two)/']" "  webhook: 'http://127.0.0.1:$hook_port/s3cret'"
 configure two "  forward_to: ['$(page_of one)']"
 

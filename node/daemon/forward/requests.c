@@ -106,25 +106,25 @@ enum fc_err fc_forward_send_due(const struct fc_forward_source *source,
 {
     struct fc_delivery *delivery = &destination->delivery;
     const struct fc_work_item *due[FC_DELIVERY_REQUESTS];
+    uint32_t count = 0;
     enum fc_err err = FC_OK;
     if (delivery->count > 0)
         return FC_OK;
+    for (size_t i = 0; i < work->count && count < FC_DELIVERY_REQUESTS; i++)
+        if (fc_destination_is_due(destination, &work->items[i], now_ms))
+            due[count++] = &work->items[i];
     delivery->webhook = destination->role == FC_DESTINATION_WEBHOOK;
     delivery->stop = &destination->stop;
-    for (size_t i = 0; i < work->count && delivery->count < FC_DELIVERY_REQUESTS; i++) {
-        const struct fc_work_item *item = &work->items[i];
-        if (err != FC_OK || !fc_destination_is_due(destination, item, now_ms))
-            continue;
-        struct fc_delivery_request *request = &delivery->requests[delivery->count];
-        due[delivery->count++] = item;
-        request->version = item->version;
+    delivery->count = count;
+    for (uint32_t i = 0; i < count && err == FC_OK; i++) {
+        delivery->requests[i].version = due[i]->version;
         if (!delivery->webhook)
-            err = build_record(source, destination->url, item, request);
+            err = build_record(source, destination->url, due[i], &delivery->requests[i]);
     }
-    if (delivery->webhook && delivery->count > 0) {
+    if (delivery->webhook && count > 0) {
         delivery->requests[0].url = strdup(destination->url);
         err = delivery->requests[0].url
-                  ? build_notice(source, work, due, delivery->count, &delivery->requests[0].body)
+                  ? build_notice(source, work, due, count, &delivery->requests[0].body)
                   : FC_E_NOMEM;
     }
     if (err == FC_OK && delivery->count > 0)
