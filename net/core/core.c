@@ -368,20 +368,20 @@ enum fc_err fc_core_step(struct fc_core *core, const struct fc_event *event,
     return core->err;
 }
 
-void fc_core_withhold(struct fc_core *core, bool withhold)
+void fc_core_withhold(struct fc_core *core, uint64_t accepted_ms)
 {
-    if (core->withholding && !withhold) {
+    if (accepted_ms < core->withheld_ms) {
         core->serve_due = true;
         core->deadline_us = 0;
     }
-    core->withholding = withhold;
+    core->withheld_ms = accepted_ms;
 }
 
 bool fc_core_has_current_peer(const struct fc_core *core)
 {
     for (uint32_t i = 0; i < core->session_count; i++) {
         const struct fc_session *session = core->sessions[i];
-        if (!session->unproven && !session->outdated && fc_cursor_is_synced(session))
+        if (fc_cursor_is_synced(session) && !session->unproven && !session->peer->outdated)
             return true;
     }
     return false;

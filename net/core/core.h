@@ -50,9 +50,10 @@ FC_MUST_USE enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const
 size_t fc_core_hub_count(const struct fc_core *core);
 void fc_core_hub_at(struct fc_core *core, size_t index, struct fc_named_hub *out);
 
-/* While `withhold` is set, peers get records and heads but no entries or contents: their requests
- * for feeds wait. For a store that may hold what has since been erased. Call it between steps. */
-void fc_core_withhold(struct fc_core *core, bool withhold);
+/* Withholds the feeds whose head was accepted up to `accepted_ms` (0: none): peers get their heads
+ * but no entries or contents, and requests for them wait. For a store that may hold what has since
+ * been erased. Call it between steps. */
+void fc_core_withhold(struct fc_core *core, uint64_t accepted_ms);
 /* Whether the node is in sync with a peer that has not asked for any withheld feed. A peer that has
  * is behind this node, and says nothing about what was erased since. */
 bool fc_core_has_current_peer(const struct fc_core *core);

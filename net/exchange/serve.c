@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "net/session/peer.h"
 #include "net/session/state.h"
 
 struct page {
@@ -83,12 +84,13 @@ static struct fc_served *served_new(struct fc_core *core, struct fc_session *ses
     return NULL;
 }
 
-static bool held_before(struct fc_core *core, const struct fc_session *session,
-                        const struct fc_hash *participant)
+/* A head dated ahead of the clock was accepted on the machine that made the backup. */
+static bool is_withheld(struct fc_core *core, const struct fc_hash *participant)
 {
     struct fc_feed feed;
-    return fc_replica_feed(core->config.replica, participant, &feed) == FC_OK &&
-           feed.accepted_ms + (core->now_us - session->opened_us) / 1000 < core->wall_ms;
+    return core->withheld_ms != 0 &&
+           fc_replica_feed(core->config.replica, participant, &feed) == FC_OK &&
+           (feed.accepted_ms <= core->withheld_ms || feed.accepted_ms > core->wall_ms);
 }
 
 static void begin(struct fc_core *core, struct fc_session *session, const struct fc_served *asked)
@@ -98,8 +100,8 @@ static void begin(struct fc_core *core, struct fc_session *session, const struct
         served = served_new(core, session);
     if (!served)
         return; /* more at once than any honest peer asks for */
-    if (core->withholding && held_before(core, session, &asked->participant))
-        session->outdated = true;
+    if (is_withheld(core, &asked->participant))
+        session->peer->outdated = true;
     *served = *asked;
     served->used = served->first = true;
     served->mode = served->since == 0 ? FC_MODE_WHOLE : FC_MODE_CHANGES;
@@ -262,7 +264,7 @@ static bool serve_round(struct fc_core *core, struct fc_session *session, size_t
     for (uint32_t j = session->served_next; session->served && j < FC_SERVED_MAX; j++) {
         struct fc_served *served = &session->served[j];
         if (session->state != FC_SESSION_OPEN || session->blocked || !served->used ||
-            served->credit == 0)
+            served->credit == 0 || is_withheld(core, &served->participant))
             continue;
         if (core->effects->bytes - start >= FC_SERVED_STEP_BYTES) {
             session->served_next = j;
@@ -282,7 +284,7 @@ static bool serve_round(struct fc_core *core, struct fc_session *session, size_t
 void fc_serve_run(struct fc_core *core)
 {
     size_t start = core->effects->bytes;
-    bool served_any = core->serve_due && !core->withholding;
+    bool served_any = core->serve_due;
     core->serve_due = false;
     while (served_any && core->err == FC_OK) {
         served_any = false;
@@ -306,9 +308,10 @@ void fc_serve_walk(struct fc_core *core, struct fc_session *session,
     struct fc_unpack at;
     uint32_t count = 0;
     bool has_ops;
-    enum fc_err err = core->withholding ? FC_E_MISSING
-                                        : fc_replica_head(core->config.replica, &walk->participant,
-                                                          &head, NULL, &has_ops);
+    enum fc_err err =
+        is_withheld(core, &walk->participant)
+            ? FC_E_MISSING
+            : fc_replica_head(core->config.replica, &walk->participant, &head, NULL, &has_ops);
     fc_wire_items(&at, &walk->prefixes);
     while (err == FC_OK && fc_wire_more_items(&at) && places.len < FC_BLOCK_BYTES) {
         struct fc_wire_place place;
@@ -351,7 +354,7 @@ void fc_serve_want(struct fc_core *core, struct fc_session *session,
         struct fc_content content;
         fc_wire_get_want(&at, &participant, &key_hash);
         fc_buf_clear(&frame);
-        enum fc_err err = core->withholding
+        enum fc_err err = is_withheld(core, &participant)
                               ? FC_E_MISSING
                               : fc_replica_content_frame(core->config.replica, &participant,
                                                          &key_hash, &frame, &content);

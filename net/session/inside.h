@@ -33,7 +33,7 @@ struct fc_core {
     struct fc_view *view;
     struct fc_named_hubs *named_hubs; /* NULL: none */
     struct fc_spread *spread;
-    bool withholding; /* see fc_core_withhold */
+    uint64_t withheld_ms; /* see fc_core_withhold */
 
     /* of the step under way */
     uint64_t now_us, wall_ms;

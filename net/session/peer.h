@@ -24,6 +24,7 @@ struct fc_peer {
     uint64_t cursor_epoch, cursor_index;
     uint32_t strikes;
     uint32_t syncs_lost;     /* sync requests that it did not answer in time */
+    bool outdated;           /* it asked for a withheld feed: see fc_core_withhold */
     uint64_t load_failed_us; /* when a catch-up from it last failed; 0: never */
     uint64_t avoid_until_us;
     uint32_t timeouts; /* of probes; the last was at timed_out_us */

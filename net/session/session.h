@@ -69,12 +69,11 @@ struct fc_session {
     fc_link link;
     struct fc_key key;
     bool inbound;
-    bool active;     /* the spread knows of it */
-    bool replaced;   /* it closes because another link with the peer stays */
-    bool leaving;    /* and that it will close */
-    bool unproven;   /* open, but not known to be a member: net/core/proof.h */
-    bool outdated;   /* while withholding: it asked for what this node held before the session */
-    bool first_sync; /* a bootstrap peer that this session has not been in sync with yet */
+    bool active;             /* the spread knows of it */
+    bool replaced;           /* it closes because another link with the peer stays */
+    bool leaving;            /* and that it will close */
+    bool unproven;           /* open, but not known to be a member: net/core/proof.h */
+    bool first_sync;         /* a bootstrap peer that this session has not been in sync with yet */
     struct fc_buf postponed; /* an unproven peer's last SYNC or COMPARE */
     enum fc_session_state state;
     struct fc_peer *peer;

@@ -169,6 +169,9 @@ static const char *membership_text(const struct fc_message_status *status,
     if (bootstrap->revoked) {
         return "revoked";
     }
+    if (status->health.restored && status->health.membership == FC_MEMBERSHIP_NONE) {
+        return "none until the restore is finished";
+    }
     bool unreachable = fc_status_bootstrap_print(fc_buf_span(&bootstrap->report));
     if (!fc_hash_is_zero(&status->operator_id)) {
         return NULL;

@@ -20,9 +20,10 @@ void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_servi
 {
     *watch = (struct fc_restore_watch){
         .service = service, .log = log, .pending = fc_restored_pending(service->home)};
-    fc_core_withhold(service->core, watch->pending);
-    if (watch->pending)
-        fc_log_say(log, FC_LOG_WARNING, "this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
+    if (!watch->pending)
+        return;
+    fc_core_withhold(service->core, fc_restored_time_ms(service->home));
+    fc_log_say(log, FC_LOG_WARNING, "this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
 }
 
 static bool has_lasted(uint64_t *since_us, bool holds, uint64_t now_us, uint64_t span_us)
@@ -47,7 +48,7 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
                     : fc_restored_pending(service->home))
         return;
     watch->pending = false;
-    fc_core_withhold(service->core, false);
+    fc_core_withhold(service->core, 0);
     fc_log_say(watch->log, FC_LOG_INFO, "%s: serving entries again",
                some || all ? "caught up after the restore" : "the operator accepted the restore");
 }

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "store/os/file.h"
@@ -61,4 +62,14 @@ bool fc_restored_accepted(const struct fc_home *home)
 bool fc_restored_pending(const struct fc_home *home)
 {
     return exists(home, pending, true);
+}
+
+uint64_t fc_restored_time_ms(const struct fc_home *home)
+{
+    struct stat about;
+    char *path = fc_home_path(home, pending);
+    bool known = path && stat(path, &about) == 0 && about.st_mtim.tv_sec > 0;
+    free(path);
+    return known ? (uint64_t)about.st_mtim.tv_sec * 1000 + (uint64_t)about.st_mtim.tv_nsec / 1000000
+                 : UINT64_MAX;
 }
