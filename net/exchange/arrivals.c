@@ -6,6 +6,7 @@
 #include "net/exchange/witness.h"
 #include "net/session/cursor.h"
 #include "store/base/list.h"
+#include "store/record/rule.h"
 
 struct fc_relayed {
     struct fc_hash participant;
@@ -68,6 +69,16 @@ static enum fc_err gather(void *ctx, const struct fc_arrival *arrival)
     return FC_OK;
 }
 
+static bool is_lift(const struct fc_core *core, const struct fc_arrival *arrival)
+{
+    struct fc_rule rule;
+    const struct fc_held *held =
+        arrival->type == FC_RECORD_TAKEDOWN
+            ? fc_ledger_find(fc_replica_ledger(core->config.replica), &arrival->hash)
+            : NULL;
+    return held && fc_rule_read(held->takedown.reason, &rule) && rule.kind == FC_RULE_LIFT;
+}
+
 /* `is_theirs`: it is the record from that peer, not another that arrived meanwhile. */
 static void tell(struct fc_core *core, const struct fc_source *from,
                  const struct fc_arrival *arrival, bool is_theirs)
@@ -84,6 +95,8 @@ static void tell(struct fc_core *core, const struct fc_source *from,
         observer->accepted(observer->ctx, key, arrival);
     if (arrival->type == FC_RECORD_REVOCATION || arrival->type == FC_RECORD_CERTIFICATE)
         fc_best_head_review(core, arrival);
+    if (is_lift(core, arrival))
+        core->want_due = true; /* a peer may still have the content */
     bool relayed = !from || arrival->type != FC_RECORD_HEAD || may_relay(core, &arrival->subject);
     if (!relayed)
         fc_core_limit(core, "relay-rate-limit", FC_RELAYED_PER_S);

@@ -19,7 +19,7 @@ found hub shop
 start shop
 put first
 fc hub charter rotate --name Second "${both[@]}" -o "$SCRATCH/next.fcr" >/dev/null
-fc hub takedown "Operator of shop" $key "${both[@]}" --submit -o "$SCRATCH/block.fcr" >/dev/null
+fc hub takedown "Operator of shop" $key "${both[@]}" --submit -o "$SCRATCH/block.fcr" &>/dev/null
 eventually 60 withheld shop
 put second
 withheld hub || fail "a new version is shown"
@@ -29,7 +29,7 @@ unset "PROGRAM[shop]"
 start shop
 eventually 60 withheld shop
 
-fc hub submit "$SCRATCH/next.fcr" --allow-lapse --quiet 2>/dev/null
+fc hub submit "$SCRATCH/next.fcr" --quiet 2>/dev/null
 blocked hub 0 || fail "a block outlived its charter"
 fc hub review "${both[@]}" --yes >/dev/null
 for node in hub shop; do eventually 60 blocked $node 1; done

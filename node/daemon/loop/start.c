@@ -21,6 +21,7 @@
 #include "node/state/home/keyfile.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/kv/lmdb/lmdb.h"
+#include "store/ledger/rules.h"
 #include "store/os/entropy.h"
 #include "store/rdf/contexts/snapshot.h"
 
@@ -61,6 +62,28 @@ static enum fc_err read_contexts(struct fc_daemon *d)
     return FC_OK;
 }
 
+/* An earlier release may have stored blocks, and the contents that they cover. */
+static enum fc_err apply_blocks(struct fc_replica *replica)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(replica);
+    bool any = false;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger) && !any; i++) {
+        struct fc_participant one;
+        fc_ledger_participant_at(ledger, i, &one);
+        any = fc_ledger_has_rules(ledger, &one.id);
+    }
+    enum fc_err err = any ? FC_E_MAP_FULL : FC_OK;
+    while (err == FC_E_MAP_FULL) {
+        err = fc_replica_begin(replica);
+        if (err == FC_OK)
+            err = fc_replica_settle(replica);
+        if (err == FC_OK)
+            err = fc_replica_commit(replica);
+        fc_replica_abort(replica);
+    }
+    return err;
+}
+
 static enum fc_err open_replica(struct fc_daemon *d)
 {
     char *path = fc_home_path(&d->cli->home, "store");
@@ -83,6 +106,11 @@ static enum fc_err open_replica(struct fc_daemon *d)
     }
     if (err == FC_OK) {
         err = fc_replica_open(&config, &d->replica);
+    }
+    enum fc_err applied = err == FC_OK ? apply_blocks(d->replica) : FC_OK;
+    if (applied != FC_OK) { /* a node with a full disk still answers queries */
+        fc_cli_warn(d->cli, "cannot check the store against the blocked keys: %s",
+                    fc_err_text(applied));
     }
     if (err == FC_E_MISSING) {
         fc_cli_warn(d->cli,
