@@ -4,11 +4,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/general/cmd_backup.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/recovery/address.h"
 #include "node/cmd/recovery/announce.h"
 #include "node/cmd/recovery/catch_up.h"
+#include "node/cmd/recovery/cmd_backup.h"
 #include "node/cmd/recovery/inventory.h"
 #include "node/cmd/recovery/members.h"
 #include "node/cmd/recovery/takeover.h"

@@ -1,5 +1,5 @@
 /* `backup` and `restore`. Keys and counters are in neither: a restored node never forks itself. */
-#include "node/cmd/general/cmd_backup.h"
+#include "node/cmd/recovery/cmd_backup.h"
 
 #include <dirent.h>
 #include <errno.h>
