@@ -70,7 +70,7 @@ enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotati
         bool silent = !item->named && is_replaced(review, guard->ledger, item, &draft);
         status = silent ? FC_EXIT_REFUSED : check_item(cli, &with_pending, item, &draft);
         if (status == FC_EXIT_REFUSED) {
-            *refused = *refused || item->named || (signing && !silent);
+            *refused = *refused || item->named || item->chosen || (signing && !silent);
             fc_review_remove(review, i);
             status = FC_EXIT_OK;
         }
@@ -99,7 +99,7 @@ enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotatio
                                      const struct fc_signing *signing, struct fc_review *review,
                                      bool *refused)
 {
-    enum fc_exit status = fc_review_check_charters(cli, guard, true, review, refused);
+    enum fc_exit status = fc_review_check_charters(cli, guard, false, review, refused);
     bool completed = false;
     for (size_t i = 0; i < review->count; i++)
         completed =

@@ -7,8 +7,8 @@
 #include "node/cmd/quorum/rotation_guard.h"
 
 /* Removes the drafts that are rivals, or that omit decisions in force or complete in this review.
- * It is a refusal only if the governor named the draft's file or is `signing`. Other drafts leave
- * silently if they have been replaced. */
+ * It is a refusal only if the governor named the draft's file, chose it, or is `signing` all items.
+ * Other drafts leave silently if they have been replaced. */
 enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                       bool signing, struct fc_review *review, bool *refused);
 /* Signs the chosen charters. Call it after the other items were signed. */
