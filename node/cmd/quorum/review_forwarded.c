@@ -1,7 +1,6 @@
 #include "node/cmd/quorum/review_forwarded.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "node/state/pending/hash_folder.h"
 
@@ -59,10 +58,7 @@ void fc_review_keep_one_certificate(struct fc_review *review)
         bool superseded = false;
         for (size_t j = 0; j < review->count && !superseded; j++)
             superseded = supersedes(&review->items[j], item);
-        if (!superseded)
-            continue;
-        fc_buf_finish(&item->before);
-        fc_buf_finish(&item->record);
-        memmove(item, item + 1, (--review->count - i) * sizeof *item);
+        if (superseded)
+            fc_review_remove(review, i);
     }
 }
