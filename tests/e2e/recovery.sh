@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Shared by the tests of `restore` and `takeover`; source it after lib.sh.
 # page NODE: the URL of its HTTP server
 page() { echo "http://$(sed -n "s/^  listen: '\(.*\)'.*/\1/p" "$SCRATCH/$1/fedcat.yaml")"; }

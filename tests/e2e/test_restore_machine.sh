@@ -3,7 +3,8 @@
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/recovery.sh"
 
-[ -z "${RELEASED:-}" ] || PROGRAM[hub]=$RELEASED # such as a released build
+# shellcheck disable=SC2034 # lib.sh reads it
+PROGRAM["hub"]=${RELEASED:-$FEDCAT}
 found hub a
 start a
 host_tenant a

@@ -3,7 +3,8 @@
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/recovery.sh"
 
-[ -z "${RELEASED:-}" ] || PROGRAM[hub]=$RELEASED # such as a released build
+# shellcheck disable=SC2034 # lib.sh reads it
+PROGRAM["hub"]=${RELEASED:-$FEDCAT}
 found hub main
 start main
 host_tenant main
@@ -17,6 +18,11 @@ eventually 60 knows hub "$(node_key standby)"
 eventually 60 same_digest hub main
 stop main
 put main lost # signed while no peer listens
+
+# What interrupted attempts leave: a key without a counter, and a counter without a key.
+fc standby key new feed operator-next-2 >/dev/null
+fc standby key new feed tenant.example-next-2 >/dev/null
+rm "$SCRATCH"/standby/keys/feed-{operator-next-2.key.count*,tenant.example-next-2.key}
 
 # The standby has never run, so it has to catch up first.
 fc standby takeover --recovery "$SCRATCH/safe-main" --json >"$SCRATCH/out"

@@ -5,10 +5,13 @@
 #include <unistd.h>
 
 #include "node/cmd/setup/new_node.h"
+#include "node/state/home/counter.h"
 #include "store/ledger/restart.h"
 #include "store/os/file.h"
 
 enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/protocol.md, 11.5.3 */
+
+static const char *const key_parts[] = {"", ".count0", ".count1"};
 
 /* A recovery made from an old backup extends an old certificate and so displaces later renewals
  * (docs/protocol.md, 11.5.5). Extending the newest one puts that back in force. */
@@ -75,23 +78,51 @@ static void next_name(const char *name, uint16_t incarnation, char out[FC_HOME_N
     (void)snprintf(out, FC_HOME_NAME_BYTES_MAX, "%.40s-next-%u", name, incarnation);
 }
 
+/* An interruption can leave a key without its counter, or the reverse. Neither can ever sign. */
+static enum fc_err discard_incomplete(const char *path)
+{
+    struct fc_keyfile key;
+    struct fc_counter *counter = NULL;
+    enum fc_err err = fc_keyfile_read(path, &key);
+    if (err == FC_OK)
+        err = fc_counter_open(path, &key.public_key, &counter);
+    fc_counter_close(counter);
+    if (err != FC_E_MISSING && err != FC_E_COUNTER)
+        return err;
+    for (size_t i = 0; i < sizeof key_parts / sizeof key_parts[0]; i++) {
+        char *part = NULL;
+        if (asprintf(&part, "%s%s", path, key_parts[i]) < 0)
+            return FC_E_NOMEM;
+        bool gone = unlink(part) == 0 || errno == ENOENT;
+        free(part);
+        if (!gone)
+            return FC_E_IO;
+    }
+    return FC_OK;
+}
+
 enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16_t incarnation,
                                     bool sealed, struct fc_key *key)
 {
     char next[FC_HOME_NAME_BYTES_MAX];
     next_name(name, incarnation, next);
+    char *path = NULL;
     enum fc_err err = fc_home_create(&cli->home);
+    if (err == FC_OK)
+        err = fc_home_key_path(&cli->home, "feed", next, &path);
+    if (err == FC_OK)
+        err = discard_incomplete(path);
+    free(path);
     return err == FC_OK ? fc_new_node_key(cli, FC_KEY_FEED, next, sealed, key)
-                        : fc_cli_fail(cli, err, "%s", cli->home.path);
+                        : fc_cli_fail(cli, err, "feed key %s", next);
 }
 
 static enum fc_err rename_key(const char *from, const char *to)
 {
-    static const char *const parts[] = {"", ".count0", ".count1"};
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+    for (size_t i = 0; i < sizeof key_parts / sizeof key_parts[0]; i++) {
         char *old_path = NULL, *new_path = NULL;
-        bool made = asprintf(&old_path, "%s%s", from, parts[i]) >= 0 &&
-                    asprintf(&new_path, "%s%s", to, parts[i]) >= 0;
+        bool made = asprintf(&old_path, "%s%s", from, key_parts[i]) >= 0 &&
+                    asprintf(&new_path, "%s%s", to, key_parts[i]) >= 0;
         int failed = made ? rename(old_path, new_path) : -1;
         free(old_path);
         free(new_path);
