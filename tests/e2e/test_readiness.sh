@@ -71,7 +71,12 @@ unready removed revoked
 kill -STOP "${PID[removed]}"
 timeout 120 "$FEDCAT" status --home "$SCRATCH/removed" >/dev/null 2>"$SCRATCH/frozen.err" &
 probe=$!
-trap 'status=$?; kill -CONT "${PID[removed]}"; (exit $status) && finish || finish' EXIT
+thaw() { # keeps the test's exit status for finish
+    local result=$?
+    kill -CONT "${PID[removed]}"
+    return $result
+}
+trap 'thaw && finish || finish' EXIT
 
 # A certificate that the next charter does not carry over.
 fc one charter rotate --name Next --key "$SCRATCH/alice.key" --key "$SCRATCH/bruno.key" \

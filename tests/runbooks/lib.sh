@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Runs the command blocks of a runbook, in order, on the machines of a test federation. A machine
 # is a home and a working directory. A test fails if it leaves a block of its runbook out.
 # shellcheck source=tests/e2e/lib.sh
