@@ -9,6 +9,7 @@
 #include "net/core/ping.h"
 #include "net/core/probe.h"
 #include "net/core/proof.h"
+#include "net/core/refusals.h"
 #include "net/exchange/arrivals.h"
 #include "net/exchange/catchup.h"
 #include "net/exchange/compare.h"
@@ -216,6 +217,8 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
         if (peer && !peer->session) {
             fc_listed_note(core, &event->key,
                            event->refused ? FC_BOOTSTRAP_NOT_ADMITTED : FC_BOOTSTRAP_UNREACHABLE);
+            if (event->refused)
+                fc_refusals_add(core, &event->key);
             fc_peer_dial_later(core, peer);
             core->view_ops->on_unreachable(core->view, &event->key, core->now_us);
         }

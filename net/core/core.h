@@ -95,6 +95,7 @@ struct fc_core_status {
     uint32_t open, dialling;
     uint32_t in_sync_with; /* open peers this node is in sync with */
     uint64_t synced_ms;    /* last moment in sync with anyone */
+    uint32_t refusing;     /* members that have refused this node since one last accepted it */
     uint32_t loading;      /* feeds being caught up */
     uint64_t contents_wanted;
     uint64_t deltas_in, deltas_duplicate, deltas_refused;

@@ -2,6 +2,7 @@
 
 #include "net/core/core.h"
 #include "net/core/probe.h"
+#include "net/core/refusals.h"
 #include "net/exchange/accept.h"
 #include "net/exchange/sync.h"
 #include "net/session/listed.h"
@@ -206,6 +207,7 @@ static void open_session(struct fc_core *core, struct fc_session *session)
     session->first_sync = fc_listed_find(core, &session->key) != NULL;
     fc_sync_open(core, session);
     if (member) {
+        core->refusing_count = 0;
         fc_greet_member(core, session);
         return;
     }
@@ -288,6 +290,8 @@ void fc_greet_goodbye(struct fc_core *core, struct fc_session *session,
     else if (!duplicate && session->peer)
         session->peer->attempts += 2; /* it meant it: come back later rather than sooner */
     fc_listed_peer_closed(core, &session->key, (enum fc_goodbye)goodbye->code);
+    if (goodbye->code == FC_GOODBYE_MEMBER)
+        fc_refusals_add(core, &session->key);
     session->replaced = duplicate;
     fc_effects_close(core->effects, session->link);
     fc_session_lost(core, session);

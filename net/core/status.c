@@ -87,6 +87,7 @@ bool fc_core_audit_now(struct fc_core *core, const struct fc_key *peer)
 void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
 {
     *out = (struct fc_core_status){.synced_ms = core->synced_ms,
+                                   .refusing = core->refusing_count,
                                    .deltas_in = core->deltas_in,
                                    .deltas_duplicate = core->deltas_duplicate,
                                    .deltas_refused = core->deltas_refused,

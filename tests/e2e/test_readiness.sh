@@ -55,9 +55,23 @@ for node in one removed frozen spare; do ready $node "in sync"; done
 
 put frozen early
 eventually 60 same_digest one removed frozen spare
+stop removed
+stop frozen
 fc one revoke "Operator of removed" --remove --reason fraud "${governors[@]}" -o "$SCRATCH/1.fcr" >/dev/null
-fc removed submit "$SCRATCH/1.fcr" --quiet >/dev/null
 fc one revoke "Operator of frozen" --freeze --reason theft "${governors[@]}" -o "$SCRATCH/2.fcr" >/dev/null
+# Neither has heard of it, so they still accept each other.
+revoked_at_spare() { fc spare participants --json | jq -se 'map(select(.revoked)) | length == 2'; }
+eventually 60 revoked_at_spare
+start removed
+start frozen
+excluded() { fc "$1" status --json | jq -e '.peers_open == 1 and .sync == "not a member"'; }
+for node in removed frozen; do
+    eventually 90 excluded $node
+    eventually 60 readyz $node "refused by peers" 503
+    eventually 60 metric $node fedcat_refused_by_peers 1
+done
+ready one "in sync"
+fc removed submit "$SCRATCH/1.fcr" --quiet >/dev/null
 fc frozen submit "$SCRATCH/2.fcr" --quiet >/dev/null
 for node in removed frozen; do
     unready $node revoked

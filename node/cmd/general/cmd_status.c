@@ -192,7 +192,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     printf("%s%s%s", strcmp(word, "in sync") == 0 ? fc_cli_green(cli) : fc_cli_bold(cli), word,
            fc_cli_plain(cli));
     if (status->running && status->core.open > 0 &&
-        status->health.membership == FC_MEMBERSHIP_MEMBER) {
+        status->health.membership == FC_MEMBERSHIP_MEMBER && !fc_show_refused(status)) {
         printf(" with %u of %u peers", status->core.in_sync_with, status->core.open);
         if (status->core.synced_ms) {
             printf(", last %s ago",
@@ -207,6 +207,10 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     printf("\n");
     if (status->health.restored)
         puts("restore     this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
+    if (fc_show_refused(status))
+        printf("refused     peers do not accept this node: its operator was revoked, the node was "
+               "dropped, or\n"
+               "            they lack its certificate; ask the governors\n");
     clock_text(status);
     troubles_text(status);
     const char *no_operator = membership_text(status, bootstrap);

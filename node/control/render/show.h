@@ -35,6 +35,9 @@ void fc_show_head_json(struct fc_json *json, const char *key, const struct fc_re
 
 /* The answer to "in sync?": "in sync", "catching up", "no peers", "not a member", "not running". */
 const char *fc_show_sync(const struct fc_message_status *status);
+/* Whether the node takes itself for a member, but at least half of the members it reaches do not.
+ */
+bool fc_show_refused(const struct fc_message_status *status);
 /* Why the node should not get requests, in a few words; NULL if it is ready. A node that loses its
  * peers stays ready, but one that has not been in sync since it started is not. */
 const char *fc_show_unready(const struct fc_message_status *status);

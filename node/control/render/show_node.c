@@ -1,13 +1,20 @@
 /* How a node and its peers look. */
 #include "node/control/render/show.h"
 
+/* Revoked nodes may still be connected to each other, so a few peers prove nothing. */
+bool fc_show_refused(const struct fc_message_status *status)
+{
+    return status->health.membership == FC_MEMBERSHIP_MEMBER && status->core.refusing > 0 &&
+           status->core.refusing >= status->core.open;
+}
+
 /* The answer to "in sync?": yes, no, alone, or stopped. */
 const char *fc_show_sync(const struct fc_message_status *status)
 {
     if (!status->running) {
         return "not running";
     }
-    if (status->health.membership == FC_MEMBERSHIP_REVOKED ||
+    if (status->health.membership == FC_MEMBERSHIP_REVOKED || fc_show_refused(status) ||
         (status->health.membership == FC_MEMBERSHIP_NONE && status->core.open > 0)) {
         return "not a member";
     }
@@ -44,6 +51,8 @@ const char *fc_show_unready(const struct fc_message_status *status)
         return "restored, not caught up";
     if (status->health.membership == FC_MEMBERSHIP_NONE)
         return "not admitted";
+    if (fc_show_refused(status))
+        return "refused by peers";
     if (core->loading > 0 || (core->open > 0 && core->in_sync_with == 0))
         return "catching up";
     if (core->open == 0 && core->synced_ms == 0 && status->health.expects_peers)

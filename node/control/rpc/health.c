@@ -1,11 +1,13 @@
 #include "node/control/rpc/health.h"
 
 #include "node/control/rpc/call.h"
+#include "node/control/rpc/snapshot.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/home/lapsed.h"
 #include "node/state/home/restored.h"
 #include "node/state/home/revocation.h"
 
+/* The event loop asks at every turn, so this must stay cheap. */
 struct fc_health fc_health_of(const struct fc_service *service)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
@@ -15,31 +17,43 @@ struct fc_health fc_health_of(const struct fc_service *service)
         health.membership = fc_revocation_of_node(ledger, &service->node_key)
                                 ? FC_MEMBERSHIP_REVOKED
                                 : FC_MEMBERSHIP_NONE;
-    health.lapsed = fc_lapsed_count(service->home, ledger);
     return health;
+}
+
+static uint32_t count_refusing(const struct fc_service *service)
+{
+    struct fc_core_status core = {0};
+    if (service->snapshot)
+        core = service->snapshot->core;
+    else if (service->core)
+        fc_core_get_status(service->core, &core);
+    return core.refusing;
 }
 
 enum fc_err fc_service_health(struct fc_call *call)
 {
     struct fc_health health = fc_health_of(call->service);
     const struct fc_home *home = call->service->home;
-    fc_pack_array(&call->body, 5);
+    fc_pack_array(&call->body, 6);
     fc_pack_uint(&call->body, health.membership);
     fc_pack_uint(&call->body, health.expects_peers && !(home && fc_restored_accepted(home)));
     fc_pack_uint(&call->body, home && fc_restored_pending(home));
-    fc_pack_uint(&call->body, health.lapsed);
+    fc_pack_uint(&call->body, fc_lapsed_count(home, fc_replica_ledger(call->replica)));
+    fc_pack_uint(&call->body, count_refusing(call->service));
     return fc_service_status(call);
 }
 
 void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out)
 {
     struct fc_health health = {0};
-    fc_unpack_array(in, 5, 5);
+    fc_unpack_array(in, 6, 6);
     health.membership = (enum fc_membership)fc_unpack_uint(in, FC_MEMBERSHIP_REVOKED);
     health.expects_peers = fc_unpack_uint(in, 1) == 1;
     health.restored = fc_unpack_uint(in, 1) == 1;
     health.lapsed = fc_unpack_uint(in, UINT64_MAX);
+    uint32_t refusing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
     fc_message_get_status(in, out);
+    out->core.refusing = refusing;
     out->health = health;
     /* The daemon remembers the operator that it once had. */
     if (health.membership == FC_MEMBERSHIP_NONE)

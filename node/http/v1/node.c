@@ -188,6 +188,9 @@ static void network_metrics(struct fc_buf *out, const struct fc_message_status *
            status->health.restored);
     metric(out, "fedcat_operator_revoked", "gauge", "1 while this node's operator is revoked.",
            status->health.membership == FC_MEMBERSHIP_REVOKED);
+    metric(out, "fedcat_refused_by_peers", "gauge",
+           "1 while peers refuse this node's certificate, usually because it was revoked.",
+           fc_show_refused(status));
     metric(out, "fedcat_open_peers", "gauge", "Peers with an open session.", core->open);
     metric(out, "fedcat_dialling_peers", "gauge", "Peers being dialled.", core->dialling);
     metric(out, "fedcat_in_sync_peers", "gauge",

@@ -82,7 +82,7 @@ groups:
           description: "It may be overloaded, or its disk may be failing: journalctl --unit fedcat"
           runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcaterrors
       - alert: FedcatNotReady
-        expr: fedcat_ready == 0 unless (fedcat_operator_revoked == 1 or fedcat_restored_catching_up == 1)
+        expr: fedcat_ready == 0 unless (fedcat_operator_revoked == 1 or fedcat_refused_by_peers == 1 or fedcat_restored_catching_up == 1)
         for: 1h
         labels: {severity: warning}
         annotations:
@@ -90,11 +90,12 @@ groups:
           description: "It is not admitted, has reached no peer, or is still catching up: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatnotready
       - alert: FedcatOperatorRevoked
-        expr: fedcat_operator_revoked == 1
+        expr: fedcat_operator_revoked == 1 or fedcat_refused_by_peers == 1
+        for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "The governors have revoked the operator of {{ $labels.instance }}"
-          description: "Peers refuse the node, so its catalogue is no longer updated: fedcat status"
+          summary: "The operator of {{ $labels.instance }} is revoked, or peers refuse its certificate"
+          description: "Its catalogue is no longer updated: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatoperatorrevoked
       - alert: FedcatCertificateEnding
         expr: fedcat_ending_certificates > 0

@@ -1,0 +1,15 @@
+#include "net/core/refusals.h"
+
+#include "net/session/inside.h"
+
+void fc_refusals_add(struct fc_core *core, const struct fc_key *key)
+{
+    struct fc_node node;
+    if (core->refusing_count == sizeof core->refusing / sizeof core->refusing[0] ||
+        fc_ledger_node(fc_replica_ledger(core->config.replica), key, &node) != FC_OK)
+        return;
+    for (uint32_t i = 0; i < core->refusing_count; i++)
+        if (fc_key_eq(&core->refusing[i], key))
+            return;
+    core->refusing[core->refusing_count++] = *key;
+}
