@@ -223,9 +223,10 @@ static void notify(struct fc_daemon *d, uint64_t now_us)
     if (now_us >= d->notify_us) {
         d->notify_us = now_us + 5000000;
         fc_core_get_status(d->core, &status);
+        struct fc_message_status all = {.core = status, .health = fc_health_of(&d->service)};
         if (d->service.store_fault != FC_OK) {
             fc_notify("STATUS=cannot write to the store: %s", fc_err_text(d->service.store_fault));
-        } else if (fc_health_of(&d->service).membership != FC_MEMBERSHIP_MEMBER) {
+        } else if (all.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&all)) {
             fc_notify("STATUS=not a member of the federation: see fedcat status");
         } else {
             fc_notify("STATUS=in sync with %u of %u peers, fetching %u feeds", status.in_sync_with,
