@@ -166,16 +166,12 @@ static enum fc_err see(struct walk *walk, size_t index, bool anew)
 
 /* -- the whole crawl --------------------------------------------------------------------------- */
 
-/* Keeps the previous state of a document that is currently unavailable. If erasure has removed
- * that state, the catalogue is partial: otherwise the document would be taken for deleted. */
+/* Keeps the previous state of a document that is currently unavailable, unless it was erased. */
 static enum fc_err leave_as_it_was(struct walk *walk, struct fc_crawl_page *page)
 {
     const struct fc_crawl_page *before = fc_page_list_find(&walk->before, page->url);
     page->lost = !before || !fc_page_file_is(walk->setup->folder, before->file);
     page->erased = page->lost && before && (before->file > 0 || before->erased);
-    if (page->erased && !walk->visit->missing[0])
-        snprintf(walk->visit->missing, sizeof walk->visit->missing, "%.160s: %.120s", page->url,
-                 walk->fault);
     return page->lost ? FC_OK : take_before(walk, page, before);
 }
 
@@ -203,6 +199,31 @@ static enum fc_err go_on_without(struct walk *walk, size_t index, enum fc_err er
     return FC_OK;
 }
 
+/* Whether another version of the document was fetched from the same URL. */
+static bool is_superseded(const struct fc_crawl *visit, const char *url)
+{
+    size_t len = strcspn(url, "#");
+    for (size_t i = 0; i < visit->count; i++)
+        if (!visit->pages[i].lost && strncmp(visit->pages[i].url, url, len) == 0 &&
+            strcspn(visit->pages[i].url, "#") == len)
+            return true;
+    return false;
+}
+
+/* An unavailable document whose stored copy was erased makes the catalogue partial: otherwise it
+ * would be taken for deleted. */
+static void note_erased(struct fc_crawl *visit)
+{
+    for (size_t i = 0; i < visit->count; i++) {
+        struct fc_crawl_page *page = &visit->pages[i];
+        page->erased = page->erased && !is_superseded(visit, page->url);
+        if (page->erased && !visit->missing[0])
+            snprintf(visit->missing, sizeof visit->missing,
+                     "%.160s: it is unavailable or has changed, and its stored copy was erased",
+                     page->url);
+    }
+}
+
 static enum fc_err see_all(struct walk *walk)
 {
     struct fc_crawl *visit = walk->visit;
@@ -215,6 +236,7 @@ static enum fc_err see_all(struct walk *walk)
     for (size_t i = 0; i < visit->count && err == FC_OK && changed; i++)
         if (visit->pages[i].file == 0 && !visit->pages[i].lost)
             err = go_on_without(walk, i, see(walk, i, true));
+    note_erased(visit);
     visit->unchanged = err == FC_OK && !changed;
     return err;
 }
