@@ -71,6 +71,13 @@ for file in "$source"/{pages/1,pages/2.aB3dEf,report.json.aB3dEf} "$expired"{,.a
 done
 touch -d '31 days ago' "$SCRATCH/two/to-sign.fcr.backup"
 
+# a backup has no removed text, although the store still does
+has_trace two Erasemann '\<store/'
+fc two backup "$SCRATCH/fresh" 2>/dev/null
+clean fresh Erasemann
+clean fresh Courtmann
+has_trace fresh Keepmann data.mdb
+
 has_trace one Erasemann 'retired-1.count'
 has_trace one Courtmann 'operator.key.count'
 has_trace two Erasemann 'store\.[0-9]'
@@ -95,6 +102,20 @@ FEDCAT=${RELEASED:-$FEDCAT} publish one after Aftermann
 fc one delete https://offers.example/after >/dev/null
 fc one erase >/dev/null
 clean one Aftermann
+
+# an earlier release reads a rewritten store, and restores a rewritten backup
+earlier() { # NODE ARGUMENT...
+    FEDCAT=${RELEASED:-$FEDCAT} fc "$@"
+}
+mkdir "$SCRATCH/rewritten"
+cp -a "$SCRATCH/one/keys" "$SCRATCH/rewritten"
+earlier rewritten restore "$SCRATCH/fresh" >/dev/null 2>&1 || fail "the backup was refused"
+rm -f "$SCRATCH/rewritten/restored"
+for node in one rewritten; do
+    fc $node search Keepmann | grep Keepmann >/dev/null || fail "$node: the index lost a word"
+    earlier $node verify >/dev/null || fail "$node: the rewritten store does not verify"
+    earlier $node get https://offers.example/kept | cmp - "$SCRATCH/docs/kept.json"
+done
 
 # a counter keeps a version that the store lacks, and so does a set-aside store
 fc one backup "$SCRATCH/older" 2>/dev/null

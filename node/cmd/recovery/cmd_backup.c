@@ -14,12 +14,14 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/os/clock.h"
+#include "node/os/directory.h"
 #include "node/state/erasure/set_aside.h"
 #include "node/state/home/restored.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
 #include "store/os/file.h"
 #include "store/os/path.h"
+#include "store/scrub/scrub.h"
 
 static const char *const plain_files[] = {"fedcat.yaml", "bootstrap.json"};
 enum { PLAIN_FILES = 2, PLAIN_BYTES_MAX = 4 * 1024 * 1024 };
@@ -55,6 +57,37 @@ static enum fc_exit refuse_place(struct fc_cli *cli, int error, const char *path
     return fc_cli_fail(cli, fc_file_error(error), "cannot create the directory %s", path);
 }
 
+static enum fc_err open_copy(const char *path, struct fc_replica **replica)
+{
+    struct fc_kv_lmdb_config kv_config = {.path = path};
+    struct fc_replica_config config = {.verifier = fc_verifier_plain(), .index = true};
+    enum fc_err err = fc_entropy_fill(config.seed, sizeof config.seed);
+    if (err == FC_OK) {
+        err = fc_kv_lmdb_open(&kv_config, &config.kv);
+    }
+    return err == FC_OK ? fc_replica_open(&config, replica) : err;
+}
+
+/* The copy has all text that was removed since the node's last erasure pass. Scrubbing the copy,
+ * rather than the node's store first, also covers what is removed in between. */
+static enum fc_err scrub_copy(struct fc_cli *cli, const char *path)
+{
+    struct fc_replica *replica = NULL;
+    enum fc_err err = open_copy(path, &replica);
+    if (err == FC_OK && fc_scrub_needed(replica)) {
+        err = fc_scrub_run(replica);
+    }
+    fc_replica_close(replica);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "no backup was made: cannot erase deleted text from %s: %s", path,
+                    fc_scrub_error_text(err));
+        if (fc_directory_remove(path) != FC_OK) {
+            fc_cli_warn(cli, "%s still holds deleted text; delete it", path);
+        }
+    }
+    return err;
+}
+
 static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *input)
 {
     const char *path = ((const struct input *)input)->path;
@@ -69,6 +102,9 @@ static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *i
             fc_client_fail(cli, client, err,
                            err == FC_E_CLOSED ? "the node stopped before the backup was complete"
                                               : "cannot back up the store");
+    } else {
+        err = scrub_copy(cli, store);
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
     }
     for (size_t i = 0; i < PLAIN_FILES && err == FC_OK; i++) {
         err = copy_plain(cli->home.path, full, plain_files[i], false);
@@ -179,16 +215,8 @@ static void remove_directory(const char *path)
  * remember of the old log is not true of this one. */
 static enum fc_err renew(const char *path, struct fc_digest *digest)
 {
-    struct fc_kv_lmdb_config kv_config = {.path = path};
-    struct fc_replica_config config = {.verifier = fc_verifier_plain(), .index = true};
     struct fc_replica *replica = NULL;
-    enum fc_err err = fc_entropy_fill(config.seed, sizeof config.seed);
-    if (err == FC_OK) {
-        err = fc_kv_lmdb_open(&kv_config, &config.kv);
-    }
-    if (err == FC_OK) {
-        err = fc_replica_open(&config, &replica);
-    }
+    enum fc_err err = open_copy(path, &replica);
     if (err == FC_OK) {
         err = fc_kv_check(fc_replica_kv(replica));
     }
