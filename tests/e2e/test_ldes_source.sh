@@ -37,6 +37,8 @@ same() {
 }
 eventually 60 same
 [ "$(entries "$SCRATCH/there" | wc -l)" = 120 ] || fail "$(entries "$SCRATCH/there" | wc -l) entries"
+fc there erase >/dev/null
+[ -d "$SCRATCH/there/sources/here/pages" ] || fail "erasure deleted the pages of a quiet source"
 
 # what changes and goes there does so here
 write 117 Table | sed 's/Table 7"/Another"/' >"$all/fewer.ttl"
@@ -46,4 +48,6 @@ eventually 60 told 120
 fc there source run here >"$all/out" 2>&1 || fail "$(cat "$all/out")"
 grep -q '0 new, 1 changed, 116 unchanged, 3 deleted' "$all/out" || fail "$(cat "$all/out")"
 same || fail "other entries"
+fc there erase >/dev/null
+[ ! -e "$SCRATCH/there/sources/here/pages" ] || fail "erasure left pages with deleted entries"
 SCRATCH=$all

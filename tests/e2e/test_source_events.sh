@@ -67,11 +67,30 @@ fc solo get "$U/docs/7" | cmp - "$S/docs/7" || fail "a credential is not what wa
 [ "$(fc solo get https://y.example/jwt)" = "$jwt" ] || fail "a JWT is not what was signed"
 says '0 new, 0 changed, 31 unchanged, 0 deleted' fc solo source run gx
 
+# erasure deletes the pages only when one of the source's own entries was removed
+pages_are() { # kept|erased: by a pass
+    local result=erased
+    fc solo erase >/dev/null
+    [ ! -d "$SCRATCH/solo/sources/gx/pages" ] || result=kept
+    [ $result = "$1" ] || fail "line ${BASH_LINENO[0]}: the pages were $result"
+}
+document own
+fc solo publish "$S/docs/own" >/dev/null 2>&1
+fc solo delete "$U/docs/own" >/dev/null
+pages_are kept
+fc solo delete "$U/docs/7" >/dev/null
+pages_are erased
+says '1 new, 0 changed, 30 unchanged' fc solo source run gx
+pages_are kept
+
 # one is renewed: what was said of it before holds no longer, and is nobody's fault
 document 5 renewed
 point e-renewed 5
 says '0 new, 1 changed, 30 unchanged, 0 deleted' fc solo source run gx
 is good || fail "$(fc solo source list)"
+pages_are erased
+says '0 new, 0 changed, 31 unchanged' fc solo source run gx
+pages_are kept
 
 # withdrawn: at its address, by the service; what cannot be had for now stays
 rm "$S/docs/1"
@@ -85,6 +104,19 @@ for _ in first second; do # also when erasure has removed the stored copy
     fc solo get "$U/docs/2" >/dev/null || fail "erasure made a harvest delete an entry"
 done
 rm "$S/docs/2.status"
+
+# every harvest brings taken-down text back, so every pass erases it
+says '29 unchanged' fc solo source run gx
+pages_are kept
+fc solo takedown "Operator of solo" "$U/docs/9" --reason "court order" --key "$SCRATCH/alice.key" \
+    --key "$SCRATCH/bruno.key" --out "$SCRATCH/down.fcr" >/dev/null 2>&1
+fc solo submit "$SCRATCH/down.fcr" >/dev/null 2>&1
+for _ in first second; do
+    grep -rq 'Offer 9 ' "$SCRATCH/solo/sources/gx" || fail "the test stored no taken-down text"
+    pages_are erased
+    ! grep -rq 'Offer 9 ' "$SCRATCH/solo" || fail "taken-down text is still on the disk"
+    says '28 unchanged' fc solo source run gx
+done
 
 # a service that has lost its memory deletes nothing
 echo '[]' >"$S/events.json"

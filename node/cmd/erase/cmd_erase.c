@@ -183,7 +183,8 @@ const struct fc_command fc_command_erase = {
     .family = "catalogue",
     .summary = "Erase deleted and taken-down text from the node's files now",
     .help = "Erases it from the database, the search index, the journal and the signing counters, "
-            "and deletes set-aside stores, harvested pages, the details of harvest reports, "
+            "and deletes set-aside stores, harvested pages that may hold such text, the details of "
+            "harvest reports, "
             "expired applications and temporary files. Current entries are not affected, and the "
             "node may be running. Returns when it is done; anything that could not be erased is "
             "listed, with exit status 3. A running node does this by itself, so that nothing stays "

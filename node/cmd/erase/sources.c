@@ -1,14 +1,17 @@
 /* Erases what harvests keep of other catalogues' text: downloaded pages, and the values quoted in
- * reports. Which page holds which entry is not recorded, so all pages go; the next harvest
- * downloads those that it needs. */
+ * reports. Which page holds which entry is not recorded, so all pages of a source go if they may
+ * hold removed text; its next harvest downloads those that it needs. */
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <unistd.h>
 
 #include "node/cmd/erase/pass.h"
+#include "node/ingest/harvest/removed_text.h"
 #include "node/os/clock.h"
 #include "node/os/directory.h"
 #include "node/state/sources/source.h"
@@ -46,8 +49,8 @@ static bool is_empty(const struct fc_home *home, const char *folder)
 
 static bool is_harvest_draft(const char *name)
 {
-    static const char *const written[] = {"report.json", "state.json", "seen.ndjson", "offers",
-                                          "keys"};
+    static const char *const written[] = {"report.json", "state.json", "seen.ndjson",
+                                          "offers",      "keys",       "published"};
     size_t stem = fc_erase_draft_stem(name);
     for (size_t i = 0; i < sizeof written / sizeof written[0]; i++)
         if (stem == strlen(written[i]) && memcmp(name, written[i], stem) == 0)
@@ -57,10 +60,17 @@ static bool is_harvest_draft(const char *name)
 
 static void visit_file(struct fc_erase_pass *pass, const char *path, const char *name)
 {
-    if (strcmp(name, "pages") == 0 && !is_empty(&pass->cli->home, path))
-        fc_erase_remove(pass, path, "deleted the harvested pages");
-    else if (is_harvest_draft(name))
+    if (is_harvest_draft(name))
         fc_erase_remove(pass, path, "deleted a temporary file");
+}
+
+static void erase_pages(struct fc_erase_pass *pass, const char *name)
+{
+    const struct fc_home *home = &pass->cli->home;
+    char path[sizeof "sources//pages" + NAME_MAX];
+    snprintf(path, sizeof path, "sources/%s/pages", name);
+    if (!is_empty(home, path) && fc_removed_text_in_pages(home, pass->client, name))
+        fc_erase_remove(pass, path, "deleted the harvested pages");
 }
 
 static void visit_source(struct fc_erase_pass *pass, const char *path, const char *name)
@@ -69,6 +79,7 @@ static void visit_source(struct fc_erase_pass *pass, const char *path, const cha
     bool changed = false;
     enum fc_err err = lock_source(&pass->cli->home, name, &fd);
     if (err == FC_OK) {
+        erase_pages(pass, name);
         fc_erase_each(pass, path, visit_file);
         err = fc_source_erase_report(&pass->cli->home, name, &changed);
     }

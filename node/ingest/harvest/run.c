@@ -15,6 +15,7 @@
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/download.h"
 #include "node/ingest/harvest/private_entries.h"
+#include "node/ingest/harvest/removed_text.h"
 #include "node/ingest/harvest/source_keys.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/import_report.h"
@@ -174,6 +175,11 @@ static enum fc_err bring_in(struct work *work)
     if (err != FC_OK)
         return err;
     work->report.publisher = &work->publisher;
+    if (!work->order->dry_run && !work->nothing_public)
+        err = fc_removed_text_begin(&work->publisher, work->source->name, &work->mine,
+                                    work->gather.kind->keeps_pages);
+    if (err != FC_OK)
+        return err;
     err = work->complete ? withdraw(work) : FC_OK;
     if (err == FC_OK && !work->nothing_public)
         err = settle_origins(work);
@@ -400,8 +406,13 @@ static enum fc_err do_it(struct work *work)
     if (err == FC_OK)
         err = fc_harvested_write(home, work->source->name, &work->now);
     if (err == FC_OK && work->uncompared[0]) /* the next harvest must not count as unchanged */
-        return fc_crawl_drop(&work->gather.visit);
-    return err == FC_OK ? fc_crawl_done(&work->gather.visit) : err;
+        err = fc_crawl_drop(&work->gather.visit);
+    else if (err == FC_OK)
+        err = fc_crawl_done(&work->gather.visit);
+    if (err == FC_OK)
+        err = fc_removed_text_end(&work->publisher, work->source->name, &work->now,
+                                  work->gather.kind->keeps_pages);
+    return err;
 }
 
 static void finish(struct work *work)

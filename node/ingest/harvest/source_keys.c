@@ -7,8 +7,7 @@
 
 enum { ENTRIES_MAX = 10 * 1000 * 1000 };
 
-/* Adds the keys that a source has published. */
-static enum fc_err read_keys(const struct fc_home *home, const char *name,
+enum fc_err fc_harvested_add(const struct fc_home *home, const char *name,
                              struct fc_harvest_keys *keys)
 {
     struct fc_buf bytes = {0};
@@ -38,14 +37,14 @@ enum fc_err fc_harvested_read(const struct fc_home *home, const struct fc_source
     struct fc_source *list;
     size_t count;
     *mine = *others = (struct fc_harvest_keys){.count = 0};
-    enum fc_err err = read_keys(home, source->name, mine);
+    enum fc_err err = fc_harvested_add(home, source->name, mine);
     if (err == FC_OK)
         err = fc_source_list(home, &list, &count);
     if (err != FC_OK)
         return err;
     for (size_t i = 0; i < count && err == FC_OK; i++)
         if (strcmp(list[i].name, source->name) != 0 && strcmp(list[i].as, source->as) == 0)
-            err = read_keys(home, list[i].name, others);
+            err = fc_harvested_add(home, list[i].name, others);
     fc_harvest_keys_sort(mine);
     fc_harvest_keys_sort(others);
     free(list);

@@ -1,0 +1,221 @@
+#include "node/ingest/harvest/removed_text.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/control/cli/rules_client.h"
+#include "node/ingest/harvest/source_keys.h"
+#include "store/os/file.h"
+
+static const char list_file[] = "published";
+static const char removed_mark[] = "pages/removed";
+static const char publishing_mark[] = "pages/publishing";
+
+/* The list file is the participant's ID, followed by these in order of key hash. */
+struct item {
+    struct fc_hash key_hash;
+    struct fc_hash commitment; /* zero: the feed has no such entry */
+    uint8_t taken_down;        /* a version was, and may stay in the source's history for ever */
+};
+_Static_assert(sizeof(struct item) == 2 * sizeof(struct fc_hash) + 1, "stored without padding");
+
+struct review {
+    const struct fc_home *home;
+    struct fc_client *client;
+    const char *name;
+    struct fc_hash participant; /* zero: not known yet */
+    struct fc_buf file;
+    struct item *items; /* within `file` */
+    size_t count;
+    struct finding {
+        struct fc_hash commitment;
+        bool withheld, blocked;
+    } * found; /* for each item */
+    bool removed;
+};
+
+static enum fc_err set_mark(const struct review *review, const char *mark, bool set)
+{
+    char *path = fc_source_path(review->home, review->name, mark);
+    enum fc_err err = path ? FC_OK : FC_E_NOMEM;
+    if (path && set)
+        err = fc_file_write(path, fc_span("", 0), 0600, false);
+    else if (path && unlink(path) != 0 && errno != ENOENT)
+        err = fc_file_error(errno);
+    free(path);
+    return err;
+}
+
+static bool has_mark(const struct review *review, const char *mark)
+{
+    char *path = fc_source_path(review->home, review->name, mark);
+    bool has = !path || access(path, F_OK) == 0;
+    free(path);
+    return has;
+}
+
+static int by_key_hash(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct fc_hash));
+}
+
+static void locate_items(struct review *review)
+{
+    review->items = (struct item *)(review->file.data + sizeof review->participant);
+    review->count = (review->file.len - sizeof review->participant) / sizeof *review->items;
+}
+
+static struct item *find(const struct review *review, const struct fc_hash *key_hash)
+{
+    return bsearch(key_hash, review->items, review->count, sizeof *review->items, by_key_hash);
+}
+
+/* A missing or damaged list, or that of another feed, reads as empty. */
+static enum fc_err read_list(struct review *review)
+{
+    const size_t header = sizeof review->participant;
+    struct fc_buf *file = &review->file;
+    char *path = fc_source_path(review->home, review->name, list_file);
+    enum fc_err err = path ? fc_file_read(path, INT32_MAX, file) : FC_E_NOMEM;
+    free(path);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    bool valid = file->len >= header && (file->len - header) % sizeof(struct item) == 0;
+    if (valid && fc_hash_is_zero(&review->participant))
+        memcpy(&review->participant, file->data, header);
+    if (!valid || memcmp(&review->participant, file->data, header) != 0) {
+        fc_buf_clear(file);
+        fc_buf_append(file, &review->participant, header);
+    }
+    return fc_buf_check(file);
+}
+
+/* Unless the keys are `fresh`, one that is not listed was published by an earlier release, and what
+ * has happened to its entry since then is unknown. */
+static enum fc_err add_keys(struct review *review, const struct fc_harvest_keys *keys, bool fresh)
+{
+    struct fc_buf added = {0};
+    locate_items(review);
+    for (size_t i = 0; i < keys->count; i++) {
+        const struct item item = {.key_hash = keys->list[i]};
+        if (!find(review, &item.key_hash))
+            fc_buf_append(&added, &item, sizeof item);
+    }
+    review->removed = added.len > 0 && !fresh;
+    if (added.len > 0)
+        fc_buf_append(&review->file, added.data, added.len);
+    bool failed = added.failed || review->file.failed;
+    fc_buf_finish(&added);
+    if (failed)
+        return FC_E_NOMEM;
+    locate_items(review);
+    qsort(review->items, review->count, sizeof *review->items, by_key_hash);
+    return FC_OK;
+}
+
+static enum fc_err note_entry(void *ctx, const struct fc_message_entry *message)
+{
+    struct review *review = ctx;
+    const struct item *item = find(review, &message->entry.key_hash);
+    if (item)
+        review->found[item - review->items] =
+            (struct finding){.commitment = message->entry.commitment,
+                             .withheld = message->entry.state == FC_CONTENT_REFUSED};
+    return FC_OK;
+}
+
+static enum fc_err note_block(void *ctx, const struct fc_block *block)
+{
+    struct review *review = ctx;
+    const struct item *item = find(review, &block->key_hash);
+    if (item && !block->lifted)
+        review->found[item - review->items].blocked = true;
+    return FC_OK;
+}
+
+/* Brings the items up to date with the feed. */
+static enum fc_err compare(struct review *review)
+{
+    review->found = calloc(review->count + 1, sizeof *review->found);
+    if (!review->found)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_client_entries(review->client, &review->participant, note_entry, review);
+    if (err == FC_OK || err == FC_E_MISSING) /* nothing was published yet */
+        err = fc_client_blocks(review->client, &review->participant, false, note_block, review);
+    for (size_t i = 0; i < review->count && err == FC_OK; i++) {
+        struct item *item = &review->items[i];
+        const struct finding *found = &review->found[i];
+        bool changed = !fc_hash_is_zero(&item->commitment) &&
+                       !fc_hash_eq(&item->commitment, &found->commitment);
+        if (found->withheld && !found->blocked)
+            item->taken_down = 1;
+        review->removed = review->removed || changed || found->blocked || item->taken_down;
+        item->commitment = found->commitment;
+    }
+    return err;
+}
+
+/* The mark is written first, because the new list no longer shows what was removed. */
+static enum fc_err update(struct review *review, const struct fc_harvest_keys *keys, bool fresh)
+{
+    char *path = fc_source_path(review->home, review->name, list_file);
+    enum fc_err err = path ? read_list(review) : FC_E_NOMEM;
+    bool known = !fc_hash_is_zero(&review->participant);
+    if (err == FC_OK)
+        err = add_keys(review, keys, fresh);
+    if (err == FC_OK && known)
+        err = compare(review);
+    if (err == FC_OK && review->removed)
+        err = set_mark(review, removed_mark, true);
+    if (err == FC_OK && known)
+        err = fc_file_write(path, fc_buf_span(&review->file), 0600, false);
+    fc_buf_finish(&review->file);
+    free(review->found);
+    free(path);
+    return err;
+}
+
+static struct review review_of(const struct fc_publisher *publisher, const char *name)
+{
+    return (struct review){.home = &publisher->cli->home,
+                           .client = publisher->client,
+                           .name = name,
+                           .participant = publisher->participant};
+}
+
+enum fc_err fc_removed_text_begin(const struct fc_publisher *publisher, const char *name,
+                                  const struct fc_harvest_keys *keys, bool keeps)
+{
+    struct review review = review_of(publisher, name);
+    enum fc_err err = keeps ? update(&review, keys, false) : FC_OK;
+    if (err == FC_OK && has_mark(&review, publishing_mark))
+        err = set_mark(&review, removed_mark, true);
+    return err == FC_OK ? set_mark(&review, publishing_mark, true) : err;
+}
+
+enum fc_err fc_removed_text_end(const struct fc_publisher *publisher, const char *name,
+                                const struct fc_harvest_keys *keys, bool keeps)
+{
+    struct review review = review_of(publisher, name);
+    enum fc_err err = update(&review, keys, true);
+    if (err == FC_OK && !keeps)
+        err = set_mark(&review, removed_mark, false);
+    return err == FC_OK ? set_mark(&review, publishing_mark, false) : err;
+}
+
+bool fc_removed_text_in_pages(const struct fc_home *home, struct fc_client *client,
+                              const char *name)
+{
+    struct review review = {.home = home, .client = client, .name = name};
+    struct fc_harvest_keys keys = {0};
+    struct fc_source source;
+    enum fc_err err = fc_source_find(home, name, &source);
+    if (err == FC_OK)
+        err = fc_harvested_add(home, name, &keys);
+    if (err == FC_OK)
+        err = update(&review, &keys, false);
+    free(keys.list);
+    return err != FC_OK || has_mark(&review, removed_mark) || has_mark(&review, publishing_mark);
+}
