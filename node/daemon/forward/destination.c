@@ -62,6 +62,8 @@ static void restore(struct fc_destination *destination, const struct fc_json_val
     const char *failure = fc_json_get_text(value, "failure");
     const char *refusal = fc_json_get_text(value, "refusal");
     read_retry(value, &destination->retry);
+    if (fc_json_get_uint(value, "recoveries", &destination->recoveries) != FC_OK)
+        destination->recoveries = 0;
     snprintf(destination->failure, sizeof destination->failure, "%s", failure ? failure : "");
     snprintf(destination->refusal, sizeof destination->refusal, "%s", refusal ? refusal : "");
     for (size_t i = 0; i < fc_json_count(items); i++) {
@@ -117,6 +119,7 @@ enum fc_err fc_destination_save(struct fc_destination *destination, const struct
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     write_retry(json, &destination->retry);
+    fc_json_uint(json, "recoveries", destination->recoveries);
     fc_json_text(json, "failure", destination->failure);
     fc_json_text(json, "refusal", destination->refusal);
     fc_json_array(json, "items");
@@ -203,6 +206,17 @@ void fc_destination_update(struct fc_destination *destination, const struct fc_w
             destination->items[kept++] = destination->items[i];
     destination->unsaved = destination->unsaved || kept < destination->item_count;
     destination->item_count = kept;
+}
+
+void fc_destination_note_recoveries(struct fc_destination *destination, uint64_t recoveries)
+{
+    if (destination->role != FC_DESTINATION_GOVERNOR || destination->recoveries == recoveries ||
+        destination->delivery.count > 0)
+        return;
+    destination->recoveries = recoveries;
+    destination->item_count = 0;
+    destination->retry.at_ms = 0;
+    destination->unsaved = true;
 }
 
 bool fc_destination_lacks(const struct fc_destination *destination, const struct fc_work_item *item)

@@ -26,6 +26,7 @@ struct fc_destination {
         struct fc_retry retry; /* no failures: delivered */
     } * items;
     size_t item_count;
+    uint64_t recoveries;         /* in the federation when the items were delivered */
     struct fc_delivery delivery; /* in progress unless it is empty */
     atomic_bool stop;
     bool unsaved;
@@ -41,6 +42,9 @@ FC_MUST_USE enum fc_err fc_destination_save(struct fc_destination *destination,
 /* Takes in the results of a delivery that has ended, and forgets items that are no longer work. */
 void fc_destination_update(struct fc_destination *destination, const struct fc_work *work,
                            const struct fc_log *log, uint64_t now_ms);
+/* Forgets what a governor's node has received if the federation's number of recoveries has changed.
+ * Replacing a dead machine takes a recovery, and its successor starts with empty queues. */
+void fc_destination_note_recoveries(struct fc_destination *destination, uint64_t recoveries);
 
 /* Whether the item is meant for this destination and has not been delivered. */
 bool fc_destination_lacks(const struct fc_destination *destination,

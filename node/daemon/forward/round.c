@@ -159,13 +159,26 @@ static enum fc_err summarise(struct fc_forward_round *round, const struct fc_wor
     return same ? FC_OK : fc_pending_summary_write(round->source.home, &next);
 }
 
+static uint64_t count_recoveries(const struct fc_ledger *ledger)
+{
+    uint64_t count = 0;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant one;
+        fc_ledger_participant_at(ledger, i, &one);
+        count += one.certificate->certificate.incarnation - 1u;
+    }
+    return count;
+}
+
 static enum fc_err forward(struct fc_forward_round *round, const struct fc_work *work,
                            uint64_t now_ms)
 {
     enum fc_err first = FC_OK;
+    uint64_t recoveries = count_recoveries(round->source.ledger);
     for (uint32_t i = 0; i < round->destination_count; i++) {
         struct fc_destination *destination = round->destinations[i];
         fc_destination_update(destination, work, round->log, now_ms);
+        fc_destination_note_recoveries(destination, recoveries);
         enum fc_err saved = fc_destination_save(destination, round->source.home);
         enum fc_err sent = fc_forward_send_due(&round->source, destination, work, now_ms);
         first = first != FC_OK ? first : saved != FC_OK ? saved : sent;
