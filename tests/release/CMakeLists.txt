@@ -39,3 +39,5 @@ foreach(commit ${first} ${latest})
     add_mixed_test(${name}_erase RELEASES ${commit} COMMAND ${here}/../e2e/test_erase.sh)
 endforeach()
 add_mixed_test(release_three_versions RELEASES ${first} ${latest} COMMAND ${here}/together new)
+add_mixed_test(release_federation_life RELEASES ${first} ${latest}
+               COMMAND ${here}/../e2e/test_federation_life.sh)
