@@ -255,8 +255,6 @@ static void on_membership(struct fc_core *core)
     fc_retry_unknown(core);
     core->dials_only = fc_probe_dials_only(core, &core->config.node_key);
     bool had_charter = !fc_hash_is_zero(&core->charter);
-    if (!had_charter && fc_core_store_failed(core, fc_replica_settle(core->config.replica)))
-        return;
     if (look_at_charter(core, true) && had_charter) {
         fc_cursor_restart_all(core); /* what was refused may be acceptable now */
         fc_state_forget(core);       /* a feed of an earlier state may have been removed since */

@@ -62,17 +62,10 @@ static enum fc_err read_contexts(struct fc_daemon *d)
     return FC_OK;
 }
 
-/* An earlier release may have stored blocks, and the contents that they cover. */
-static enum fc_err apply_blocks(struct fc_replica *replica)
+/* An earlier release may have judged feeds otherwise, or stored contents that are blocked. */
+static enum fc_err settle_feeds(struct fc_replica *replica)
 {
-    const struct fc_ledger *ledger = fc_replica_ledger(replica);
-    bool any = false;
-    for (size_t i = 0; i < fc_ledger_participant_count(ledger) && !any; i++) {
-        struct fc_participant one;
-        fc_ledger_participant_at(ledger, i, &one);
-        any = fc_ledger_has_rules(ledger, &one.id);
-    }
-    enum fc_err err = any ? FC_E_MAP_FULL : FC_OK;
+    enum fc_err err = FC_E_MAP_FULL;
     while (err == FC_E_MAP_FULL) {
         err = fc_replica_begin(replica);
         if (err == FC_OK)
@@ -107,9 +100,9 @@ static enum fc_err open_replica(struct fc_daemon *d)
     if (err == FC_OK) {
         err = fc_replica_open(&config, &d->replica);
     }
-    enum fc_err applied = err == FC_OK ? apply_blocks(d->replica) : FC_OK;
+    enum fc_err applied = err == FC_OK ? settle_feeds(d->replica) : FC_OK;
     if (applied != FC_OK) { /* a node with a full disk still answers queries */
-        fc_cli_warn(d->cli, "cannot check the store against the blocked keys: %s",
+        fc_cli_warn(d->cli, "cannot check the store against the governors' records: %s",
                     fc_err_text(applied));
     }
     if (err == FC_E_MISSING) {
