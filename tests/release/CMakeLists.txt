@@ -34,6 +34,8 @@ foreach(commit ${first} ${latest})
     add_mixed_test(${name}_answers RELEASES ${commit} COMMAND ${here}/answers)
     add_mixed_test(${name}_rollback RELEASES ${commit} COMMAND ${here}/rollback)
     add_mixed_test(${name}_blocks RELEASES ${commit} COMMAND ${here}/../e2e/test_blocks.sh)
+    add_mixed_test(${name}_blocks_lasting RELEASES ${commit}
+                   COMMAND ${here}/../e2e/test_blocks_lasting.sh)
     add_mixed_test(${name}_runbook RELEASES ${commit} COMMAND ${here}/../runbooks/rollback)
     add_mixed_test(${name}_clock RELEASES ${commit} COMMAND ${here}/../e2e/test_clock.sh)
     add_mixed_test(${name}_erase RELEASES ${commit} COMMAND ${here}/../e2e/test_erase.sh)
