@@ -44,11 +44,11 @@ public_address() {
     echo --address "$address" --listen "tcp://$address"
 }
 
-# shellcheck disable=SC2046 # lists of options
 join() { # NODE MEMBER [hub]
     local address=(--address none)
     [ -z "${3:-}" ] || read -ra address <<<"$(public_address)"
     new_safe "$1"
+    # shellcheck disable=SC2046 # a list of options
     quietly unsealing "$1" join "$(page "$2")" --federation "$federation" $(details "$1") --seal \
         "${address[@]}"
     lock_away "$1"
@@ -73,9 +73,10 @@ decide() { # FIRST SECOND TEXT
     sign "$1" "$3" 0
     sign "$2" "$3" 1
 }
+id_in() { fc bruno show "$1" --json | jq -r '.[-1].hash'; } # FILE
 propose() { # GOVERNOR COMMAND...: signs a record and has it forwarded
     quietly governor "$@" -o "$1.fcr"
-    quietly governor "$1" review "$1.fcr" --only "$(fc "$1" show "$1.fcr" --json | jq -r '.[-1].hash[:8]')"
+    quietly governor "$1" review "$1.fcr" --only "$(id_in "$1.fcr")"
     rm "$1.fcr"
 }
 publish() { # NODE NAME [TEXT]
@@ -95,7 +96,8 @@ everywhere() { # CHECK ARGUMENT...
 }
 is_released() { [ "${PROGRAM[$1]:-$FEDCAT}" != "$FEDCAT" ]; }
 has_members() { # NODE NAMES: exactly these are in good standing, each once
-    [ "$(fc "$1" participants --json | jq -rs 'map(select(.state != "revoked").name) | sort | join(" ")')" = "$2" ]
+    fc "$1" participants --json |
+        jq -es --arg names "$2" 'map(select(.revoked | not).name) | sort | join(" ") == $names'
 }
 has_charter() { fc "$1" status --json | jq -e ".charter_version == $2"; }
 entry() { curl -s -G "$(page "$1")/v1/entries" --data-urlencode "key=$o/$2" "${@:3}"; }
@@ -126,9 +128,9 @@ bruno_key=$(new_governor_key bruno)
 carla_key=$(new_governor_key carla)
 new_safe alice
 # shellcheck disable=SC2046 # lists of options
-unsealing alice setup --federation "Life" $(details alice) $(public_address) --seal \
-    --governor-name Alice --governor "Bruno,IT,$bruno_key" --governor "Carla,DE,$carla_key" >said 2>&1 || :
-cp alice/founding.fcr founding.fcr || fail "$(cat said)"
+quietly unsealing alice setup --federation "Life" $(details alice) $(public_address) --seal \
+    --governor-name Alice --governor "Bruno,IT,$bruno_key" --governor "Carla,DE,$carla_key"
+cp alice/founding.fcr founding.fcr
 quietly governor bruno cosign founding.fcr
 quietly unsealing alice setup founding.fcr
 mv alice/keys/governor-operator.key safe/alice/governor.key
@@ -219,10 +221,10 @@ stop fraud
 expect 5 governor carla review --yes >said 2>&1
 for decision in dora fraud "court order"; do said "$decision"; done
 everywhere has_charter 1
+propose bruno revoke alice --remove --reason "dissolved" # stays unfinished
 quietly governor bruno charter refresh next.fcr
 quietly governor bruno review next.fcr --yes
-refreshed=$(fc bruno show next.fcr --json | jq -r '.[-1].hash[:8]')
-sign carla "$refreshed" 1
+sign carla "$(id_in next.fcr)" 1
 everywhere has_charter 2
 forward bruno carla dora
 forward carla bruno dora
@@ -245,7 +247,7 @@ step "restore a governor's machine from a backup older than all that"
 publish carla recent
 quietly fc carla delete $o/person
 everywhere lacks person
-propose bruno revoke alice --remove --reason "dissolved"
+sign bruno dissolved 0 # his earlier signature lapsed with the first charter
 for node in carla dora; do eventually 60 offered $node dissolved 1; done
 for node in bruno dora; do eventually 60 has_forwarded $node 1; done
 lose carla
