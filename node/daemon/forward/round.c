@@ -205,7 +205,7 @@ void fc_forward_round_run(void *ctx)
         fc_log_say(round->log, FC_LOG_ERROR, "cannot update the pending work in %s: %s",
                    round->source.home->path, fc_err_text(err));
     round->err = err;
-    fc_work_finish(&work);
+    fc_pending_work_finish(&work);
 }
 
 void fc_forward_round_finish(struct fc_forward_round *round)

@@ -189,7 +189,7 @@ enum fc_err fc_batch_flush(struct fc_batch *batch)
     enum fc_err err = turn(batch);
     err = err == FC_OK ? fc_batch_wait(batch) : err;
     if (batch->config.publisher) {
-        fc_warnings_print(&batch->warnings, batch->config.publisher->cli);
+        fc_publish_warnings_print(&batch->warnings, batch->config.publisher->cli);
     }
     return err;
 }

@@ -44,7 +44,7 @@ void fc_warnings_add(struct fc_warnings *warnings, const char *place, struct fc_
     }
 }
 
-void fc_warnings_print(struct fc_warnings *warnings, const struct fc_cli *cli)
+void fc_publish_warnings_print(struct fc_warnings *warnings, const struct fc_cli *cli)
 {
     for (size_t i = 0; i < warnings->kind_count; i++) {
         const char *place = warnings->kinds[i].place;

@@ -19,6 +19,6 @@ struct fc_warnings { /* all zero is empty */
 /* Adds those of one document. Warnings that are equal up to a quotation mark are of one kind. */
 void fc_warnings_add(struct fc_warnings *warnings, const char *place, struct fc_desc_strings texts);
 /* Prints them as notes and forgets them. */
-void fc_warnings_print(struct fc_warnings *warnings, const struct fc_cli *cli);
+void fc_publish_warnings_print(struct fc_warnings *warnings, const struct fc_cli *cli);
 
 #endif

@@ -21,7 +21,7 @@ struct scan {
     enum fc_err err; /* the first failure */
 };
 
-void fc_work_finish(struct fc_work *work)
+void fc_pending_work_finish(struct fc_work *work)
 {
     for (size_t i = 0; i < work->count; i++)
         fc_buf_finish(&work->items[i].bytes);

@@ -30,7 +30,7 @@ struct fc_work {
  */
 FC_MUST_USE enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *ledger,
                                         uint64_t now_ms, struct fc_work *out);
-void fc_work_finish(struct fc_work *work);
+void fc_pending_work_finish(struct fc_work *work);
 /* Whether the item counts as one decision that waits for governors. */
 bool fc_work_is_decision(const struct fc_work_item *item);
 /* Whether a partly signed record has collected enough valid signatures. */

@@ -96,7 +96,7 @@ static size_t pending(const struct fixture *f)
     struct fc_work work;
     assert_int_equal(fc_work_collect(&f->home, f->ledger, f->now_ms, &work), FC_OK);
     size_t count = work.count;
-    fc_work_finish(&work);
+    fc_pending_work_finish(&work);
     return count;
 }
 
