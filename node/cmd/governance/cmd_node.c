@@ -9,7 +9,9 @@
 #include "node/os/clock.h"
 #include "node/state/config/config.h"
 #include "node/state/config/public_address.h"
+#include "node/state/home/node_operator.h"
 #include "store/base/text.h"
+#include "store/ledger/replaced.h"
 
 struct input {
     const char *verb, *which, *as, *region;
@@ -80,6 +82,22 @@ static enum fc_exit find_operator(struct fc_cli *cli, const struct fc_ledger *le
                 "operator's key",
                 path);
     return FC_EXIT_REFUSED;
+}
+
+/* Listing needs no working key: the node may be a standby, or its key may have been replaced. */
+static bool find_listed(const struct fc_cli *cli, const struct fc_ledger *ledger, const char *as,
+                        const char *feed_path, struct fc_participant *out)
+{
+    struct fc_keyfile key;
+    const struct fc_certificate *standing = NULL;
+    char *path = fc_home_path(&cli->home, "keys/node.key");
+    bool found = !as && path && fc_keyfile_read(path, &key) == FC_OK &&
+                 fc_node_operator(ledger, &key.public_key, out) && !out->revocation;
+    free(path);
+    if (!found && fc_keyfile_read(feed_path, &key) == FC_OK)
+        standing = fc_ledger_replaced_key(ledger, &key.public_key);
+    return found ||
+           (standing && fc_ledger_participant(ledger, &standing->participant, out) == FC_OK);
 }
 
 /* -- listing ----------------------------------------------------------------------------------- */
@@ -269,12 +287,12 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     enum fc_exit status = key_path(cli, input->as, &path);
     if (status == FC_EXIT_OK)
         status = fc_governance_from(cli, client, &ledger);
-    if (status == FC_EXIT_OK)
+    bool lists = strcmp(input->verb, "list") == 0;
+    if (status == FC_EXIT_OK && !(lists && find_listed(cli, ledger, input->as, path, &owner)))
         status = find_operator(cli, ledger, path, &owner);
     if (status == FC_EXIT_OK && owner.certificate)
-        status = strcmp(input->verb, "list") == 0
-                     ? show(cli, ledger, &owner)
-                     : change(cli, client, input, ledger, &owner, path);
+        status =
+            lists ? show(cli, ledger, &owner) : change(cli, client, input, ledger, &owner, path);
     fc_ledger_destroy(ledger);
     free(path);
     return status;

@@ -4,6 +4,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/formats/input/table.h"
+#include "node/state/home/key_name.h"
 #include "store/ledger/ledger.h"
 
 struct fc_hosted {
@@ -23,8 +24,5 @@ struct fc_hosted_list {
 enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct fc_table *table,
                             const struct fc_ledger *ledger, struct fc_hosted_list *list);
 void fc_hosted_finish(struct fc_hosted_list *list);
-
-/* The key name for a URL or DID: "alpha.example" for https://alpha.example/. */
-void fc_hosted_key(const char *url, char out[FC_HOME_NAME_BYTES_MAX + 1]);
 
 #endif

@@ -8,9 +8,11 @@
 
 #include "node/control/cli/passphrase.h"
 #include "node/control/cli/rules_client.h"
+#include "node/control/render/show.h"
 #include "node/os/clock.h"
 #include "node/state/config/config.h"
 #include "node/state/home/expiry.h"
+#include "node/state/home/key_name.h"
 #include "store/base/date.h"
 
 static enum fc_err fail(struct fc_cli *cli, enum fc_err err, const char *what)
@@ -72,6 +74,44 @@ static enum fc_err find_key(struct fc_cli *cli, const struct fc_key *feed_key, c
     return err == FC_OK && !*path ? FC_E_MISSING : err;
 }
 
+struct hosted_search {
+    const char *name;
+    struct fc_hash id;
+    unsigned found;
+    bool legal; /* it is also a participant's legal name, which takes precedence */
+};
+
+static enum fc_err match_hosted(void *ctx, const struct fc_message_participant *participant)
+{
+    struct hosted_search *search = ctx;
+    struct fc_record record;
+    struct fc_certificate certificate;
+    char url[FC_TEXT_BYTES_MAX + 1], name[FC_HOME_NAME_BYTES_MAX + 1];
+    if (fc_record_parse(participant->certificate, &record) != FC_OK ||
+        fc_certificate_parse(&record, &certificate) != FC_OK)
+        return FC_OK;
+    snprintf(url, sizeof url, "%.*s", (int)certificate.url.len, (const char *)certificate.url.data);
+    fc_hosted_key(url, name);
+    search->legal = search->legal || fc_span_eq(certificate.name, fc_span_str(search->name));
+    if (strcmp(name, search->name) == 0) {
+        search->id = participant->id;
+        search->found++;
+    }
+    return FC_OK;
+}
+
+/* Also by the name that `fedcat host` gives its key, which may be on another node. */
+static enum fc_err find_named(struct fc_cli *cli, struct fc_client *client, const char *name,
+                              struct fc_hash *id)
+{
+    struct hosted_search search = {.name = name};
+    if (fc_client_participants(client, match_hosted, &search) != FC_OK || search.found != 1 ||
+        search.legal)
+        return fc_client_find_participant(cli, client, name, id);
+    *id = search.id;
+    return FC_OK;
+}
+
 /* Whoever names a participant, as `fedcat participants` lists them, means its key. */
 static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *client,
                                       const char *name, char **path)
@@ -80,7 +120,7 @@ static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *clie
     struct fc_message_participant participant;
     struct fc_record record;
     struct fc_certificate certificate;
-    enum fc_err err = fc_client_find_participant(cli, client, name, &id);
+    enum fc_err err = find_named(cli, client, name, &id);
     if (err != FC_OK) {
         return err;
     }
@@ -95,10 +135,10 @@ static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *clie
         err = find_key(cli, &certificate.feed_key, path);
     }
     if (err == FC_E_MISSING) {
-        fc_cli_warn(
-            cli,
-            "the feed key of \"%s\" was not found; list the available keys with fedcat key list",
-            name);
+        fc_cli_warn(cli,
+                    "the feed key of \"%s\" was not found on this node (see fedcat key list); to "
+                    "publish from here, run fedcat takeover --recovery KEY",
+                    name);
         cli->status = FC_EXIT_MISSING;
     } else if (err != FC_OK) {
         fc_client_fail(cli, client, err, name);
@@ -259,6 +299,16 @@ uint64_t fc_publisher_held_until(struct fc_publisher *publisher)
     return fc_held_back_until(participant.feed.time_ms, fc_clock_wall_ms());
 }
 
+static void warn_if_refused(const struct fc_publisher *publisher)
+{
+    struct fc_message_status status;
+    if (publisher->version != 0 && fc_client_status(publisher->client, &status) == FC_OK &&
+        (status.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&status)))
+        fc_cli_warn(
+            publisher->cli,
+            "peers refuse this node, so these changes reach no other node; see fedcat status");
+}
+
 void fc_publisher_close(struct fc_publisher *publisher)
 {
     char until[FC_DATE_TEXT_BYTES];
@@ -269,6 +319,7 @@ void fc_publisher_close(struct fc_publisher *publisher)
                     "the clock was ahead. Governors can restart the feed; see fedcat status",
                     fc_date_text(until_ms, until));
     }
+    warn_if_refused(publisher);
     if (publisher->sent_puts) {
         fc_blocks_warn(publisher->cli, publisher->client, &publisher->participant);
     }
