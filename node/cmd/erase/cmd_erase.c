@@ -6,8 +6,10 @@
 #include <unistd.h>
 
 #include "node/cmd/erase/pass.h"
+#include "node/cmd/quorum/governance.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
+#include "store/base/date.h"
 #include "store/os/file.h"
 
 struct input {
@@ -120,7 +122,35 @@ static void print_items(const struct fc_erase_pass *pass)
     }
 }
 
-static enum fc_exit report(const struct fc_erase_pass *pass)
+/* A node erases only the deletions that it has received. Warns, and returns false, unless it is in
+ * sync or is the federation's only node. */
+static bool check_caught_up(const struct fc_erase_pass *pass)
+{
+    struct fc_message_status now;
+    struct fc_ledger *ledger = NULL;
+    struct fc_node self;
+    char date[FC_DATE_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES];
+    if (fc_client_status(pass->client, &now) != FC_OK)
+        return false; /* the pass reports that the node is gone */
+    if (now.running && now.core.in_sync_with > 0 && now.core.loading == 0 && !now.health.restored)
+        return true;
+    bool alone = fc_governance_from(pass->cli, pass->client, &ledger) == FC_EXIT_OK &&
+                 fc_ledger_node_count(ledger) ==
+                     (fc_ledger_node(ledger, &now.node_key, &self) == FC_OK ? 1u : 0u);
+    fc_ledger_destroy(ledger);
+    if (alone || now.newest_ms == 0)
+        return true;
+    fc_cli_warn(pass->cli,
+                "this node is %s, and its newest data is of %s (%s old). Text that was deleted or "
+                "taken down elsewhere in the meantime is not erased. The node must catch up first: "
+                "%swait until fedcat status says \"in sync\", then erase again",
+                now.running ? "not in sync" : "stopped", fc_date_text(now.newest_ms, date),
+                fc_clock_age(pass->now_ms > now.newest_ms ? pass->now_ms - now.newest_ms : 0, age),
+                now.running ? "" : "start it, ");
+    return false;
+}
+
+static enum fc_exit report(const struct fc_erase_pass *pass, bool caught_up)
 {
     bool complete = true;
     for (size_t i = 0; i < pass->count; i++)
@@ -132,6 +162,7 @@ static enum fc_exit report(const struct fc_erase_pass *pass)
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_json_bool(json, "complete", complete);
+        fc_json_bool(json, "caught_up", caught_up);
         fc_json_time(json, "started", pass->now_ms);
         put_items(json, "erased", pass, true);
         put_items(json, "not_erased", pass, false);
@@ -160,6 +191,7 @@ static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ct
     if (erasure.since_ms == 0 || erasure.since_ms > pass.now_ms)
         erasure.since_ms = pass.now_ms;
     pass.keep_after_ms = input->scheduled ? grace_from_ms(&pass, &erasure) : pass.now_ms;
+    bool caught_up = check_caught_up(&pass);
     erase_store(&pass);
     fc_erase_counters(&pass);
     fc_erase_old_stores(&pass);
@@ -167,7 +199,7 @@ static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ct
     fc_erase_leftovers(&pass);
     record(&pass, &erasure);
     close(lock);
-    enum fc_exit status = report(&pass);
+    enum fc_exit status = report(&pass, caught_up);
     fc_erase_pass_finish(&pass);
     return status;
 }
