@@ -8,10 +8,29 @@
 
 enum { PEERS_SHOWN = 16 };
 
+static enum fc_err stop_at_retirement(void *node_key, uint64_t index,
+                                      const struct fc_record *record)
+{
+    struct fc_descriptor descriptor;
+    (void)index;
+    bool found = record->type == FC_RECORD_DESCRIPTOR &&
+                 fc_descriptor_parse(record, &descriptor) == FC_OK && descriptor.retired &&
+                 fc_key_eq(&descriptor.node_key, node_key);
+    return found ? FC_E_KNOWN : FC_OK;
+}
+
+static bool is_retired(struct fc_client *client)
+{
+    struct fc_message_status status;
+    return fc_client_status(client, &status) == FC_OK &&
+           status.health.membership == FC_MEMBERSHIP_NONE &&
+           fc_client_records(client, stop_at_retirement, &status.node_key) == FC_E_KNOWN;
+}
+
 void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_status_bootstrap *out)
 {
     struct fc_unpack in;
-    *out = (struct fc_status_bootstrap){0};
+    *out = (struct fc_status_bootstrap){.retired = is_retired(client)};
     if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, &in) != FC_OK)
         return;
     fc_unpack_array(&in, 2, 2);
@@ -35,6 +54,10 @@ void fc_status_bootstrap_finish(struct fc_status_bootstrap *bootstrap)
 
 void fc_status_revocation_print(const struct fc_status_bootstrap *bootstrap)
 {
+    if (bootstrap->retired)
+        puts("retired     this node was retired with its operator's feed key, so peers refuse it\n"
+             "remedy      if you did not do that, the key was stolen: run fedcat recover NAME "
+             "--via MEMBER-URL");
     if (!bootstrap->revoked)
         return;
     printf("revoked     " FC_REVOKED_TEXT "\n            its feed was %s; reason: ",
@@ -54,6 +77,7 @@ void fc_status_bootstrap_json(struct fc_json *json, const struct fc_status_boots
     } else {
         fc_json_null(json, "revocation");
     }
+    fc_json_bool(json, "retired", bootstrap->retired);
     if (bootstrap->report.len > 0)
         fc_json_embed(json, "bootstrap", fc_buf_span(&bootstrap->report));
     else

@@ -9,11 +9,12 @@ struct fc_status_bootstrap {
     enum fc_revocation_mode revoked; /* of this node's operator; 0: not revoked */
     struct fc_hash participant;
     struct fc_buf reason;
+    bool retired; /* with its operator's feed key */
 };
 /* The result is empty if the node runs a release without this report. */
 void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_status_bootstrap *out);
 void fc_status_bootstrap_finish(struct fc_status_bootstrap *bootstrap);
-/* Prints the revocation, if any. */
+/* Prints the revocation or retirement, if any. */
 void fc_status_revocation_print(const struct fc_status_bootstrap *bootstrap);
 /* Adds the members "revocation" and "bootstrap" to an open object. */
 void fc_status_bootstrap_json(struct fc_json *json, const struct fc_status_bootstrap *bootstrap);

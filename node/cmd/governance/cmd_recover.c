@@ -2,15 +2,22 @@
 #include <string.h>
 
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/quorum/member_client.h"
 #include "node/cmd/recovery/feed_recovery.h"
+#include "node/cmd/recovery/handover.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/state/home/restored.h"
 #include "store/os/file.h"
 
+enum { VIA_OPTIONS = 16, WAIT_MS = 30 * 1000 };
+
 /* `recover`: the recovery key opens a new incarnation of the feed under a new feed key. */
 struct input {
     const char *participant, *recovery, *name, *feed, *out;
+    const char *via[VIA_OPTIONS];
+    uint32_t via_count;
+    uint64_t wait_ms;
     bool seal;
 };
 
@@ -21,8 +28,20 @@ static const struct fc_option options[] = {
     {"feed", 0, "FILE", "Use this feed key instead of creating one", FC_TEXT(feed)},
     {"seal", 's', NULL, "Protect the new feed key with a passphrase", FC_FLAG(seal)},
     {"out", 'o', "FILE", "Also write the certificate to this file", FC_TEXT(out)},
+    {"via", 0, "URL", "Also submit the recovery at this member's page (may be repeated)",
+     FC_TEXTS(via, via_count)},
+    {"wait", 0, "DURATION", "Wait this long for a peer to confirm it (default: 30s)",
+     FC_DURATION(wait_ms)},
     FC_ARGUMENT(participant, "missing argument: a participant's id, id prefix or name"),
     {0}};
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    for (uint32_t i = 0; i < input->via_count; i++)
+        if (!fc_member_is_url(input->via[i]))
+            argp_error(state, "--via: expected a URL such as https://node.example");
+}
 
 /* Whether a new key may go by that name: it is free, or what lies there is the key that is
  * replaced, or no key at all. Never puts another participant's key away. */
@@ -103,18 +122,17 @@ static enum fc_exit given_feed_key(struct fc_cli *cli, const char *path, struct 
 
 static enum fc_exit issue(struct fc_cli *cli, const struct input *input,
                           const struct fc_certificate *certificate,
-                          const struct fc_keyfile *recovery)
+                          const struct fc_keyfile *recovery, struct fc_buf *record)
 {
-    struct fc_buf record = {0};
-    enum fc_exit status = fc_recovery_sign(cli, certificate, recovery, &record);
+    enum fc_exit status = fc_recovery_sign(cli, certificate, recovery, record);
     if (status == FC_EXIT_OK && input->out) {
-        enum fc_err err = fc_file_write(input->out, fc_buf_span(&record), 0644, false);
+        enum fc_err err = fc_file_write(input->out, fc_buf_span(record), 0644, false);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
     }
     if (status == FC_EXIT_OK)
-        status = fc_governance_submit(cli, fc_buf_span(&record), NULL);
+        status = fc_governance_submit(cli, fc_buf_span(record), NULL);
     struct fc_record parsed;
-    if (status == FC_EXIT_OK && fc_record_parse(fc_buf_span(&record), &parsed) == FC_OK) {
+    if (status == FC_EXIT_OK && fc_record_parse(fc_buf_span(record), &parsed) == FC_OK) {
         if (cli->json) {
             struct fc_json *json = fc_json_create();
             fc_record_json(json, NULL, &parsed, NULL);
@@ -124,7 +142,27 @@ static enum fc_exit issue(struct fc_cli *cli, const struct input *input,
                    certificate->incarnation);
         }
     }
-    fc_buf_finish(&record);
+    return status;
+}
+
+static enum fc_exit hand_over(struct fc_cli *cli, const struct input *input,
+                              const struct fc_ledger *ledger,
+                              const struct fc_certificate *certificate, struct fc_span record)
+{
+    char *path = NULL;
+    enum fc_exit status =
+        input->feed ? FC_EXIT_OK : fc_cli_key_path(cli, "feed", input->name, &path);
+    const struct fc_handover handover = {.ledger = ledger,
+                                         .recovery = certificate,
+                                         .record = record,
+                                         .key_path = input->feed ? input->feed : path,
+                                         .key_is_here = !input->feed,
+                                         .via = input->via,
+                                         .via_count = input->via_count,
+                                         .wait_ms = input->wait_ms};
+    if (status == FC_EXIT_OK)
+        status = fc_handover_run(cli, &handover);
+    free(path);
     return status;
 }
 
@@ -144,6 +182,7 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
 {
     struct fc_certificate next = {0};
     struct fc_keyfile recovery = {0};
+    struct fc_buf record = {0};
     char *name = NULL;
     enum fc_exit status = check_current(cli, ledger);
     if (status == FC_EXIT_OK)
@@ -161,17 +200,20 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
                              : fc_recovery_key_create(cli, input->name, next.incarnation,
                                                       input->seal, &next.feed_key);
     if (status == FC_EXIT_OK)
-        status = issue(cli, input, &next, &recovery);
+        status = issue(cli, input, &next, &recovery, &record);
     if (status == FC_EXIT_OK && !input->feed)
         status = fc_recovery_key_install(cli, input->name, next.incarnation);
-    free(name);
     fc_keyfile_wipe(&recovery);
+    if (status == FC_EXIT_OK)
+        status = hand_over(cli, input, ledger, &next, fc_buf_span(&record));
+    fc_buf_finish(&record);
+    free(name);
     return status;
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {.recovery = "operator"};
+    struct input input = {.recovery = "operator", .wait_ms = WAIT_MS};
     struct fc_client *client = NULL;
     struct fc_ledger *ledger = NULL;
     struct fc_hash id = {{0}};
@@ -200,8 +242,11 @@ const struct fc_command fc_command_recover = {
     .summary = "Open a new incarnation of a feed with the recovery key",
     .help = "Use this when a feed key was lost, stolen or restored without its counter, or has "
             "signed two heads with the same version. The new key replaces the old one in keys/. "
-            "Entries are kept, and the next publish signs them with the new key.",
+            "Entries are kept, and the next publish signs them with the new key. Unless another "
+            "node confirms that it has the recovery, the exit status is 3, and a file is written "
+            "for you to pass on.",
     .example = "fedcat recover \"Nimbus Cloud SAS\" --recovery operator",
     .options = options,
+    .check = check,
     .run = run,
 };

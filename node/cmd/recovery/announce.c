@@ -117,15 +117,17 @@ static struct fc_key derive_key(const struct fc_owner *owner, uint16_t incarnati
 }
 
 /* `descriptor` has what is particular to its node. */
-static enum fc_err sign_descriptor(const struct plan *plan, struct fc_descriptor *descriptor,
-                                   const struct fc_sign_key *key, struct fc_buf *records)
+static enum fc_err sign_descriptor(const struct fc_ledger *ledger,
+                                   const struct fc_hash *operator_id,
+                                   struct fc_descriptor *descriptor, const struct fc_sign_key *key,
+                                   struct fc_buf *records)
 {
     struct fc_buf body = {0};
-    descriptor->participant = plan->host->id;
+    descriptor->participant = *operator_id;
     descriptor->time_ms = fc_clock_wall_ms();
     descriptor->seq = 1;
-    for (size_t i = 0; i < fc_ledger_record_count(plan->ledger); i++) {
-        const struct fc_held *held = fc_ledger_record_at(plan->ledger, i);
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_DESCRIPTOR &&
             fc_hash_eq(&held->descriptor.participant, &descriptor->participant) &&
             held->descriptor.seq >= descriptor->seq)
@@ -174,9 +176,11 @@ static enum fc_exit sign_records(const struct plan *plan, const struct fc_certif
                                  .retired = true};
     describe_self(plan->config, &self);
     /* The retirement comes first: a run that finds its own node takes it as done. */
-    enum fc_err err = plan->retires ? sign_descriptor(plan, &dead, &key, records) : FC_OK;
+    enum fc_err err = plan->retires
+                          ? sign_descriptor(plan->ledger, &plan->host->id, &dead, &key, records)
+                          : FC_OK;
     if (err == FC_OK)
-        err = sign_descriptor(plan, &self, &key, records);
+        err = sign_descriptor(plan->ledger, &plan->host->id, &self, &key, records);
     fc_wipe(&key, sizeof key);
     return err == FC_OK ? status : fc_cli_fail(plan->cli, err, "cannot sign the descriptors");
 }
@@ -267,4 +271,19 @@ enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *
     fc_ledger_destroy(ledger);
     err = fc_buf_check(records);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot collect the records");
+}
+
+enum fc_err fc_announce_again(const struct fc_ledger *ledger, const struct fc_config *config,
+                              const struct fc_certificate *recovery, const struct fc_key *node_key,
+                              const struct fc_sign_key *key, struct fc_buf *records)
+{
+    struct fc_descriptor self = {.federation = recovery->federation, .node_key = *node_key};
+    struct fc_node known;
+    describe_self(config, &self);
+    if (self.endpoint_count == 0 && config->listen_count > 0 &&
+        fc_ledger_node(ledger, node_key, &known) == FC_OK) {
+        self.endpoint_count = known.endpoint_count;
+        memcpy(self.endpoints, known.endpoints, sizeof self.endpoints);
+    }
+    return sign_descriptor(ledger, &recovery->participant, &self, key, records);
 }

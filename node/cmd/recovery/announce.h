@@ -11,6 +11,7 @@
 #define FC_NODE_CMD_RECOVERY_ANNOUNCE_H
 
 #include "node/cmd/recovery/owners.h"
+#include "node/state/config/config.h"
 
 struct fc_announcement {
     struct fc_key node_key;
@@ -24,5 +25,13 @@ struct fc_announcement {
  * to `records`. Prints its errors. */
 enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *announcement,
                               struct fc_buf *records);
+
+/* Appends this node's descriptor, signed with `key`, the feed key of a completed recovery. It
+ * outranks all that earlier keys have signed or will sign about the node. */
+FC_MUST_USE enum fc_err fc_announce_again(const struct fc_ledger *ledger,
+                                          const struct fc_config *config,
+                                          const struct fc_certificate *recovery,
+                                          const struct fc_key *node_key,
+                                          const struct fc_sign_key *key, struct fc_buf *records);
 
 #endif

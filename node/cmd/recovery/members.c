@@ -79,7 +79,7 @@ bool fc_members_submit(struct fc_members *members, struct fc_span records)
         while (status == FC_EXIT_OK && in.pos < in.len && in.err == FC_OK)
             status = fc_member_submit(address->member, fc_unpack_any(&in));
         if (status == FC_EXIT_OK)
-            fc_cli_note(members->join.cli, "announced this node at %s", address->text);
+            fc_cli_note(members->join.cli, "%s accepted the records", address->text);
         accepted = accepted || status == FC_EXIT_OK;
     }
     return accepted;
