@@ -36,7 +36,8 @@ restore=(fc a restore "$SCRATCH/backup" --recovery "$SCRATCH/safe-a" --via "$(pa
 "${restore[@]}" >"$SCRATCH/out" 2>"$SCRATCH/said" || fail "$(cat "$SCRATCH/said")"
 grep -q "token shop is not restored" "$SCRATCH/said"
 [ "$(grep -c "now publishes from this node. Kept up to version 1\." "$SCRATCH/out")" = 2 ]
-"${restore[@]}" --json | jq -e '.peers == 1 and all(.participants[]; .recovered | not)'
+refused 1 "add --force" "${restore[@]}"
+fc a restore --recovery "$SCRATCH/safe-a" --json | jq -e '.peers == 1 and all(.participants[]; .recovered | not)'
 knows hub "$(node_key a)"
 knows hub "$dead" && fail "the dead node is still a member"
 curl -s "$(page hub)/v1/nodes" | grep -q "tcp://$address"
@@ -53,6 +54,8 @@ lose a
 restore=(fc a restore "$SCRATCH/backup" --recovery "$SCRATCH/safe-a/recovery-operator.key")
 expect 1 "${restore[@]}" --wait 200ms 2>"$SCRATCH/said"
 grep -q "fedcat submit new-node.fcr" "$SCRATCH/said"
+fc hub backup "$SCRATCH/another"
+refused 1 "add --force" fc a restore "$SCRATCH/another" --recovery "$SCRATCH/safe-a"
 fc hub submit "$SCRATCH/a/new-node.fcr"
 "${restore[@]}" 2>"$SCRATCH/said" || fail "$(cat "$SCRATCH/said")"
 grep -q "also had the feed key tenant.example" "$SCRATCH/said"

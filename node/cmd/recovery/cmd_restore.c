@@ -11,6 +11,7 @@
 #include "node/cmd/recovery/cmd_backup.h"
 #include "node/cmd/recovery/inventory.h"
 #include "node/cmd/recovery/members.h"
+#include "node/cmd/recovery/progress.h"
 #include "node/cmd/recovery/takeover.h"
 #include "node/cmd/setup/operator.h"
 #include "node/control/cli/client.h"
@@ -82,21 +83,52 @@ static bool has_store(const struct fc_home *home)
     return there;
 }
 
+static enum fc_exit refuse_running(const struct fc_cli *cli)
+{
+    fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
+    return FC_EXIT_BUSY;
+}
+
+static enum fc_exit use_backup(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_hash id;
+    bool guided = input->recovery_count > 0;
+    enum fc_err err = fc_restoring_identify(input->path, &id);
+    enum fc_exit status = FC_EXIT_OK;
+    if (err == FC_E_MISSING) {
+        fc_cli_warn(cli, "%s: no backup found; expected a directory written by fedcat backup",
+                    input->path);
+        return FC_EXIT_MISSING;
+    }
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", input->path);
+    if (guided && !input->force && has_store(&cli->home)) {
+        if (!fc_restoring_is_unfinished(&cli->home, &id)) {
+            fc_cli_warn(cli,
+                        "%s already has a store, and it is not an unfinished restore of %s. To "
+                        "replace the store, add --force. To keep it, leave out the backup",
+                        cli->home.path, input->path);
+            return FC_EXIT_FAILED;
+        }
+        fc_cli_note(cli, "continuing the unfinished restore of this backup");
+    } else if (fc_client_node_runs(cli)) {
+        return refuse_running(cli);
+    } else {
+        err = input->force ? fc_restoring_end(&cli->home) : FC_OK;
+        if (err == FC_OK)
+            status = fc_backup_install(cli, input->path, input->force, guided || input->caught_up);
+    }
+    if (status == FC_EXIT_OK && err == FC_OK)
+        err = fc_restoring_begin(&cli->home, &id, guided);
+    return err == FC_OK ? status : fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
+}
+
 static enum fc_exit install(struct fc_cli *cli, const struct input *input)
 {
-    struct fc_json_value *earlier = fc_inventory_load(&cli->home);
-    bool resumes = earlier && has_store(&cli->home) && input->recovery_count > 0 && !input->force;
-    bool installs = input->path && !resumes;
-    fc_json_free(earlier);
-    if ((installs || input->address || input->listen) && fc_client_node_runs(cli)) {
-        fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
-        return FC_EXIT_BUSY;
-    }
-    if (installs)
-        return fc_backup_install(cli, input->path, input->force,
-                                 input->recovery_count > 0 || input->caught_up);
+    if ((input->address || input->listen) && fc_client_node_runs(cli))
+        return refuse_running(cli);
     if (input->path)
-        fc_cli_note(cli, "continuing with the store that was restored earlier");
+        return use_backup(cli, input);
     if (input->via_count > 0 || has_store(&cli->home))
         return FC_EXIT_OK;
     fc_cli_warn(cli, "%s: no node found; name a backup directory or a member's URL",

@@ -8,6 +8,7 @@
 #include "node/cmd/recovery/catch_up.h"
 #include "node/cmd/recovery/feed_recovery.h"
 #include "node/cmd/recovery/inventory.h"
+#include "node/cmd/recovery/progress.h"
 #include "node/control/cli/client.h"
 #include "node/os/terminal.h"
 #include "store/base/append.h"
@@ -230,6 +231,9 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
     if (taken && run.peers > 0 && hand_over(cli, &run, takeover->wait_ms) != FC_EXIT_OK)
         status = FC_EXIT_PARTLY;
     fc_catch_up_stop(&run);
+    enum fc_err err = status == FC_EXIT_OK ? fc_restoring_end(&cli->home) : FC_OK;
+    if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
     if (taken)
         fc_inventory_report(cli, takeover->inventory);
     if (status == FC_EXIT_OK)
