@@ -25,9 +25,13 @@ static pid_t spawn(const struct fc_cli *cli, int log)
 {
     char program[] = "fedcat", run[] = "run", home[] = "--home";
     char *arguments[] = {program, run, home, cli->home.path, NULL};
+    if (setenv(FC_RESTORED_VARIABLE, "1", 1) != 0)
+        return -1;
     pid_t parent = getpid(), child = fork();
-    if (child != 0)
+    if (child != 0) {
+        (void)unsetenv(FC_RESTORED_VARIABLE);
         return child;
+    }
     if (prctl(PR_SET_PDEATHSIG, SIGTERM) == 0 && getppid() == parent &&
         dup2(log, STDOUT_FILENO) >= 0 && dup2(log, STDERR_FILENO) >= 0)
         execv("/proc/self/exe", arguments);

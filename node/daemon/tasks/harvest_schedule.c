@@ -10,6 +10,7 @@
 
 #include "node/os/clock.h"
 #include "node/os/spawn_self.h"
+#include "node/state/home/restored.h"
 #include "node/state/sources/source.h"
 #include "store/base/quick_hash.h"
 
@@ -39,6 +40,7 @@ struct fc_harvests {
     pthread_mutex_t mutex;
     pthread_cond_t wake;
     bool stop;
+    bool catching_up; /* the node runs only for a restore or takeover */
     struct running running[RUNNING_MAX];
     struct due *due; /* as of the last listing, longest waiting first */
     size_t due_count;
@@ -192,6 +194,8 @@ static void list_due(struct fc_harvests *harvests)
 static bool run_due(struct fc_harvests *harvests, unsigned under_way)
 {
     bool waiting = false;
+    if (harvests->catching_up || fc_restored_pending(harvests->home))
+        return false;
     list_due(harvests);
     for (size_t i = 0; i < harvests->due_count; i++) {
         struct due *due = &harvests->due[i];
@@ -260,6 +264,7 @@ enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *
         return FC_E_NOMEM;
     harvests->home = home;
     harvests->log = log;
+    harvests->catching_up = getenv(FC_RESTORED_VARIABLE) != NULL;
     pthread_condattr_init(&monotonic);
     pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
     pthread_mutex_init(&harvests->mutex, NULL);

@@ -1,5 +1,6 @@
 #include "node/ingest/crawl/crawl.h"
 
+#include <errno.h>
 #include <search.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -251,7 +252,7 @@ static enum fc_err read_got(struct walk *walk)
         return err == FC_OK ? FC_E_NOMEM : err;
     bool old = stat(path, &status) == 0 && time(NULL) - status.st_mtime > GOT_S;
     free(path);
-    if (old || walk->setup->anew) {
+    if (old || walk->got.count == 0 || walk->setup->anew) {
         err = fc_page_files_keep(walk->setup->folder, walk->before.pages, walk->before.count);
         fc_page_list_finish(&walk->got);
     }
@@ -260,6 +261,18 @@ static enum fc_err read_got(struct walk *walk)
         for (size_t k = 0; k < lists[i]->count; k++)
             if (lists[i]->pages[k].file > walk->files)
                 walk->files = lists[i]->pages[k].file;
+    return err;
+}
+
+/* Only an interrupted download is resumed. If a complete one cannot be published, the next harvest
+ * must ask the server again. */
+static enum fc_err forget_got(const char *folder)
+{
+    char *path;
+    if (asprintf(&path, "%s/pages/got.ndjson", folder) < 0)
+        return FC_E_NOMEM;
+    enum fc_err err = unlink(path) == 0 || errno == ENOENT ? FC_OK : fc_file_error(errno);
+    free(path);
     return err;
 }
 
@@ -288,6 +301,8 @@ enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *vi
         err = fc_fetch_create(&fetching, &walk.fetch);
     if (err == FC_OK)
         err = see_all(&walk);
+    if (err == FC_OK)
+        err = forget_got(setup->folder);
     fc_fetch_destroy(walk.fetch);
     tdestroy(walk.known, leave);
     fc_page_list_finish(&walk.before);

@@ -17,11 +17,13 @@
 #include "node/ingest/harvest/private_entries.h"
 #include "node/ingest/harvest/removed_text.h"
 #include "node/ingest/harvest/source_keys.h"
+#include "node/ingest/harvest/unowned.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/import_report.h"
 #include "node/ingest/protocols/signed.h"
 #include "node/ingest/publish/context_folder.h"
 #include "node/os/clock.h"
+#include "node/state/home/restored.h"
 
 enum { FAULTS_REPORTED = 500 };
 
@@ -39,6 +41,7 @@ struct work {
     bool nothing_public; /* only the credential sees entries */
     bool complete;       /* what the anonymous crawl lacks is certainly not public */
     uint64_t withdrawn;  /* entries that were published and are now held back */
+    uint64_t unowned;    /* entries that seem to be from before its key list was lost */
     char uncompared[FC_SOURCE_TEXT_BYTES]; /* why the crawl with the credential failed */
     struct fc_progress progress;
     char fault[FC_SOURCE_TEXT_BYTES];
@@ -112,7 +115,11 @@ static enum fc_err harvest(struct work *work)
         err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
     }
     fc_progress_end(&work->progress);
-    return err;
+    const struct fc_unowned search = {.harvest = &harvest,
+                                      .source = work->source->name,
+                                      .first = work->mine.count == 0,
+                                      .documents = kind->documents};
+    return err == FC_OK && !order->dry_run ? fc_unowned_list(&search, &work->unowned) : err;
 }
 
 /* Drops the entries that originated in this federation. */
@@ -212,6 +219,18 @@ static void count(struct work *work)
         .reduced = work->held_back.reduced.count};
 }
 
+static void explain_unowned(struct work *work)
+{
+    const struct fc_source *source = work->source;
+    bool as = source->as[0] != 0;
+    say(work,
+        "%" PRIu64
+        " imported %s of the feed may have left this source, but no source owns them. Check the "
+        "list, then delete them: xargs -rd '\\n' fedcat delete%s%s%s < %s/sources/%s/unowned",
+        work->unowned, fc_cli_entries(work->unowned), as ? " --as \"" : "", source->as,
+        as ? "\"" : "", work->cli->home.path, source->name);
+}
+
 /* Reports the most important problem that the operator may need to fix. */
 static void explain(struct work *work)
 {
@@ -231,6 +250,8 @@ static void explain(struct work *work)
             " entries are no longer in the source, too many to delete automatically, so they were "
             "kept. To delete them, run: fedcat source run %s --max-delete 100%%",
             counts->kept, work->source->name);
+    else if (work->unowned > 0)
+        explain_unowned(work);
     else if (work->uncompared[0])
         say(work,
             "its public entries are published, but it is unknown which entries are held back: %s",
@@ -446,6 +467,11 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     work.report = (struct fc_import_report){
         .cli = cli, .catalogue = &work.gather.catalogue, .name = source->name};
     work.report.dry_run = order->dry_run;
+    if (!order->dry_run && fc_restored_pending(&cli->home)) {
+        fc_cli_warn(cli, "%s: not harvested, because this node was " FC_RESTORED_TEXT,
+                    source->name);
+        return FC_EXIT_REFUSED;
+    }
     char *folder = fc_source_path(&cli->home, source->name, ""), *contexts = NULL;
     int fd = folder ? lock(&work) : -1;
     if (fd < 0) {

@@ -18,8 +18,7 @@ bool fc_harvest_may_delete(const struct fc_harvest *harvest, const struct fc_har
            (gone <= FC_HARVEST_DELETES_FREE || gone * 100 <= held * FC_HARVEST_DELETES_PERCENT);
 }
 
-/* "data.example" for https://data.example/set/1, "urn:isbn" for urn:isbn:1. */
-static struct fc_span host_of(const char *iri)
+struct fc_span fc_harvest_host_of(const char *iri)
 {
     const char *mark = strstr(iri, "://"), *colon = strchr(iri, ':');
     if (mark)
@@ -37,13 +36,14 @@ enum fc_err fc_harvest_is_another(const struct fc_rdf *rdf, const struct fc_harv
     enum fc_err err = fc_rdf_create(&hosts);
     *is = fc_dcat_count(rdf) > 0;
     for (size_t i = 0; i < gone->count && err == FC_OK; i++) {
-        struct fc_rdf_term host = {.kind = FC_RDF_LITERAL, .text = host_of(gone->list[i])};
+        struct fc_rdf_term host = {.kind = FC_RDF_LITERAL,
+                                   .text = fc_harvest_host_of(gone->list[i])};
         err = fc_rdf_intern(hosts, &host, &id);
     }
     for (size_t i = 0; i < count && err == FC_OK && *is; i++) {
         struct fc_rdf_term node = fc_rdf_term(rdf, all[i].s);
         struct fc_rdf_term host = {.kind = FC_RDF_LITERAL,
-                                   .text = host_of((const char *)node.text.data)};
+                                   .text = fc_harvest_host_of((const char *)node.text.data)};
         if (node.kind == FC_RDF_IRI && (i == 0 || all[i].s != all[i - 1].s) &&
             fc_dcat_is_entry(rdf, all[i].s))
             *is = fc_rdf_find(hosts, &host) == FC_RDF_NONE;

@@ -8,6 +8,8 @@
  * unless the user allows it. */
 bool fc_harvest_may_delete(const struct fc_harvest *harvest,
                            const struct fc_harvest_counts *counts);
+/* "data.example" for https://data.example/set/1, "urn:isbn" for urn:isbn:1. */
+struct fc_span fc_harvest_host_of(const char *iri);
 /* Whether these entries came from a different catalogue, meaning that the two have no host in
  * common. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_is_another(const struct fc_rdf *rdf,

@@ -12,6 +12,9 @@
     "you run fedcat restore --recovery KEY. If no other node has newer data, run fedcat restore "  \
     "--caught-up"
 
+/* Set in the environment of a node that `restore` or `takeover` runs, before it has feed keys. */
+#define FC_RESTORED_VARIABLE "FEDCAT_CATCHING_UP"
+
 /* These three are durable when they return. FC_E_IO, FC_E_FULL, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_restored_mark(const struct fc_home *home);
 /* The node has caught up with a peer. */

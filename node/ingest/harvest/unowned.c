@@ -1,0 +1,103 @@
+#include "node/ingest/harvest/unowned.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "node/formats/dcat_import/split.h"
+#include "node/ingest/import/deletions.h"
+#include "node/state/sources/source.h"
+#include "store/base/append.h"
+#include "store/os/file.h"
+#include "store/record/part.h"
+
+struct finding {
+    const struct fc_unowned *search;
+    struct fc_harvest_keys hosts; /* hashes of the hosts of the source's keys */
+    struct fc_buf lines;
+    uint64_t count;
+};
+
+static enum fc_err hash_host(struct fc_span key, struct fc_hash *out)
+{
+    char *text = (char *)fc_span_dup(key);
+    if (!text)
+        return FC_E_NOMEM;
+    *out = fc_key_hash(fc_harvest_host_of(text));
+    free(text);
+    return FC_OK;
+}
+
+static enum fc_err note_host(void *ctx, const struct fc_message_entry *entry)
+{
+    struct finding *finding = ctx;
+    struct fc_harvest_keys *hosts = &finding->hosts;
+    struct fc_hash host;
+    if (!fc_harvest_keys_have(finding->search->harvest->now, &entry->entry.key_hash))
+        return FC_OK;
+    enum fc_err err = hash_host(entry->entry.key, &host);
+    if (err != FC_OK || (hosts->count > 0 && fc_hash_eq(&hosts->list[hosts->count - 1], &host)))
+        return err;
+    return fc_harvest_keys_add(hosts, &host);
+}
+
+static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
+{
+    struct finding *finding = ctx;
+    const struct fc_harvest *harvest = finding->search->harvest;
+    const struct fc_hash *key_hash = &entry->entry.key_hash;
+    struct fc_buf content = {0}, key = {0};
+    struct fc_hash host;
+    if (fc_harvest_keys_have(harvest->now, key_hash) ||
+        fc_harvest_keys_have(harvest->others, key_hash) || fc_part_is(entry->entry.key))
+        return FC_OK;
+    enum fc_err err = hash_host(entry->entry.key, &host);
+    if (err != FC_OK || !fc_harvest_keys_have(&finding->hosts, &host))
+        return err;
+    fc_buf_put(&key, entry->entry.key); /* the next call invalidates it */
+    err = fc_buf_check(&key);
+    if (err == FC_OK)
+        err =
+            fc_client_content(harvest->publisher->client, &entry->participant, key_hash, &content);
+    if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content)) != finding->search->documents) {
+        fc_buf_put(&finding->lines, fc_buf_span(&key));
+        fc_buf_text(&finding->lines, "\n");
+        finding->count++;
+    }
+    fc_buf_finish(&content);
+    fc_buf_finish(&key);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+}
+
+static enum fc_err find(struct finding *finding)
+{
+    const struct fc_publisher *publisher = finding->search->harvest->publisher;
+    enum fc_err err =
+        fc_client_entries(publisher->client, &publisher->participant, note_host, finding);
+    fc_harvest_keys_sort(&finding->hosts);
+    if (err == FC_OK)
+        err = fc_client_entries(publisher->client, &publisher->participant, note_unowned, finding);
+    return err == FC_OK || err == FC_E_MISSING ? fc_buf_check(&finding->lines) : err;
+}
+
+enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count)
+{
+    const struct fc_harvest *harvest = search->harvest;
+    struct finding finding = {.search = search};
+    char *path = fc_source_path(&harvest->publisher->cli->home, search->source, "unowned");
+    *count = 0;
+    if (!path)
+        return FC_E_NOMEM;
+    bool due = search->first ? harvest->publisher->held_bytes > 0 : access(path, F_OK) == 0;
+    /* A partial harvest cannot tell: it leaves an empty list for the next one to fill. */
+    enum fc_err err = due && !harvest->part ? find(&finding) : FC_OK;
+    if (err == FC_OK && due && (finding.count > 0 || harvest->part))
+        err = fc_file_write(path, fc_buf_span(&finding.lines), 0600, false);
+    else if (err == FC_OK && due && unlink(path) != 0 && errno != ENOENT)
+        err = fc_file_error(errno);
+    *count = finding.count;
+    fc_buf_finish(&finding.lines);
+    free(finding.hosts.list);
+    free(path);
+    return err;
+}
