@@ -254,6 +254,13 @@ static enum fc_err open_own(struct fc_publisher *publisher, const char *path)
     return err;
 }
 
+static bool is_refused(struct fc_client *client)
+{
+    struct fc_message_status status;
+    return fc_client_status(client, &status) == FC_OK &&
+           (status.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&status));
+}
+
 enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_publisher_options *options, struct fc_publisher *out)
 {
@@ -279,6 +286,7 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
         err = find_participant(out);
     }
     if (err == FC_OK) {
+        out->refused = is_refused(client);
         out->own = options->key_file || about.sealed;
         err = out->own ? open_own(out, path) : FC_OK;
     }
@@ -299,16 +307,6 @@ uint64_t fc_publisher_held_until(struct fc_publisher *publisher)
     return fc_held_back_until(participant.feed.time_ms, fc_clock_wall_ms());
 }
 
-static void warn_if_refused(const struct fc_publisher *publisher)
-{
-    struct fc_message_status status;
-    if (publisher->version != 0 && fc_client_status(publisher->client, &status) == FC_OK &&
-        (status.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&status)))
-        fc_cli_warn(
-            publisher->cli,
-            "peers refuse this node, so these changes reach no other node; see fedcat status");
-}
-
 void fc_publisher_close(struct fc_publisher *publisher)
 {
     char until[FC_DATE_TEXT_BYTES];
@@ -319,7 +317,11 @@ void fc_publisher_close(struct fc_publisher *publisher)
                     "the clock was ahead. Governors can restart the feed; see fedcat status",
                     fc_date_text(until_ms, until));
     }
-    warn_if_refused(publisher);
+    if (publisher->refused && publisher->version != 0) {
+        fc_cli_warn(
+            publisher->cli,
+            "peers refuse this node, so these changes reach no other node; see fedcat status");
+    }
     if (publisher->sent_puts) {
         fc_blocks_warn(publisher->cli, publisher->client, &publisher->participant);
     }

@@ -20,6 +20,7 @@ struct fc_publisher {
     fc_version version;       /* of the last delta; 0: nothing was signed yet in this run */
     uint64_t not_active;      /* entries that got another content and are still revoked, ended... */
     bool sent_puts;           /* documents were sent in this run */
+    bool refused;             /* peers did not accept this node when it was opened */
     char full[200];           /* which quota an entry did not fit into, and what helps; "" */
 };
 
