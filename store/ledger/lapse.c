@@ -1,6 +1,7 @@
 #include "store/ledger/lapse.h"
 
 #include "store/base/list.h"
+#include "store/ledger/effect.h"
 #include "store/ledger/priv.h"
 
 static const struct fc_hash *participant_of(const struct fc_held *held)
@@ -59,33 +60,19 @@ static bool is_revocation_superseded(const struct party *party, const struct fc_
            (old->mode == FC_REVOKE_FREEZE && standing->last_valid <= old->last_valid);
 }
 
-/* The reason is compared too, because it can hold a rule of the federation. */
-static bool is_takedown_repeated(const struct party *party, const struct slot *lapsed)
-{
-    const struct fc_takedown *old = &lapsed->fact->held.takedown;
-    for (size_t i = fc_party_takedown_place(party, lapsed); i < party->takedowns.count; i++) {
-        const struct slot *slot = party->takedowns.list[i];
-        const struct fc_takedown *other = &slot->fact->held.takedown;
-        if (!fc_hash_eq(&other->key, &old->key) ||
-            !fc_hash_eq(&other->commitment, &old->commitment))
-            break;
-        if (slot->counts && fc_span_eq(other->reason, old->reason))
-            return true;
-    }
-    return false;
-}
-
-static bool has_lapsed(const struct roll *roll, const struct slot *slot)
+static bool has_lapsed(const struct fc_ledger *ledger, const struct slot *slot)
 {
     const struct fc_held *held = &slot->fact->held;
     if (slot->counts || !fc_record_is_governed(held->record.type))
         return false;
-    const struct party *party = fc_ledger_party(roll, participant_of(held));
+    enum fc_decision_effect effect = fc_ledger_effect(ledger, &held->record);
+    if (effect != FC_DECISION_NORMAL && effect != FC_DECISION_READMITS)
+        return false;
+    const struct party *party = fc_ledger_party(ledger->roll, participant_of(held));
     if (held->record.type == FC_RECORD_CERTIFICATE)
         return held->certificate.r == 0 && !is_certificate_superseded(party, &held->certificate);
-    return held->record.type == FC_RECORD_REVOCATION
-               ? !is_revocation_superseded(party, &held->revocation)
-               : !is_takedown_repeated(party, slot);
+    return held->record.type != FC_RECORD_REVOCATION ||
+           !is_revocation_superseded(party, &held->revocation);
 }
 
 enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions *out)
@@ -96,7 +83,7 @@ enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions
     if (roll->idle_count == 0 || roll->disputed || roll->waiting)
         return FC_OK;
     for (size_t i = 0; i < roll->records.count && err == FC_OK; i++)
-        if (has_lapsed(roll, roll->records.list[i]))
+        if (has_lapsed(ledger, roll->records.list[i]))
             err = append(out, &roll->records.list[i]->fact->held);
     return sort_or_clear(out, err);
 }

@@ -50,6 +50,9 @@ leave --yes --json >out 2>err
 jq -e '.deleted == 3 and .nodes_retired == 2' out >/dev/null || fail "$(cat out)"
 entries one 0 || fail "the peer still has entries"
 eventually 60 nodes 1
+fc two status >status.txt
+grep -q "^operator *has left" status.txt || fail "$(cat status.txt)"
+grep -q "not admitted\|ask the governors" status.txt && fail "$(cat status.txt)"
 stop two
 leave --yes --json | jq -e '.deleted == 0 and .file' >/dev/null
 fc one review "$(jq -r .file out)" "${both[@]}" --yes | grep "1 complete" >/dev/null

@@ -67,7 +67,10 @@ fc one submit carla.key.charters 2>/dev/null
 version_is one 2
 [ "$(state Fraud)" = revoked ] && lapsed_is one 0 || fail "the refreshed charter undid something"
 # Bruno completes the stale draft from old records, but cannot submit it.
-fc island charter sign stale.fcr --records old.fcr -k bruno.key -k dora.key >/dev/null 2>&1
+unsigned fc island charter sign stale.fcr --records old.fcr -k bruno.key -k dora.key
+said "which you signed"
+fc island charter sign stale.fcr --records old.fcr -k bruno.key -k dora.key --allow-lapse \
+    >/dev/null 2>&1
 unsigned fc one submit stale.fcr
 said "already has another charter 2"
 unsigned fc one review stale.fcr

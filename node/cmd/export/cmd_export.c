@@ -7,6 +7,7 @@
 #include "node/cmd/export/export_line.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/output.h"
 #include "node/control/render/show.h"
 #include "node/ingest/publish/context_folder.h"
 #include "store/os/file.h"
@@ -240,7 +241,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return status;
     }
     const char *path = input.out ? input.out : "-";
-    enum fc_err err = fc_file_draft_open(path, &draft);
+    enum fc_err err = fc_output_keep(cli, NULL, path, fc_span_str(""));
+    if (err == FC_OK)
+        err = fc_file_draft_open(path, &draft);
     if (err == FC_OK) {
         export.out = draft.stream;
         (void)setvbuf(export.out, room, _IOFBF, sizeof room);

@@ -2,6 +2,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/output.h"
 #include "node/control/cli/signature.h"
 #include "node/control/render/description.h"
 #include "node/control/render/show.h"
@@ -169,7 +170,8 @@ static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct f
     } else if (err == FC_OK && (input->about || input->urls)) {
         status = print_text(found, input, fc_buf_span(&content));
     } else if (err == FC_OK) {
-        err = fc_file_write(input->out ? input->out : "-", fc_buf_span(&content), 0644, false);
+        err =
+            fc_output_write(cli, NULL, input->out ? input->out : "-", fc_buf_span(&content), 0644);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
     } else {
         status = fc_client_fail(cli, client, err, input->key);

@@ -4,6 +4,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/output.h"
 #include "node/control/render/record_text.h"
 #include "node/os/terminal.h"
 #include "node/state/config/bootfile.h"
@@ -83,7 +84,7 @@ static enum fc_exit prove(struct fc_cli *cli, struct fc_client *client, void *fr
     struct fc_span proof = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
     err = fc_unpack_end(&in);
     if (err == FC_OK) {
-        err = fc_file_write(input->out ? input->out : "-", proof, 0644, false);
+        err = fc_output_write(cli, NULL, input->out ? input->out : "-", proof, 0644);
     }
     if (err == FC_OK && input->out) {
         fc_cli_note(cli,
@@ -239,7 +240,7 @@ static enum fc_exit run_check(struct fc_cli *cli, int argc, char **argv)
         }
     }
     if (err == FC_OK && input.content && proof.has_content) {
-        err = fc_file_write(input.content, proof.content, 0644, false);
+        err = fc_output_write(cli, NULL, input.content, proof.content, 0644);
         status = err == FC_OK ? status : fc_cli_fail(cli, err, "%s", input.content);
     }
     fc_buf_finish(&bytes);

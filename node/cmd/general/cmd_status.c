@@ -16,6 +16,7 @@
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/expiry.h"
 #include "node/state/home/restored.h"
+#include "node/state/home/revocation.h"
 #include "store/base/date.h"
 
 static uint64_t age(uint64_t now_ms, uint64_t then_ms)
@@ -166,6 +167,10 @@ static void troubles_text(const struct fc_message_status *status)
 static const char *membership_text(const struct fc_message_status *status,
                                    const struct fc_status_bootstrap *bootstrap)
 {
+    if (status->health.left) {
+        puts("left        " FC_LEFT_TEXT "\nremedy      " FC_LEFT_REMEDY);
+        return "has left the federation";
+    }
     if (bootstrap->revoked) {
         return "revoked";
     }
@@ -188,7 +193,8 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     fc_hex(status->federation.b, 32, federation);
     fc_hex(status->operator_id.b, 32, operator_id);
     fc_hex(status->digest.hash.b, 32, digest);
-    fc_status_revocation_print(bootstrap);
+    if (!status->health.left)
+        fc_status_revocation_print(bootstrap);
     printf("%s%s%s", strcmp(word, "in sync") == 0 ? fc_cli_green(cli) : fc_cli_bold(cli), word,
            fc_cli_plain(cli));
     if (status->running && status->core.open > 0 &&

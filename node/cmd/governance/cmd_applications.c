@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "node/control/cli/cli.h"
+#include "node/control/cli/output.h"
 #include "node/control/render/record_text.h"
 #include "node/os/clock.h"
 #include "node/state/home/applications.h"
@@ -87,7 +88,7 @@ static enum fc_exit save(struct fc_cli *cli, const struct input *input)
     enum fc_err err = fc_applications_read(&cli->home, input->which[0], &bytes);
     if (err != FC_OK) {
         status = fail(cli, err, input->which[0]);
-    } else if ((err = fc_file_write(out, fc_buf_span(&bytes), 0644, false)) != FC_OK) {
+    } else if ((err = fc_output_write(cli, NULL, out, fc_buf_span(&bytes), 0644)) != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", out);
     }
     fc_buf_finish(&bytes);

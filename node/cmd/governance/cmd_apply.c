@@ -4,6 +4,7 @@
 #include "node/cmd/quorum/application.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/control/cli/cli.h"
+#include "node/control/cli/output.h"
 #include "node/state/config/public_address.h"
 #include "store/os/file.h"
 
@@ -121,7 +122,7 @@ static enum fc_exit write_application(struct fc_cli *cli, const char *path,
                                       const struct fc_hash *participant)
 {
     char hex[65];
-    enum fc_err err = fc_file_write(path, fc_buf_span(record), 0644, false);
+    enum fc_err err = fc_output_write(cli, NULL, path, fc_buf_span(record), 0644);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", path);
     if (cli->json) {

@@ -383,6 +383,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
+    input.common.replaces_draft = strcmp(input.verb, "refresh") == 0 && !input.common.out;
     if (strcmp(input.verb, "sign") == 0)
         return fc_governance_cosign(cli, &input.common, input.target, FC_RECORD_CHARTER);
     if (strcmp(input.verb, "show") == 0)

@@ -6,6 +6,7 @@
 #include "node/cmd/quorum/application.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/hosted.h"
+#include "node/control/cli/output.h"
 #include "node/control/cli/passphrase.h"
 #include "store/os/file.h"
 
@@ -104,7 +105,7 @@ static enum fc_exit host_all(struct fc_cli *cli, const struct input *input,
     if (status == FC_EXIT_OK && applications.len > 0) {
         enum fc_err err = fc_buf_check(&applications);
         if (err == FC_OK)
-            err = fc_file_write(input->out, fc_buf_span(&applications), 0644, false);
+            err = fc_output_write(cli, NULL, input->out, fc_buf_span(&applications), 0644);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
     }
     for (size_t i = 0; i < list->count && status != FC_EXIT_OK; i++)

@@ -7,6 +7,7 @@
 #include "node/cmd/recovery/handover.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/output.h"
 #include "node/state/home/restored.h"
 #include "store/os/file.h"
 
@@ -126,7 +127,7 @@ static enum fc_exit issue(struct fc_cli *cli, const struct input *input,
 {
     enum fc_exit status = fc_recovery_sign(cli, certificate, recovery, record);
     if (status == FC_EXIT_OK && input->out) {
-        enum fc_err err = fc_file_write(input->out, fc_buf_span(record), 0644, false);
+        enum fc_err err = fc_output_write(cli, NULL, input->out, fc_buf_span(record), 0644);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
     }
     if (status == FC_EXIT_OK)

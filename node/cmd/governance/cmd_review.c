@@ -3,12 +3,14 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/cmd/membership/review_readmission.h"
 #include "node/cmd/membership/review_warnings.h"
 #include "node/cmd/quorum/member_client.h"
 #include "node/cmd/quorum/outcome.h"
 #include "node/cmd/quorum/own_keys.h"
 #include "node/cmd/quorum/review.h"
 #include "node/cmd/quorum/review_forwarded.h"
+#include "node/cmd/quorum/signed_decisions.h"
 #include "node/cmd/quorum/signing.h"
 #include "node/cmd/quorum/summary.h"
 #include "node/cmd/rotation/review_charters.h"
@@ -17,6 +19,8 @@
 #include "node/control/cli/passphrase.h"
 #include "node/control/cli/prompt.h"
 #include "node/state/pending/outbox.h"
+#include "store/ledger/lapse.h"
+#include "store/proof/proof.h"
 
 enum { ONLY_MAX = 256, ID_DIGITS = 8, MEMBERS_MAX = 32 };
 
@@ -37,7 +41,9 @@ static const struct fc_option options[] = {
      "Sign with this key: a file, or a name in keys/ (may be repeated; default: the governor key "
      "in keys/)",
      FC_TEXTS(keys, key_count)},
-    {"yes", 'y', NULL, "Sign everything without prompting, except possible duplicates",
+    {"yes", 'y', NULL,
+     "Sign everything pending without prompting, not only FILE; skips readmissions and possible "
+     "duplicates",
      FC_FLAG(yes)},
     {"only", 0, "ID", "Sign only the item with this id prefix (may be repeated)",
      FC_TEXTS(only, only_count)},
@@ -91,6 +97,9 @@ static void show(const struct fc_cli *cli, const struct fc_review *review,
         fc_entry_preview_record(cli, &item->parsed, stdout);
         if (strcmp(item->what, "takedown") == 0)
             puts("    a new version of a blocked key: nodes of earlier releases still show it");
+        if (item->readmits)
+            puts("    READMISSION: it lifts a revocation; sign it only by its number or with "
+                 "--only");
         fc_review_lapsed_print(item, ledger);
         fc_review_duplicates_print(item);
         if (item->tally.have > 0)
@@ -126,6 +135,7 @@ static void choose_all(const struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++)
         review->items[i].chosen = !review->items[i].signed_here && !review->items[i].unverified;
+    fc_review_skip_readmissions(cli, review);
     fc_review_skip_duplicates(cli, review);
 }
 
@@ -197,6 +207,7 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
     const struct fc_ledger *ledger = guard->ledger;
     struct fc_signing signing;
     enum fc_exit status = fc_signing_open(cli, own->names, own->count, &signing);
+    struct fc_buf decisions = {0};
     bool warned = false, decided = false; /* warn once, not for every item */
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];
@@ -208,10 +219,14 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
         if (item->parsed.type == FC_RECORD_CHARTER)
             continue;
         if (!decided)
-            fc_rotation_warn_pending(cli, ledger, &signing);
+            fc_rotation_warn_pending(cli, ledger, &signing, &item->parsed);
         decided = true;
         status = sign_item(cli, &signing, item);
+        fc_buf_append(&decisions, item->record.data, item->record.len);
     }
+    if (status == FC_EXIT_OK && decided)
+        fc_signed_decisions_add(cli, &signing, ledger, fc_buf_span(&decisions));
+    fc_buf_finish(&decisions);
     if (status == FC_EXIT_OK)
         status = fc_review_sign_charters(cli, guard, &signing, review, refused);
     fc_signing_close(&signing);
@@ -237,6 +252,7 @@ static enum fc_exit report_json(struct fc_cli *cli, const struct fc_review *revi
         fc_json_bool(json, "signed", item->chosen);
         fc_json_bool(json, "complete", fc_tally_complete(&item->tally));
         fc_json_bool(json, "unverified", item->unverified);
+        fc_json_bool(json, "readmission", item->readmits);
         fc_review_duplicates_json(json, item);
         fc_record_json(json, "record", &item->parsed, ledger);
         fc_json_end(json);
@@ -252,13 +268,14 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
 {
     size_t kept = 0, complete = 0, written = 0;
     /* Write the file first, so that no signature is lost if the node rejects a record. */
-    enum fc_exit status = fc_outcome_keep(cli, path, true, review, &written);
+    enum fc_exit status =
+        fc_outcome_keep(cli, path, true, input->records ? ledger : NULL, review, &written);
     kept = written;
     if (status == FC_EXIT_OK && !input->records)
         status = fc_outcome_hand_in(cli, review, &complete);
     if (status == FC_EXIT_OK && !input->records) {
         fc_outcome_drop(cli, review);
-        status = fc_outcome_keep(cli, path, false, review, &kept);
+        status = fc_outcome_keep(cli, path, false, NULL, review, &kept);
         if (status == FC_EXIT_OK && kept == 0 && written > 0)
             unlink(path);
     }
@@ -290,11 +307,13 @@ static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const 
                            const struct fc_ledger *ledger, struct fc_review *review)
 {
     enum fc_exit status = FC_EXIT_OK;
+    review->naming = true;
     for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
         status = fc_review_file(cli, input->paths[i], ledger, review);
         if (status == FC_EXIT_MISSING)
             fc_cli_fail(cli, FC_E_MISSING, "%s", input->paths[i]);
     }
+    review->naming = false;
     for (size_t i = 0; i < review->count; i++)
         review->items[i].named = true;
     if (status != FC_EXIT_OK || input->records)
@@ -335,6 +354,56 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
+/* Under a charter that the ledger lacks, any key may count. */
+static bool would_count(const struct fc_own_keys *own, const struct fc_ledger *ledger,
+                        const struct fc_record *record)
+{
+    struct fc_charter next;
+    bool is_charter = record->type == FC_RECORD_CHARTER && fc_charter_parse(record, &next) == FC_OK;
+    const struct fc_held *held =
+        is_charter ? fc_ledger_find(ledger, &next.previous) : fc_ledger_charter_of(ledger, record);
+    bool counts = !held || held->record.type != FC_RECORD_CHARTER;
+    for (uint32_t i = 0; i < own->count && !counts; i++)
+        counts = fc_proof_governs(&held->charter, &own->keys[i]) ||
+                 (is_charter && fc_proof_governs(&next, &own->keys[i]));
+    return counts;
+}
+
+/* Deselects what the keys cannot sign. Returns true if that leaves nothing of the choice. */
+static bool skip_uncounted(const struct fc_cli *cli, const struct fc_own_keys *own,
+                           const struct fc_ledger *ledger, struct fc_review *review)
+{
+    size_t skipped = 0, left = 0;
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        if (item->chosen && !would_count(own, ledger, &item->parsed)) {
+            item->chosen = false;
+            skipped += !fc_tally_complete(&item->tally);
+        }
+        left += item->chosen;
+    }
+    if (skipped == 0)
+        return false;
+    fc_cli_warn(
+        cli,
+        "%zu not signed: %s is not a governor key in the charter, so its signature does not count",
+        skipped, own->names[0]);
+    review->skipped = true;
+    return left == 0;
+}
+
+/* Warns if so: a retired governor's script must not go on succeeding. */
+static bool is_retired(const struct fc_cli *cli, const struct fc_own_keys *own,
+                       const struct fc_ledger *ledger)
+{
+    for (uint32_t i = 0; i < own->count; i++)
+        if (fc_proof_governs(&fc_ledger_charter(ledger, NULL)->charter, &own->keys[i]))
+            return false;
+    fc_cli_warn(cli, "%s is not a governor key in the charter: its signature does not count",
+                own->names[0]);
+    return true;
+}
+
 static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, const char *path,
                                  const struct fc_ledger *ledger, const struct fc_own_keys *own)
 {
@@ -350,6 +419,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
         status = fc_review_lapsed(cli, ledger, !input->records, &review);
     if (status == FC_EXIT_OK)
         status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
+    fc_review_find_readmissions(&review, ledger);
     if (status == FC_EXIT_OK)
         status = fc_review_check_charters(cli, &guard, input->yes, &review, &refused);
     if (status == FC_EXIT_OK)
@@ -360,17 +430,21 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
         show(cli, &review, ledger);
     if (status == FC_EXIT_OK)
         status = choose(cli, input, own, &review);
+    if (status == FC_EXIT_OK && (skip_uncounted(cli, own, ledger, &review) || review.named_void))
+        refused = true;
     for (size_t i = 0; i < review.count; i++) {
         any = any || review.items[i].chosen;
         ready = ready || fc_tally_complete(&review.items[i].tally);
     }
+    if (status == FC_EXIT_OK && input->yes && !any && !ready && !refused)
+        refused = is_retired(cli, own, ledger);
     if (status == FC_EXIT_OK && any)
         status = sign(cli, own, &guard, &review, &refused);
     if (status == FC_EXIT_OK && (any || ready || queued || input->member_count > 0))
         status = finish(cli, input, path, ledger, &review);
     else if (status == FC_EXIT_OK && cli->json)
         status = report_json(cli, &review, ledger, path, 0);
-    if (status == FC_EXIT_OK && review.skipped_duplicates && !refused)
+    if (status == FC_EXIT_OK && review.skipped && !refused)
         status = FC_EXIT_PARTLY;
     fc_review_finish(&review);
     return status == FC_EXIT_OK && refused ? FC_EXIT_REFUSED : status;

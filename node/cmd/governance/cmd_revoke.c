@@ -5,6 +5,8 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/record_text.h"
+#include "node/os/clock.h"
+#include "node/state/pending/work.h"
 #include "store/ledger/restart.h"
 
 /* `revoke`: ends or freezes a participant's feed, at the last version that is to count. */
@@ -158,6 +160,27 @@ static enum fc_err remove_all(struct fc_revocation *revocation, const struct fc_
     return err;
 }
 
+/* Makes the removal cover a renewal that governors have begun to sign, which would lift it. */
+static enum fc_err outrank_pending(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                                   struct fc_revocation *removal)
+{
+    const uint64_t next = removal->g + 1;
+    struct fc_work work;
+    enum fc_err err = fc_work_collect(&cli->home, ledger, fc_clock_wall_ms(), &work);
+    for (size_t i = 0; i < work.count; i++) {
+        const struct fc_record *record = &work.items[i].record;
+        struct fc_certificate pending;
+        if (record->type == FC_RECORD_CERTIFICATE &&
+            fc_certificate_parse(record, &pending) == FC_OK && pending.g == next &&
+            fc_hash_eq(&pending.participant, &removal->participant))
+            removal->g = next;
+    }
+    if (removal->g == next)
+        fc_cli_note(cli, "the removal also cancels the participant's partly signed certificate");
+    fc_pending_work_finish(&work);
+    return err;
+}
+
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
@@ -181,9 +204,11 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
             .mode = input.remove ? FC_REVOKE_REMOVE : FC_REVOKE_FREEZE,
             .reason = fc_span_str(input.reason ? input.reason : "")};
         enum fc_err err = FC_OK;
-        if (input.remove)
+        if (input.remove && !input.common.records)
+            err = outrank_pending(cli, ledger, &revocation);
+        if (input.remove && err == FC_OK)
             err = remove_all(&revocation, ledger, &body);
-        else
+        if (!input.remove)
             status = last_valid(cli, &input, &participant.id, &revocation);
         if (status == FC_EXIT_OK && !input.remove)
             err = fc_revocation_body(&revocation, &body);

@@ -5,6 +5,7 @@
 
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
+#include "node/control/cli/output.h"
 #include "node/control/cli/passphrase.h"
 #include "node/formats/input/documents.h"
 #include "node/ingest/publish/batch.h"
@@ -84,7 +85,7 @@ static enum fc_err save(struct work *work, struct fc_unpack *in)
         err = fc_bundle_write(&bundle, &bytes);
     }
     if (err == FC_OK) {
-        err = fc_file_write(work->input->out, fc_buf_span(&bytes), 0600, false);
+        err = fc_output_write(work->cli, NULL, work->input->out, fc_buf_span(&bytes), 0600);
     }
     fc_bundle_finish(&bundle);
     fc_buf_finish(&bytes);
@@ -269,7 +270,7 @@ static enum fc_exit sign_with(struct fc_cli *cli, const struct input *input, con
         status = fc_cli_fail(cli, err, "%s", key_path);
     } else {
         /* Signed and counted: when it cannot be written, signing again gives the same bytes. */
-        err = fc_file_write(input->out, fc_buf_span(&bytes), 0600, false);
+        err = fc_output_write(cli, NULL, input->out, fc_buf_span(&bytes), 0600);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
     }
     fc_buf_finish(&bytes);

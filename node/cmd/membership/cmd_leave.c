@@ -7,6 +7,7 @@
 #include "node/cmd/membership/peer_wait.h"
 #include "node/cmd/membership/withdraw.h"
 #include "node/cmd/quorum/governance.h"
+#include "node/control/cli/output.h"
 #include "node/control/cli/prompt.h"
 #include "store/ledger/restart.h"
 #include "store/os/file.h"
@@ -202,7 +203,7 @@ static enum fc_exit write_removal(struct leaving *at, const struct fc_held *char
     if (err == FC_OK)
         err = fc_record_write(FC_RECORD_REVOCATION, fc_buf_span(&body), NULL, 0, &record);
     if (err == FC_OK)
-        err = fc_file_write(path, fc_buf_span(&record), 0644, false);
+        err = fc_output_write(at->cli, at->ledger, path, fc_buf_span(&record), 0644);
     fc_buf_finish(&body);
     fc_buf_finish(&record);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(at->cli, err, "%s", path);

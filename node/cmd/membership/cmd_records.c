@@ -5,6 +5,7 @@
 #include "node/cmd/checks/records_age.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/member_client.h"
+#include "node/control/cli/output.h"
 #include "store/os/file.h"
 
 struct input {
@@ -108,7 +109,8 @@ static bool is_needed(const struct fc_ledger *ledger, const struct fc_held *held
     return held->record.type != FC_RECORD_CHECKPOINT && !fc_ledger_is_stray(ledger, held);
 }
 
-static enum fc_err write_records(const struct fc_ledger *ledger, const char *path, size_t *count)
+static enum fc_err write_records(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                                 const char *path, size_t *count)
 {
     const struct fc_held **list = calloc(fc_ledger_record_count(ledger) + 1, sizeof(void *));
     const struct fc_held *checkpoint = fc_records_newest_checkpoint(ledger);
@@ -127,7 +129,7 @@ static enum fc_err write_records(const struct fc_ledger *ledger, const char *pat
         fc_buf_append(&bytes, list[i]->record.bytes.data, list[i]->record.bytes.len);
     enum fc_err err = fc_buf_check(&bytes);
     if (err == FC_OK)
-        err = fc_file_write(path, fc_buf_span(&bytes), 0644, false);
+        err = fc_output_write(cli, ledger, path, fc_buf_span(&bytes), 0644);
     fc_buf_finish(&bytes);
     free(list);
     return err;
@@ -172,7 +174,7 @@ static enum fc_exit save(struct fc_cli *cli, const struct input *input,
         status = check_replaced(cli, input->out, ledger);
     if (status != FC_EXIT_OK)
         return status;
-    enum fc_err err = write_records(ledger, input->out, &count);
+    enum fc_err err = write_records(cli, ledger, input->out, &count);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", input->out);
     fc_records_warn_age(cli, input->out, ledger);

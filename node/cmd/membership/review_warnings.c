@@ -59,7 +59,7 @@ void fc_review_skip_duplicates(const struct fc_cli *cli, struct fc_review *revie
         if (!item->chosen || item->duplicates.len == 0 || fc_tally_complete(&item->tally))
             continue;
         item->chosen = false;
-        review->skipped_duplicates = true;
+        review->skipped = true;
         fc_hex(item->id.b, 32, hex);
         fc_cli_warn(cli,
                     "%.8s was not signed: its name, URL or key is already another "

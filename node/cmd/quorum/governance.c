@@ -164,8 +164,11 @@ static enum fc_exit submit_one(struct fc_cli *cli, struct fc_client *client, str
                                   : FC_SUBMITTED_NOT;
     if (err == FC_E_KNOWN)
         fc_cli_note(cli, "%s: already stored", line);
-    if (err == FC_OK && is_last && fc_takedowns_is_rule(&record))
-        return check_rule(cli, client, &record);
+    if (err == FC_OK && is_last && fc_takedowns_is_rule(&record)) {
+        enum fc_exit status = check_rule(cli, client, &record);
+        *became = status == FC_EXIT_REFUSED ? FC_SUBMITTED_VOID : *became;
+        return status;
+    }
     return err == FC_OK || err == FC_E_KNOWN ? FC_EXIT_OK : fc_client_fail(cli, client, err, line);
 }
 

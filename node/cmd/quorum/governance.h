@@ -20,6 +20,7 @@ struct fc_governance_input {
     bool submit;
     bool allow_lapse, allow_rival; /* options of `charter`: see struct fc_rotation_guard */
     const char *abandon;
+    bool replaces_draft; /* no copy of the replaced file is kept */
 };
 #define FC_GOVERNANCE_OPTIONS                                                                      \
     {"key",                                                                                        \
@@ -63,7 +64,12 @@ enum fc_exit fc_governance_unread(struct fc_cli *cli, enum fc_err err, const cha
 
 /* Hands records to this node, one after the other, and prints each that is refused; the status is
  * that of the first of them. `became`, if not NULL, has room for each record. */
-enum fc_submitted { FC_SUBMITTED_NOT = 0, FC_SUBMITTED_KNOWN, FC_SUBMITTED_NEW };
+enum fc_submitted {
+    FC_SUBMITTED_NOT = 0,
+    FC_SUBMITTED_KNOWN,
+    FC_SUBMITTED_NEW,
+    FC_SUBMITTED_VOID /* stored, but not in force */
+};
 enum fc_exit fc_governance_submit(struct fc_cli *cli, struct fc_span records,
                                   enum fc_submitted *became);
 

@@ -2,13 +2,16 @@
 #include <stdlib.h>
 
 #include "node/cmd/checks/duplicates.h"
+#include "node/cmd/checks/no_effect.h"
 #include "node/cmd/checks/records_age.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/rotation_guard.h"
+#include "node/cmd/quorum/signed_decisions.h"
 #include "node/cmd/quorum/signing.h"
 #include "node/cmd/quorum/summary.h"
 #include "node/cmd/quorum/tally.h"
 #include "node/cmd/rules/entry_preview.h"
+#include "node/control/cli/output.h"
 #include "store/ledger/lapse.h"
 #include "store/os/file.h"
 
@@ -219,8 +222,7 @@ static enum fc_exit sign_all(struct fc_cli *cli, const struct fc_governance_inpu
                                       .allow_rival = input->allow_rival,
                                       .abandon = input->abandon};
     struct fc_buf pending = {0};
-    if (batch->file.records[batch->last].type != FC_RECORD_CHARTER)
-        fc_rotation_warn_pending(cli, ledger, signing);
+    fc_rotation_warn_pending(cli, ledger, signing, &batch->file.records[batch->last]);
     enum fc_exit status = sign(cli, &guard, signing, false, batch);
     if (status != FC_EXIT_OK || !fc_record_file_last(&batch->file, FC_RECORD_CHARTER))
         return status;
@@ -247,12 +249,18 @@ static enum fc_exit sign_and_write(struct fc_cli *cli, const struct fc_governanc
         return status;
     fc_signing_warn(cli, &signing, &batch->file.records[batch->last], ledger);
     status = sign_all(cli, input, ledger, &signing, batch);
-    fc_signing_close(&signing);
-    if (status != FC_EXIT_OK)
+    if (status != FC_EXIT_OK) {
+        fc_signing_close(&signing);
         return status;
+    }
     struct fc_tally *tallies = calloc(batch->file.count, sizeof *tallies);
-    enum fc_err err =
-        tallies ? fc_file_write(path, fc_buf_span(&batch->file.bytes), 0644, false) : FC_E_NOMEM;
+    struct fc_span bytes = fc_buf_span(&batch->file.bytes);
+    enum fc_err err = !tallies                ? FC_E_NOMEM
+                      : input->replaces_draft ? fc_file_write(path, bytes, 0644, false)
+                                              : fc_output_write(cli, ledger, path, bytes, 0644);
+    if (err == FC_OK)
+        fc_signed_decisions_add(cli, &signing, ledger, bytes);
+    fc_signing_close(&signing);
     for (size_t i = 0; i < batch->file.count && err == FC_OK; i++)
         if (batch->chosen[i])
             tallies[i] = fc_tally_of(&batch->file.records[i], ledger, &batch->file);
@@ -358,6 +366,41 @@ static enum fc_exit check_current(struct fc_cli *cli, const char *path, const st
     return FC_EXIT_OK;
 }
 
+/* A readmission is signed only if the file asks for nothing else. Returns true if one is skipped.
+ */
+static bool check_effects(const struct fc_cli *cli, const char *path, struct batch *batch,
+                          const struct fc_ledger *ledger)
+{
+    size_t readmissions = 0, other = 0;
+    for (size_t i = 0; i < batch->file.count && ledger; i++) {
+        const struct fc_record *record = &batch->file.records[i];
+        if (!batch->chosen[i])
+            continue;
+        fc_no_effect_pending(cli, ledger, record);
+        if (fc_ledger_effect(ledger, record) == FC_DECISION_READMITS)
+            readmissions++;
+        else
+            other = i;
+    }
+    bool skip = readmissions > 0 && readmissions < batch->chosen_count;
+    for (size_t i = 0; i < batch->file.count && readmissions > 0; i++) {
+        const struct fc_record *record = &batch->file.records[i];
+        char line[FC_RECORD_LINE_BYTES], hex[65];
+        if (!batch->chosen[i] || fc_ledger_effect(ledger, record) != FC_DECISION_READMITS)
+            continue;
+        fc_cli_warn(cli, "%s is a readmission: it lifts the participant's revocation",
+                    fc_record_line(record, line));
+        if (!skip)
+            continue;
+        fc_hex(record->hash.b, 32, hex);
+        fc_cli_warn(cli, "it was skipped; to sign it, run fedcat review %s --only %.8s", path, hex);
+        batch->chosen[i] = false;
+        batch->chosen_count--;
+        batch->last = other;
+    }
+    return skip;
+}
+
 static void show_chosen(const struct fc_cli *cli, const struct batch *batch,
                         const struct fc_ledger *ledger)
 {
@@ -400,6 +443,7 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
         status = choose_from(cli, path, type, ledger, &batch);
         if (status == FC_EXIT_OK)
             status = check_current(cli, path, &batch, ledger);
+        bool skipped = status == FC_EXIT_OK && check_effects(cli, path, &batch, ledger);
         if (status == FC_EXIT_OK) {
             show_chosen(cli, &batch, ledger);
             if (input->records && ledger && found->type != FC_RECORD_CHARTER)
@@ -409,6 +453,7 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
         if (status == FC_EXIT_OK) {
             status = sign_and_write(cli, input, ledger, &batch, input->out ? input->out : path);
         }
+        status = status == FC_EXIT_OK && skipped ? FC_EXIT_PARTLY : status;
     }
     batch_finish(&batch);
     fc_ledger_destroy(ledger);

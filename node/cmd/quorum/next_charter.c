@@ -50,14 +50,18 @@ bool fc_next_charter_complete(const struct fc_record *record, const struct fc_le
 
 char *fc_drafts_path(const struct fc_cli *cli, const char *key)
 {
+    return key ? fc_beside_key_path(cli, key, "charters")
+               : fc_home_path(&cli->home, "charters.fcr");
+}
+
+char *fc_beside_key_path(const struct fc_cli *cli, const char *key, const char *suffix)
+{
     char *in_home = NULL, *path = NULL;
-    if (!key)
-        return fc_home_path(&cli->home, "charters.fcr");
     if (!fc_governance_is_file(key) &&
         fc_home_key_path(&cli->home, "governor", key, &in_home) != FC_OK)
         return NULL;
     char *real = realpath(in_home ? in_home : key, NULL); /* one file for all links to a key */
-    if (asprintf(&path, "%s.charters", real ? real : in_home ? in_home : key) < 0)
+    if (asprintf(&path, "%s.%s", real ? real : in_home ? in_home : key, suffix) < 0)
         path = NULL;
     free(real);
     free(in_home);

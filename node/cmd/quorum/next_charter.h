@@ -28,6 +28,8 @@ bool fc_next_charter_complete(const struct fc_record *record, const struct fc_le
 /* The path of the file for a key (a file or a name in keys/), or for the home if `key` is NULL.
  * The caller frees it; NULL when out of memory. */
 char *fc_drafts_path(const struct fc_cli *cli, const char *key);
+/* The same for KEYFILE.SUFFIX. */
+char *fc_beside_key_path(const struct fc_cli *cli, const char *key, const char *suffix);
 /* Reads such a file; a missing one is empty. Prints a failure. */
 enum fc_exit fc_drafts_read(struct fc_cli *cli, const char *path, struct fc_record_file *out);
 /* Adds the draft to such a file. Of two copies, the one with more signatures is kept, and they are

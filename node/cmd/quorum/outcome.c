@@ -6,6 +6,7 @@
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/member_client.h"
 #include "node/cmd/quorum/rotation_guard.h"
+#include "node/control/cli/output.h"
 #include "node/state/home/applications.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/pending/hash_folder.h"
@@ -21,7 +22,8 @@ static bool is_kept(const struct fc_review_item *item, bool also_complete)
 }
 
 enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_complete,
-                             const struct fc_review *review, size_t *kept)
+                             const struct fc_ledger *unread, const struct fc_review *review,
+                             size_t *kept)
 {
     struct fc_buf bytes = {0};
     *kept = 0;
@@ -34,6 +36,8 @@ enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_com
         ++*kept;
     }
     enum fc_err err = fc_buf_check(&bytes);
+    if (err == FC_OK && *kept > 0 && unread)
+        err = fc_output_keep(cli, unread, path, fc_buf_span(&bytes));
     if (err == FC_OK && *kept > 0)
         err = fc_file_write(path, fc_buf_span(&bytes), 0644, false);
     fc_buf_finish(&bytes);

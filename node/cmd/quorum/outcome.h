@@ -6,9 +6,11 @@
 #include "node/cmd/quorum/review.h"
 
 /* Writes the partly signed records to one file, and the fully signed ones too if `also_complete`.
- * Writes no file if there are none. */
+ * Writes no file if there are none. `unread` is NULL if the review includes the file's records;
+ * otherwise it is the ledger for fc_output_keep. */
 enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_complete,
-                             const struct fc_review *review, size_t *kept);
+                             const struct fc_ledger *unread, const struct fc_review *review,
+                             size_t *kept);
 /* Submits the fully signed records to this node. */
 enum fc_exit fc_outcome_hand_in(struct fc_cli *cli, const struct fc_review *review, size_t *count);
 /* Removes the handled items from applications/. */

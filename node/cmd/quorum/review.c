@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/cmd/checks/no_effect.h"
 #include "node/cmd/quorum/admission.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/rules/takedowns.h"
@@ -144,12 +145,28 @@ static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struc
     return add(cli, review, &item);
 }
 
-static void note_complete(struct fc_review *review, const struct fc_record *charter,
+/* Says why not if the user named the record, or if a revocation would otherwise vanish unseen. */
+static bool is_open(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                    const struct fc_record *record, struct fc_review *review)
+{
+    char hex[65];
+    if (fc_ledger_find(ledger, &record->hash))
+        return false;
+    bool outranked = fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED;
+    if ((review->naming || outranked) && fc_no_effect_pending(cli, ledger, record))
+        review->named_void = review->named_void || review->naming;
+    fc_hex(record->hash.b, 32, hex);
+    if (outranked && !review->naming)
+        fc_cli_note(cli, "Discard the old one with fedcat applications drop %.8s", hex);
+    return !outranked && !fc_cosigned_over(ledger, record);
+}
+
+static void note_complete(struct fc_review *review, const struct fc_record *record,
                           const struct fc_ledger *ledger)
 {
-    struct fc_tally tally = fc_tally_of(charter, ledger, NULL);
+    struct fc_tally tally = fc_tally_of(record, ledger, NULL);
     for (size_t i = 0; i < review->count && fc_tally_complete(&tally); i++)
-        if (fc_hash_eq(&review->items[i].id, &charter->hash))
+        if (fc_hash_eq(&review->items[i].id, &record->hash))
             review->items[i].came_complete = true;
 }
 
@@ -171,9 +188,9 @@ enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct f
         } else if (record->type == FC_RECORD_APPLICATION) {
             status = add_application(cli, ledger, record, review);
         } else if ((record->type == FC_RECORD_CHARTER || fc_record_is_governed(record->type)) &&
-                   !fc_cosigned_over(ledger, record)) {
+                   is_open(cli, ledger, record, review)) {
             status = add_record(cli, path, record, &carry, review);
-            if (record->type == FC_RECORD_CHARTER)
+            if (record->type == FC_RECORD_CHARTER || review->naming)
                 note_complete(review, record, ledger);
             fc_buf_finish(&carry);
         }
@@ -198,7 +215,7 @@ static enum fc_err take_record(void *ctx, const struct fc_record *record, uint64
     struct gathering *at = ctx;
     size_t before = at->review->count;
     (void)came_ms;
-    if (fc_record_is_governed(record->type) && !fc_cosigned_over(at->ledger, record))
+    if (fc_record_is_governed(record->type) && is_open(at->cli, at->ledger, record, at->review))
         at->status = add_record(at->cli, "applications", record, &none, at->review);
     if (at->review->count > before)
         at->review->items[before].handed_in = true;
@@ -278,12 +295,18 @@ enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledge
 
 /* -- signatures -------------------------------------------------------------------------------- */
 
+bool fc_review_is_on_hold(const struct fc_review_item *item)
+{
+    return item->readmits && !item->chosen && !(item->named && item->came_complete);
+}
+
 void fc_review_count(struct fc_review *review, const struct fc_ledger *ledger,
                      const struct fc_key *keys, uint32_t key_count)
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
         item->tally = fc_tally_of(&item->parsed, ledger, NULL);
+        item->tally.on_hold = fc_review_is_on_hold(item);
         item->signed_here = key_count > 0;
         for (uint32_t j = 0; j < key_count; j++)
             item->signed_here = item->signed_here && fc_record_signed_by(&item->parsed, &keys[j]);

@@ -18,14 +18,17 @@ struct fc_review_item {
     bool chosen;
     struct fc_buf duplicates; /* lines that name others with its name, URL or key */
     bool named;               /* from a file on the command line */
-    bool came_complete;       /* one copy of this charter had all its signatures */
+    bool came_complete;       /* one copy had all its signatures */
+    bool readmits;            /* it lifts a revocation */
     struct fc_buf lapsed; /* the record under an earlier charter that this one repeats; or empty */
     bool unverified;      /* no current governor signed `lapsed` */
 };
 struct fc_review {
     struct fc_review_item *items;
     size_t count;
-    bool skipped_duplicates; /* "all" left some out */
+    bool skipped;    /* "all" left some out */
+    bool naming;     /* the files being read are from the command line */
+    bool named_void; /* one of their records cannot take effect */
 };
 void fc_review_finish(struct fc_review *review);
 /* Frees one item; the later ones move up. */
@@ -47,6 +50,9 @@ enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger
 enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
                                struct fc_review *review);
 
+/* A readmission that nobody chose here is not submitted, even if its copies add up to enough
+ * signatures: they may date from before the revocation. */
+bool fc_review_is_on_hold(const struct fc_review_item *item);
 /* Recounts the signatures and marks the items that these keys have signed. */
 void fc_review_count(struct fc_review *review, const struct fc_ledger *ledger,
                      const struct fc_key *keys, uint32_t key_count);

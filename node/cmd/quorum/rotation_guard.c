@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/quorum/signed_decisions.h"
 #include "node/cmd/quorum/summary.h"
 #include "store/base/pack.h"
 #include "store/ledger/lapse.h"
@@ -218,6 +219,55 @@ static enum fc_exit remember(struct fc_cli *cli, const struct fc_signing *signin
     return status;
 }
 
+static void list_decisions(struct fc_span records, const struct fc_ledger *ledger)
+{
+    struct fc_unpack in;
+    struct fc_record record;
+    fc_unpack_init(&in, records);
+    while (in.pos < in.len && fc_record_parse(fc_unpack_any(&in), &record) == FC_OK)
+        list_decision(&record, ledger);
+}
+
+/* The ledger lacks what was signed after a records file was written, or is not submitted yet.
+ * A node knows what is in force, so there an abandoned file must not stop a rotation. */
+static enum fc_exit check_signed(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                 const struct fc_signing *signing,
+                                 const struct fc_next_charter *draft)
+{
+    struct fc_buf complete = {0}, partial = {0};
+    if (!guard->ledger || fc_next_charter_complete(draft->record, guard->ledger))
+        return FC_EXIT_OK;
+    enum fc_exit status = fc_signed_decisions_lacking(
+        cli, signing, guard->ledger, !guard->from_file, draft, &complete, &partial);
+    if (status == FC_EXIT_OK && partial.len > 0 && !cli->json && !cli->quiet) {
+        fc_cli_warn(
+            cli,
+            "these decisions were partly signed when last seen, and the draft lacks them: complete "
+            "them and run fedcat charter refresh, or sign them again after the rotation:");
+        list_decisions(fc_buf_span(&partial), guard->ledger);
+    }
+    if (status == FC_EXIT_OK && complete.len > 0) {
+        fc_cli_warn(cli,
+                    "charter %" PRIu64
+                    " does not carry over these complete decisions, which you signed:",
+                    draft->charter.version);
+        list_decisions(fc_buf_span(&complete), guard->ledger);
+    }
+    if (status == FC_EXIT_OK && complete.len > 0 && !guard->from_file) {
+        fc_cli_warn(cli, "this node does not have them: unless they were abandoned, submit them "
+                         "and run fedcat charter refresh");
+    } else if (status == FC_EXIT_OK && complete.len > 0 && !guard->allow_lapse) {
+        fc_cli_warn(cli,
+                    "the charter was not signed, because it would undo the above. Have them "
+                    "submitted, then draft again from current records (fedcat charter refresh). If "
+                    "they were abandoned, run fedcat charter with --allow-lapse");
+        status = FC_EXIT_REFUSED;
+    }
+    fc_buf_finish(&complete);
+    fc_buf_finish(&partial);
+    return status;
+}
+
 enum fc_exit fc_rotation_check_merged(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                       const struct fc_next_charter *draft)
 {
@@ -250,6 +300,8 @@ enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard
     for (uint32_t i = 0; i < 2 * signing->count && status == FC_EXIT_OK && !guard->allow_rival; i++)
         status = check_remembered(cli, guard, &draft, signing->names[i / 2],
                                   &signing->keys[i / 2].public_key, i % 2 == 0);
+    if (status == FC_EXIT_OK)
+        status = check_signed(cli, guard, signing, &draft);
     if (status == FC_EXIT_OK)
         status = fc_signing_add(cli, signing, record, out);
     if (status != FC_EXIT_OK)
@@ -309,11 +361,11 @@ static bool is_pending(struct fc_cli *cli, const char *key, const struct fc_hash
 }
 
 void fc_rotation_warn_pending(struct fc_cli *cli, const struct fc_ledger *ledger,
-                              const struct fc_signing *signing)
+                              const struct fc_signing *signing, const struct fc_record *decision)
 {
     bool disputed = false;
     const struct fc_held *held = ledger ? fc_ledger_charter(ledger, &disputed) : NULL;
-    if (!held || disputed)
+    if (!held || disputed || fc_ledger_charter_of(ledger, decision) != held)
         return;
     bool pending = is_pending(cli, NULL, &held->record.hash);
     for (uint32_t i = 0; i < signing->count && !pending; i++)

@@ -22,7 +22,8 @@ enum fc_exit fc_rotation_check_draft(struct fc_cli *cli, const struct fc_rotatio
 enum fc_exit fc_rotation_check_merged(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                       const struct fc_next_charter *draft);
 /* Like fc_signing_add. A next charter, whose carry list is among the records in `beside`, is first
- * checked as above and against the drafts that the keys signed before, and is then remembered. */
+ * checked as above and against the drafts and decisions that the keys signed, and is then
+ * remembered. */
 enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                               const struct fc_signing *signing, const struct fc_record *record,
                               struct fc_span beside, struct fc_buf *out);
@@ -32,12 +33,13 @@ enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard
 enum fc_exit fc_rotation_check_submission(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                           const struct fc_next_charter *draft);
 /* Like fc_governance_submit. It submits nothing if a charter fails fc_rotation_check_submission.
- * A decision that the node stores but that does not count gives FC_EXIT_REFUSED, unless the records
+ * A decision that the node stores but that has no effect gives FC_EXIT_REFUSED, unless the records
  * include a charter, as a file of all records does. */
 enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool allow_rival,
                                 enum fc_submitted *became);
-/* Warns, before a decision is signed, if the home or the keys know of a pending next charter. */
+/* Warns, before a decision is signed, if the home or the keys know of a pending successor of
+ * the charter that the decision names. */
 void fc_rotation_warn_pending(struct fc_cli *cli, const struct fc_ledger *ledger,
-                              const struct fc_signing *signing);
+                              const struct fc_signing *signing, const struct fc_record *decision);
 
 #endif

@@ -1,6 +1,7 @@
 /* Submits governors' records to this node, with the checks and reports that a rotation needs. */
 #include <stdlib.h>
 
+#include "node/cmd/checks/no_effect.h"
 #include "node/cmd/quorum/rotation_guard.h"
 #include "node/control/cli/client.h"
 #include "store/ledger/lapse.h"
@@ -42,21 +43,27 @@ static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_fi
     return status;
 }
 
-static enum fc_exit report_lapsed(struct fc_cli *cli, const struct fc_record_file *file,
-                                  const struct fc_ledger *ledger)
+static enum fc_exit report_void(struct fc_cli *cli, const struct fc_record_file *file,
+                                const struct fc_ledger *ledger, enum fc_submitted *became)
 {
     const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < file->count && charter; i++) {
         const struct fc_record *record = &file->records[i];
         char line[FC_RECORD_LINE_BYTES];
-        if (!fc_record_is_governed(record->type) || !fc_ledger_find(ledger, &record->hash) ||
-            fc_ledger_in_force(ledger, &record->hash))
+        const struct fc_held *held = fc_ledger_find(ledger, &record->hash);
+        if (!fc_record_is_governed(record->type) || !held)
             continue;
-        fc_cli_warn(cli,
-                    "%s is stored but has no effect: it was not signed under the charter in "
-                    "force; governors can sign it again with fedcat review",
-                    fc_record_line(record, line));
+        bool counts = fc_ledger_in_force(ledger, &record->hash);
+        if (counts && !fc_no_effect_stored(cli, ledger, held))
+            continue;
+        if (!counts && !fc_no_effect_pending(cli, ledger, record))
+            fc_cli_warn(cli,
+                        "%s is stored but has no effect: it was not signed under the charter in "
+                        "force; governors can sign it again with fedcat review",
+                        fc_record_line(record, line));
+        if (became)
+            became[i] = FC_SUBMITTED_VOID;
         status = FC_EXIT_REFUSED;
     }
     return status;
@@ -82,7 +89,7 @@ enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool
     if (status == FC_EXIT_OK && !has_charter)
         status = open_ledger(cli, &ledger);
     if (status == FC_EXIT_OK && !has_charter && ledger)
-        status = report_lapsed(cli, &file, ledger);
+        status = report_void(cli, &file, ledger, became);
     fc_ledger_destroy(ledger);
     fc_record_file_finish(&file);
     return status;

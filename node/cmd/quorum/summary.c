@@ -39,14 +39,6 @@ static void put_applicant(FILE *out, const struct fc_certificate *certificate)
     fputc('\n', out);
 }
 
-static void put_certificate(FILE *out, const struct fc_certificate *certificate)
-{
-    char until[FC_DATE_TEXT_BYTES];
-    fprintf(out, "%s until %.10s: ", certificate->g > 1 ? "renew" : "admit",
-            fc_date_text(certificate->not_after_ms, until));
-    put_applicant(out, certificate);
-}
-
 static void put_charter(FILE *out, const struct fc_charter *charter)
 {
     fprintf(out, "charter %llu of ", (unsigned long long)charter->version);
@@ -81,12 +73,21 @@ static void put_reason(FILE *out, struct fc_span reason)
 }
 
 /* Anyone can resubmit the old application of a participant that was revoked. */
-static void put_lifted(FILE *out, const struct fc_certificate *certificate,
-                       const struct fc_ledger *ledger)
+static void put_certificate(FILE *out, const struct fc_certificate *certificate,
+                            const struct fc_ledger *ledger)
 {
     struct fc_participant known;
-    if (!ledger || fc_ledger_participant(ledger, &certificate->participant, &known) != FC_OK ||
-        !known.revocation || known.revocation->revocation.g >= certificate->g)
+    char until[FC_DATE_TEXT_BYTES];
+    bool lifts = ledger &&
+                 fc_ledger_participant(ledger, &certificate->participant, &known) == FC_OK &&
+                 known.revocation && known.revocation->revocation.g < certificate->g;
+    fprintf(out, "%s until %.10s: ",
+            lifts                ? "readmit"
+            : certificate->g > 1 ? "renew"
+                                 : "admit",
+            fc_date_text(certificate->not_after_ms, until));
+    put_applicant(out, certificate);
+    if (!lifts)
         return;
     fputs("    WARNING: this participant is revoked, and signing lifts the revocation", out);
     put_reason(out, known.revocation->revocation.reason);
@@ -133,8 +134,7 @@ void fc_summary_print(const struct fc_record *record, const struct fc_ledger *le
         fputs("admit ", out);
         put_applicant(out, &body->application.wanted);
     } else if (record->type == FC_RECORD_CERTIFICATE) {
-        put_certificate(out, &body->certificate);
-        put_lifted(out, &body->certificate, ledger);
+        put_certificate(out, &body->certificate, ledger);
     } else if (record->type == FC_RECORD_CHARTER) {
         put_charter(out, &body->charter);
     } else if (record->type == FC_RECORD_REVOCATION) {

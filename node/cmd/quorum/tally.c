@@ -78,7 +78,7 @@ struct fc_tally fc_tally_of(const struct fc_record *record, const struct fc_ledg
 
 bool fc_tally_complete(const struct fc_tally *tally)
 {
-    return tally->known && tally->have >= tally->need &&
+    return tally->known && !tally->on_hold && tally->have >= tally->need &&
            (!tally->after || (tally->before_known && tally->have_before >= tally->need_before));
 }
 

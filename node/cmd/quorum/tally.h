@@ -8,6 +8,7 @@
 /* A charter after the first needs a quorum of both its own and the previous governors. */
 struct fc_tally {
     uint32_t have, need, have_before, need_before;
+    bool on_hold;      /* set by `review`: not complete, however many have signed */
     bool known;        /* `need` is known */
     bool after;        /* a later charter: the *_before fields apply */
     bool before_known; /* `need_before` is known */

@@ -11,7 +11,8 @@ static enum fc_err collect_complete(const struct fc_review *review, const struct
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
         struct fc_tally tally = fc_tally_of(&item->parsed, ledger, NULL);
-        if (fc_record_is_governed(item->parsed.type) && fc_tally_complete(&tally))
+        if (fc_record_is_governed(item->parsed.type) && fc_tally_complete(&tally) &&
+            !fc_review_is_on_hold(item))
             fc_buf_append(out, item->record.data, item->record.len);
     }
     return fc_buf_check(out);

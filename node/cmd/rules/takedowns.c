@@ -1,6 +1,9 @@
 #include "node/cmd/rules/takedowns.h"
 
+#include <inttypes.h>
+
 #include "node/control/cli/rules_client.h"
+#include "store/ledger/effect.h"
 #include "store/ledger/rules.h"
 
 enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_takedown *takedown,
@@ -34,8 +37,15 @@ static enum fc_err write_version(void *ctx, const struct fc_message_entry *found
                                      &entry->commitment))
         return FC_OK;
     struct fc_rule rule = {.reason = cause->reason};
+    char tagged[FC_TEXT_BYTES_MAX + 1];
+    uint64_t serial = 0;
     while (fc_rule_read(rule.reason, &rule)) /* what remains must not read as a rule */
-        continue;
+        serial = serial ? serial : rule.serial;
+    if (!writing->whole) { /* so that a lift withdraws it; the rule's own tag was longer */
+        snprintf(tagged, sizeof tagged, "%.*s%s" FC_UNDER_BLOCK, (int)rule.reason.len,
+                 (const char *)rule.reason.data, rule.reason.len > 0 ? " " : "", serial);
+        rule.reason = fc_span_str(tagged);
+    }
     struct fc_takedown takedown = {.participant = found->participant,
                                    .key = entry->key_hash,
                                    .commitment = entry->commitment,

@@ -77,7 +77,7 @@ static void print_destination(const struct fc_join *join, const char *path)
 }
 
 static enum fc_exit report(const struct fc_join *join, const char *path, const struct fc_buf *bytes,
-                           bool member)
+                           const struct fc_participant *member)
 {
     struct fc_cli *cli = join->cli;
     struct fc_record record;
@@ -90,10 +90,11 @@ static enum fc_exit report(const struct fc_join *join, const char *path, const s
         status = fc_cli_fail(cli, err, "%s", path);
     } else if (cli->json) {
         status = report_json(join, path, &application->wanted);
-    } else if (member) {
+    } else if (member->certificate) {
         print_destination(join, path);
-        printf("renew the certificate of %.*s\n", (int)application->wanted.name.len,
-               (const char *)application->wanted.name.data);
+        printf("%s %.*s\n",
+               member->revocation ? "readmit the revoked participant" : "renew the certificate of",
+               (int)application->wanted.name.len, (const char *)application->wanted.name.data);
     } else {
         print_destination(join, path);
         fc_summary_print(&record, NULL, stdout);
@@ -144,7 +145,7 @@ static enum fc_exit apply_to(struct fc_join *join, struct fc_ask *ask, struct fc
         fc_outbox_set_sponsor(&cli->home, submitted_to(join)) != FC_OK)
         fc_cli_warn(cli, "cannot write to %s/forwarding", cli->home.path);
     if (status == FC_EXIT_OK)
-        status = report(join, path, &application, renewal.member.certificate != NULL);
+        status = report(join, path, &application, &renewal.member);
     fc_renewal_finish(&renewal);
     fc_buf_finish(&application);
     return status;

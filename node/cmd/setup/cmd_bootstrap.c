@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "node/control/cli/client.h"
+#include "node/control/cli/output.h"
 #include "node/state/config/config.h"
 #include "node/state/config/seed_record.h"
 #include "store/os/file.h"
@@ -166,7 +167,9 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
     enum fc_err err = input->txt ? fc_client_status(client, &status) : FC_OK;
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "status");
-    err = fc_file_draft_open(input->out ? input->out : "-", &draft);
+    err = input->out ? fc_output_keep(cli, NULL, input->out, fc_span_str("")) : FC_OK;
+    if (err == FC_OK)
+        err = fc_file_draft_open(input->out ? input->out : "-", &draft);
     if (err == FC_OK) {
         enum fc_err printed = input->txt ? print_records(cli, input->txt, config->http.public_url,
                                                          &status.node_key, boot, draft.stream)

@@ -5,6 +5,7 @@
 #include "node/cmd/quorum/admission.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/signing.h"
+#include "node/control/cli/output.h"
 #include "node/state/home/cosigned.h"
 #include "store/os/file.h"
 
@@ -88,7 +89,7 @@ static enum fc_exit save(struct fc_cli *cli, const char *path, const struct fc_b
 {
     enum fc_err err = fc_buf_check(bytes);
     if (err == FC_OK)
-        err = fc_file_write(path, fc_buf_span(bytes), 0644, false);
+        err = fc_output_write(cli, NULL, path, fc_buf_span(bytes), 0644);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
 }
 

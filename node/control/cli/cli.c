@@ -1,4 +1,5 @@
 #include "node/control/cli/cli.h"
+#include "node/state/home/protected.h"
 #include "store/os/file.h"
 
 #include <errno.h>
@@ -64,6 +65,27 @@ void fc_cli_check_subcommand(struct argp_state *state, const char *word, const c
     }
 }
 
+/* Before any work is done, so that a refusal leaves nothing half finished. */
+static enum fc_exit check_outputs(const struct fc_cli *cli, const void *input)
+{
+    const struct fc_option *option = cli->command->options;
+    if (strcmp(cli->command->name, "key") == 0) /* it replaces no file at all */
+        return FC_EXIT_OK;
+    for (; option && option->kind != FC_OPTION_NONE; option++) {
+        const char *path = NULL;
+        if (option->kind == FC_OPTION_TEXT &&
+            fc_cli_is_one_of(option->name, (const char *const[]){"out", "content", NULL}))
+            memcpy(&path, (const char *)input + option->place, sizeof path);
+        const char *what = path ? fc_protected_file(path, cli->passphrase_file) : NULL;
+        if (what) {
+            fc_cli_warn(cli, "%s is %s and is never overwritten: name another output file", path,
+                        what);
+            return FC_EXIT_USAGE;
+        }
+    }
+    return FC_EXIT_OK;
+}
+
 enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input)
 {
     const struct fc_command *command = cli->command;
@@ -93,7 +115,7 @@ enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input
         return fc_cli_fail(cli, err, "cannot determine the node's directory (use --home)");
     }
     fc_home_choose(&cli->home, command->home);
-    return FC_EXIT_OK;
+    return check_outputs(cli, input);
 }
 
 static void print_family(FILE *out, const struct fc_command *const *commands, const char *family,

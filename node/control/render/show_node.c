@@ -14,7 +14,8 @@ const char *fc_show_sync(const struct fc_message_status *status)
     if (!status->running) {
         return "not running";
     }
-    if (status->health.membership == FC_MEMBERSHIP_REVOKED || fc_show_refused(status) ||
+    if (status->health.membership == FC_MEMBERSHIP_REVOKED || status->health.left ||
+        fc_show_refused(status) ||
         (status->health.membership == FC_MEMBERSHIP_NONE && status->core.open > 0)) {
         return "not a member";
     }
@@ -45,6 +46,8 @@ const char *fc_show_unready(const struct fc_message_status *status)
     const struct fc_core_status *core = &status->core;
     if (!status->running)
         return "not running";
+    if (status->health.left)
+        return "left the federation";
     if (status->health.membership == FC_MEMBERSHIP_REVOKED)
         return "revoked";
     if (status->health.restored)

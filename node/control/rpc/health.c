@@ -34,24 +34,27 @@ enum fc_err fc_service_health(struct fc_call *call)
 {
     struct fc_health health = fc_health_of(call->service);
     const struct fc_home *home = call->service->home;
-    fc_pack_array(&call->body, 6);
+    fc_pack_array(&call->body, 7);
     fc_pack_uint(&call->body, health.membership);
     fc_pack_uint(&call->body, health.expects_peers && !(home && fc_restored_accepted(home)));
     fc_pack_uint(&call->body, home && fc_restored_pending(home));
     fc_pack_uint(&call->body, fc_lapsed_count(home, fc_replica_ledger(call->replica)));
     fc_pack_uint(&call->body, count_refusing(call->service));
+    fc_pack_uint(&call->body,
+                 fc_operator_has_left(fc_replica_ledger(call->replica), &call->service->node_key));
     return fc_service_status(call);
 }
 
 void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out)
 {
     struct fc_health health = {0};
-    fc_unpack_array(in, 6, 6);
+    fc_unpack_array(in, 7, 7);
     health.membership = (enum fc_membership)fc_unpack_uint(in, FC_MEMBERSHIP_REVOKED);
     health.expects_peers = fc_unpack_uint(in, 1) == 1;
     health.restored = fc_unpack_uint(in, 1) == 1;
     health.lapsed = fc_unpack_uint(in, UINT64_MAX);
     uint32_t refusing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    health.left = fc_unpack_uint(in, 1) == 1;
     fc_message_get_status(in, out);
     out->core.refusing = refusing;
     out->health = health;

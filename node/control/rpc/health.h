@@ -15,6 +15,7 @@ enum fc_membership {
 struct fc_health { /* all zero if the daemon is too old to report it */
     enum fc_membership membership;
     bool expects_peers; /* false in a federation of one node */
+    bool left;          /* the operator has retired all its nodes */
     bool restored;      /* and not caught up; only in the response to FC_VERB_HEALTH */
     uint64_t lapsed;    /* decisions that a charter rotation left out */
 };

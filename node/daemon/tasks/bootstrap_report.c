@@ -24,6 +24,7 @@ static const struct problem
                     "signed, these peers may be out of date or no longer members: run fedcat join "
                     "with another member's address"},
     operator_revoked = {"revoked", FC_REVOKED_TEXT, FC_REVOKED_REMEDY},
+    operator_left = {"left", FC_LEFT_TEXT, FC_LEFT_REMEDY},
     not_recognised = {"not recognised", "peers do not accept this node's certificate",
                       "ask the governors whether it was revoked, or has not been submitted to a "
                       "running node yet"};
@@ -56,6 +57,8 @@ static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64
     bool admitted = !fc_hash_is_zero(&boot->service->operator_id), failed = false, pending = false;
     struct fc_core_status status;
     fc_core_get_status(core, &status);
+    if (fc_operator_has_left(fc_replica_ledger(boot->service->replica), &boot->service->node_key))
+        return &operator_left;
     if (fc_revocation_of_node(fc_replica_ledger(boot->service->replica), &boot->service->node_key))
         return &operator_revoked;
     if (status.open > 0 || boot->isolated_us == 0)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/state/home/applications.h"
+#include "store/ledger/effect.h"
 
 enum fc_err fc_cosigned_merge(const struct fc_record *one, const struct fc_record *other,
                               struct fc_buf *out)
@@ -35,7 +36,9 @@ bool fc_cosigned_over(const struct fc_ledger *ledger, const struct fc_record *re
 {
     union fc_record_any *body = calloc(1, sizeof *body);
     struct fc_participant known;
-    bool over = fc_ledger_find(ledger, &record->hash) ||
+    enum fc_decision_effect effect = fc_ledger_effect(ledger, record);
+    bool over = fc_ledger_find(ledger, &record->hash) || effect == FC_DECISION_REPEATS ||
+                effect == FC_DECISION_SETTLED ||
                 (record->type == FC_RECORD_CERTIFICATE && body &&
                  fc_record_read_body(record, body) == FC_OK &&
                  fc_ledger_participant(ledger, &body->certificate.participant, &known) == FC_OK &&

@@ -10,7 +10,7 @@
  * records; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_cosigned_merge(const struct fc_record *one,
                                           const struct fc_record *other, struct fc_buf *out);
-/* Whether it needs no more signatures: the ledger has it, or another certificate superseded it. */
+/* Whether it needs no more signatures: the ledger has it, or another decision superseded it. */
 bool fc_cosigned_over(const struct fc_ledger *ledger, const struct fc_record *record);
 /* Whether it names the charter in force. Others are obsolete, and anyone could replay them. */
 bool fc_cosigned_is_current(const struct fc_ledger *ledger, const struct fc_record *record);

@@ -37,6 +37,27 @@ const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger
     return NULL;
 }
 
+bool fc_operator_has_left(const struct fc_ledger *ledger, const struct fc_key *key)
+{
+    const struct fc_descriptor *own = NULL;
+    struct fc_node node;
+    if (fc_ledger_node(ledger, key, &node) == FC_OK)
+        return false;
+    for (size_t i = 0; i < fc_ledger_record_count(ledger) && !own; i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type == FC_RECORD_DESCRIPTOR && held->descriptor.retired &&
+            fc_key_eq(&held->descriptor.node_key, key))
+            own = &held->descriptor;
+    }
+    for (size_t i = 0; i < fc_ledger_record_count(ledger) && own; i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type == FC_RECORD_DESCRIPTOR && !held->descriptor.retired &&
+            fc_hash_eq(&held->descriptor.participant, &own->participant))
+            return false;
+    }
+    return own != NULL;
+}
+
 static bool starts_with(const uint8_t id[32], const char *prefix)
 {
     char hex[65];

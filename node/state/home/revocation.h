@@ -6,7 +6,12 @@
 
 #define FC_REVOKED_TEXT   "the governors have revoked this node's operator, so peers refuse this node"
 #define FC_REVOKED_REMEDY "ask the governors to admit the operator again, or stop this node"
+#define FC_LEFT_TEXT      "this node's operator has left the federation, so peers refuse this node"
+#define FC_LEFT_REMEDY                                                                             \
+    "once the governors have signed the removal, stop this node and delete its home"
 
+/* Whether this node and all others of its operator are retired, as after `fedcat leave`. */
+bool fc_operator_has_left(const struct fc_ledger *ledger, const struct fc_key *key);
 /* The revocation of the node's operator. NULL if the node is a member's, or is unknown. */
 const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger,
                                                   const struct fc_key *key);

@@ -10,6 +10,7 @@
 #include "node/state/pending/hash_folder.h"
 #include "store/base/append.h"
 #include "store/base/list.h"
+#include "store/ledger/effect.h"
 
 static const uint64_t hour_ms = 3600000, lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600000;
 
@@ -287,6 +288,9 @@ bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_it
     uint32_t valid = 0;
     if (item->kind != FC_WORK_PARTLY_SIGNED || !held ||
         item->record.signature_count < held->charter.admit)
+        return false;
+    /* Signatures on a readmission may date from before the revocation: a governor must look. */
+    if (fc_ledger_effect(ledger, &item->record) != FC_DECISION_NORMAL)
         return false;
     for (uint32_t i = 0; i < held->charter.governor_count; i++)
         valid += fc_record_signed_by(&item->record, &held->charter.governors[i].key);

@@ -1,0 +1,78 @@
+#include "node/control/cli/output.h"
+
+#include <stdlib.h>
+
+#include "node/state/home/protected.h"
+#include "node/state/home/record_file.h"
+#include "store/base/append.h"
+#include "store/os/file.h"
+
+static bool has_signatures_of(const struct fc_record *copy, const struct fc_record *old)
+{
+    for (uint32_t i = 0; i < old->signature_count; i++) {
+        struct fc_signature one;
+        fc_record_signature(old, i, &one);
+        if (!fc_record_signed_by(copy, &one.signer) && fc_record_signed_by(old, &one.signer))
+            return false;
+    }
+    return true;
+}
+
+/* The search starts at the same place, because a file that was signed keeps its order. */
+static bool is_lost(const struct fc_record *old, size_t place, const struct fc_ledger *ledger,
+                    const struct fc_record_file *next)
+{
+    if (old->type == FC_RECORD_APPLICATION) /* a new application is meant to replace the old */
+        return !fc_record_file_last(next, FC_RECORD_APPLICATION);
+    if ((old->type != FC_RECORD_CHARTER && !fc_record_is_governed(old->type)) ||
+        old->signature_count == 0 || (ledger && fc_ledger_find(ledger, &old->hash)))
+        return false;
+    for (size_t i = 0; i < next->count; i++) {
+        const struct fc_record *copy = &next->records[(place + i) % next->count];
+        if (fc_hash_eq(&copy->hash, &old->hash) && has_signatures_of(copy, old))
+            return false;
+    }
+    return true;
+}
+
+static enum fc_err save_copy(const struct fc_cli *cli, const char *path, struct fc_span bytes)
+{
+    char hex[65], *copy = NULL;
+    struct fc_hash hash = fc_sha256(bytes);
+    fc_hex(hash.b, 32, hex);
+    if (asprintf(&copy, "%s.%.8s.bak", path, hex) < 0)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_file_write(copy, bytes, 0644, false);
+    if (err == FC_OK)
+        fc_cli_warn(cli, "%s had other signed records, which may not be submitted yet: kept as %s",
+                    path, copy);
+    free(copy);
+    return err;
+}
+
+enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                           const char *path, struct fc_span next)
+{
+    struct fc_record_file old, file = {0};
+    enum fc_err err = fc_path_is_regular(path) ? fc_record_file_read(path, &old) : FC_E_MISSING;
+    if (err != FC_OK)
+        return err == FC_E_NOMEM ? err : FC_OK;
+    fc_buf_put(&file.bytes, next);
+    if (fc_buf_check(&file.bytes) != FC_OK || fc_record_file_split(&file) != FC_OK)
+        file.count = 0;
+    bool lost = false;
+    for (size_t i = 0; i < old.count && !lost; i++)
+        lost = is_lost(&old.records[i], i, ledger, &file);
+    if (lost)
+        err = save_copy(cli, path, fc_buf_span(&old.bytes));
+    fc_record_file_finish(&old);
+    fc_record_file_finish(&file);
+    return err;
+}
+
+enum fc_err fc_output_write(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                            const char *path, struct fc_span bytes, unsigned mode)
+{
+    enum fc_err err = fc_output_keep(cli, ledger, path, bytes);
+    return err == FC_OK ? fc_file_write(path, bytes, mode, false) : err;
+}
