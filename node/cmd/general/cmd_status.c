@@ -169,10 +169,13 @@ static const char *membership_text(const struct fc_message_status *status,
 {
     if (status->health.left) {
         puts("left        " FC_LEFT_TEXT "\nremedy      " FC_LEFT_REMEDY);
-        return "has left the federation";
+        return "has left the federation, or its last node was dropped";
     }
     if (bootstrap->revoked) {
         return "revoked";
+    }
+    if (bootstrap->retired) {
+        return "none: this node was retired";
     }
     if (status->health.restored && status->health.membership == FC_MEMBERSHIP_NONE) {
         return "none until the restore is finished";

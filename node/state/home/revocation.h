@@ -6,9 +6,12 @@
 
 #define FC_REVOKED_TEXT   "the governors have revoked this node's operator, so peers refuse this node"
 #define FC_REVOKED_REMEDY "ask the governors to admit the operator again, or stop this node"
-#define FC_LEFT_TEXT      "this node's operator has left the federation, so peers refuse this node"
+/* The records do not tell leaving from a thief's dropping the last node. */
+#define FC_LEFT_TEXT                                                                               \
+    "this node was retired and its operator has no other, so peers refuse this node"
 #define FC_LEFT_REMEDY                                                                             \
-    "once the governors have signed the removal, stop this node and delete its home"
+    "after fedcat leave, stop this node and delete its home once the governors have signed the "   \
+    "removal. Otherwise the feed key was stolen: run fedcat recover NAME --via MEMBER-URL"
 
 /* Whether this node and all others of its operator are retired, as after `fedcat leave`. */
 bool fc_operator_has_left(const struct fc_ledger *ledger, const struct fc_key *key);
