@@ -31,7 +31,7 @@ refused 2 "INCARNATION.NUMBER" fc one revoke "Operator of two" --last-valid late
 fc one revoke "Operator of one" --freeze --reason audit "${both[@]}" --out "$SCRATCH/rv" >/dev/null
 state_is one one frozen
 refused 5 "revoked or frozen" fc one publish "$SCRATCH/two-docs"
-expect 3 fc one recover "Operator of one" --quiet >/dev/null
+fc one recover "Operator of one" --quiet >/dev/null
 fc one charter rotate --name "Second" "${both[@]}" --out "$SCRATCH/second.fcr" >/dev/null
 second_at one >/dev/null
 state_is one one frozen # carried over

@@ -134,10 +134,10 @@ swap keys after
 unusable one "" || fail "a sound key is reported"
 
 fc one key new feed -o "$SCRATCH/elsewhere.key" --quiet >/dev/null
-expect 3 fc spare recover "Operator of spare" --recovery operator --feed "$SCRATCH/elsewhere.key" --quiet >/dev/null
+fc spare recover "Operator of spare" --recovery operator --feed "$SCRATCH/elsewhere.key" --quiet >/dev/null
 unusable spare replaced || fail "a replaced key is not reported"
 (umask 077 && echo secret >"$SCRATCH/passphrase")
-expect 3 fc spare recover "Operator of spare" --recovery operator --name new --seal \
+fc spare recover "Operator of spare" --recovery operator --name new --seal \
     --passphrase-file "$SCRATCH/passphrase" --quiet >/dev/null
 unusable spare sealed || fail "a sealed key is not reported, or its predecessor still is"
 

@@ -31,7 +31,7 @@ static const struct fc_option options[] = {
     {"out", 'o', "FILE", "Also write the certificate to this file", FC_TEXT(out)},
     {"via", 0, "URL", "Also submit the recovery at this member's page (may be repeated)",
      FC_TEXTS(via, via_count)},
-    {"wait", 0, "DURATION", "Wait this long for a peer to confirm it (default: 30s)",
+    {"wait", 0, "DURATION", "Have status 3 unless a peer confirms it in this time",
      FC_DURATION(wait_ms)},
     FC_ARGUMENT(participant, "missing argument: a participant's id, id prefix or name"),
     {0}};
@@ -153,6 +153,7 @@ static enum fc_exit hand_over(struct fc_cli *cli, const struct input *input,
     char *path = NULL;
     enum fc_exit status =
         input->feed ? FC_EXIT_OK : fc_cli_key_path(cli, "feed", input->name, &path);
+    bool waits = input->wait_ms != UINT64_MAX;
     const struct fc_handover handover = {.ledger = ledger,
                                          .recovery = certificate,
                                          .record = record,
@@ -160,7 +161,8 @@ static enum fc_exit hand_over(struct fc_cli *cli, const struct input *input,
                                          .key_is_here = !input->feed,
                                          .via = input->via,
                                          .via_count = input->via_count,
-                                         .wait_ms = input->wait_ms};
+                                         .wait_ms = waits ? input->wait_ms : WAIT_MS,
+                                         .strict = waits || input->via_count > 0};
     if (status == FC_EXIT_OK)
         status = fc_handover_run(cli, &handover);
     free(path);
@@ -214,7 +216,7 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {.recovery = "operator", .wait_ms = WAIT_MS};
+    struct input input = {.recovery = "operator", .wait_ms = UINT64_MAX};
     struct fc_client *client = NULL;
     struct fc_ledger *ledger = NULL;
     struct fc_hash id = {{0}};

@@ -95,12 +95,12 @@ static bool peer_confirms(struct fc_cli *cli, const struct fc_handover *handover
     return confirmed;
 }
 
-static enum fc_exit leave_file(struct fc_cli *cli, const struct situation *now,
+static enum fc_exit leave_file(struct fc_cli *cli, const struct situation *now, bool strict,
                                struct fc_span records)
 {
     char *path = fc_home_path(&cli->home, "recovery.fcr");
     enum fc_err err = path ? fc_file_write(path, records, 0644, false) : FC_E_NOMEM;
-    enum fc_exit status = FC_EXIT_PARTLY;
+    enum fc_exit status = strict || (now->own && !now->member) ? FC_EXIT_PARTLY : FC_EXIT_OK;
     fc_cli_warn(
         cli, "no other node is known to have the recovery, so the old key may still work there: %s",
         !now->member   ? "peers refuse this node"
@@ -126,7 +126,7 @@ static enum fc_exit deliver(struct fc_cli *cli, const struct fc_handover *handov
         now->siblings + now->foreign == 0 || peer_confirms(cli, handover, now) ||
         post(cli, (const char *const *)known->forward_to, known->forward_to_count, records))
         return FC_EXIT_OK;
-    return leave_file(cli, now, records);
+    return leave_file(cli, now, handover->strict, records);
 }
 
 /* Nodes that a thief added can fill the certificate's quota. */

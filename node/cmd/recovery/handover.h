@@ -16,6 +16,7 @@ struct fc_handover {
     const char *const *via;
     uint32_t via_count;
     uint64_t wait_ms; /* for a peer's confirmation */
+    bool strict; /* without one, fail even if this node is a member and will broadcast it later */
 };
 
 /* Prints the outcome. FC_EXIT_PARTLY: there are other nodes, and none is known to have it. */
