@@ -4,6 +4,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/formats/dcat_import/split.h"
+#include "node/formats/files/catalogue_file.h"
 #include "node/ingest/import/import_report.h"
 #include "node/ingest/publish/context_folder.h"
 #include "store/base/list.h"
@@ -16,7 +17,7 @@ struct input {
     char **paths;
     int path_count;
     const char *format, *base, *prefix, *limit;
-    enum fc_rdf_syntax syntax;
+    struct fc_file_format file_format;
     bool keep, dry_run, limited, percent, strict;
     uint64_t deletes_max;
 };
@@ -49,11 +50,10 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    if (input->format && !(input->syntax = fc_rdf_syntax(input->format)))
-        argp_error(
-            state,
-            "unknown format \"%s\": expected turtle, ntriples, rdfxml, jsonld, nquads or trig",
-            input->format);
+    char names[256];
+    if (input->format && !fc_file_format_named(input->format, &input->file_format))
+        argp_error(state, "unknown format \"%s\": expected %s", input->format,
+                   fc_file_format_names(names, sizeof names));
     if (input->base && !fc_iri_ok(input->base))
         argp_error(state, "invalid --base %s: expected a URL such as https://data.example/catalog",
                    input->base);
@@ -81,8 +81,8 @@ static enum fc_exit parse_bytes(struct work *work, const struct input *input, co
 {
     struct fc_rdf_fault fault = {0};
     struct fc_cli *cli = work->report.cli;
-    enum fc_err err =
-        fc_catalogue_add(&work->catalogue, path, input->syntax, bytes, input->base, &fault);
+    const struct fc_catalogue_file file = {path, input->base, bytes};
+    enum fc_err err = fc_catalogue_file_add(&work->catalogue, &file, &input->file_format, &fault);
     if (err == FC_E_ARG) {
         fc_cli_warn(
             cli, "%s: cannot detect the format from the file's name or content: specify --format",

@@ -1,8 +1,9 @@
-/* Harvester for DCAT catalogues in any syntax, including paged ones, as portals serve them. */
+/* Harvester for DCAT catalogues in any syntax, including paged ones, as portals serve them, and for
+ * catalogue files in the formats that have a converter. */
 #include <stdio.h>
 #include <string.h>
 
-#include "node/formats/dcat_import/catalogue.h"
+#include "node/formats/files/catalogue_file.h"
 #include "node/ingest/crawl/media.h"
 #include "node/ingest/protocols/harvesters.h"
 
@@ -18,6 +19,8 @@ static const char *const places[] = {"catalog.ttl", /* CKAN, udata */
 static bool is(const struct fc_source_page *page)
 {
     struct fc_span body = page->body;
+    if (fc_catalogue_file_is_converted(body))
+        return true;
     return fc_media_syntax(page->type, page->url, body) != 0 &&
            (memmem(body.data, body.len, "ns/dcat", 7) || memmem(body.data, body.len, "dcat:", 5));
 }
@@ -28,13 +31,15 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     struct fc_rdf_fault found = {0};
     bool html = fc_media_is_html(page->type, page->body);
     enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, page->body);
-    if (html || !syntax) {
+    if (!syntax && !fc_catalogue_file_is_converted(page->body)) {
         snprintf(fault, fault_bytes, "%s",
                  html ? "it is a web page, not a catalogue"
                       : "it is not in a supported catalogue format");
         return FC_E_FORMAT;
     }
-    enum fc_err err = fc_catalogue_add(catalogue, page->url, syntax, page->body, page->url, &found);
+    const struct fc_catalogue_file file = {page->url, page->url, page->body};
+    const struct fc_file_format format = {.otherwise = syntax};
+    enum fc_err err = fc_catalogue_file_add(catalogue, &file, &format, &found);
     if (err != FC_OK && found.line)
         snprintf(fault, fault_bytes, "line %u: %s", found.line, found.text);
     else if (err != FC_OK && found.text[0])

@@ -1,0 +1,32 @@
+/* Converter interface, one per catalogue format that is not RDF: recognises a file and converts its
+ * records to DCAT statements. node/formats/files/converters.c lists them. */
+#ifndef FC_NODE_FORMATS_FILES_CONVERTER_H
+#define FC_NODE_FORMATS_FILES_CONVERTER_H
+
+#include "node/formats/dcat_import/catalogue.h"
+
+/* A file, a member of an archive, or the body of a response. */
+struct fc_catalogue_file {
+    const char *name; /* path or URL, for messages; valid for the catalogue's lifetime */
+    const char *base; /* its URL (--base), for relative references; NULL: unknown */
+    struct fc_span bytes;
+};
+
+/* Converters get text that is unpacked, has no byte order mark and is not UTF-16. It may still be
+ * invalid UTF-8, such as XML that declares ISO-8859-1. */
+struct fc_converter {
+    const char *name; /* for --format */
+    /* Whether the text is in this format. It may be cut off after some megabytes, so look at its
+     * start and do not parse all of it. */
+    bool (*is)(struct fc_span text);
+    /* Adds statements to `catalogue->rdf`, which exists. A bad record is skipped and reported in
+     * `catalogue->odds`. FC_E_FORMAT and FC_E_BOUND with the fault; FC_E_NOMEM. */
+    enum fc_err (*convert)(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
+                           struct fc_rdf_fault *fault);
+};
+
+/* NULL-terminated. A file belongs to the first converter that recognises it; if none does, it is
+ * read as RDF. */
+extern const struct fc_converter *const fc_converters[];
+
+#endif
