@@ -23,6 +23,8 @@ enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
 enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
 {
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
+    if (catalogue->inventory.failed)
+        err = FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_rdf_join_graphs(catalogue->rdf); /* offers may be in any named graph */
     if (err != FC_OK)
@@ -46,5 +48,6 @@ void fc_catalogue_finish(struct fc_catalogue *catalogue)
 {
     fc_rdf_destroy(catalogue->rdf);
     fc_rdf_diagnostics_finish(&catalogue->odds);
+    fc_inventory_finish(&catalogue->inventory);
     *catalogue = (struct fc_catalogue){.rdf = NULL};
 }

@@ -2,6 +2,7 @@
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_CATALOGUE_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_CATALOGUE_H
 
+#include "node/formats/dcat_import/inventory.h"
 #include "node/formats/dcat_import/pages.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/diagnostics.h"
@@ -13,6 +14,7 @@ struct fc_catalogue {            /* all zero is empty */
     struct fc_rdf *rdf;
     struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */
     struct fc_dcat_pages pages;
+    struct fc_inventory inventory;
 };
 /* Adds a page. `syntax` 0: detect it from the name or content; FC_E_ARG if that fails. `name` and
  * `base`, which may be NULL, are borrowed for the catalogue's lifetime. Otherwise like fc_rdf_read.

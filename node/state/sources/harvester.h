@@ -1,6 +1,7 @@
 /* Harvester interface, one per source protocol: recognises a response, parses its pages and finds
  * the next ones. Each harvester is a constant defined next to its format;
- * node/ingest/protocols/harvesters.c lists them. */
+ * node/ingest/protocols/harvesters.c lists them. A harvester never deletes: it reports totals,
+ * records and deletions in the catalogue's inventory (node/formats/dcat_import/inventory.h). */
 #ifndef FC_NODE_STATE_SOURCES_HARVESTER_H
 #define FC_NODE_STATE_SOURCES_HARVESTER_H
 
@@ -72,6 +73,15 @@ struct fc_harvester {
      * published, and again with `whole` once the whole catalogue is published. */
     enum fc_err (*recall)(struct fc_catalogue *catalogue, const char *folder);
     enum fc_err (*remember)(const struct fc_catalogue *catalogue, const char *folder, bool whole);
+    /* Writes the first URL of a harvest of only the records changed since `since_ms` (Unix time,
+     * with an hour of overlap), given the source's URL; false if there is none. Such a harvest must
+     * announce the source's size, or report deletions, in the inventory. The first harvest is
+     * complete, as is one a day and any while entries are missing. Not with `keeps_pages`. */
+    bool (*changes)(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES]);
+    /* Writes the URL at which the source answers a GET for an entry's record with 200, or with 404
+     * or 410 once it is gone; false if there is none. It is used only on the source's own host.
+     * NULL: the entry's key. */
+    bool (*address)(const char *url, const char *key, char out[FC_FETCH_URL_BYTES]);
 };
 
 #endif
