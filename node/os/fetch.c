@@ -101,7 +101,8 @@ static bool set_up(struct fc_fetch *fetch, const struct fc_fetch_setup *setup)
            !curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, (long)CONNECT_MS) &&
            !curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, (long)(setup->stall_ms / 1000)) &&
            !curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, (long)STALL_BYTES) &&
-           !curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, fetch->public_redirects ? 0L : 1L) &&
+           !curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION,
+                             fetch->public_redirects || setup->no_redirects ? 0L : 1L) &&
            !curl_easy_setopt(curl, CURLOPT_MAXREDIRS, (long)REDIRECTS_MAX) &&
            !curl_easy_setopt(curl, CURLOPT_ACCEPT_ENCODING, "") &&
            !curl_easy_setopt(curl, CURLOPT_USERAGENT, "fedcat/" FEDCAT_VERSION) &&

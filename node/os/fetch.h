@@ -19,6 +19,7 @@ struct fc_fetch_setup {
      * those to another host or port are treated as with `public_only`. Not for fc_fetch_ask with a
      * credential or a file. */
     bool public_redirects;
+    bool no_redirects;       /* a redirect is returned as the response */
     const atomic_bool *stop; /* once set, requests fail within about a second; may be NULL */
 };
 struct fc_fetch;
@@ -67,6 +68,11 @@ FC_MUST_USE enum fc_err fc_fetch_get_newer(struct fc_fetch *fetch, const char *u
                                            const struct fc_fetch_head *known, struct fc_buf *out,
                                            struct fc_fetch_head *head, unsigned *status,
                                            char *fault, size_t fault_bytes);
+/* Whether the same request may succeed later. */
+static inline bool fc_fetch_status_is_temporary(unsigned status)
+{
+    return status >= 500 || status == 429 || status == 408;
+}
 /* An address that stands in a text from `base`, made whole. False: it is none, or too long. */
 bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_URL_BYTES]);
 

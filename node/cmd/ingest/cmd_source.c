@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/ingest/token_options.h"
 #include "node/control/cli/cli.h"
-#include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/discover.h"
 #include "node/ingest/harvest/run.h"
 #include "node/ingest/publish/publisher.h"
@@ -12,7 +12,8 @@
 #include "store/config/quantity.h"
 
 struct input {
-    const char *verb, *what, *as, *name, *limit, *token_file;
+    const char *verb, *what, *as, *name, *limit;
+    struct fc_token_options token;
     uint64_t every_ms;
     bool any_address, anew, dry_run, public, not_public;
 };
@@ -24,10 +25,7 @@ static const struct fc_option options[] = {
     {"name", 'n', "NAME", "Name of the source (default: derived from its URL)", FC_TEXT(name)},
     {"any-address", 'a', NULL, "Allow the source to be on this machine or in a private network",
      FC_FLAG(any_address)},
-    {"token-file", 't', "FILE",
-     "add, check: authenticate with the token, or the full Authorization header value, in this "
-     "file",
-     FC_TEXT(token_file)},
+    FC_TOKEN_OPTIONS,
     {"public", 0, NULL,
      "add: also publish entries that are visible only with the token or password", FC_FLAG(public)},
     {"no-public", 0, NULL,
@@ -168,50 +166,38 @@ static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
-/* Checks that the token file is readable, and resolves its path for the running node. */
-static enum fc_exit read_token(struct fc_cli *cli, const char *file, char **path, char **credential)
-{
-    char fault[400];
-    *path = *credential = NULL;
-    if (!file)
-        return FC_EXIT_OK;
-    enum fc_err err = fc_credential_read(file, credential, fault, sizeof fault);
-    if (err == FC_OK && !(*path = realpath(file, NULL)))
-        err = FC_E_NOMEM;
-    if (err == FC_OK)
-        return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s", err == FC_E_NOMEM ? fc_err_text(err) : fault);
-    return fc_cli_exit(err);
-}
-
-/* Records the credential, from a file or from the URL, and what is published with it. */
+/* Records the credential, from the options or from the URL, and what is published with it. */
 static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
-                               const char *token_file, struct fc_source *source)
+                               struct fc_source *source)
 {
     enum fc_err err = fc_login_take(source->catalogue, source->login);
     if (err == FC_OK)
         err = fc_login_take(source->url, source->login);
-    if (err == FC_OK && token_file && strlen(token_file) >= sizeof source->token_file)
-        err = FC_E_BOUND;
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "cannot store the token file's path or the password");
-    if (token_file)
-        snprintf(source->token_file, sizeof source->token_file, "%s", token_file);
-    source->access = !source->token_file[0] && !source->login[0] ? FC_SOURCE_ANONYMOUS
-                     : input->public                             ? FC_SOURCE_PUBLIC
-                                                                 : FC_SOURCE_FILTERED;
+        return fc_cli_fail(cli, err, "cannot store the password");
+    enum fc_exit status = fc_token_options_apply(cli, &input->token, source);
+    if (status != FC_EXIT_OK)
+        return status;
+    source->access = !fc_source_has_credential(source) ? FC_SOURCE_ANONYMOUS
+                     : input->public                   ? FC_SOURCE_PUBLIC
+                                                       : FC_SOURCE_FILTERED;
     return FC_EXIT_OK;
 }
 
 /* An existing source gets a credential or another choice of --public, and is harvested at once. */
 static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
-                                  const char *token_file, struct fc_source *source)
+                                  struct fc_source *source)
 {
     if (fc_login_in(input->what).data) { /* it replaces the credential that the source had */
         snprintf(source->url, sizeof source->url, "%s", input->what);
         source->token_file[0] = 0;
+        source->token = (struct fc_token_supply){.command = ""};
     }
-    enum fc_exit status = set_access(cli, input, token_file, source);
+    struct fc_credential *credential = NULL;
+    enum fc_exit status = set_access(cli, input, source);
+    if (status == FC_EXIT_OK && fc_token_options_given(&input->token)) /* is its file readable? */
+        status = fc_token_options_open(cli, source, &credential);
+    fc_credential_destroy(credential);
     if (status != FC_EXIT_OK)
         return status;
     source->next_ms = 0;
@@ -226,8 +212,7 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
-static enum fc_exit add_new(struct fc_cli *cli, const struct input *input, const char *token_file,
-                            const char *token)
+static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.every_ms = input->every_ms, .any_address = input->any_address};
     struct fc_find find = {.url = source.url, .any_address = input->any_address};
@@ -240,12 +225,13 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input, const
         return FC_EXIT_USAGE;
     }
     snprintf(source.url, sizeof source.url, "%s", input->what);
-    enum fc_exit status = set_access(cli, input, token_file, &source);
+    enum fc_exit status = set_access(cli, input, &source);
     status = status == FC_EXIT_OK ? refuse_known(cli, source.url) : status;
+    status = status == FC_EXIT_OK ? fc_token_options_open(cli, &source, &find.credential) : status;
     if (status != FC_EXIT_OK)
         return status;
-    find.credential = token ? token : source.login[0] ? source.login : NULL;
     enum fc_err err = fc_discover_catalogue(&find);
+    fc_credential_destroy(find.credential);
     if (err != FC_OK)
         return fc_source_refuse(cli, source.url, err, find.fault);
     if (strlen(find.found) >= sizeof source.catalogue)
@@ -266,29 +252,26 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input, const
 static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source known;
-    char *path, *token;
     enum fc_exit status = check_key(cli, input);
     if (status != FC_EXIT_OK)
         return status;
-    status = read_token(cli, input->token_file, &path, &token);
-    bool changes = path || input->public || input->not_public || fc_login_in(input->what).data;
-    if (status == FC_EXIT_OK && changes && fc_source_find(&cli->home, input->what, &known) == FC_OK)
-        status = change_access(cli, input, path, &known);
-    else if (status == FC_EXIT_OK)
-        status = add_new(cli, input, path, token);
-    free(path);
-    free(token);
-    return status;
+    bool changes = fc_token_options_given(&input->token) || input->public || input->not_public ||
+                   fc_login_in(input->what).data;
+    if (changes && fc_source_find(&cli->home, input->what, &known) == FC_OK)
+        return change_access(cli, input, &known);
+    return add_new(cli, input);
 }
 
 static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
 {
-    char *path, *credential;
-    enum fc_exit status = read_token(cli, input->token_file, &path, &credential);
+    struct fc_source source = {.paused = false};
+    struct fc_credential *credential = NULL;
+    enum fc_exit status = fc_token_options_apply(cli, &input->token, &source);
+    if (status == FC_EXIT_OK)
+        status = fc_token_options_open(cli, &source, &credential);
     if (status == FC_EXIT_OK)
         status = fc_source_check(cli, input->what, input->any_address, credential);
-    free(path);
-    free(credential);
+    fc_credential_destroy(credential);
     return status;
 }
 
@@ -375,6 +358,7 @@ static void check(struct argp_state *state)
         argp_error(state, "--public and --no-public are mutually exclusive");
     if ((input->public || input->not_public) && strcmp(input->verb, "add") != 0)
         argp_error(state, "--public and --no-public are options of \"source add\"");
+    fc_token_options_check(state, &input->token, input->verb);
     if (input->every_ms < FC_SOURCE_EVERY_MS_MIN)
         argp_error(state, "--every must be at least one minute, such as 30min, 6h or 1d");
 }
@@ -424,7 +408,7 @@ const struct fc_command fc_command_source = {
         "leaves entries from other sources or commands alone. Nothing is deleted if the catalogue "
         "is unreachable, empty or incomplete. Entries are public, so for a source with a token or "
         "password, only what is also visible without it is published, unless you use --public. "
-        "`add SOURCE` with --public, --no-public or --token-file changes an existing source. "
+        "`add SOURCE` with --public, --no-public or a --token option changes an existing source. "
         "`check` reports what a URL offers and any problems with it, and needs no node.",
     .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",
     .options = options,

@@ -55,7 +55,8 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
     return err;
 }
 
-/* A password is a secret, so its source is copied without it and paused. */
+/* A password is a secret, so its source is copied without it and paused. So is one with a token
+ * command: its arguments may be secret, and a backup must not make a node run a program. */
 static enum fc_err copy_sources(const struct fc_home *from, const struct fc_home *to)
 {
     struct fc_source *sources = NULL;
@@ -63,7 +64,8 @@ static enum fc_err copy_sources(const struct fc_home *from, const struct fc_home
     enum fc_err err = fc_source_list(from, &sources, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_source *source = &sources[i];
-        source->paused = source->paused || source->login[0];
+        source->paused = source->paused || source->login[0] || source->token.command[0];
+        source->token.command[0] = 0;
         source->login[0] = 0;
         fc_login_remove(source->url);
         fc_login_remove(source->catalogue);
@@ -160,9 +162,13 @@ static void report_sources(const struct fc_cli *cli, bool listed)
         if (source->token_file[0] && access(source->token_file, R_OK) != 0)
             fc_cli_warn(cli, "source %s: put its access token back in %s", source->name,
                         source->token_file);
+        else if (source->token.url[0] && access(source->token.client_secret_file, R_OK) != 0)
+            fc_cli_warn(cli, "source %s: put its client secret back in %s", source->name,
+                        source->token.client_secret_file);
         else if (source->paused)
-            fc_cli_warn(cli, "source %s is paused; if it needs a password, add it again",
-                        source->name);
+            fc_cli_warn(
+                cli, "source %s is paused; if it needs a password or a token command, add it again",
+                source->name);
     }
     if (!listed && count == 0)
         fc_cli_warn(cli, "if the old node harvested sources, add them here: fedcat source add");

@@ -8,6 +8,7 @@
 #ifndef FC_NODE_INGEST_CRAWL_CRAWL_H
 #define FC_NODE_INGEST_CRAWL_CRAWL_H
 
+#include "node/ingest/crawl/credential.h"
 #include "node/state/sources/harvester.h"
 #include "store/os/spill.h"
 
@@ -41,9 +42,9 @@ struct fc_crawl { /* all zero is empty */
 struct fc_crawl_setup {
     const struct fc_harvester *kind; /* the source's harvester */
     const char *url, *folder;
-    const char *credential; /* sent only to the host of `url`; NULL: none */
-    bool any_address;       /* allow this machine and private networks */
-    bool anew;              /* ignore cached pages */
+    struct fc_credential *credential; /* sent only to the host of `url`; NULL: none */
+    bool any_address;                 /* allow this machine and private networks */
+    bool anew;                        /* ignore cached pages */
     void *ctx;
     /* Examines a body and calls fc_links_add for each following page. FC_E_FORMAT: it is not a
      * catalogue page, and `fault` describes it. */

@@ -1,16 +1,31 @@
-/* Source credentials: the value of the Authorization header, read from the operator's file for each
- * harvest. It is never displayed. */
+/* Source credentials: the Authorization header of each request. It comes from a token file or a
+ * password, or is obtained anew for every request from a command or a token service, because
+ * connectors accept each token only once. It is never displayed. */
 #ifndef FC_NODE_INGEST_CRAWL_CREDENTIAL_H
 #define FC_NODE_INGEST_CRAWL_CREDENTIAL_H
 
-#include "store/base/bytes.h"
+#include "node/os/fetch.h"
+#include "node/state/sources/source.h"
 
-/* Reads the credential: a bare token becomes "Bearer TOKEN", anything else is sent unchanged. If
- * `path` is "", `*value` is NULL. Free it. FC_E_FORMAT: the file is not a single line;
- * FC_E_MISSING, FC_E_IO, FC_E_BOUND, each with a message in `fault`; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_credential_read(const char *path, char **value, char *fault,
-                                           size_t fault_bytes);
+struct fc_credential;
+/* Reads the source's token file or client secret. `*credential` is NULL if the source has no
+ * credential. FC_E_FORMAT: the file is not a single line; FC_E_MISSING, FC_E_IO, FC_E_BOUND, each
+ * with a message in `fault`; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_credential_create(const struct fc_source *source,
+                                             struct fc_credential **credential, char *fault,
+                                             size_t fault_bytes);
+void fc_credential_destroy(struct fc_credential *credential); /* NULL is fine */
+
+/* fc_fetch_ask, with the credential (NULL: none) if the request goes to the host of `source_url`. A
+ * bare token is sent as "Bearer TOKEN", anything else unchanged. If no token can be obtained,
+ * nothing is sent, and the error is FC_E_IO if an immediate retry may help, else FC_E_AGAIN: never
+ * one that would mean that the page is gone. */
+FC_MUST_USE enum fc_err fc_credential_fetch(struct fc_credential *credential,
+                                            const char *source_url, struct fc_fetch *fetch,
+                                            const struct fc_fetch_request *request,
+                                            struct fc_buf *out, struct fc_fetch_head *head,
+                                            unsigned *status, char *fault, size_t fault_bytes);
 /* The message for a server that demands a credential. `used` is the one that was sent, or NULL. */
-const char *fc_credential_wanted(const char *used);
+const char *fc_credential_wanted(const struct fc_credential *used);
 
 #endif

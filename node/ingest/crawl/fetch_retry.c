@@ -5,7 +5,6 @@
 #include <time.h>
 
 #include "node/ingest/crawl/credential.h"
-#include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/page_files.h"
 #include "node/os/clock.h"
 
@@ -24,19 +23,24 @@ void fc_answer_rest(uint64_t ms)
 
 static bool may_pass(enum fc_err err, unsigned status)
 {
-    return err == FC_E_IO || status >= 500 || status == 429 || status == 408;
+    return err == FC_E_IO || fc_fetch_status_is_temporary(status);
 }
 
 /* Maps an unsuccessful status to an error and a message. */
 static enum fc_err judge(const struct fc_answer *answer, char *fault, size_t fault_bytes)
 {
     unsigned status = answer->status;
-    const char *credential = answer->setup->credential;
+    const struct fc_credential *credential = answer->setup->credential;
     const char *why = status == 401 || status == 403   ? fc_credential_wanted(credential)
                       : status == 404 || status == 410 ? "nothing was found at this URL"
                       : may_pass(FC_OK, status)        ? "the server is temporarily unavailable"
                                                        : "the server refused the request";
     snprintf(fault, fault_bytes, "%s (status %u)", why, status);
+    /* A refused token does not show that a guessed page is absent. */
+    const struct fc_harvester *kind = answer->setup->kind;
+    if (status == 401 && credential && kind->without &&
+        kind->without(answer->url) == FC_SOURCE_LACKS_NONE)
+        return FC_E_AGAIN;
     return may_pass(FC_OK, status)          ? FC_E_AGAIN
            : status == 404 || status == 410 ? FC_E_MISSING
                                             : FC_E_DENIED;
@@ -69,8 +73,8 @@ static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *
     }
     request.file = draft.stream;
     request.bytes_max = room < most ? room : most;
-    err = fc_fetch_ask(answer->fetch, &request, NULL, &answer->head, &answer->status, fault,
-                       fault_bytes);
+    err = fc_credential_fetch(answer->setup->credential, answer->setup->url, answer->fetch,
+                              &request, NULL, &answer->head, &answer->status, fault, fault_bytes);
     bool whole = err == FC_OK && answer->status == 200;
     enum fc_err closed = fc_file_draft_close(&draft, 0600, whole);
     if (err == FC_E_BOUND && room < most)
@@ -86,12 +90,10 @@ enum fc_err fc_answer_get(struct fc_answer *answer, char *fault, size_t fault_by
     const struct fc_crawl_setup *setup = answer->setup;
     struct fc_buf message = {0};
     enum fc_err err = setup->kind->ask ? setup->kind->ask(answer->url, &message) : FC_OK;
-    const struct fc_fetch_request request = {
-        .url = answer->url,
-        .known = &answer->known,
-        .authorization = fc_links_same_host(answer->url, setup->url) ? setup->credential : NULL,
-        .type = message.len > 0 ? "application/json" : NULL,
-        .body = fc_buf_span(&message)};
+    const struct fc_fetch_request request = {.url = answer->url,
+                                             .known = &answer->known,
+                                             .type = message.len > 0 ? "application/json" : NULL,
+                                             .body = fc_buf_span(&message)};
     unsigned tries =
         setup->kind->without && setup->kind->without(answer->url) == FC_SOURCE_LACKS_ITSELF ? 1
                                                                                             : TRIES;

@@ -7,7 +7,6 @@
 
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/credential.h"
-#include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/media.h"
 #include "node/state/sources/source.h"
 #include "store/base/ascii.h"
@@ -116,12 +115,10 @@ static enum fc_err knock(struct looking *looking, const struct fc_source_page *p
     if (err == FC_OK && first[0])
         err = find->kind->ask(first, &body);
     const struct fc_fetch_request request = {
-        .url = first,
-        .authorization = fc_links_same_host(looking->asked, first) ? find->credential : NULL,
-        .type = "application/json",
-        .body = fc_buf_span(&body)};
+        .url = first, .type = "application/json", .body = fc_buf_span(&body)};
     if (err == FC_OK && body.len > 0)
-        err = fc_fetch_ask(looking->fetch, &request, &answer, head, &status, fault, sizeof fault);
+        err = fc_credential_fetch(find->credential, looking->asked, looking->fetch, &request,
+                                  &answer, head, &status, fault, sizeof fault);
     looking->closed = status == 401 || status == 403;
     fc_buf_finish(&body);
     fc_buf_finish(&answer);
@@ -133,15 +130,14 @@ static enum fc_err knock(struct looking *looking, const struct fc_source_page *p
 static enum fc_err look(struct looking *looking, const char *url)
 {
     struct fc_find *find = looking->find;
-    const struct fc_fetch_request request = {
-        .url = url,
-        .authorization = fc_links_same_host(looking->asked, url) ? find->credential : NULL};
+    const struct fc_fetch_request request = {.url = url};
     unsigned status;
     if (looking->closed)
         return FC_E_DENIED;
     looking->body.len = 0;
-    enum fc_err err = fc_fetch_ask(looking->fetch, &request, &looking->body, looking->head, &status,
-                                   find->fault, sizeof find->fault);
+    enum fc_err err = fc_credential_fetch(find->credential, looking->asked, looking->fetch,
+                                          &request, &looking->body, looking->head, &status,
+                                          find->fault, sizeof find->fault);
     const struct fc_fetch_head *head = looking->head;
     const struct fc_source_page page = {url, head->url, head->type, head->next,
                                         fc_buf_span(&looking->body)};

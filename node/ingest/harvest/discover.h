@@ -2,6 +2,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_DISCOVER_H
 #define FC_NODE_INGEST_HARVEST_DISCOVER_H
 
+#include "node/ingest/crawl/credential.h"
 #include "node/ingest/protocols/harvesters.h"
 
 struct fc_find {
@@ -9,7 +10,7 @@ struct fc_find {
      * serves it at a conventional path. "data.example" means https://data.example. */
     const char *url;
     bool any_address;
-    const char *credential; /* node/ingest/crawl/credential.h; NULL: none */
+    struct fc_credential *credential; /* NULL: none */
     /* Results. */
     char found[FC_FETCH_URL_BYTES];
     const struct fc_harvester *kind;

@@ -72,8 +72,8 @@ static enum fc_err each_entry(const struct fc_download *gather, struct compariso
 }
 
 enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
-                                    const char *credential, struct fc_private_entries *out,
-                                    char *fault, size_t fault_bytes)
+                                    struct fc_credential *credential,
+                                    struct fc_private_entries *out, char *fault, size_t fault_bytes)
 {
     char folder[PATH_MAX];
     struct comparison comparison = {.out = out};

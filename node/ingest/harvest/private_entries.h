@@ -17,7 +17,7 @@ struct fc_private_entries {          /* all zero is empty */
  * `shown`: the anonymous crawl succeeded; otherwise everything is hidden. Errors and `fault` as for
  * fc_download_run. Finish `out` in any case. */
 FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
-                                                const char *credential,
+                                                struct fc_credential *credential,
                                                 struct fc_private_entries *out, char *fault,
                                                 size_t fault_bytes);
 /* Names the first few on the terminal. They must not go into the report, which is public. */

@@ -32,7 +32,7 @@ struct work {
     struct fc_source *source;
     const struct fc_harvest_order *order;
     struct fc_download gather;
-    char *credential; /* NULL: none */
+    struct fc_credential *credential; /* NULL: none */
     struct fc_client *client;
     struct fc_publisher publisher;
     struct fc_import_report report;
@@ -373,11 +373,7 @@ static enum fc_err crawl(struct work *work)
     const struct fc_source *source = work->source;
     bool filtered = source->access == FC_SOURCE_FILTERED;
     enum fc_err err =
-        fc_credential_read(source->token_file, &work->credential, work->fault, sizeof work->fault);
-    if (err == FC_OK && !work->credential && source->login[0]) {
-        work->credential = strdup(source->login);
-        err = work->credential ? FC_OK : FC_E_NOMEM;
-    }
+        fc_credential_create(source, &work->credential, work->fault, sizeof work->fault);
     if (err == FC_OK)
         err = fc_private_entries_check_cache(work->gather.folder, filtered);
     if (err != FC_OK)
@@ -444,7 +440,7 @@ static void finish(struct work *work)
     fc_import_report_finish(&work->report);
     fc_download_finish(&work->gather);
     fc_private_entries_finish(&work->held_back);
-    free(work->credential);
+    fc_credential_destroy(work->credential);
     free(work->mine.list);
     free(work->others.list);
     free(work->now.list);

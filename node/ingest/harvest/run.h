@@ -3,6 +3,7 @@
 #define FC_NODE_INGEST_HARVEST_RUN_H
 
 #include "node/control/cli/cli.h"
+#include "node/ingest/crawl/credential.h"
 #include "node/state/sources/source.h"
 
 struct fc_harvest_order {
@@ -18,7 +19,7 @@ FC_MUST_USE enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source 
 
 /* Previews a URL before it is added as a source; needs no node. */
 FC_MUST_USE enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
-                                         const char *credential);
+                                         struct fc_credential *credential);
 /* Reports why a URL is unusable (node/ingest/harvest/discover.h) and returns the exit status. */
 enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err err,
                               const char *fault);

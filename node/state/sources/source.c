@@ -141,9 +141,15 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     bool filtered = source->access == FC_SOURCE_FILTERED;
     fc_json_text(json, filtered ? "private_token_file" : "token_file", source->token_file);
     fc_json_text(json, "login", source->login);
+    fc_token_supply_write(json, &source->token);
     fc_json_bool(json, "public", source->access == FC_SOURCE_PUBLIC);
     fc_json_end(json);
     return write_json(home, source->name, "source.json", json);
+}
+
+bool fc_source_has_credential(const struct fc_source *source)
+{
+    return source->token_file[0] || source->login[0] || fc_token_supply_is_set(&source->token);
 }
 
 static void read_credential(const struct fc_json_value *value, struct fc_source *source)
@@ -153,7 +159,8 @@ static void read_credential(const struct fc_json_value *value, struct fc_source 
     bool published = source->token_file[0] || fc_login_in(source->catalogue).data;
     if (!source->token_file[0])
         (void)get_text(value, "private_token_file", source->token_file, sizeof source->token_file);
-    if (!published && !source->token_file[0] && !source->login[0])
+    fc_token_supply_read(value, &source->token);
+    if (!published && !fc_source_has_credential(source))
         source->access = FC_SOURCE_ANONYMOUS;
     else if (fc_json_as_bool(fc_json_get(value, "public")))
         source->access = FC_SOURCE_PUBLIC;

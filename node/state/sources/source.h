@@ -10,6 +10,7 @@
 
 #include "node/state/home/home.h"
 #include "node/state/sources/login.h"
+#include "node/state/sources/token_supply.h"
 #include "store/json/json.h"
 
 enum {
@@ -77,7 +78,8 @@ struct fc_source {
     bool paused;
     bool any_address; /* it may be on this machine or in a private network */
     char token_file[FC_SOURCE_URL_BYTES_MAX + 1]; /* holds the access token; empty: none */
-    char login[FC_LOGIN_BYTES]; /* from its URL, as a header; used without a token file */
+    char login[FC_LOGIN_BYTES];   /* from its URL, as a header; used without a token file */
+    struct fc_token_supply token; /* used in place of both */
     enum fc_source_access access;
     /* Harvest state. */
     uint64_t started_ms, ended_ms; /* the last harvest; 0: none */
@@ -88,6 +90,8 @@ struct fc_source {
     char text[FC_SOURCE_TEXT_BYTES]; /* last error and remedy; empty: none */
     struct fc_source_counts counts;
 };
+
+bool fc_source_has_credential(const struct fc_source *source);
 
 /* Writes the configuration. Errors: with `fresh`, FC_E_KNOWN if the name is taken and FC_E_BOUND if
  * there are too many sources; FC_E_ARG if the name is invalid or a string is too long; FC_E_IO,
