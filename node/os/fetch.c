@@ -1,6 +1,5 @@
 #include "node/os/fetch.h"
 
-#include <assert.h>
 #include <ctype.h>
 #include <curl/curl.h>
 #include <errno.h>
@@ -13,16 +12,23 @@
 
 #include "node/os/address.h"
 #include "node/os/clock.h"
+#include "node/os/outbound_proxy.h"
 #include "store/os/file.h"
 
 enum { REDIRECTS_MAX = 5, CONNECT_MS = 15 * 1000, STALL_BYTES = 16 };
+enum { TRICKLE_BYTES = 256 }; /* per second, on average over `stall_ms` */
 
 struct fc_fetch {
     CURL *curl;
     struct curl_slist *headers;
     size_t bytes_max;
-    uint64_t timeout_ms;
-    bool public_redirects; /* they are followed here, not by the library */
+    uint64_t timeout_ms, stall_ms;
+    bool public_only, public_redirects;
+    bool proxied;                             /* the last request went to a proxy */
+    char unresolved[256];                     /* the last host that only the proxy could resolve */
+    struct curl_slist *sent, *sent_elsewhere; /* headers for the first server, and for others */
+    uint64_t window_ms, window_taken; /* when the speed measurement began, and `taken` then */
+    bool trickled;
     struct fc_buf *out;
     FILE *file;     /* in its place; NULL: none */
     uint64_t most;  /* bytes of this answer */
@@ -34,15 +40,42 @@ struct fc_fetch {
     char error[CURL_ERROR_SIZE];
 };
 
+/* The body of a redirect is not part of the response. */
+static bool is_redirect(const struct fc_fetch *fetch)
+{
+    long code = 0;
+    struct curl_header *location;
+    curl_easy_getinfo(fetch->curl, CURLINFO_RESPONSE_CODE, &code);
+    return code / 100 == 3 &&
+           curl_easy_header(fetch->curl, "Location", 0, CURLH_HEADER, -1, &location) == CURLHE_OK;
+}
+
+static bool is_trickling(struct fc_fetch *fetch)
+{
+    uint64_t now_ms = fc_clock_mono_us() / 1000, took_ms = now_ms - fetch->window_ms;
+    if (fetch->taken > 0 && took_ms < fetch->stall_ms) {
+        return false;
+    }
+    bool slow = fetch->taken > 0 && fetch->stall_ms > 0 &&
+                (fetch->taken - fetch->window_taken) * 1000 < took_ms * TRICKLE_BYTES;
+    fetch->window_ms = now_ms;
+    fetch->window_taken = fetch->taken;
+    return slow;
+}
+
 static size_t take(char *bytes, size_t size, size_t count, void *ctx)
 {
     struct fc_fetch *fetch = ctx;
     size_t len = size * count;
     fetch->too_large = len > fetch->most - fetch->taken;
-    if (fetch->too_large) {
+    fetch->trickled = is_trickling(fetch);
+    if (fetch->too_large || fetch->trickled) {
         return 0;
     }
     fetch->taken += len;
+    if (is_redirect(fetch)) {
+        return len;
+    }
     if (fetch->file) {
         errno = EIO;
         fetch->unwritten = fwrite(bytes, 1, len, fetch->file) == len ? 0 : errno;
@@ -62,14 +95,6 @@ static curl_socket_t open_socket(void *ctx, curlsocktype purpose, struct curl_so
         return CURL_SOCKET_BAD;
     }
     return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
-}
-
-static bool keep_public(struct fc_fetch *fetch, bool on)
-{
-    CURL *curl = fetch->curl;
-    return !curl_easy_setopt(curl, CURLOPT_NOPROXY, on ? "*" : NULL) &&
-           !curl_easy_setopt(curl, CURLOPT_OPENSOCKETFUNCTION, on ? open_socket : NULL) &&
-           !curl_easy_setopt(curl, CURLOPT_OPENSOCKETDATA, fetch);
 }
 
 static int check_stop(void *ctx, curl_off_t down_total, curl_off_t down, curl_off_t up_total,
@@ -94,16 +119,15 @@ static bool set_up(struct fc_fetch *fetch, const struct fc_fetch_setup *setup)
     CURL *curl = fetch->curl;
     snprintf(accept, sizeof accept, "Accept: %s", setup->accept);
     fetch->headers = curl_slist_append(NULL, accept);
-    return fetch->headers && !curl_easy_setopt(curl, CURLOPT_HTTPHEADER, fetch->headers) &&
+    fetch->sent = fetch->sent_elsewhere = fetch->headers;
+    return fetch->headers && !curl_easy_setopt(curl, CURLOPT_NOPROXY, "") &&
+           !curl_easy_setopt(curl, CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L) &&
+           !curl_easy_setopt(curl, CURLOPT_OPENSOCKETDATA, fetch) &&
            !curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https") &&
            !curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L) &&
-           !curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)setup->timeout_ms) &&
            !curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, (long)CONNECT_MS) &&
            !curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, (long)(setup->stall_ms / 1000)) &&
            !curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, (long)STALL_BYTES) &&
-           !curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION,
-                             fetch->public_redirects || setup->no_redirects ? 0L : 1L) &&
-           !curl_easy_setopt(curl, CURLOPT_MAXREDIRS, (long)REDIRECTS_MAX) &&
            !curl_easy_setopt(curl, CURLOPT_ACCEPT_ENCODING, "") &&
            !curl_easy_setopt(curl, CURLOPT_USERAGENT, "fedcat/" FEDCAT_VERSION) &&
            !curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, fetch->error) &&
@@ -124,10 +148,11 @@ enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup, struct fc_fetch 
     }
     fetch->bytes_max = setup->bytes_max;
     fetch->timeout_ms = setup->timeout_ms;
-    fetch->public_redirects = setup->public_redirects && !setup->public_only;
+    fetch->stall_ms = setup->stall_ms;
+    fetch->public_only = setup->public_only;
+    fetch->public_redirects = setup->public_redirects;
     fetch->curl = curl_easy_init();
-    if (!fetch->curl || !set_up(fetch, setup) || (setup->stop && !allow_stop(fetch, setup->stop)) ||
-        (setup->public_only && !keep_public(fetch, true))) {
+    if (!fetch->curl || !set_up(fetch, setup) || (setup->stop && !allow_stop(fetch, setup->stop))) {
         fc_fetch_destroy(fetch);
         return FC_E_NOMEM;
     }
@@ -160,8 +185,14 @@ static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, char *
         return fc_file_error(fetch->unwritten);
     }
     if (fetch->refused) {
-        snprintf(fault, fault_bytes, "the host is on this machine or in a private network");
         return FC_E_DENIED;
+    }
+    if (fetch->trickled) {
+        snprintf(fault, fault_bytes,
+                 "the response is too slow: less than %d bytes a second for %" PRIu64
+                 " seconds, so it was abandoned after %" PRIu64 " bytes",
+                 TRICKLE_BYTES, fetch->stall_ms / 1000, fetch->taken);
+        return FC_E_AGAIN;
     }
     if (fetch->taken > 0) {
         snprintf(fault, fault_bytes, "the response was cut off after %" PRIu64 " bytes: %s",
@@ -173,33 +204,54 @@ static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, char *
                                                                                  : FC_E_IO;
 }
 
+/* The library's own messages may quote the proxy's URL with its password. */
+static bool has_proxy_failed(const struct fc_fetch *fetch, CURLcode result, long code, char *fault,
+                             size_t fault_bytes)
+{
+    long tunnel = 0;
+    curl_easy_getinfo(fetch->curl, CURLINFO_HTTP_CONNECTCODE, &tunnel);
+    if (code == 407 || tunnel == 407) {
+        snprintf(fault, fault_bytes,
+                 "the outbound proxy requires a valid user name and password in its URL");
+    } else if (tunnel >= 300) {
+        snprintf(fault, fault_bytes, "the outbound proxy did not connect to the host (status %ld)",
+                 tunnel);
+    } else if (result == CURLE_COULDNT_RESOLVE_PROXY || result == CURLE_COULDNT_CONNECT ||
+               result == CURLE_NOT_BUILT_IN) {
+        snprintf(fault, fault_bytes,
+                 "cannot connect to the outbound proxy: check outbound_proxy in fedcat.yaml, or "
+                 "http_proxy and https_proxy");
+    } else {
+        return false;
+    }
+    return true;
+}
+
+/* One request and its response, without following a redirect. */
 static enum fc_err transfer(struct fc_fetch *fetch, const char *url, unsigned *status, char *fault,
                             size_t fault_bytes)
 {
-    bool secure = strncmp(url, "https:", 6) == 0;
     long code = 0;
-    *status = 0;
-    fault[0] = 0;
     fetch->taken = 0;
     fetch->unwritten = 0;
-    fetch->too_large = false;
-    fetch->refused = false;
+    fetch->too_large = fetch->trickled = fetch->refused = false;
     fetch->error[0] = 0;
-    if (curl_easy_setopt(fetch->curl, CURLOPT_URL, url) ||
-        curl_easy_setopt(fetch->curl, CURLOPT_REDIR_PROTOCOLS_STR,
-                         secure ? "https" : "http,https")) {
+    if (curl_easy_setopt(fetch->curl, CURLOPT_URL, url)) {
         return FC_E_NOMEM;
     }
     CURLcode result = curl_easy_perform(fetch->curl);
     curl_easy_getinfo(fetch->curl, CURLINFO_RESPONSE_CODE, &code);
-    *status = code > 0 ? (unsigned)code : 0;
     if ((fetch->out && fetch->out->failed) || result == CURLE_OUT_OF_MEMORY) {
         return FC_E_NOMEM;
     }
+    if (fetch->proxied && has_proxy_failed(fetch, result, code, fault, fault_bytes)) {
+        return FC_E_IO;
+    }
+    *status = code > 0 ? (unsigned)code : 0;
     return result == CURLE_OK ? FC_OK : explain(fetch, result, fault, fault_bytes);
 }
 
-/* -- redirects of a server that may be private ------------------------------------------------- */
+/* Redirects are followed here, not by the library: each target needs its own proxy and check. */
 
 struct origin {
     char *scheme, *host, *port;
@@ -208,9 +260,10 @@ struct origin {
 static bool origin_read(const char *text, struct origin *origin)
 {
     CURLU *url = curl_url();
-    bool read = url && !curl_url_set(url, CURLUPART_URL, text, 0) &&
+    bool read = url && !curl_url_set(url, CURLUPART_URL, text, CURLU_GUESS_SCHEME) &&
                 !curl_url_get(url, CURLUPART_SCHEME, &origin->scheme, 0) &&
-                !curl_url_get(url, CURLUPART_HOST, &origin->host, 0) &&
+                (!curl_url_get(url, CURLUPART_HOST, &origin->host, CURLU_PUNYCODE) ||
+                 !curl_url_get(url, CURLUPART_HOST, &origin->host, 0)) &&
                 !curl_url_get(url, CURLUPART_PORT, &origin->port, CURLU_DEFAULT_PORT);
     curl_url_cleanup(url);
     return read;
@@ -237,13 +290,50 @@ static bool is_same_server(const char *first, const char *next)
     return same;
 }
 
-/* Replaces `url` with the target of the last response's redirect; "" if it was none. */
-static enum fc_err take_redirect(const struct fc_fetch *fetch, unsigned hops,
-                                 char url[FC_FETCH_URL_BYTES], char *fault, size_t fault_bytes)
+/* Behind a proxy, this node often has no DNS for the Internet: it waits for a name only once. */
+static bool may_ask_proxy(struct fc_fetch *fetch, const char *host)
+{
+    if (fetch->unresolved[0] && strcmp(host, fetch->unresolved) == 0) {
+        return true;
+    }
+    enum fc_outbound_host kind = fc_outbound_host_classify(host);
+    if (kind == FC_OUTBOUND_UNRESOLVED && strlen(host) < sizeof fetch->unresolved) {
+        memcpy(fetch->unresolved, host, strlen(host) + 1);
+    }
+    return kind != FC_OUTBOUND_PRIVATE;
+}
+
+/* Chooses the proxy for a URL. With `guarded`, a direct connection is checked when its socket is
+ * opened, and a proxied one here. */
+static enum fc_err route(struct fc_fetch *fetch, const char *url, bool guarded, char *fault,
+                         size_t fault_bytes)
+{
+    struct origin to = {NULL, NULL, NULL};
+    enum fc_err err = FC_OK;
+    if (!origin_read(url, &to) ||
+        (strcmp(to.scheme, "http") != 0 && strcmp(to.scheme, "https") != 0)) {
+        snprintf(fault, fault_bytes, "not a valid http or https URL");
+        origin_finish(&to);
+        return FC_E_ARG;
+    }
+    const char *proxy = fc_outbound_proxy_for(to.scheme, to.host, to.port);
+    fetch->proxied = proxy != NULL;
+    if (proxy && guarded && !may_ask_proxy(fetch, to.host)) {
+        err = FC_E_DENIED;
+    } else if (curl_easy_setopt(fetch->curl, CURLOPT_PROXY, proxy ? proxy : "") ||
+               curl_easy_setopt(fetch->curl, CURLOPT_OPENSOCKETFUNCTION,
+                                guarded && !proxy ? open_socket : NULL)) {
+        err = FC_E_NOMEM;
+    }
+    origin_finish(&to);
+    return err;
+}
+
+/* Sets `*next` to the allocated target of the last response's redirect; NULL if it was none. */
+static enum fc_err take_redirect(const struct fc_fetch *fetch, unsigned hops, const char *url,
+                                 char **next, char *fault, size_t fault_bytes)
 {
     const char *target = NULL;
-    bool secure = strncasecmp(url, "https:", 6) == 0;
-    url[0] = 0;
     if (curl_easy_getinfo(fetch->curl, CURLINFO_REDIRECT_URL, &target) || !target) {
         return FC_OK;
     }
@@ -251,50 +341,69 @@ static enum fc_err take_redirect(const struct fc_fetch *fetch, unsigned hops,
         snprintf(fault, fault_bytes, "more than %d redirects", REDIRECTS_MAX);
         return FC_E_IO;
     }
-    if (strlen(target) >= FC_FETCH_URL_BYTES || (secure && strncasecmp(target, "https:", 6) != 0)) {
-        snprintf(fault, fault_bytes,
-                 "redirected from https to another scheme, or to a URL of %d bytes or more",
-                 FC_FETCH_URL_BYTES);
+    if (strncasecmp(url, "https:", 6) == 0 && strncasecmp(target, "https:", 6) != 0) {
+        snprintf(fault, fault_bytes, "redirected from https to another scheme");
         return FC_E_ARG;
     }
-    memcpy(url, target, strlen(target) + 1);
-    return FC_OK;
+    *next = strdup(target);
+    return *next ? FC_OK : FC_E_NOMEM;
 }
 
-static enum fc_err follow_redirects(struct fc_fetch *fetch, const char *first, unsigned *status,
-                                    char *fault, size_t fault_bytes)
+/* Requests `url`, which is `first` or the target of one of its redirects. */
+static enum fc_err hop(struct fc_fetch *fetch, const char *first, const char *url, unsigned *status,
+                       char *fault, size_t fault_bytes)
 {
-    char next[FC_FETCH_URL_BYTES];
-    size_t start = fetch->out->len;
-    uint64_t until_ms = fc_clock_mono_us() / 1000 + fetch->timeout_ms;
-    enum fc_err err = FC_OK;
-    snprintf(next, sizeof next, "%s", first);
-    for (unsigned hops = 0; err == FC_OK && (hops == 0 || next[0]); hops++) {
-        uint64_t now_ms = fc_clock_mono_us() / 1000;
-        long left_ms = until_ms > now_ms ? (long)(until_ms - now_ms) : 1;
-        if (!keep_public(fetch, hops > 0 && !is_same_server(first, next)) ||
-            curl_easy_setopt(fetch->curl, CURLOPT_TIMEOUT_MS, fetch->timeout_ms ? left_ms : 0L)) {
-            return FC_E_NOMEM;
-        }
-        fetch->out->len = start;
-        err = transfer(fetch, hops == 0 ? first : next, status, fault, fault_bytes);
-        if (err == FC_E_DENIED) {
-            snprintf(fault, fault_bytes,
-                     "redirected to %.80s, which is on this machine or in a private network", next);
-        } else if (err == FC_OK) {
-            err = take_redirect(fetch, hops, next, fault, fault_bytes);
-        }
+    bool elsewhere = url != first && !is_same_server(first, url);
+    bool guarded = fetch->public_only || (fetch->public_redirects && elsewhere);
+    *status = 0;
+    fault[0] = 0;
+    enum fc_err err = route(fetch, url, guarded, fault, fault_bytes);
+    if (err == FC_OK && curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER,
+                                         elsewhere ? fetch->sent_elsewhere : fetch->sent)) {
+        err = FC_E_NOMEM;
+    }
+    if (err == FC_OK) {
+        err = transfer(fetch, url, status, fault, fault_bytes);
+    }
+    if (err == FC_E_DENIED && !fault[0] && url == first) {
+        snprintf(fault, fault_bytes, "the host is on this machine or in a private network");
+    } else if (err == FC_E_DENIED && !fault[0]) {
+        snprintf(fault, fault_bytes,
+                 "redirected to %.80s, which is on this machine or in a private network", url);
     }
     return err;
 }
 
 /* -- requests ---------------------------------------------------------------------------------- */
 
-static enum fc_err perform(struct fc_fetch *fetch, const char *url, unsigned *status, char *fault,
+static enum fc_err perform(struct fc_fetch *fetch, const char *first, unsigned *status, char *fault,
                            size_t fault_bytes)
 {
-    return fetch->public_redirects ? follow_redirects(fetch, url, status, fault, fault_bytes)
-                                   : transfer(fetch, url, status, fault, fault_bytes);
+    char *target = NULL, age[FC_CLOCK_TEXT_BYTES];
+    uint64_t until_ms = fc_clock_mono_us() / 1000 + fetch->timeout_ms;
+    enum fc_err err = FC_OK;
+    *status = 0;
+    for (unsigned hops = 0; err == FC_OK && (hops == 0 || target); hops++) {
+        const char *url = target ? target : first;
+        char *next = NULL;
+        uint64_t now_ms = fc_clock_mono_us() / 1000;
+        long left_ms = until_ms > now_ms ? (long)(until_ms - now_ms) : 1;
+        err = curl_easy_setopt(fetch->curl, CURLOPT_TIMEOUT_MS, fetch->timeout_ms ? left_ms : 0L)
+                  ? FC_E_NOMEM
+                  : hop(fetch, first, url, status, fault, fault_bytes);
+        if (err == FC_OK) {
+            err = take_redirect(fetch, hops, url, &next, fault, fault_bytes);
+        }
+        free(target);
+        target = next;
+    }
+    if (err == FC_E_IO && fetch->stall_ms && fetch->timeout_ms &&
+        fc_clock_mono_us() / 1000 + 1 >= until_ms) {
+        snprintf(fault, fault_bytes, "the response did not end within %s",
+                 fc_clock_age(fetch->timeout_ms, age));
+        return FC_E_AGAIN;
+    }
+    return err;
 }
 
 enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf *out,
@@ -307,16 +416,16 @@ enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf 
 }
 
 /* Back to a request without a body. */
-static bool make_plain(const struct fc_fetch *fetch)
+static bool make_plain(struct fc_fetch *fetch)
 {
+    fetch->sent = fetch->sent_elsewhere = fetch->headers;
     return !curl_easy_setopt(fetch->curl, CURLOPT_HTTPGET, 1L) &&
            !curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, fetch->headers);
 }
 
 static bool set_body(const struct fc_fetch *fetch, struct fc_span body)
 {
-    return !curl_easy_setopt(fetch->curl, CURLOPT_POSTREDIR, CURL_REDIR_POST_ALL) &&
-           !curl_easy_setopt(fetch->curl, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)body.len) &&
+    return !curl_easy_setopt(fetch->curl, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)body.len) &&
            !curl_easy_setopt(fetch->curl, CURLOPT_POSTFIELDS, body.data);
 }
 
@@ -330,7 +439,8 @@ enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *t
     enum fc_err err = FC_E_NOMEM;
     *status = 0;
     fault[0] = 0;
-    if (!curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, &headers) && set_body(fetch, body)) {
+    fetch->sent = fetch->sent_elsewhere = &headers;
+    if (set_body(fetch, body)) {
         err = fc_fetch_get(fetch, url, out, status, fault, fault_bytes);
     }
     return make_plain(fetch) ? err : FC_E_NOMEM;
@@ -452,34 +562,35 @@ static bool put_headers(struct curl_slist **headers, const struct fc_fetch_reque
     bool tagged = known && known->etag[0];
     return put_header(headers, "If-None-Match", tagged ? known->etag : NULL) &&
            put_header(headers, "If-Modified-Since", known && !tagged ? known->modified : NULL) &&
-           put_header(headers, "Content-Type", request->type) &&
-           put_header(headers, "Authorization", request->authorization);
+           put_header(headers, "Content-Type", request->type);
 }
 
 enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *request,
                          struct fc_buf *out, struct fc_fetch_head *head, unsigned *status,
                          char *fault, size_t fault_bytes)
 {
-    assert(!fetch->public_redirects || (!request->authorization && !request->file));
+    struct curl_slist *credential = NULL;
     struct curl_slist *headers = curl_slist_append(NULL, fetch->headers->data);
     enum fc_err err = FC_E_NOMEM;
     *head = (struct fc_fetch_head){.retry_ms = 0};
     *status = 0;
     fault[0] = 0;
     if (headers && put_headers(&headers, request) &&
-        !curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, headers) &&
+        put_header(&credential, "Authorization", request->authorization) &&
         (!request->type || set_body(fetch, request->body))) {
+        struct curl_slist all = {.data = credential ? credential->data : NULL, .next = headers};
+        fetch->sent = credential ? &all : headers;
+        fetch->sent_elsewhere = headers;
         fetch->out = request->file ? NULL : out;
         fetch->file = request->file;
         fetch->most = request->bytes_max ? request->bytes_max : fetch->bytes_max;
         err = perform(fetch, request->url, status, fault, fault_bytes);
+        if (*status > 0) {
+            read_head(fetch->curl, head);
+        }
+        err = make_plain(fetch) ? err : FC_E_NOMEM;
     }
-    if (*status > 0) {
-        read_head(fetch->curl, head);
-    }
-    if (!make_plain(fetch)) {
-        err = FC_E_NOMEM;
-    }
+    curl_slist_free_all(credential);
     curl_slist_free_all(headers);
     return err;
 }

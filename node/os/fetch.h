@@ -9,15 +9,17 @@
 
 struct fc_fetch_setup {
     uint64_t timeout_ms; /* for one request, redirects included */
-    uint64_t stall_ms;   /* an answer of which nothing comes for so long has ended; 0: no end */
-    size_t bytes_max;    /* of an answer, unpacked */
-    const char *accept;  /* media types */
+    /* A response that is silent for so long fails with FC_E_IO. One that only trickles for so long,
+     * or outlasts `timeout_ms`, fails with FC_E_AGAIN and is not worth retrying at once. 0: none.
+     */
+    uint64_t stall_ms;
+    size_t bytes_max;   /* of an answer, unpacked */
+    const char *accept; /* media types */
     /* Addresses come from others: only those of the Internet are asked (node/os/address.h),
-     * also behind a name or a redirect, and no proxy, which would ask in our place. */
+     * also behind a name or a redirect, or a proxy (node/os/outbound_proxy.h). */
     bool public_only;
     /* The URL comes from the operator and may be private, but its server chooses the redirects:
-     * those to another host or port are treated as with `public_only`. Not for fc_fetch_ask with a
-     * credential or a file. */
+     * those to another host or port are treated as with `public_only`. */
     bool public_redirects;
     bool no_redirects;       /* a redirect is returned as the response */
     const atomic_bool *stop; /* once set, requests fail within about a second; may be NULL */

@@ -1,0 +1,164 @@
+#include "node/os/outbound_proxy.h"
+
+#include <arpa/inet.h>
+#include <ctype.h>
+#include <netdb.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "node/os/address.h"
+
+enum { HOST_BYTES = 300 };
+
+static char configured_proxy[FC_OUTBOUND_SETTING_BYTES + 1];
+static char configured_exceptions[FC_OUTBOUND_SETTING_BYTES + 1];
+
+void fc_outbound_proxy_set(const char *proxy, const char *no_proxy)
+{
+    (void)snprintf(configured_proxy, sizeof configured_proxy, "%s", proxy ? proxy : "");
+    (void)snprintf(configured_exceptions, sizeof configured_exceptions, "%s",
+                   no_proxy ? no_proxy : "");
+}
+
+/* Copies a host without its brackets, IPv6 zone and trailing dots. False: empty or too long. */
+static bool bare_host(const char *host, char out[HOST_BYTES])
+{
+    bool bracketed = host[0] == '[';
+    size_t len = bracketed ? strcspn(++host, "%]") : strlen(host);
+    while (len > 0 && host[len - 1] == '.')
+        len--;
+    if (len == 0 || len >= HOST_BYTES)
+        return false;
+    memcpy(out, host, len);
+    out[len] = 0;
+    return true;
+}
+
+static bool is_in_domain(const char *host, const char *domain)
+{
+    size_t len = strlen(host), tail = strlen(domain);
+    return len >= tail && strcasecmp(host + len - tail, domain) == 0 &&
+           (len == tail || host[len - tail - 1] == '.');
+}
+
+/* `prefix` is the network's length in bits; NULL: a single address. */
+static bool is_in_network(int family, const uint8_t *address, const char *network,
+                          const char *prefix)
+{
+    uint8_t first[16];
+    unsigned long width = family == AF_INET ? 32 : 128;
+    if (prefix && !isdigit((unsigned char)prefix[0]))
+        return false;
+    unsigned long bits = prefix ? strtoul(prefix, NULL, 10) : width;
+    if (bits > width || inet_pton(family, network, first) != 1)
+        return false;
+    return memcmp(address, first, bits / 8) == 0 &&
+           (bits % 8 == 0 || (address[bits / 8] ^ first[bits / 8]) >> (8 - bits % 8) == 0);
+}
+
+static bool item_matches(char *item, const char *host, const char *port)
+{
+    char name[HOST_BYTES];
+    uint8_t address[16];
+    if (strcmp(item, "*") == 0)
+        return true;
+    char *slash = strchr(item, '/');
+    if (slash)
+        *slash = 0;
+    char *colon = strrchr(item, ':');
+    if (colon && colon > item && (colon[-1] == ']' || strchr(item, ':') == colon)) {
+        if (strcmp(colon + 1, port) != 0)
+            return false;
+        *colon = 0;
+    }
+    if (!bare_host(item + strspn(item, "*."), name))
+        return false;
+    int family = strchr(host, ':') ? AF_INET6 : AF_INET;
+    return inet_pton(family, host, address) == 1
+               ? is_in_network(family, address, name, slash ? slash + 1 : NULL)
+               : is_in_domain(host, name);
+}
+
+bool fc_outbound_proxy_excepts(const char *list, const char *host, const char *port)
+{
+    static const char separators[] = ", \t\r\n";
+    char name[HOST_BYTES], item[HOST_BYTES];
+    if (!bare_host(host, name))
+        return false;
+    for (list += strspn(list, separators); *list; list += strspn(list, separators)) {
+        size_t len = strcspn(list, separators);
+        if (len < sizeof item) {
+            memcpy(item, list, len);
+            item[len] = 0;
+            if (item_matches(item, name, port))
+                return true;
+        }
+        list += len;
+    }
+    return false;
+}
+
+static const char *variable(const char *lower, const char *upper)
+{
+    const char *value = getenv(lower);
+    if (!value || !value[0])
+        value = getenv(upper);
+    return value && value[0] ? value : NULL;
+}
+
+const char *fc_outbound_proxy_for(const char *scheme, const char *host, const char *port)
+{
+    const char *proxy = configured_proxy;
+    if (!proxy[0])
+        proxy = strcasecmp(scheme, "https") == 0 ? variable("https_proxy", "HTTPS_PROXY")
+                                                 : variable("http_proxy", "HTTP_PROXY");
+    if (!proxy)
+        proxy = variable("all_proxy", "ALL_PROXY");
+    const char *exceptions =
+        configured_exceptions[0] ? configured_exceptions : variable("no_proxy", "NO_PROXY");
+    return exceptions && fc_outbound_proxy_excepts(exceptions, host, port) ? NULL : proxy;
+}
+
+/* Names that mean something only inside a network (RFC 6761, 6762 and 8375), names without a
+ * domain, and whatever a proxy might read as an IP address in a notation of its own. */
+static bool is_local_name(const char *name)
+{
+    static const char *const domains[] = {"localhost", "localdomain", "local",
+                                          "internal",  "home.arpa",   "intranet",
+                                          "lan",       "corp",        "home"};
+    const char *dot = strrchr(name, '.');
+    for (size_t i = 0; i < sizeof domains / sizeof domains[0]; i++)
+        if (is_in_domain(name, domains[i]))
+            return true;
+    for (const char *at = name; *at; at++)
+        if ((unsigned char)*at >= 0x80 || (!isalnum((unsigned char)*at) && !strchr("-._", *at)))
+            return true;
+    return !dot || isdigit((unsigned char)dot[1]);
+}
+
+static enum fc_outbound_host resolve(const char *name, int flags)
+{
+    const struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = flags};
+    struct addrinfo *list = NULL;
+    if (getaddrinfo(name, NULL, &hints, &list) != 0)
+        return FC_OUTBOUND_UNRESOLVED;
+    bool all_public = true; /* the proxy may choose any of them */
+    for (const struct addrinfo *at = list; at; at = at->ai_next)
+        all_public = all_public && fc_address_is_public(at->ai_addr);
+    freeaddrinfo(list);
+    return all_public ? FC_OUTBOUND_PUBLIC : FC_OUTBOUND_PRIVATE;
+}
+
+enum fc_outbound_host fc_outbound_host_classify(const char *host)
+{
+    char name[HOST_BYTES];
+    if (!bare_host(host, name))
+        return FC_OUTBOUND_PRIVATE;
+    enum fc_outbound_host literal = resolve(name, AI_NUMERICHOST);
+    if (literal != FC_OUTBOUND_UNRESOLVED)
+        return literal;
+    return is_local_name(name) ? FC_OUTBOUND_PRIVATE : resolve(name, 0);
+}

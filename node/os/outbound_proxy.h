@@ -1,0 +1,28 @@
+/* Outbound proxies: which one a request goes through, and the private-address guard for requests
+ * that a proxy makes in this node's place. */
+#ifndef FC_NODE_OS_OUTBOUND_PROXY_H
+#define FC_NODE_OS_OUTBOUND_PROXY_H
+
+#include <stdbool.h>
+
+enum { FC_OUTBOUND_SETTING_BYTES = 4096 };
+
+/* Sets this process's proxy and its exceptions; NULL or "" leaves a setting to the environment.
+ * Call it before any thread makes a request. */
+void fc_outbound_proxy_set(const char *proxy, const char *no_proxy);
+/* The proxy for a request, or NULL for a direct connection. Without a setting it is http_proxy or
+ * https_proxy, or else all_proxy, unless no_proxy lists the host; upper-case names work too. */
+const char *fc_outbound_proxy_for(const char *scheme, const char *host, const char *port);
+/* Whether a no_proxy list has the host. Items are separated by commas or spaces: "*", a domain with
+ * its subdomains, an IP address or a network in CIDR notation; "host:port" matches one port. */
+bool fc_outbound_proxy_excepts(const char *list, const char *host, const char *port);
+
+enum fc_outbound_host {
+    FC_OUTBOUND_PUBLIC,
+    FC_OUTBOUND_PRIVATE,    /* by its form, or by one of its addresses */
+    FC_OUTBOUND_UNRESOLVED, /* only the proxy can resolve it */
+};
+/* Classifies a URL's host, which must be in ASCII. Blocks while it resolves a name. */
+enum fc_outbound_host fc_outbound_host_classify(const char *host);
+
+#endif
