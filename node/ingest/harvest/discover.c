@@ -8,6 +8,8 @@
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/crawl/media.h"
+#include "node/ingest/harvest/front_page.h"
+#include "node/ingest/harvest/places.h"
 #include "node/state/sources/source.h"
 #include "store/base/ascii.h"
 
@@ -15,6 +17,7 @@ enum {
     TIMEOUT_MS = 10 * 60 * 1000,
     STALL_MS = 60 * 1000,
     BYTES_MAX = 16 * 1024 * 1024, /* enough to identify the format */
+    SILENT_PROBES = 3,            /* requests in a row without a response that end the search */
 };
 
 /* -- web pages --------------------------------------------------------------------------------- */
@@ -89,8 +92,11 @@ struct looking {
     struct fc_fetch *fetch;
     struct fc_fetch_head *head;
     struct fc_buf body;
-    bool locked; /* a probed URL demanded a credential */
-    bool closed; /* the catalogue demands one: stop searching */
+    unsigned status;                /* of the last response; 0: none */
+    unsigned silent;                /* requests in a row without a response */
+    char wider[FC_FETCH_URL_BYTES]; /* a linked catalogue that covers more than the page */
+    bool locked;                    /* a probed URL demanded a credential */
+    bool closed;                    /* the catalogue demands one: stop searching */
 };
 
 static void keep_first(void *ctx, const char *address)
@@ -141,6 +147,10 @@ static enum fc_err look(struct looking *looking, const char *url)
     const struct fc_fetch_head *head = looking->head;
     const struct fc_source_page page = {url, head->url, head->type, head->next,
                                         fc_buf_span(&looking->body)};
+    looking->status = status;
+    looking->silent = status == 0 ? looking->silent + 1 : 0;
+    if (err == FC_E_AGAIN && status == 200 && fc_harvester_of(&page))
+        err = FC_OK; /* it is slow, but its beginning shows what it is */
     if (err != FC_OK && err != FC_E_BOUND)
         return err == FC_E_IO ? FC_E_AGAIN : err;
     if (status != 200) {
@@ -152,47 +162,108 @@ static enum fc_err look(struct looking *looking, const char *url)
     return !find->kind ? FC_E_MISSING : find->kind->ask ? knock(looking, &page) : FC_OK;
 }
 
-/* Probes the conventional paths below a base URL, starting with the last and most common harvester.
- */
-static bool look_from(struct looking *looking, const char *folder)
+static bool may_go_on(const struct looking *looking)
+{
+    return !looking->closed && looking->silent < SILENT_PROBES;
+}
+
+/* Adds a place that is only a query, such as "?verb=Identify", to a service's own URL. */
+static bool add_query(const char *url, const char *place, char out[FC_FETCH_URL_BYTES])
+{
+    size_t len = strcspn(url, "#");
+    return snprintf(out, FC_FETCH_URL_BYTES, "%.*s%c%s", (int)len, url,
+                    memchr(url, '?', len) ? '&' : '?', place + 1) < FC_FETCH_URL_BYTES;
+}
+
+/* Probes each conventional path in all folders before the next, so that the best endpoint wins. */
+static bool look_at_places(struct looking *looking, const struct fc_front_page *front)
 {
     char *found = looking->find->found;
-    size_t kinds = 0;
-    while (fc_harvesters[kinds])
-        kinds++;
-    while (kinds-- > 0)
-        for (const char *const *place = fc_harvesters[kinds]->places; *place; place++)
-            if (fc_fetch_resolve(folder, *place, found) && look(looking, found) == FC_OK)
+    const char *place;
+    for (size_t i = 0; may_go_on(looking) && (place = fc_places_at(i)); i++) {
+        if (place[0] == '?') {
+            if (add_query(looking->asked, place, found) && look(looking, found) == FC_OK)
                 return true;
+            continue;
+        }
+        for (size_t k = 0; k < front->count && may_go_on(looking); k++)
+            if (fc_fetch_resolve(front->folders[k], place, found) &&
+                (front->root || (place[0] != '/' && strncmp(place, "../", 3) != 0)) &&
+                look(looking, found) == FC_OK)
+                return true;
+    }
     return false;
 }
 
-/* A connector's URL is a base URL, although it is written without a trailing slash. */
-static bool look_below(struct looking *looking, const char *url)
+/* Whether the front page of the page's host links to the same catalogue. */
+static bool is_site_wide(struct looking *looking, const char *page, const char *link)
 {
-    char below[FC_FETCH_URL_BYTES + 1];
-    size_t len = strcspn(url, "?#");
-    snprintf(below, sizeof below, "%.*s/", (int)len, url);
-    const char *name = memrchr(url, '/', len);
-    return url[len - 1] != '/' && !memchr(name, '.', (size_t)(url + len - name)) &&
-           look_from(looking, below);
+    char root[FC_FETCH_URL_BYTES], other[FC_FETCH_URL_BYTES];
+    if (!fc_fetch_resolve(page, "/", root) || look(looking, root) != FC_E_MISSING)
+        return false;
+    const char *reached = looking->head->url;
+    return strncmp(reached, page, strlen(page)) != 0 &&
+           fc_discover_in_page(reached, fc_buf_span(&looking->body), other) &&
+           strcmp(other, link) == 0;
 }
 
-/* Tries the link in the page, then the conventional paths below the URL, next to it, and at the
- * host's root. */
+/* Follows the catalogue link of the page in `body`, unless it covers more than that page. */
+static bool look_at_link(struct looking *looking, const struct fc_front_page *front,
+                         const char *page)
+{
+    char *found = looking->find->found;
+    if (!fc_discover_in_page(page, fc_buf_span(&looking->body), found))
+        return false;
+    enum fc_front_page_link link = front->root      ? FC_FRONT_PAGE_LINK_OWN
+                                   : front->strayed ? FC_FRONT_PAGE_LINK_WIDER
+                                                    : fc_front_page_link(page, found);
+    if (link == FC_FRONT_PAGE_LINK_OWN ||
+        (link == FC_FRONT_PAGE_LINK_UNKNOWN && !is_site_wide(looking, page, found)))
+        return look(looking, found) == FC_OK;
+    (void)fc_source_url(found, looking->wider);
+    return false;
+}
+
+static void explain_missing(struct looking *looking, const struct fc_front_page *front,
+                            const char *page, unsigned status)
+{
+    char *fault = looking->find->fault, shown[FC_SOURCE_URL_BYTES_MAX + 1];
+    size_t bytes = sizeof looking->find->fault;
+    if (status != 200)
+        snprintf(fault, bytes,
+                 "no catalogue was found there (status %u): check the URL for typing errors",
+                 status);
+    else if (front->strayed)
+        snprintf(fault, bytes,
+                 "no catalogue was found there: it redirects to %.200s. Check the URL for typing "
+                 "errors, or specify that one if you mean it",
+                 fc_source_url(page, shown));
+    else if (looking->wider[0])
+        snprintf(fault, bytes,
+                 "no catalogue was found for this page. It links to %.200s, which may cover the "
+                 "whole portal: specify that URL if you want all of it",
+                 looking->wider);
+    else
+        snprintf(fault, bytes,
+                 "no catalogue was found there: specify the URL of the DCAT file itself (portals "
+                 "label it \"DCAT-AP\", \"RDF\" or \"catalog.ttl\") or of a connector%s",
+                 front->root ? "" : ", or the portal's front page if you want all of its datasets");
+}
+
+/* Tries the link in the page, then the conventional paths below the URL. */
 static enum fc_err look_around(struct looking *looking)
 {
-    char base[FC_FETCH_URL_BYTES], root[FC_FETCH_URL_BYTES], beside[FC_FETCH_URL_BYTES];
-    char *found = looking->find->found;
-    snprintf(base, sizeof base, "%s", looking->head->url[0] ? looking->head->url : looking->asked);
-    if (fc_discover_in_page(base, fc_buf_span(&looking->body), found) &&
-        look(looking, found) == FC_OK)
+    char page[FC_FETCH_URL_BYTES];
+    struct fc_front_page front;
+    unsigned status = looking->status;
+    snprintf(page, sizeof page, "%s", looking->head->url[0] ? looking->head->url : looking->asked);
+    fc_front_page_read(looking->asked, page, status == 200, &front);
+    if ((status == 200 && look_at_link(looking, &front, page)) || look_at_places(looking, &front))
         return FC_OK;
-    bool is = look_below(looking, base) ||
-              (fc_fetch_resolve(base, ".", beside) && look_from(looking, beside));
-    if (!is && fc_fetch_resolve(base, "/", root) && strcmp(root, beside) != 0)
-        is = look_from(looking, root);
-    return is ? FC_OK : FC_E_MISSING;
+    if (looking->silent >= SILENT_PROBES)
+        return FC_E_AGAIN;
+    explain_missing(looking, &front, page, status);
+    return FC_E_MISSING;
 }
 
 static enum fc_err look_everywhere(struct looking *looking)
@@ -205,10 +276,6 @@ static enum fc_err look_everywhere(struct looking *looking)
         snprintf(find->fault, sizeof find->fault, "%s", fc_credential_wanted(find->credential));
         return FC_E_DENIED;
     }
-    if (err == FC_E_MISSING)
-        snprintf(find->fault, sizeof find->fault,
-                 "no catalogue was found there: specify the URL of the DCAT file itself (portals "
-                 "label it \"DCAT-AP\", \"RDF\" or \"catalog.ttl\") or of a connector");
     return err;
 }
 
