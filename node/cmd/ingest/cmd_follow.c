@@ -5,8 +5,8 @@
 
 #include "node/control/cli/cli.h"
 #include "node/formats/input/documents.h"
+#include "node/ingest/events/new_events.h"
 #include "node/ingest/publish/batch.h"
-#include "node/ingest/publish/follow.h"
 
 enum { EVERY_MS = 60 * 1000, EVERY_MS_MIN = 1000 };
 

@@ -1,5 +1,5 @@
 /* Harvester for credentials event services, such as those of Gaia-X clearing houses
- * (node/formats/events/ces_event.h).
+ * (node/ingest/events/event_list.h).
  *
  * The service lists events oldest first, in pages of any size. Each following page is requested by
  * the id of the last event, until one is empty. A v2 event contains the credential; a v1 event has
@@ -13,10 +13,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/events/ces_event.h"
+#include "node/ingest/events/event_list.h"
 #include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/signed.h"
-#include "store/base/percent.h"
 #include "store/document/text.h"
 
 enum { PAGE = 200 }; /* events per request */
@@ -67,66 +66,41 @@ static bool is(const struct fc_source_page *page)
     return is;
 }
 
-/* Links to the list after an event, keeping the URL's other parameters. */
 static void lead_behind(const char *url, const char *last, const struct fc_source_leads *leads)
 {
-    static const char *const own[] = {"page=", "size=", "lastReceivedID="};
     struct fc_buf next = {0};
-    char size[40];
-    size_t len = strcspn(url, "?#");
-    fc_buf_append(&next, url, len);
-    fc_buf_append(&next, size, (size_t)snprintf(size, sizeof size, "?page=0&size=%d", PAGE));
-    for (const char *at = url + len; *at && *at != '#'; at += len) {
-        at++;
-        len = strcspn(at, "&#");
-        bool mine = len == 0;
-        for (size_t i = 0; i < sizeof own / sizeof own[0]; i++)
-            mine = mine || strncmp(at, own[i], strlen(own[i])) == 0;
-        if (!mine) {
-            fc_buf_append(&next, "&", 1);
-            fc_buf_append(&next, at, len);
-        }
-    }
-    fc_buf_append(&next, "&lastReceivedID=", 16);
-    fc_percent_encode(fc_span_str(last), &next);
-    fc_buf_append(&next, "", 1);
+    fc_event_list_url(url, PAGE, NULL, last, &next);
     if (!next.failed && next.len <= FC_FETCH_URL_BYTES && strcmp((char *)next.data, url) != 0)
         leads->add(leads->ctx, (const char *)next.data);
     fc_buf_finish(&next);
 }
 
-static void lead_to_credentials(const struct fc_json_value *value,
-                                const struct fc_source_leads *leads)
+static enum fc_err lead_to_credential(void *ctx, const char *id, const struct fc_ces_pointer *to)
 {
-    struct fc_ces_event event;
-    char fault[200], url[FC_FETCH_URL_BYTES], digits[DIGITS + 1];
-    enum fc_err err = fc_ces_event_read(value, &event, fault, sizeof fault);
-    for (size_t i = 0; err == FC_OK && i < event.pointer_count; i++) {
-        struct fc_ces_pointer to;
-        if (fc_ces_pointer_read(&event, i, &to, fault, sizeof fault) != FC_OK)
-            continue;
-        fc_hex(to.sha256.b, DIGITS / 2, digits);
-        int len = snprintf(url, sizeof url, "%s%s%s", to.iri, marks[to.canonical], digits);
-        if (len > 0 && (size_t)len < sizeof url)
-            leads->add(leads->ctx, url);
-    }
-    fc_ces_event_finish(&event);
+    const struct fc_source_leads *leads = ctx;
+    char url[FC_FETCH_URL_BYTES], digits[DIGITS + 1];
+    (void)id;
+    fc_hex(to->sha256.b, DIGITS / 2, digits);
+    int len = snprintf(url, sizeof url, "%s%s%s", to->iri, marks[to->canonical], digits);
+    if (len > 0 && (size_t)len < sizeof url)
+        leads->add(leads->ctx, url);
+    return FC_OK;
 }
 
 static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                  const struct fc_source_leads *leads)
 {
-    struct fc_json_value *list = NULL;
+    struct fc_source_leads target = *leads;
+    const struct fc_event_visitor visitor = {.ctx = &target, .pointer = lead_to_credential};
+    struct fc_event_list list;
+    char fault[200];
     (void)catalogue;
-    if (is_pointed_at(page->url) || fc_json_parse(page->body, &list, NULL) != FC_OK)
+    if (is_pointed_at(page->url))
         return;
-    size_t count = fc_json_count(list);
-    const char *last = count > 0 ? fc_json_get_text(fc_json_at(list, count - 1), "id") : NULL;
-    for (size_t i = 0; i < count; i++)
-        lead_to_credentials(fc_json_at(list, i), leads);
-    if (last && last[0])
-        lead_behind(page->url, last, leads);
-    fc_json_free(list);
+    if (fc_event_list_parse(page->body, &list, fault, sizeof fault) == FC_OK &&
+        fc_event_list_walk(&list, &visitor) == FC_OK && list.last)
+        lead_behind(page->url, list.last, leads);
+    fc_json_free(list.events);
 }
 
 static enum fc_err ask(const char *url, struct fc_buf *body)
@@ -142,43 +116,33 @@ static enum fc_source_lack without(const char *url)
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
-static enum fc_err tell(struct fc_catalogue *catalogue, const char *place, const char *why)
+static const char *place_of(const char *id)
 {
-    (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(place),
-                                 fc_span_str(why));
-    return FC_OK;
+    return id ? id : "an event without an id";
 }
 
-static enum fc_err read_event(struct fc_catalogue *catalogue, const struct fc_json_value *value)
+static void report_invalid(void *ctx, const char *id, const char *iri, const char *why)
 {
-    struct fc_ces_event event;
-    struct fc_ces_pointer pointer;
-    char fault[200];
-    enum fc_err err = fc_ces_event_read(value, &event, fault, sizeof fault);
-    const char *place = event.id ? event.id : "an event without an id";
-    if (err == FC_E_FORMAT)
-        err = tell(catalogue, place, fault);
-    else if (err == FC_OK && event.content.len > 0)
-        err = fc_signed_add(catalogue, place, fc_buf_span(&event.content));
-    for (size_t i = 0; i < event.pointer_count && err == FC_OK; i++)
-        if (fc_ces_pointer_read(&event, i, &pointer, fault, sizeof fault) == FC_E_FORMAT)
-            err = tell(catalogue, pointer.iri ? pointer.iri : place, fault);
-    fc_ces_event_finish(&event);
-    return err;
+    struct fc_catalogue *catalogue = ctx;
+    (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                 fc_span_str(iri ? iri : place_of(id)), fc_span_str(why));
+}
+
+static enum fc_err add_document(void *ctx, const char *id, struct fc_span bytes)
+{
+    return fc_signed_add(ctx, place_of(id), bytes);
 }
 
 static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                char *fault, size_t fault_bytes)
 {
-    struct fc_json_value *list = NULL;
-    enum fc_err err = fc_json_parse(page->body, &list, NULL);
-    if (err == FC_E_JSON || (err == FC_OK && fc_json_kind(list) != FC_JSON_ARRAY)) {
-        snprintf(fault, fault_bytes, "the response is not a list of credentials events");
-        err = FC_E_FORMAT;
-    }
-    for (size_t i = 0; i < fc_json_count(list) && err == FC_OK; i++)
-        err = read_event(catalogue, fc_json_at(list, i));
-    fc_json_free(list);
+    const struct fc_event_visitor visitor = {
+        .ctx = catalogue, .document = add_document, .invalid = report_invalid};
+    struct fc_event_list list;
+    enum fc_err err = fc_event_list_parse(page->body, &list, fault, fault_bytes);
+    if (err == FC_OK)
+        err = fc_event_list_walk(&list, &visitor);
+    fc_json_free(list.events);
     return err;
 }
 

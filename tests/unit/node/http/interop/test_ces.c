@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "node/http/xfsc/xfsc_map.h"
-#include "node/ingest/publish/follow.h"
+#include "node/ingest/events/new_events.h"
 #include "store/json/base64.h"
 
 #define assert_ok(expression) assert_int_equal((expression), FC_OK)
@@ -306,7 +306,9 @@ static void test_what_is_asked(void **state)
                "https://x.example/v2/credentials-events?page=0&size=20&type=eu.a%20b"
                "&lastReceivedID=a%2Fb");
     expect_url("https://x.example/credentials-events?key=1", NULL, "",
-               "https://x.example/credentials-events?key=1&page=0&size=20");
+               "https://x.example/credentials-events?page=0&size=20&key=1");
+    expect_url("https://x.example/ces?key=1&size=5&lastReceivedID=a", NULL, "b",
+               "https://x.example/ces/v2/credentials-events?page=0&size=20&key=1&lastReceivedID=b");
     assert_int_equal(fc_follow_backoff_ms(0), 1000);
     assert_int_equal(fc_follow_backoff_ms(1), 1000);
     assert_int_equal(fc_follow_backoff_ms(2), 2000);
