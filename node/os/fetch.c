@@ -23,7 +23,7 @@ struct fc_fetch {
     struct curl_slist *headers;
     size_t bytes_max;
     uint64_t timeout_ms, stall_ms;
-    bool public_only, public_redirects;
+    bool public_only, public_redirects, no_redirects;
     bool proxied;                             /* the last request went to a proxy */
     char unresolved[256];                     /* the last host that only the proxy could resolve */
     struct curl_slist *sent, *sent_elsewhere; /* headers for the first server, and for others */
@@ -148,6 +148,7 @@ enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup, struct fc_fetch 
     }
     fetch->bytes_max = setup->bytes_max;
     fetch->timeout_ms = setup->timeout_ms;
+    fetch->no_redirects = setup->no_redirects;
     fetch->stall_ms = setup->stall_ms;
     fetch->public_only = setup->public_only;
     fetch->public_redirects = setup->public_redirects;
@@ -334,7 +335,8 @@ static enum fc_err take_redirect(const struct fc_fetch *fetch, unsigned hops, co
                                  char **next, char *fault, size_t fault_bytes)
 {
     const char *target = NULL;
-    if (curl_easy_getinfo(fetch->curl, CURLINFO_REDIRECT_URL, &target) || !target) {
+    if (fetch->no_redirects || curl_easy_getinfo(fetch->curl, CURLINFO_REDIRECT_URL, &target) ||
+        !target) {
         return FC_OK;
     }
     if (hops == REDIRECTS_MAX) {

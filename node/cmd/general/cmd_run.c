@@ -7,6 +7,7 @@
 #include "node/formats/vc_proofs/roots.h"
 #include "node/http/server/listen.h"
 #include "node/http/server/site.h"
+#include "node/os/outbound_proxy.h"
 #include "node/state/config/thesaurus_files.h"
 
 struct input {
@@ -123,6 +124,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
         return fc_cli_exit(err);
     }
+    fc_outbound_proxy_set(config->outbound_proxy, config->no_proxy);
     if (input.format) {
         config->log.format = (enum fc_log_format)place_of(input.format, fc_config_formats);
     }

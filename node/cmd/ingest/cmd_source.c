@@ -8,6 +8,7 @@
 #include "node/ingest/harvest/discover.h"
 #include "node/ingest/harvest/run.h"
 #include "node/ingest/publish/publisher.h"
+#include "node/state/config/outbound.h"
 #include "store/base/date.h"
 #include "store/config/quantity.h"
 
@@ -66,9 +67,16 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
         return;
     }
     printf("%-24s  %-9s  %6" PRIu64 " entries  %s  %s\n", source->name,
-           source->paused ? "paused" : fc_source_end_name(source->end), source->counts.entries,
+           source->reading  ? "reading"
+           : source->paused ? "paused"
+                            : fc_source_end_name(source->end),
+           source->counts.entries,
            source->ended_ms ? fc_date_text(source->ended_ms, last) : "not yet harvested   ",
-           fc_source_url(source->url, url));
+           fc_source_url(source->catalogue, url));
+    if (strcmp(source->url, source->catalogue) != 0)
+        printf("  found from %s\n", fc_source_url(source->url, url));
+    if (source->reading)
+        printf("  being read since %s\n", fc_date_text(source->started_ms, last));
     if (fc_source_warning(source, text))
         printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
     if (source->access == FC_SOURCE_PUBLIC)
@@ -77,7 +85,12 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
         printf("  %s\n", text);
     if (source->text[0])
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
-    if (source->failures > 0 && !source->paused)
+    if (source->paused || source->reading || source->failures == 0)
+        return;
+    if (source->started_ms > source->ended_ms)
+        printf("  the harvest of %s was interrupted, next attempt %s\n",
+               fc_date_text(source->started_ms, last), fc_date_text(source->next_ms, next));
+    else
         printf("  failed %" PRIu64 " times, next attempt %s\n", source->failures,
                fc_date_text(source->next_ms, next));
 }
@@ -370,9 +383,11 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
+    bool has_home = fc_home_exists(&cli->home) || fc_home_turn_to_system(&cli->home);
+    fc_config_apply_outbound(&cli->home);
     if (strcmp(input.verb, "check") == 0)
         return run_check(cli, &input);
-    if (!fc_home_exists(&cli->home) && !fc_home_turn_to_system(&cli->home)) {
+    if (!has_home) {
         fc_cli_warn(cli, "%s: no node found; create one with fedcat setup", cli->home.path);
         return FC_EXIT_MISSING;
     }

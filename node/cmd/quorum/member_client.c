@@ -6,6 +6,7 @@
 
 #include "node/os/fetch.h"
 #include "node/state/config/config.h"
+#include "node/state/config/outbound.h"
 #include "node/state/home/record_file.h"
 #include "store/json/base64.h"
 #include "store/record/record.h"
@@ -47,6 +48,7 @@ enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_membe
     struct fc_member *member = calloc(1, sizeof *member);
     if (!member)
         return fc_cli_fail(cli, FC_E_NOMEM, "%s", url);
+    fc_config_apply_outbound(&cli->home);
     member->cli = cli;
     member->base = strdup(url);
     enum fc_err err = member->base ? fc_fetch_create(&setup, &member->fetch) : FC_E_NOMEM;

@@ -8,6 +8,7 @@
 #include <sys/wait.h>
 #include <time.h>
 
+#include "node/daemon/tasks/harvest_turns.h"
 #include "node/os/clock.h"
 #include "node/os/spawn_self.h"
 #include "node/state/home/restored.h"
@@ -15,7 +16,6 @@
 #include "store/base/quick_hash.h"
 
 enum {
-    RUNNING_MAX = 3,
     LOOK_MS = 2000,           /* between checks for due sources */
     BUSY_MS = 200,            /* the same, while due sources wait for their turn */
     LISTING_SHARE = 50,       /* listing all sources takes at most 1/N of the time */
@@ -27,6 +27,7 @@ struct running {
     pid_t pid; /* 0: the slot is free */
     char name[FC_HOME_NAME_BYTES_MAX + 1];
     uint32_t host; /* hash of the host name */
+    uint64_t started_us;
 };
 struct due {
     char name[FC_HOME_NAME_BYTES_MAX + 1]; /* empty: already handled */
@@ -41,7 +42,7 @@ struct fc_harvests {
     pthread_cond_t wake;
     bool stop;
     bool catching_up; /* the node runs only for a restore or takeover */
-    struct running running[RUNNING_MAX];
+    struct running running[FC_HARVESTS_MAX];
     struct due *due; /* as of the last listing, longest waiting first */
     size_t due_count;
     uint64_t list_at_us; /* when the next listing may be made */
@@ -105,7 +106,7 @@ static void tell(const struct fc_harvests *harvests, const char *name, int statu
 static unsigned reap(struct fc_harvests *harvests)
 {
     unsigned left = 0;
-    for (size_t i = 0; i < RUNNING_MAX; i++) {
+    for (size_t i = 0; i < FC_HARVESTS_MAX; i++) {
         struct running *running = &harvests->running[i];
         int status = 0;
         if (running->pid == 0)
@@ -122,26 +123,32 @@ static unsigned reap(struct fc_harvests *harvests)
 
 /* -- scheduling -------------------------------------------------------------------------------- */
 
-/* Only one harvest at a time may contact a host. */
-static bool is_busy(const struct fc_harvests *harvests, const struct due *source)
+static bool must_wait(const struct fc_harvests *harvests, const struct due *source)
 {
-    for (size_t i = 0; i < RUNNING_MAX; i++) {
+    struct fc_harvest_turn turns[FC_HARVESTS_MAX];
+    size_t count = 0;
+    uint64_t now_us = fc_clock_mono_us();
+    for (size_t i = 0; i < FC_HARVESTS_MAX; i++) {
         const struct running *running = &harvests->running[i];
-        if (running->pid > 0 &&
-            (strcmp(running->name, source->name) == 0 || running->host == source->host))
+        if (running->pid == 0)
+            continue;
+        if (strcmp(running->name, source->name) == 0)
             return true;
+        turns[count++] =
+            (struct fc_harvest_turn){running->host, (now_us - running->started_us) / 1000};
     }
-    return false;
+    return !fc_harvest_may_start(turns, count, source->host);
 }
 
 static void run(struct fc_harvests *harvests, const struct due *source)
 {
-    for (size_t i = 0; i < RUNNING_MAX; i++) {
+    for (size_t i = 0; i < FC_HARVESTS_MAX; i++) {
         struct running *running = &harvests->running[i];
         if (running->pid > 0)
             continue;
         memcpy(running->name, source->name, sizeof running->name);
         running->host = source->host;
+        running->started_us = fc_clock_mono_us();
         running->pid = start(harvests, source->name);
         if (running->pid == 0)
             fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: cannot start the harvest: %m",
@@ -154,7 +161,8 @@ static void run(struct fc_harvests *harvests, const struct due *source)
 static bool is_due(const struct fc_source *source)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    return !source->paused && (source->next_ms <= now_ms || source->ended_ms > now_ms);
+    return !source->paused && !source->reading &&
+           (source->next_ms <= now_ms || source->ended_ms > now_ms);
 }
 
 static int by_wait(const void *a, const void *b)
@@ -191,7 +199,7 @@ static void list_due(struct fc_harvests *harvests)
 }
 
 /* Returns whether due sources are still waiting. */
-static bool run_due(struct fc_harvests *harvests, unsigned under_way)
+static bool run_due(struct fc_harvests *harvests)
 {
     bool waiting = false;
     if (harvests->catching_up || fc_restored_pending(harvests->home))
@@ -202,15 +210,13 @@ static bool run_due(struct fc_harvests *harvests, unsigned under_way)
         struct fc_source source;
         if (!due->name[0])
             continue;
-        if (under_way == RUNNING_MAX || is_busy(harvests, due)) {
+        if (must_wait(harvests, due)) {
             waiting = true;
             continue;
         }
         /* It may have been harvested, paused or removed since the listing. */
-        if (fc_source_find(harvests->home, due->name, &source) == FC_OK && is_due(&source)) {
+        if (fc_source_find(harvests->home, due->name, &source) == FC_OK && is_due(&source))
             run(harvests, due);
-            under_way++;
-        }
         due->name[0] = 0;
     }
     return waiting;
@@ -221,12 +227,12 @@ static bool run_due(struct fc_harvests *harvests, unsigned under_way)
 static void end_all(struct fc_harvests *harvests)
 {
     uint64_t until_us = fc_clock_mono_us() + PATIENCE_MS * 1000ull;
-    for (size_t i = 0; i < RUNNING_MAX; i++)
+    for (size_t i = 0; i < FC_HARVESTS_MAX; i++)
         if (harvests->running[i].pid > 0)
             (void)kill(harvests->running[i].pid, SIGTERM);
     while (reap(harvests) > 0 && fc_clock_mono_us() < until_us)
         nanosleep(&(struct timespec){.tv_nsec = 10 * 1000 * 1000}, NULL);
-    for (size_t i = 0; i < RUNNING_MAX; i++)
+    for (size_t i = 0; i < FC_HARVESTS_MAX; i++)
         if (harvests->running[i].pid > 0) {
             (void)kill(harvests->running[i].pid, SIGKILL);
             (void)waitpid(harvests->running[i].pid, NULL, 0);
@@ -241,7 +247,8 @@ static void *work(void *arg)
     while (!harvests->stop) {
         struct timespec until;
         pthread_mutex_unlock(&harvests->mutex);
-        long wait_ms = run_due(harvests, reap(harvests)) ? BUSY_MS : LOOK_MS;
+        (void)reap(harvests);
+        long wait_ms = run_due(harvests) ? BUSY_MS : LOOK_MS;
         clock_gettime(CLOCK_MONOTONIC, &until);
         wait_ms += until.tv_nsec / 1000000 + 1;
         until = (struct timespec){until.tv_sec + wait_ms / 1000, wait_ms % 1000 * 1000000};

@@ -15,6 +15,11 @@ static const char *const results[] = {
 #undef RESULT
 };
 
+static const char *state_of(const struct fc_source *source)
+{
+    return source->reading ? "source.reading" : results[source->end];
+}
+
 static void put_time(struct fc_page *page, const char *name, uint64_t time_ms)
 {
     char text[FC_DATE_TEXT_BYTES], *at = fc_date_text(time_ms, text);
@@ -46,7 +51,7 @@ void fc_page_sources(struct fc_http_call *call)
     for (size_t i = 0; i < count; i++)
         fc_markup(&page.main, page.words,
                   "<li><a href=\"%s/sources/%s\"><bdi>%s</bdi></a>, %s</li>\n", page.root,
-                  list[i].name, list[i].name, fc_word(page.words, results[list[i].end]));
+                  list[i].name, list[i].name, fc_word(page.words, state_of(&list[i])));
     fc_markup(&page.main, NULL, count ? "</ul>\n" : "");
     free(list);
     fc_page_reply(&page, 200);
@@ -67,8 +72,9 @@ static void put_facts(struct fc_page *page, const struct fc_source *source)
 {
     const struct fc_source_counts *counts = &source->counts;
     fc_markup(&page->main, page->words, "<dl class=\"facts\">\n");
+    put_time(page, "source.started", source->reading ? source->started_ms : 0);
     put_time(page, "source.last", source->ended_ms);
-    put_time(page, "source.next", source->paused ? 0 : source->next_ms);
+    put_time(page, "source.next", source->paused || source->reading ? 0 : source->next_ms);
     put_count(page, "participant.entries", counts->entries);
     put_count(page, "source.new", counts->fresh);
     put_count(page, "source.changed", counts->changed);
@@ -134,7 +140,7 @@ void fc_page_source(struct fc_http_call *call)
     fc_markup(&page.main, page.words,
               "<p><a href=\"%s/sources\">{sources.title}</a></p>\n<h1><bdi>%s</bdi></h1>\n"
               "<p class=\"lead\">%s · <a href=\"%s\" rel=\"nofollow\"><bdi>%s</bdi></a></p>\n",
-              page.root, source.name, fc_word(page.words, results[source.end]), url, url);
+              page.root, source.name, fc_word(page.words, state_of(&source)), url, url);
     if (source.text[0])
         fc_markup(&page.main, NULL, "<p lang=\"en\">%s</p>\n", source.text);
     put_facts(&page, &source);

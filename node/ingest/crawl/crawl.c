@@ -32,6 +32,7 @@ struct walk {
     void *known;                /* URLs of this crawl's pages (search.h) */
     unsigned files;             /* number of stored bodies */
     uint64_t took_ms;           /* duration of the last response */
+    unsigned status;            /* of the last response */
     char *fault;
     size_t fault_bytes;
 };
@@ -40,7 +41,8 @@ struct walk {
 
 static enum fc_err take_links(struct fc_crawl_page *page, const struct fc_crawl_page *from)
 {
-    enum fc_err err = FC_OK;
+    enum fc_err err = fc_page_list_from(page, from->from);
+    page->waste = from->waste;
     for (size_t i = 0; i < from->link_count && err == FC_OK; i++)
         err = fc_page_list_link(page, from->links[i]);
     return err;
@@ -74,9 +76,11 @@ static enum fc_err take_new(struct walk *walk, struct fc_crawl_page *page,
     struct fc_spill_text body = {0};
     enum fc_err err = fc_page_list_copy(page, head->type, head->etag, head->modified);
     if (err == FC_OK)
+        err = fc_page_list_from(page, head->url);
+    if (err == FC_OK)
         err = fc_page_file_read(setup->folder, answer->file, &body);
     walk->visit->bytes += body.len;
-    const struct fc_source_page seen = {page->url, head->url, head->type, head->next,
+    const struct fc_source_page seen = {page->url, fc_crawl_page_base(page), head->type, head->next,
                                         fc_spill_text_span(&body)};
     if (err == FC_OK)
         err = setup->look(setup->ctx, head, seen.body, page, walk->fault, walk->fault_bytes);
@@ -108,6 +112,7 @@ static enum fc_err get(struct walk *walk, struct fc_crawl_page *page,
     }
     enum fc_err err = fc_answer_get(answer, walk->fault, walk->fault_bytes);
     walk->took_ms = answer->took_ms;
+    walk->status = answer->status;
     walk->visit->retry_ms = answer->head.retry_ms;
     if (err == FC_OK && answer->status == 200)
         err = take_new(walk, page, answer);
@@ -138,6 +143,30 @@ static enum fc_err add(struct walk *walk, const char *url)
     return err;
 }
 
+/* Queues the pages that follow one, unless it ends a long chain without new entries. */
+static enum fc_err add_links(struct walk *walk, const struct fc_crawl_page *page)
+{
+    struct fc_crawl *visit = walk->visit;
+    unsigned wasted = page->waste > 0 ? page->wasted + page->waste : 0;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < page->link_count && err == FC_OK; i++) {
+        if (tfind(page->links[i], &walk->known, by_text))
+            continue;
+        if (wasted < FC_CRAWL_EMPTY_PAGES_MAX) {
+            err = add(walk, page->links[i]);
+            if (err == FC_OK)
+                visit->pages[visit->count - 1].wasted = wasted;
+        } else if (!visit->missing[0]) {
+            (void)snprintf(
+                visit->missing, sizeof visit->missing,
+                "%.160s was not read: the source keeps naming a next page, but its last %u "
+                "pages brought no new entries",
+                page->links[i], wasted / page->waste);
+        }
+    }
+    return err;
+}
+
 /* Fetches a page and queues its links. `anew`: download the body even if it is unchanged. */
 static enum fc_err see(struct walk *walk, size_t index, bool anew)
 {
@@ -159,8 +188,8 @@ static enum fc_err see(struct walk *walk, size_t index, bool anew)
         err = get(walk, &page, before);
     }
     visit->pages[index] = page;
-    for (size_t i = 0; i < page.link_count && err == FC_OK; i++)
-        err = add(walk, page.links[i]);
+    if (err == FC_OK)
+        err = add_links(walk, &page);
     walk->setup->progress(walk->setup->ctx, index + 1, visit->bytes);
     return err;
 }
@@ -176,6 +205,16 @@ static enum fc_err leave_as_it_was(struct walk *walk, struct fc_crawl_page *page
     return page->lost ? FC_OK : take_before(walk, page, before);
 }
 
+/* A page that a retention policy removed counts as empty (LDES, "410 Gone"). That deletes none of
+ * its entries, so a stored copy still counts. */
+static enum fc_err take_expired(struct walk *walk, size_t index)
+{
+    enum fc_err err = leave_as_it_was(walk, &walk->visit->pages[index]);
+    walk->visit->pages[index].erased = false;
+    const struct fc_crawl_page page = walk->visit->pages[index];
+    return err == FC_OK ? add_links(walk, &page) : err;
+}
+
 /* A later page that is permanently gone is skipped; the pages already read form a partial
  * catalogue. */
 static enum fc_err go_on_without(struct walk *walk, size_t index, enum fc_err err)
@@ -185,6 +224,8 @@ static enum fc_err go_on_without(struct walk *walk, size_t index, enum fc_err er
     enum fc_source_lack lack = index == 0      ? FC_SOURCE_LACKS_ALL
                                : kind->without ? kind->without(visit->pages[index].url)
                                                : FC_SOURCE_LACKS_PART;
+    if (index > 0 && kind->pages_expire && err == FC_E_MISSING && walk->status == 410)
+        return take_expired(walk, index);
     if (lack == FC_SOURCE_LACKS_ITSELF && (err == FC_E_AGAIN || err == FC_E_FORMAT))
         return leave_as_it_was(walk, &visit->pages[index]);
     /* A guessed page that fails temporarily may exist, but does not hold up the rest. */

@@ -12,7 +12,12 @@
 #include "node/state/sources/harvester.h"
 #include "store/os/spill.h"
 
-enum { FC_CRAWL_PAGES_MAX = 100000 };
+enum {
+    FC_CRAWL_PAGES_MAX = 100000,
+    /* A chain of pages without new entries is cut, and the catalogue is then incomplete. */
+    FC_CRAWL_IDLE_PAGES_MAX = 20,
+    FC_CRAWL_EMPTY_PAGES_MAX = 1000, /* where pages without entries are usual */
+};
 #define FC_CRAWL_PAGE_BYTES_MAX ((uint64_t)64 << 30) /* decompressed; stops endless responses */
 
 /* The Accept header for the supported catalogue formats. */
@@ -20,15 +25,23 @@ extern const char fc_crawl_accepted[];
 
 struct fc_crawl_page {
     char *url;                    /* as requested */
+    char *from;                   /* after redirects; NULL: the same */
     char *type, *etag, *modified; /* response headers; "" if absent */
     char **links;                 /* to the following pages */
     size_t link_count;
-    unsigned file; /* its body is pages/<file>; 0: unchanged or lost */
-    bool fresh;    /* downloaded in this crawl */
-    bool final;    /* it will never change */
-    bool lost;     /* it is unavailable */
-    bool erased;   /* lost for now, and the body of an earlier crawl is no longer stored */
+    unsigned waste;  /* set by `look`; 0: it has new entries; 1: as much as a usual empty page */
+    unsigned wasted; /* the sum over the pages that led here since the last new entry */
+    unsigned file;   /* its body is pages/<file>; 0: unchanged or lost */
+    bool fresh;      /* downloaded in this crawl */
+    bool final;      /* it will never change */
+    bool lost;       /* it is unavailable */
+    bool erased;     /* lost for now, and the body of an earlier crawl is no longer stored */
 };
+/* The base URL for the page's relative references. */
+static inline const char *fc_crawl_page_base(const struct fc_crawl_page *page)
+{
+    return page->from ? page->from : page->url;
+}
 struct fc_crawl { /* all zero is empty */
     struct fc_crawl_page *pages;
     size_t count, cap;

@@ -19,6 +19,7 @@ enum { LIST_BYTES_MAX = 256 * 1024 * 1024 };
 static void free_page(struct fc_crawl_page *page)
 {
     free(page->url);
+    free(page->from);
     free(page->type);
     free(page->etag);
     free(page->modified);
@@ -49,6 +50,15 @@ enum fc_err fc_page_list_copy(struct fc_crawl_page *page, const char *type, cons
     if (err == FC_OK)
         err = set_text(&page->etag, etag);
     return err == FC_OK ? set_text(&page->modified, modified) : err;
+}
+
+enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char *url)
+{
+    if (url && url[0] && strcmp(url, page->url) != 0)
+        return set_text(&page->from, url);
+    free(page->from);
+    page->from = NULL;
+    return FC_OK;
 }
 
 enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url)
@@ -84,7 +94,7 @@ enum fc_err fc_page_list_add(struct fc_crawl_page **pages, size_t *count, size_t
 static enum fc_err read_line(struct fc_page_list *list, struct fc_span line)
 {
     struct fc_json_value *value;
-    uint64_t file = 0;
+    uint64_t file = 0, waste = 0;
     enum fc_err err = fc_json_parse(line, &value, NULL);
     const char *url = fc_json_get_text(value, "url");
     if (err == FC_OK && url)
@@ -103,6 +113,10 @@ static enum fc_err read_line(struct fc_page_list *list, struct fc_span line)
         }
         if (fc_json_get_uint(value, "file", &file) == FC_OK && file < UINT32_MAX)
             page->file = (unsigned)file;
+        if (fc_json_get_uint(value, "waste", &waste) == FC_OK && waste <= FC_CRAWL_EMPTY_PAGES_MAX)
+            page->waste = (unsigned)waste;
+        if (err == FC_OK)
+            err = fc_page_list_from(page, fc_json_get_text(value, "from"));
         page->final = fc_json_as_bool(fc_json_get(value, "final"));
         page->erased = fc_json_as_bool(fc_json_get(value, "erased"));
     }
@@ -160,6 +174,10 @@ static enum fc_err put_line(const struct fc_crawl_page *page, struct fc_buf *out
     fc_json_text(json, "modified", page->modified);
     fc_json_uint(json, "file", page->file);
     fc_json_bool(json, "final", page->final);
+    if (page->from)
+        fc_json_text(json, "from", page->from);
+    if (page->waste > 0)
+        fc_json_uint(json, "waste", page->waste);
     if (page->erased)
         fc_json_bool(json, "erased", true);
     fc_json_array(json, "links");

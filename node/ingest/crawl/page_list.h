@@ -26,6 +26,8 @@ FC_MUST_USE enum fc_err fc_page_list_add(struct fc_crawl_page **pages, size_t *c
                                          const char *url);
 FC_MUST_USE enum fc_err fc_page_list_copy(struct fc_crawl_page *page, const char *type,
                                           const char *etag, const char *modified);
+/* Records the URL after redirects; NULL or "": there were none. */
+FC_MUST_USE enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char *url);
 FC_MUST_USE enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url); /* if new */
 void fc_page_list_free(struct fc_crawl_page *pages, size_t count);
 

@@ -8,10 +8,12 @@
 #include "node/control/cli/cli.h"
 #include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/page_list.h"
+#include "node/ingest/harvest/novelty.h"
 
 struct work {
     struct fc_download *gather;
     struct fc_progress progress;
+    struct fc_novelty novelty;
 };
 
 struct leading { /* collects the links to following pages */
@@ -37,12 +39,15 @@ static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_s
     bool first = !gather->catalogue.rdf && strcmp(page->url, gather->url) == 0;
     struct fc_catalogue other = {.contexts = gather->catalogue.contexts},
                         *to = first ? &gather->catalogue : &other;
-    struct leading leading = {gather->kind->ask != NULL, page, head->url, FC_OK};
+    struct leading leading = {gather->kind->ask != NULL, page, fc_crawl_page_base(page), FC_OK};
     const struct fc_source_leads leads = {&leading, lead_on};
-    const struct fc_source_page answer = {page->url, head->url, head->type, head->next, body};
+    const struct fc_source_page answer = {page->url, fc_crawl_page_base(page), head->type,
+                                          head->next, body};
     enum fc_err err = gather->kind->read(to, &answer, fault, fault_bytes);
     if (err == FC_OK)
         gather->kind->next(to, &answer, &leads);
+    if (err == FC_OK)
+        err = fc_novelty_judge(&((struct work *)ctx)->novelty, gather->kind, to->rdf, body, page);
     gather->first_read = gather->first_read || (first && err == FC_OK);
     fc_catalogue_finish(&other);
     return err == FC_OK ? leading.err : err;
@@ -81,7 +86,7 @@ static enum fc_err put_together(struct fc_download *gather, char *fault, size_t 
         if (page->file == 0 || (i == 0 && gather->first_read))
             continue;
         err = fc_crawl_body(&gather->visit, page, &body);
-        const struct fc_source_page answer = {page->url, page->url, page->type, "",
+        const struct fc_source_page answer = {page->url, fc_crawl_page_base(page), page->type, "",
                                               fc_spill_text_span(&body)};
         if (err == FC_OK)
             err = gather->kind->read(&gather->catalogue, &answer, fault, fault_bytes);
@@ -116,6 +121,7 @@ enum fc_err fc_download_run(struct fc_download *gather, char *fault, size_t faul
     fc_progress_start(&work.progress, gather->cli, "pages:");
     enum fc_err err = fc_crawl_run(&setup, &gather->visit, fault, fault_bytes);
     fc_progress_end(&work.progress);
+    fc_novelty_finish(&work.novelty);
     if (err != FC_OK || gather->visit.unchanged)
         return err;
     err = put_together(gather, fault, fault_bytes);

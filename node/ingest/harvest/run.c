@@ -24,6 +24,7 @@
 #include "node/ingest/publish/context_folder.h"
 #include "node/os/clock.h"
 #include "node/state/home/restored.h"
+#include "node/state/sources/reading.h"
 
 enum { FAULTS_REPORTED = 500 };
 
@@ -283,6 +284,20 @@ static void conclude(struct work *work, enum fc_err err)
     source->next_ms = fc_source_next_ms(source, source->ended_ms, work->gather.visit.retry_ms);
 }
 
+/* The report is public, and the query of a redirect's target may be a signature. */
+static void put_addresses(struct fc_json *json, const struct work *work)
+{
+    char url[FC_SOURCE_URL_BYTES_MAX + 1];
+    const struct fc_crawl *visit = &work->gather.visit;
+    fc_json_text(json, "catalogue", fc_source_url(work->source->catalogue, url));
+    const char *target = visit->count > 0 ? visit->pages[0].from : NULL;
+    size_t len = strcspn(url, "?#");
+    char reached[FC_SOURCE_URL_BYTES_MAX + 1];
+    reached[strcspn(fc_source_url(target ? target : "", reached), "?#")] = 0;
+    url[len] = 0;
+    fc_json_text(json, "redirected_to", target && strcmp(url, reached) != 0 ? reached : NULL);
+}
+
 static enum fc_err write_report(struct work *work)
 {
     const struct fc_source *source = work->source;
@@ -290,6 +305,7 @@ static enum fc_err write_report(struct work *work)
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_time(json, "started", source->started_ms);
+    put_addresses(json, work);
     fc_json_time(json, "ended", source->ended_ms);
     fc_json_text(json, "result", fc_source_end_name(source->end));
     fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
@@ -489,6 +505,8 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
                                        .cli = cli};
     if (fc_context_folder(cli, &contexts) == FC_OK)
         work.gather.contexts = contexts;
+    if (!order->dry_run)
+        fc_source_reading_mark(fd);
     source->started_ms = fc_clock_wall_ms();
     source->counts.kept = 0;
     enum fc_err err = order->dry_run ? FC_OK : write_begun(&cli->home, source);

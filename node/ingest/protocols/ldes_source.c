@@ -89,4 +89,5 @@ const struct fc_harvester fc_ldes_kind = {.name = "ldes",
                                           .read = read_page,
                                           .next = next,
                                           .settle = settle,
+                                          .pages_expire = true,
                                           .keeps_pages = true};

@@ -120,6 +120,8 @@ void fc_config_free(struct fc_config *config)
     free(config->http.dsp_default_policy);
     free(config->region);
     free(config->contexts);
+    free(config->outbound_proxy);
+    free(config->no_proxy);
     free(config->credential_roots);
     free(config->operator_name);
     free(config);
@@ -181,6 +183,15 @@ static void append_quoted(struct fc_buf *out, const char *text)
         fc_buf_append(out, *text == '\'' ? "''" : text, *text == '\'' ? 2 : 1);
     }
     fc_buf_text(out, "'");
+}
+
+static void append_optional(struct fc_buf *out, const char *name, const char *value)
+{
+    if (value) {
+        fc_buf_text(out, name);
+        append_quoted(out, value);
+        fc_buf_text(out, "\n");
+    }
 }
 
 static void append_list(struct fc_buf *out, const char *name, char *const *list, uint32_t count)
@@ -277,6 +288,8 @@ enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out)
         append_quoted(out, config->credential_roots);
         fc_buf_text(out, "\n");
     }
+    append_optional(out, "outbound_proxy: ", config->outbound_proxy);
+    append_optional(out, "no_proxy: ", config->no_proxy);
     append_governance(out, &config->governance);
     fc_buf_text(out,
                 "\n# The HTTP API, by default at 127.0.0.1:7480; listen: '' disables it. To serve "

@@ -63,6 +63,7 @@ struct fc_config {
     char *contexts; /* a folder of JSON-LD contexts (store/rdf/contexts/contexts.h); "": none */
     char *credential_roots; /* a folder of certificates that signatures of credentials may rest on;
                                "": none */
+    char *outbound_proxy, *no_proxy; /* node/os/outbound_proxy.h; NULL: not set */
     char **thesauri; /* SKOS files, or folders of them (node/state/config/thesaurus_files.h) */
     uint32_t thesauri_count;
     struct fc_config_bootstrap bootstrap;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/os/outbound_proxy.h"
 #include "node/state/config/bootfile.h"
 #include "node/state/config/config_form.h"
 #include "node/state/config/config_priv.h"
@@ -55,6 +56,8 @@ static const struct field fields[] = {
      .form = &fc_config_form_key},
     {"contexts", AS(TEXT, contexts), .max = PATH_BYTES_MAX},
     {"credential_roots", AS(TEXT, credential_roots), .max = PATH_BYTES_MAX},
+    {"outbound_proxy", AS(TEXT, outbound_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
+    {"no_proxy", AS(TEXT, no_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
     {"thesauri", LIST_IN(thesauri), .max = THESAURI_MAX, .form = &fc_config_form_thesaurus},
     {"checkpoint_seconds", AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
     {"erase_within", AS(SECONDS, erase_within_seconds), .min = 2, .max = UINT32_MAX},

@@ -58,6 +58,8 @@ struct fc_harvester {
     /* Cache page bodies in the source's folder: only changed pages are downloaded again, and those
      * marked "immutable" are never requested again. For histories, which only grow. */
     bool keeps_pages;
+    /* A later page that answers 410 was removed by a retention policy, and is not missing. */
+    bool pages_expire;
     /* Whether a page is immutable even though its server does not mark it so. */
     bool (*is_finished)(const struct fc_source_page *page);
     /* The source has documents to publish unchanged (node/ingest/protocols/signed.h), not

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/state/sources/reading.h"
 #include "store/base/list.h"
 #include "store/os/file.h"
 
@@ -228,6 +229,23 @@ static enum fc_err read_state(const struct fc_home *home, struct fc_source *sour
     return err == FC_E_FORMAT ? FC_OK : err; /* a damaged state only causes a full harvest */
 }
 
+/* A harvest is stored as failed until it ends, in case it crashes. While it runs, it is not. */
+static enum fc_err read_current_state(const struct fc_home *home, struct fc_source *source)
+{
+    enum fc_err err = read_state(home, source);
+    if (err != FC_OK || source->started_ms <= source->ended_ms)
+        return err;
+    char *path = fc_source_path(home, source->name, "lock");
+    if (!path)
+        return FC_E_NOMEM;
+    source->reading = fc_source_reading_is_marked(path);
+    free(path);
+    if (!source->reading)
+        return read_state(home, source); /* it may have ended a moment ago */
+    source->failures -= source->failures > 0;
+    return FC_OK;
+}
+
 /* -- lists ------------------------------------------------------------------------------------- */
 
 static enum fc_err read_one(const struct fc_home *home, const char *name, struct fc_source *source)
@@ -237,7 +255,7 @@ static enum fc_err read_one(const struct fc_home *home, const char *name, struct
         return FC_E_MISSING;
     snprintf(source->name, sizeof source->name, "%s", name);
     enum fc_err err = read_source(home, source);
-    return err == FC_OK ? read_state(home, source) : err;
+    return err == FC_OK ? read_current_state(home, source) : err;
 }
 
 static int by_name(const void *a, const void *b)
@@ -439,6 +457,7 @@ void fc_source_json(struct fc_json *json, const char *key, const struct fc_sourc
     fc_json_text(json, "result", fc_source_end_name(source->end));
     fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
     fc_json_uint(json, "failures", source->failures);
+    fc_json_time(json, "reading_since", source->reading ? source->started_ms : 0);
     fc_json_time(json, "last", source->ended_ms);
     fc_json_time(json, "good", source->good_ms);
     fc_json_time(json, "next", source->paused ? 0 : source->next_ms);

@@ -86,6 +86,7 @@ struct fc_source {
     uint64_t good_ms;              /* the last complete harvest */
     uint64_t next_ms;              /* when the next is due; 0: now */
     uint64_t failures;             /* consecutive */
+    bool reading;                  /* a harvest has been running since `started_ms` */
     enum fc_source_end end;
     char text[FC_SOURCE_TEXT_BYTES]; /* last error and remedy; empty: none */
     struct fc_source_counts counts;
