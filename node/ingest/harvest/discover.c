@@ -92,11 +92,12 @@ struct looking {
     struct fc_fetch *fetch;
     struct fc_fetch_head *head;
     struct fc_buf body;
-    unsigned status;                /* of the last response; 0: none */
-    unsigned silent;                /* requests in a row without a response */
-    char wider[FC_FETCH_URL_BYTES]; /* a linked catalogue that covers more than the page */
-    bool locked;                    /* a probed URL demanded a credential */
-    bool closed;                    /* the catalogue demands one: stop searching */
+    unsigned status;                     /* of the last response; 0: none */
+    unsigned silent;                     /* requests in a row without a response */
+    char wider[FC_FETCH_URL_BYTES];      /* a linked catalogue that covers more than the page */
+    const struct fc_harvester *embedded; /* reads the data in the last web page; NULL: none */
+    bool locked;                         /* a probed URL demanded a credential */
+    bool closed;                         /* the catalogue demands one: stop searching */
 };
 
 static void keep_first(void *ctx, const char *address)
@@ -159,6 +160,10 @@ static enum fc_err look(struct looking *looking, const char *url)
         return status >= 500 || status == 429 ? FC_E_AGAIN : FC_E_MISSING;
     }
     find->kind = fc_harvester_of(&page);
+    if (fc_media_is_html("", page.body)) { /* the last choice: it may show only a few datasets */
+        looking->embedded = find->kind;
+        return FC_E_MISSING;
+    }
     return !find->kind ? FC_E_MISSING : find->kind->ask ? knock(looking, &page) : FC_OK;
 }
 
@@ -256,10 +261,16 @@ static enum fc_err look_around(struct looking *looking)
     char page[FC_FETCH_URL_BYTES];
     struct fc_front_page front;
     unsigned status = looking->status;
+    const struct fc_harvester *embedded = looking->embedded;
     snprintf(page, sizeof page, "%s", looking->head->url[0] ? looking->head->url : looking->asked);
     fc_front_page_read(looking->asked, page, status == 200, &front);
     if ((status == 200 && look_at_link(looking, &front, page)) || look_at_places(looking, &front))
         return FC_OK;
+    if (embedded && !front.strayed && !looking->closed) {
+        looking->find->kind = embedded;
+        snprintf(looking->find->found, sizeof looking->find->found, "%s", looking->asked);
+        return FC_OK;
+    }
     if (looking->silent >= SILENT_PROBES)
         return FC_E_AGAIN;
     explain_missing(looking, &front, page, status);

@@ -37,7 +37,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
                       : "it is not in a supported catalogue format");
         return FC_E_FORMAT;
     }
-    const struct fc_catalogue_file file = {page->url, page->url, page->body};
+    const struct fc_catalogue_file file = {page->url, page->from, page->body};
     const struct fc_file_format format = {.otherwise = syntax};
     enum fc_err err = fc_catalogue_file_add(catalogue, &file, &format, &found);
     if (err != FC_OK && found.line)

@@ -80,6 +80,11 @@ static void answer(int fd, const char *path)
             "Link: </first>; rel=\"first\", <?page=2>; title=\"a; b\"; rel=\"next last\"\r\n"
             "Last-Modified: Sun, 06 Nov 1994 08:49:37 GMT\r\nRetry-After: 120",
             "body", 4);
+    } else if (strncmp(path, "/trickle", 8) == 0) {
+        static const char start[] = "HTTP/1.1 200 OK\r\n\r\n";
+        for (ssize_t sent = send(fd, start, sizeof start - 1, MSG_NOSIGNAL); sent > 0;
+             usleep(20000))
+            sent = send(fd, "#", 1, MSG_NOSIGNAL);
     } else if (strncmp(path, "/cut", 4) == 0) {
         ssize_t sent = send(fd, cut, sizeof cut - 1, MSG_NOSIGNAL);
         (void)sent;
@@ -100,7 +105,7 @@ static void *serve(void *ctx)
 
 static int setup(void **state)
 {
-    static struct server servers[6], *next = servers; /* one for each test that wants one */
+    static struct server servers[7], *next = servers; /* one for each test that wants one */
     struct server *server = next++;
     struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t len = sizeof at;
@@ -322,6 +327,22 @@ static void private_addresses_are_denied(void **state)
     fc_fetch_destroy(fetch);
 }
 
+static void a_trickle_is_abandoned(void **state)
+{
+    struct server *server = *state;
+    const struct fc_fetch_setup wanted = {.stall_ms = 200, .bytes_max = BYTES_MAX, .accept = "*/*"};
+    struct fc_fetch *fetch;
+    struct fc_buf out = {0};
+    char url[80], fault[200];
+    unsigned status;
+    assert_int_equal(fc_fetch_create(&wanted, &fetch), FC_OK);
+    snprintf(url, sizeof url, "http://127.0.0.1:%u/trickle", server->port);
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_E_AGAIN);
+    assert_non_null(strstr(fault, "too slow"));
+    fc_buf_finish(&out);
+    fc_fetch_destroy(fetch);
+}
+
 static void waiting_has_an_end(void **state)
 {
     (void)state;
@@ -352,6 +373,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(an_answer_goes_into_a_file, setup, teardown),
         cmocka_unit_test(what_is_no_address_is_not_asked),
         cmocka_unit_test_setup_teardown(private_addresses_are_denied, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_trickle_is_abandoned, setup, teardown),
         cmocka_unit_test(waiting_has_an_end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
