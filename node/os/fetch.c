@@ -347,6 +347,10 @@ static enum fc_err take_redirect(const struct fc_fetch *fetch, unsigned hops, co
         snprintf(fault, fault_bytes, "redirected from https to another scheme");
         return FC_E_ARG;
     }
+    if (strncasecmp(target, "http:", 5) != 0 && strncasecmp(target, "https:", 6) != 0) {
+        snprintf(fault, fault_bytes, "redirected to a URL that is not http or https");
+        return FC_E_ARG;
+    }
     *next = strdup(target);
     return *next ? FC_OK : FC_E_NOMEM;
 }

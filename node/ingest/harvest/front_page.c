@@ -86,6 +86,19 @@ bool fc_front_page_has_filter(const char *url)
     return false;
 }
 
+/* The segment of the path that names a collection, with both its slashes; false: none. */
+static bool find_collection(const char *folder, char out[FC_FETCH_URL_BYTES])
+{
+    for (const char *at = path_of(folder); at[1]; at += 1 + strcspn(at + 1, "/")) {
+        size_t len = strcspn(at + 1, "/");
+        if (is_among(collections, at + 1, len)) {
+            (void)snprintf(out, FC_FETCH_URL_BYTES, "%.*s", (int)len + 2, at);
+            return true;
+        }
+    }
+    return false;
+}
+
 static void add_folder(struct fc_front_page *front, const char *folder)
 {
     for (size_t i = 0; i < front->count; i++)
@@ -110,7 +123,11 @@ void fc_front_page_read(const char *asked, const char *final, bool exists,
     }
     bool filtered = fc_front_page_has_filter(asked);
     front->count = 0;
-    front->root = !filtered && !last_segment(given)[0];
+    /* A publisher's own domain may lead to its page in a larger portal. */
+    char collection[FC_FETCH_URL_BYTES];
+    bool hosted =
+        find_collection(site, collection) && last_segment(site) != strstr(site, collection) + 1;
+    front->root = !filtered && !hosted && !last_segment(given)[0];
     front->strayed = !strcasestr(path_of(site), path_of(given));
     if (filtered)
         return;
@@ -121,19 +138,6 @@ void fc_front_page_read(const char *asked, const char *final, bool exists,
     }
     add_folder(front, literal);
     add_folder(front, given);
-}
-
-/* The segment of the path that names a collection, with both its slashes; false: none. */
-static bool find_collection(const char *folder, char out[FC_FETCH_URL_BYTES])
-{
-    for (const char *at = path_of(folder); at[1]; at += 1 + strcspn(at + 1, "/")) {
-        size_t len = strcspn(at + 1, "/");
-        if (is_among(collections, at + 1, len)) {
-            (void)snprintf(out, FC_FETCH_URL_BYTES, "%.*s", (int)len + 2, at);
-            return true;
-        }
-    }
-    return false;
 }
 
 /* Whether the link's path has the segment, alone or with an extension, or a parameter has it. */
