@@ -7,6 +7,7 @@
 #include "node/formats/input/documents.h"
 #include "node/ingest/events/new_events.h"
 #include "node/ingest/publish/batch.h"
+#include "node/state/config/outbound.h"
 
 enum { EVERY_MS = 60 * 1000, EVERY_MS_MIN = 1000 };
 
@@ -245,6 +246,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     }
     work.participant = work.publisher.participant;
     close_batch(&work);
+    fc_config_apply_outbound(&cli->home);
     struct fc_follow_setup setup = {.home = &cli->home,
                                     .url = input.url,
                                     .type = input.type,

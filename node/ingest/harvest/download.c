@@ -9,6 +9,7 @@
 #include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvest/novelty.h"
+#include "node/ingest/harvest/redirected_pages.h"
 
 struct work {
     struct fc_download *gather;
@@ -92,6 +93,8 @@ static enum fc_err put_together(struct fc_download *gather, char *fault, size_t 
             err = gather->kind->read(&gather->catalogue, &answer, fault, fault_bytes);
         fc_spill_text_finish(&body);
     }
+    if (err == FC_OK)
+        err = fc_redirected_pages_join(&gather->visit, gather->catalogue.rdf);
     if (err == FC_OK && gather->kind->settle)
         err = gather->kind->settle(&gather->catalogue);
     if (err == FC_OK && gather->kind->recall)

@@ -7,7 +7,8 @@
 
 /* The portal's own DCAT needs no conversion, and its native API has more than its exports for
  * other catalogues. "" stands for the harvesters that are not listed. */
-static const char *const preference[] = {"dcat", "ckan", "csw", "", "oai", "events", "dataspace"};
+static const char *const preference[] = {"dcat",    "ckan",   "csw",      "",
+                                         "oai-pmh", "events", "dataspace"};
 enum { RANKS = sizeof preference / sizeof preference[0] };
 
 static size_t rank_of(const struct fc_harvester *kind)

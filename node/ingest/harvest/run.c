@@ -478,6 +478,7 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     struct work work = {.cli = cli, .source = source, .order = order};
     work.report = (struct fc_import_report){
         .cli = cli, .catalogue = &work.gather.catalogue, .name = source->name};
+    work.report.harvested = true;
     work.report.dry_run = order->dry_run;
     if (!order->dry_run && fc_restored_pending(&cli->home)) {
         fc_cli_warn(cli, "%s: not harvested, because this node was " FC_RESTORED_TEXT,

@@ -89,7 +89,7 @@ static void print_pages(const struct fc_import_report *report)
 {
     const struct fc_dcat_pages *pages = &report->catalogue->pages;
     char which[64] = "", entries[96] = "", next[512] = "";
-    if (!pages->part || (report->keep && report->cli->quiet))
+    if (!pages->part || report->harvested || (report->keep && report->cli->quiet))
         return;
     if (pages->page > 0 && pages->pages > 0)
         fc_rdf_format(which, sizeof which, "page %" PRIu64 " of %" PRIu64 ", ", pages->page,

@@ -10,6 +10,7 @@ struct fc_import_report {
     struct fc_cli *cli;
     const struct fc_publisher *publisher;
     const struct fc_catalogue *catalogue;
+    bool harvested;   /* from a source, which explains missing pages itself */
     const char *name; /* display name of the input */
     bool dry_run, keep;
     struct fc_faults faults; /* entries that failed */
