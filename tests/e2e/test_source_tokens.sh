@@ -61,8 +61,12 @@ mode offset oauth
 says '120 entries, 4 pages' check "${client[@]}" "${audience[@]}" --scope catalogue
 asked 0 '^40[01]'
 
-# errors name the cause
+# the endpoint of one version leads to its connector, but a mistyped one does not
 mode
+says '120 entries' "$FEDCAT" source check "$host/dsp/2025-1/" --any-address "${dcp[@]}"
+says 'no catalogue was found' "$FEDCAT" source check "$host/dsp/2052-1" --any-address
+
+# errors name the cause
 says 'invalid_client.*--client-secret-file' check "${dcp[@]}" --client-secret-file wrong
 says 'invalid_request.*--audience' check "${client[@]}"
 says 'rejected the token: check --audience' check "${dcp[@]}" --audience did:web:other.example

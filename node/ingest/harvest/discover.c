@@ -200,6 +200,29 @@ static bool look_at_places(struct looking *looking, const struct fc_front_page *
     return false;
 }
 
+/* A connector is often given by the endpoint of one protocol version, with the version document in
+ * a folder above. That document counts only if it lists this very endpoint. */
+static bool look_above_endpoint(struct looking *looking)
+{
+    const char *url = looking->asked;
+    const char *host = strstr(url, "://") + 3;
+    char *found = looking->find->found;
+    bool locked = looking->locked;
+    size_t len = strcspn(url, "?#");
+    for (const char *end = url + len - 1; end > host && may_go_on(looking);) {
+        if (*--end != '/' || snprintf(found, FC_FETCH_URL_BYTES, "%.*s/.well-known/dspace-version",
+                                      (int)(end - url), url) >= FC_FETCH_URL_BYTES)
+            continue;
+        enum fc_err err = look(looking, found);
+        if (looking->status == 200 &&
+            fc_dataspace_lists_endpoint(looking->head->url, fc_buf_span(&looking->body), url))
+            return err == FC_OK;
+        looking->closed = false;
+        looking->locked = locked;
+    }
+    return false;
+}
+
 /* Whether the front page of the page's host links to the same catalogue. */
 static bool is_site_wide(struct looking *looking, const char *page, const char *link)
 {
@@ -264,7 +287,8 @@ static enum fc_err look_around(struct looking *looking)
     const struct fc_harvester *embedded = looking->embedded;
     snprintf(page, sizeof page, "%s", looking->head->url[0] ? looking->head->url : looking->asked);
     fc_front_page_read(looking->asked, page, status == 200, &front);
-    if ((status == 200 && look_at_link(looking, &front, page)) || look_at_places(looking, &front))
+    if ((status == 200 && look_at_link(looking, &front, page)) || look_at_places(looking, &front) ||
+        (status != 200 && look_above_endpoint(looking)))
         return FC_OK;
     if (embedded && !front.strayed && !looking->closed) {
         looking->find->kind = embedded;

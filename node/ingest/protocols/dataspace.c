@@ -174,6 +174,25 @@ static bool base_of(const char *from, const char *path, char base[FC_FETCH_URL_B
     return size > 0 && size < FC_FETCH_URL_BYTES;
 }
 
+bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const char *url)
+{
+    struct fc_json_value *answer = NULL;
+    size_t len = strcspn(url, "?#");
+    bool listed = false;
+    len -= len > 0 && url[len - 1] == '/';
+    if (fc_json_parse(body, &answer, NULL) != FC_OK)
+        return false;
+    const struct fc_json_value *list = versions_in(answer);
+    for (size_t i = 0; i < fc_dsp_item_count(list) && !listed; i++) {
+        char base[FC_FETCH_URL_BYTES];
+        const char *path = text_in(fc_dsp_item(list, i), "path");
+        listed = path && base_of(from, path, base) && strlen(base) == len &&
+                 strncmp(base, url, len) == 0;
+    }
+    fc_json_free(answer);
+    return listed;
+}
+
 static void lead_to_request(const struct fc_source_page *page, const struct fc_json_value *answer,
                             const struct fc_source_leads *leads)
 {

@@ -17,4 +17,7 @@ extern const struct fc_harvester fc_dataspace_harvester; /* node/ingest/protocol
 extern const struct fc_harvester fc_events_harvester;    /* node/ingest/protocols/events.c */
 extern const struct fc_harvester fc_oai_harvester;       /* node/ingest/protocols/oai.c */
 
+/* Whether a connector's version document, fetched from `from`, lists `url` for some version. */
+bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const char *url);
+
 #endif
