@@ -154,7 +154,9 @@ static enum fc_err look(struct looking *looking, const char *url)
         err = FC_OK; /* it is slow, but its beginning shows what it is */
     if (err != FC_OK && err != FC_E_BOUND)
         return err == FC_E_IO ? FC_E_AGAIN : err;
-    if (status != 200) {
+    /* Invenio answers its base URL, which lacks a verb, with an OAI-PMH error and status 422. */
+    bool oai = (status == 400 || status == 422) && fc_harvester_of(&page) == &fc_oai_harvester;
+    if (status != 200 && !oai) {
         looking->locked = looking->locked || status == 401;
         snprintf(find->fault, sizeof find->fault, "the server responded with status %u", status);
         return status >= 500 || status == 429 ? FC_E_AGAIN : FC_E_MISSING;
