@@ -33,7 +33,7 @@ entries() {
     fc solo list --json | { grep -o '"key"' || true; } | wc -l
 }
 
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 printf '\xef\xbb\xbf%s\r\n' 's3cr3t +&=%:word' >secret
 echo s3cr3t-but-wrong >wrong
 client=(--token-url "$host/token" --client-id did:web:consumer.example --client-secret-file secret)
