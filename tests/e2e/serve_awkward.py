@@ -10,7 +10,8 @@ import time
 import urllib.parse
 
 PORT, FOLDER = int(sys.argv[1]), pathlib.Path(sys.argv[2])
-PREFIXES = '''@prefix dcat: <http://www.w3.org/ns/dcat#> . @prefix dct: <http://purl.org/dc/terms/> .
+PREFIXES = '''
+@prefix dcat: <http://www.w3.org/ns/dcat#> . @prefix dct: <http://purl.org/dc/terms/> .
 @prefix hydra: <http://www.w3.org/ns/hydra/core#> . @prefix tree: <https://w3id.org/tree#> .
 @prefix ldes: <https://w3id.org/ldes#> . @prefix as: <https://www.w3.org/ns/activitystreams#> .
 @prefix xsd: <http://www.w3.org/2001/XMLSchema#> .

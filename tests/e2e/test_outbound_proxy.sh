@@ -9,11 +9,12 @@ port=$(new_port)
 proxy_port=$(new_port)
 proxy=http://me:secret@127.0.0.1:$proxy_port
 python3 "$(dirname "$0")/serve_awkward.py" "$port" "$SCRATCH" 2>"$SCRATCH/site.log" &
-PID[site]=$!
+PID["site"]=$!
 printf '%s\n' "Port $proxy_port" 'Listen 127.0.0.1' 'BasicAuth me secret' 'ViaProxyName "gate"' \
     "Upstream http 127.0.0.1:$port" >"$SCRATCH/tinyproxy.conf"
 tinyproxy -d -c "$SCRATCH/tinyproxy.conf" >"$SCRATCH/proxy.log" 2>&1 &
-PID[proxy]=$!
+# shellcheck disable=SC2034 # lib.sh ends these processes
+PID["proxy"]=$!
 eventually 60 curl -fs --proxy "$proxy" http://portal.test/catalog.ttl
 found solo
 stop solo

@@ -6,7 +6,8 @@ export no_proxy='*'
 port=$(new_port)
 site=http://127.0.0.1:$port
 python3 "$(dirname "$0")/serve_awkward.py" "$port" "$SCRATCH" 2>"$SCRATCH/site.log" &
-PID[site]=$!
+# shellcheck disable=SC2034 # lib.sh ends these processes
+PID["site"]=$!
 eventually 60 curl -fs "$site/catalog.ttl"
 found solo
 stop solo
