@@ -49,8 +49,8 @@ static bool is_empty(const struct fc_home *home, const char *folder)
 
 static bool is_harvest_draft(const char *name)
 {
-    static const char *const written[] = {"report.json", "state.json", "seen.ndjson",
-                                          "offers",      "keys",       "published"};
+    static const char *const written[] = {"report.json", "state.json", "seen.ndjson", "offers",
+                                          "keys",        "published",  "ledger"};
     size_t stem = fc_erase_draft_stem(name);
     for (size_t i = 0; i < sizeof written / sizeof written[0]; i++)
         if (stem == strlen(written[i]) && memcmp(name, written[i], stem) == 0)

@@ -9,6 +9,7 @@
 #include "node/ingest/harvest/run.h"
 #include "node/ingest/publish/publisher.h"
 #include "node/state/config/outbound.h"
+#include "node/state/sources/missing.h"
 #include "store/base/date.h"
 #include "store/config/quantity.h"
 
@@ -85,6 +86,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
         printf("  %s\n", text);
     if (source->text[0])
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
+    fc_source_missing_print(&cli->home, source, "  ", stdout);
     if (source->paused || source->reading || source->failures == 0)
         return;
     if (source->started_ms > source->ended_ms)

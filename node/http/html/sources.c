@@ -79,7 +79,7 @@ static void put_facts(struct fc_page *page, const struct fc_source *source)
     put_count(page, "source.new", counts->fresh);
     put_count(page, "source.changed", counts->changed);
     put_count(page, "source.deleted", counts->deleted);
-    put_count(page, "source.kept", counts->kept);
+    put_count(page, "source.kept", counts->missing > 0 ? counts->missing : counts->kept);
     fc_markup(&page->main, NULL, "</dl>\n");
 }
 
@@ -104,6 +104,21 @@ static void put_list(struct fc_page *page, const char *title, const struct fc_js
     fc_markup(&page->main, NULL, "</ul>\n");
 }
 
+static void put_missing(struct fc_page *page, const struct fc_json_value *harvest)
+{
+    const struct fc_json_value *keys = fc_json_get(harvest, "missing_entries");
+    const char *reason = fc_json_get_text(harvest, "missing_reason");
+    if (fc_json_count(keys) == 0 || !reason)
+        return;
+    fc_markup(&page->main, page->words,
+              "<h2>{source.kept}</h2>\n<p lang=\"en\">%s</p>\n<ul class=\"lines\">\n", reason);
+    for (size_t i = 0; i < fc_json_count(keys); i++) {
+        const char *key = fc_json_as_text(fc_json_at(keys, i));
+        fc_markup(&page->main, NULL, "<li><bdi dir=\"ltr\">%s</bdi></li>\n", key ? key : "");
+    }
+    fc_markup(&page->main, NULL, "</ul>\n");
+}
+
 static void put_report(struct fc_page *page, const struct fc_source *source)
 {
     struct fc_buf text = {0};
@@ -115,6 +130,7 @@ static void put_report(struct fc_page *page, const struct fc_source *source)
         const struct fc_json_value *values = fc_json_get(last, "values");
         put_list(page, "source.left_out", failed, "entry");
         put_list(page, "source.values", values, "file");
+        put_missing(page, last);
         if (fc_json_count(failed) + fc_json_count(values) == 0 && !source->text[0] &&
             !fc_json_get(last, "details_erased"))
             fc_markup(&page->main, page->words, "<p>{source.well}</p>\n");

@@ -108,6 +108,20 @@ enum fc_err fc_download_reject(struct fc_download *gather, enum fc_err err)
     return dropped == FC_OK ? err : dropped;
 }
 
+/* Unchanged pages are downloaded again, unless their bodies are stored. Taking "not modified" as a
+ * repeat of the last harvest would also repeat the effect of a truncated response. */
+static enum fc_err reread(struct fc_download *gather, struct fc_crawl_setup setup, char *fault,
+                          size_t fault_bytes)
+{
+    gather->was_reread = true;
+    gather->visit.unchanged = false;
+    if (gather->visit.keeps)
+        return FC_OK;
+    fc_crawl_finish(&gather->visit);
+    setup.anew = true;
+    return fc_crawl_run(&setup, &gather->visit, fault, fault_bytes);
+}
+
 enum fc_err fc_download_run(struct fc_download *gather, char *fault, size_t fault_bytes)
 {
     struct work work = {.gather = gather};
@@ -123,6 +137,8 @@ enum fc_err fc_download_run(struct fc_download *gather, char *fault, size_t faul
     gather->catalogue.contexts.folder = gather->contexts;
     fc_progress_start(&work.progress, gather->cli, "pages:");
     enum fc_err err = fc_crawl_run(&setup, &gather->visit, fault, fault_bytes);
+    if (err == FC_OK && gather->visit.unchanged && gather->reread)
+        err = reread(gather, setup, fault, fault_bytes);
     fc_progress_end(&work.progress);
     fc_novelty_finish(&work.novelty);
     if (err != FC_OK || gather->visit.unchanged)

@@ -15,7 +15,9 @@ struct fc_download {
     bool any_address, anew;
     const struct fc_cli *cli; /* for progress output */
     const char *contexts;     /* context folder (store/rdf/contexts/contexts.h), or NULL */
+    bool reread;              /* read the catalogue even if no page has changed */
     /* Results. */
+    bool was_reread;
     struct fc_crawl visit;
     struct fc_catalogue catalogue; /* empty if nothing changed */
     bool first_read;               /* it already has the first page */

@@ -13,7 +13,7 @@
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/crawl/credential.h"
-#include "node/ingest/harvest/download.h"
+#include "node/ingest/harvest/deletion_rule.h"
 #include "node/ingest/harvest/private_entries.h"
 #include "node/ingest/harvest/removed_text.h"
 #include "node/ingest/harvest/source_keys.h"
@@ -26,7 +26,7 @@
 #include "node/state/home/restored.h"
 #include "node/state/sources/reading.h"
 
-enum { FAULTS_REPORTED = 500 };
+enum { FAULTS_REPORTED = 500, PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
 
 struct work {
     struct fc_cli *cli;
@@ -37,7 +37,10 @@ struct work {
     struct fc_client *client;
     struct fc_publisher publisher;
     struct fc_import_report report;
-    struct fc_harvest_keys mine, others, now;
+    struct fc_harvest_keys mine, others, now, absent;
+    struct fc_ledger ledger;
+    struct fc_coverage coverage;
+    struct fc_deletion_result deletion;
     struct fc_private_entries held_back;
     bool nothing_public; /* only the credential sees entries */
     bool complete;       /* what the anonymous crawl lacks is certainly not public */
@@ -85,6 +88,19 @@ static void show_entries(void *ctx, uint64_t done, uint64_t total)
     fc_progress_show(&work->progress, done, total);
 }
 
+static enum fc_err delete_gone(struct work *work, const struct fc_harvest *harvest)
+{
+    struct fc_harvest_counts *counts = &work->report.counts;
+    const struct fc_deletion_rule rule = {harvest, &work->gather, &work->coverage, &work->ledger};
+    enum fc_err err = fc_deletion_rule_apply(&rule, &work->deletion);
+    counts->deleted = work->deletion.deleted;
+    counts->gone = counts->deleted + work->deletion.kept.count;
+    uint64_t affected = counts->changed + counts->gone + counts->elsewhere + counts->failed;
+    if (work->coverage.changes && work->ledger.entries > affected) /* most were not delivered */
+        counts->unchanged = work->ledger.entries - affected;
+    return err;
+}
+
 static enum fc_err harvest(struct work *work)
 {
     const struct fc_harvester *kind = work->gather.kind;
@@ -97,8 +113,9 @@ static enum fc_err harvest(struct work *work)
         .mine = &work->mine,
         .others = &work->others,
         .now = &work->now,
-        .keep = fc_catalogue_lacks_context(&work->gather.catalogue),
-        .part = is_part(work),
+        .absent = &work->absent,
+        .keep = true, /* only the deletion rule deletes */
+        .part = is_part(work) || work->coverage.changes,
         .dry_run = order->dry_run,
         .limited = order->limited,
         .percent = order->percent,
@@ -109,18 +126,15 @@ static enum fc_err harvest(struct work *work)
     };
     fc_progress_start(&work->progress, work->cli, "entries:");
     enum fc_err err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
-    if (err == FC_E_DENIED) { /* still publish the remaining entries */
-        harvest.keep = true;
-        work->source->counts.kept = work->report.counts.gone;
-        work->now.count = 0;
-        err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
-    }
     fc_progress_end(&work->progress);
+    if (err == FC_OK)
+        err = delete_gone(work, &harvest);
     const struct fc_unowned search = {.harvest = &harvest,
                                       .source = work->source->name,
                                       .first = work->mine.count == 0,
                                       .documents = kind->documents};
-    return err == FC_OK && !order->dry_run ? fc_unowned_list(&search, &work->unowned) : err;
+    bool lists = !order->dry_run && !work->coverage.changes;
+    return err == FC_OK && lists ? fc_unowned_list(&search, &work->unowned) : err;
 }
 
 /* Drops the entries that originated in this federation. */
@@ -142,13 +156,16 @@ static enum fc_err settle_origins(struct work *work)
 static enum fc_err withdraw(struct work *work)
 {
     const struct fc_harvest_names *hidden = &work->held_back.hidden;
+    /* A shifted list can hide a public entry from the anonymous crawl, but hardly twice. */
+    bool certain = !work->coverage.doubt[0] || !work->ledger.filtered;
     struct fc_harvest_names names = {0};
     struct fc_harvest_keys keys = {0};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < hidden->count && err == FC_OK; i++) {
         struct fc_span key = fc_span_str(hidden->list[i]);
         struct fc_hash key_hash = fc_key_hash(key);
-        if (fc_harvest_keys_have(&work->mine, &key_hash)) {
+        if (fc_harvest_keys_have(&work->mine, &key_hash) &&
+            (certain || fc_ledger_absence(&work->ledger, &key_hash))) {
             err = fc_harvest_names_add(&names, key);
             err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
         }
@@ -205,14 +222,14 @@ static void count(struct work *work)
 {
     struct fc_source_counts *to = &work->source->counts;
     const struct fc_harvest_counts *from = &work->report.counts;
-    uint64_t kept = to->kept;
     *to = (struct fc_source_counts){
         .entries = from->fresh + from->changed + from->unchanged + from->elsewhere + from->failed,
         .fresh = from->fresh,
         .changed = from->changed,
         .unchanged = from->unchanged,
         .deleted = from->deleted,
-        .kept = kept,
+        .kept = work->deletion.too_many ? work->deletion.kept.count : 0,
+        .missing = work->deletion.kept.count,
         .elsewhere = from->elsewhere,
         .failed = from->failed,
         .values = fc_rdf_diagnostics_values(&work->gather.catalogue.odds),
@@ -251,6 +268,9 @@ static void explain(struct work *work)
             " entries are no longer in the source, too many to delete automatically, so they were "
             "kept. To delete them, run: fedcat source run %s --max-delete 100%%",
             counts->kept, work->source->name);
+    else if (work->coverage.doubt[0] && !work->coverage.partial &&
+             (counts->missing > 0 || work->gather.catalogue.inventory.has_total))
+        say(work, "the harvest may have skipped records: %s", work->coverage.doubt);
     else if (work->unowned > 0)
         explain_unowned(work);
     else if (work->uncompared[0])
@@ -316,6 +336,9 @@ static enum fc_err write_report(struct work *work)
     fc_json_uint(json, "elsewhere", source->counts.elsewhere);
     fc_json_uint(json, "held_back", source->counts.held_back);
     fc_json_uint(json, "reduced", source->counts.reduced);
+    fc_json_bool(json, "changes_only", work->coverage.changes);
+    fc_source_missing_json(json, work->deletion.kept.list, work->deletion.kept.count,
+                           work->deletion.reason);
     fc_import_report_json(json, &work->report);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, &text);
@@ -342,6 +365,11 @@ static enum fc_exit print(struct work *work, enum fc_err err)
     enum fc_exit status = fc_import_report_print(&work->report);
     if (work->fault[0])
         fc_cli_warn(work->cli, "%s: %s", source->name, work->fault);
+    if (!work->cli->quiet && !work->cli->json && !work->order->dry_run)
+        fc_source_missing_print(&work->cli->home, source, "", stderr);
+    else if (source->counts.missing > 0)
+        fc_cli_note(work->cli, "%" PRIu64 " missing from the source would be kept: %s",
+                    source->counts.missing, work->deletion.reason);
     return work->fault[0] && status == FC_EXIT_OK ? FC_EXIT_PARTLY : status;
 }
 
@@ -395,7 +423,8 @@ static enum fc_err crawl(struct work *work)
     if (err != FC_OK)
         return err;
     work->gather.credential = filtered ? NULL : work->credential;
-    err = fc_download_run(&work->gather, work->fault, sizeof work->fault);
+    err = fc_coverage_download(&work->coverage, &work->ledger, &work->gather,
+                               !filtered && work->mine.count > 0, work->fault, sizeof work->fault);
     if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)
         say(work, "cannot remove the cached pages from its folder");
     return filtered ? compare(work, err) : err;
@@ -412,6 +441,23 @@ static enum fc_err publish_nothing(struct work *work)
     return err;
 }
 
+/* What could not be published must be delivered again, so the next harvest does not skip it. */
+static enum fc_err write_ledger(struct work *work)
+{
+    struct fc_ledger *ledger = &work->ledger;
+    const struct fc_harvest_counts *counts = &work->report.counts;
+    /* A resumed harvest has pages from earlier attempts. */
+    uint64_t started_ms = work->source->started_ms - (work->source->failures > 0 ? DAY_MS : 0);
+    if (!work->coverage.changes || counts->failed == 0)
+        fc_coverage_advance(&work->coverage, ledger, &work->gather.catalogue.inventory, started_ms);
+    if (work->publisher.full[0] || work->unowned > 0)
+        ledger->complete_ms = 0;
+    ledger->entries =
+        counts->fresh + counts->changed + counts->unchanged + counts->elsewhere + counts->failed;
+    ledger->filtered = work->source->access == FC_SOURCE_FILTERED;
+    return fc_ledger_write(work->gather.folder, ledger);
+}
+
 static enum fc_err do_it(struct work *work)
 {
     struct fc_home *home = &work->cli->home;
@@ -420,6 +466,8 @@ static enum fc_err do_it(struct work *work)
         return FC_E_VERSION;
     }
     enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->others);
+    if (err == FC_OK)
+        err = fc_ledger_read(work->gather.folder, &work->ledger);
     if (err == FC_OK)
         err = crawl(work);
     if (err != FC_OK || work->gather.visit.unchanged)
@@ -434,10 +482,12 @@ static enum fc_err do_it(struct work *work)
         return fc_download_reject(&work->gather, err);
     if (work->order->dry_run)
         return err == FC_OK ? fc_crawl_drop(&work->gather.visit) : err;
-    if (err == FC_OK && work->source->counts.kept == 0 && !is_part(work))
+    if (err == FC_OK && work->deletion.kept.count == 0 && !is_part(work) && !work->coverage.changes)
         err = remember(work, true);
     if (err == FC_OK)
         err = fc_harvested_write(home, work->source->name, &work->now);
+    if (err == FC_OK)
+        err = write_ledger(work);
     if (err == FC_OK && work->uncompared[0]) /* the next harvest must not count as unchanged */
         err = fc_crawl_drop(&work->gather.visit);
     else if (err == FC_OK)
@@ -460,6 +510,35 @@ static void finish(struct work *work)
     free(work->mine.list);
     free(work->others.list);
     free(work->now.list);
+    free(work->absent.list);
+    fc_ledger_finish(&work->ledger);
+    fc_harvest_names_finish(&work->deletion.kept);
+}
+
+/* An operator who sets a limit expects the deletions from this command, so the harvests that
+ * confirm them follow at once, and are reported as one. */
+static enum fc_err do_and_confirm(struct work *work)
+{
+    const struct work unused = *work;
+    struct fc_harvest_counts *counts = &work->report.counts;
+    enum fc_err err = do_it(work);
+    for (unsigned pass = 1; pass < PASSES && work->order->limited && !work->order->dry_run;
+         pass++) {
+        const struct fc_harvest_counts earlier = *counts;
+        if (err != FC_OK || work->deletion.kept.count == 0 || work->deletion.too_many ||
+            work->coverage.partial)
+            break;
+        finish(work);
+        *work = unused;
+        err = do_it(work);
+        uint64_t published = earlier.fresh + earlier.changed;
+        counts->unchanged -= published < counts->unchanged ? published : counts->unchanged;
+        counts->fresh += earlier.fresh;
+        counts->changed += earlier.changed;
+        counts->deleted += earlier.deleted;
+        counts->gone += earlier.deleted;
+    }
+    return err;
 }
 
 /* Records the harvest as failed in advance; otherwise one that crashes would restart immediately.
@@ -509,9 +588,8 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     if (!order->dry_run)
         fc_source_reading_mark(fd);
     source->started_ms = fc_clock_wall_ms();
-    source->counts.kept = 0;
     enum fc_err err = order->dry_run ? FC_OK : write_begun(&cli->home, source);
-    err = err == FC_OK ? do_it(&work) : err;
+    err = err == FC_OK ? do_and_confirm(&work) : err;
     if (!work.gather.visit.unchanged)
         count(&work);
     else

@@ -107,12 +107,16 @@ static enum fc_err note_kept(struct fc_harvesting *run, bool keep)
     for (size_t i = 0; i < run->gone.count && keep && err == FC_OK; i++) {
         struct fc_hash key_hash = fc_key_hash(fc_span_str(run->gone.list[i]));
         err = fc_harvesting_note(run, &key_hash);
+        if (err == FC_OK && harvest->absent)
+            err = fc_harvest_keys_add(harvest->absent, &key_hash);
     }
     for (size_t i = 0; harvest->part && harvest->mine && i < harvest->mine->count && err == FC_OK;
          i++)
         err = fc_harvesting_note(run, &harvest->mine->list[i]);
     if (harvest->now)
         fc_harvest_keys_sort(harvest->now);
+    if (harvest->absent)
+        fc_harvest_keys_sort(harvest->absent);
     return err;
 }
 

@@ -19,7 +19,8 @@ struct fc_harvest {
      * it deletes, and what others have, which it leaves to them. NULL: by the prefix. */
     const struct fc_harvest_keys *mine, *others;
     struct fc_harvest_keys *now; /* gets what this one has brought from now on, sorted; or NULL */
-    bool keep;                   /* nothing is deleted */
+    struct fc_harvest_keys *absent; /* gets the entries that it no longer has, sorted; or NULL */
+    bool keep;                      /* nothing is deleted */
     bool part;    /* the graph is a part of the catalogue: of the rest it says nothing */
     bool dry_run; /* nothing is signed */
     bool limited; /* `deletes_max` was given */

@@ -75,7 +75,8 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
 static enum fc_err settle(struct fc_catalogue *catalogue)
 {
     struct fc_rdf *state = NULL;
-    enum fc_err err = catalogue->rdf ? fc_ldes_state(catalogue->rdf, &state) : FC_OK;
+    enum fc_err err =
+        catalogue->rdf ? fc_ldes_state(catalogue->rdf, &state, &catalogue->inventory) : FC_OK;
     if (err == FC_OK && state) {
         fc_rdf_destroy(catalogue->rdf);
         catalogue->rdf = state;

@@ -206,7 +206,16 @@ static enum fc_err copy_all(struct settling *s)
     return err == FC_OK ? copy_origins(s) : err;
 }
 
-enum fc_err fc_ldes_state(struct fc_rdf *stream, struct fc_rdf **state)
+static void report_deletions(const struct settling *s, struct fc_inventory *inventory)
+{
+    for (fc_rdf_id member = 0; member < fc_rdf_term_count(s->stream); member++)
+        if (s->fates[member] == DELETED)
+            fc_inventory_deleted(inventory,
+                                 (const char *)fc_rdf_term(s->stream, s->thing[member]).text.data);
+}
+
+enum fc_err fc_ldes_state(struct fc_rdf *stream, struct fc_rdf **state,
+                          struct fc_inventory *inventory)
 {
     size_t terms = (size_t)fc_rdf_term_count(stream) + 1, count;
     struct settling s = {.stream = stream,
@@ -225,6 +234,7 @@ enum fc_err fc_ldes_state(struct fc_rdf *stream, struct fc_rdf **state)
         for (size_t i = 0; i < count; i++)
             s.graphs[named[i].graph] = true;
         take_members(&s);
+        report_deletions(&s, inventory);
         err = copy_all(&s);
     }
     free(s.fates);

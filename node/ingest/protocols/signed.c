@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "node/formats/input/documents.h"
-#include "node/ingest/import/deletions.h"
 #include "node/ingest/publish/batch.h"
 
 enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, struct fc_span bytes)
@@ -39,7 +38,6 @@ struct running {
     struct fc_harvest_counts *counts;
     struct fc_harvest_keys given; /* the source's current keys */
     struct fc_batch *batch;
-    struct fc_harvest_names gone;
     uint64_t done;
 };
 
@@ -61,7 +59,7 @@ static enum fc_err look_at(void *ctx, const struct fc_message_entry *entry)
     if (fc_harvest_keys_have(&run->given, key_hash))
         return FC_OK;
     run->counts->gone++;
-    return fc_harvest_names_add(&run->gone, entry->entry.key);
+    return fc_harvest_keys_add(run->harvest->absent, key_hash);
 }
 
 /* The document was counted when it entered the batch, but was not published. */
@@ -117,12 +115,12 @@ static enum fc_err put_all(struct running *run, const struct fc_rdf *rdf)
     return err;
 }
 
-/* Entries that were not deleted still belong to this source. */
-static enum fc_err note_kept(struct running *run, bool keep)
+/* Absent entries belong to this source until they are deleted. */
+static enum fc_err note_kept(struct running *run)
 {
     const struct fc_harvest *harvest = run->harvest;
     enum fc_err err = FC_OK;
-    for (size_t i = 0; keep && harvest->now && i < harvest->mine->count && err == FC_OK; i++)
+    for (size_t i = 0; harvest->now && i < harvest->mine->count && err == FC_OK; i++)
         err = fc_harvest_keys_add(harvest->now, &harvest->mine->list[i]);
     if (harvest->now)
         fc_harvest_keys_sort(harvest->now);
@@ -134,7 +132,6 @@ enum fc_err fc_signed_run(const struct fc_harvest *harvest, const struct fc_rdf 
 {
     struct running run = {.harvest = harvest, .counts = counts};
     const struct fc_publisher *publisher = harvest->publisher;
-    bool keep = harvest->keep || harvest->part;
     *counts = (struct fc_harvest_counts){0};
     enum fc_err err = fc_newest_each(rdf, &run, note_given);
     fc_harvest_keys_sort(&run.given);
@@ -142,17 +139,11 @@ enum fc_err fc_signed_run(const struct fc_harvest *harvest, const struct fc_rdf 
         err = fc_client_entries(publisher->client, &publisher->participant, look_at, &run);
     if (err == FC_E_MISSING) /* nothing was published yet */
         err = FC_OK;
-    if (err == FC_OK && !keep && !fc_harvest_may_delete(harvest, counts))
-        err = FC_E_DENIED;
+    fc_harvest_keys_sort(harvest->absent);
     if (err == FC_OK)
         err = put_all(&run, rdf);
-    if (err == FC_OK && !keep && harvest->dry_run)
-        counts->deleted = counts->gone;
-    else if (err == FC_OK && !keep)
-        err = fc_harvest_delete(harvest->publisher, &run.gone, &counts->deleted);
     if (err == FC_OK)
-        err = note_kept(&run, keep);
-    fc_harvest_names_finish(&run.gone);
+        err = note_kept(&run);
     free(run.given.list);
     return err;
 }

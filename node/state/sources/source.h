@@ -48,7 +48,8 @@ const char *fc_source_end_name(enum fc_source_end end);
     X(failed, "failed")       /* entries that could not be imported */                             \
     X(values, "values")       /* values skipped or repaired */                                     \
     X(held_back, "held_back") /* entries that only the credential sees: not published */           \
-    X(reduced, "reduced")     /* entries published without what only the credential sees */
+    X(reduced, "reduced")     /* entries published without what only the credential sees */        \
+    X(missing, "missing")     /* not in the catalogue but not deleted, for any reason */
 struct fc_source_counts {
 #define FC_SOURCE_COUNT_MEMBER(id, name) uint64_t id;
     FC_SOURCE_COUNT_TABLE(FC_SOURCE_COUNT_MEMBER)

@@ -1,0 +1,37 @@
+/* The deletion rule for all kinds of sources. An entry that a harvest did not deliver may still
+ * exist: a list that is paged by offset shifts when it is edited. So an entry is deleted only on
+ * positive evidence:
+ *
+ *   - the source reports its deletion;
+ *   - its own address answers 404 or 410 (node/ingest/harvest/probe.h);
+ *   - it is absent from two complete harvests that match the announced total, if there is one
+ *     (node/ingest/harvest/coverage.h). A withdrawal and an insertion during one harvest can hide a
+ *     record without changing the total. The next harvest then lacks the withdrawn one, so if a
+ *     paged source has just lost other entries, a third absence is required.
+ *
+ * If more entries are missing than the limit allows (node/ingest/import/deletions.h), or a page is
+ * missing, nothing is deleted. */
+#ifndef FC_NODE_INGEST_HARVEST_DELETION_RULE_H
+#define FC_NODE_INGEST_HARVEST_DELETION_RULE_H
+
+#include "node/ingest/harvest/coverage.h"
+#include "node/ingest/import/harvest.h"
+#include "node/state/sources/missing.h"
+
+struct fc_deletion_rule {
+    const struct fc_harvest *harvest; /* has run; deleted keys are removed from its `now` */
+    const struct fc_download *download;
+    const struct fc_coverage *coverage;
+    struct fc_ledger *ledger; /* is updated, but not written */
+};
+struct fc_deletion_result { /* all zero is empty */
+    uint64_t deleted;
+    struct fc_harvest_names kept; /* missing, but not deleted */
+    bool too_many;                /* because of the limit */
+    char reason[FC_SOURCE_TEXT_BYTES];
+};
+/* Errors of calls to the node; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,
+                                               struct fc_deletion_result *result);
+
+#endif

@@ -1,0 +1,167 @@
+#include "node/ingest/harvest/probe.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/ingest/crawl/fetch_retry.h"
+#include "node/ingest/crawl/links.h"
+#include "node/os/clock.h"
+
+enum { CONTROLS = 2, PROBE_MS = 15 * 1000, PAUSE_MS = 1000, ANSWER_BYTES = 8 * 1024 * 1024 };
+
+/* Addresses that differ only in the record's identifier. */
+struct group {
+    const char *address; /* one of them */
+    char controls[CONTROLS][FC_FETCH_URL_BYTES];
+    size_t control_count;
+};
+struct probe {
+    char address[FC_FETCH_URL_BYTES];
+    struct fc_absence *absence;
+    const struct group *group;
+    bool gone;
+};
+struct fc_probes {
+    const struct fc_download *download;
+    struct probe list[FC_PROBES_MAX];
+    struct group groups[FC_PROBES_MAX];
+    size_t count, group_count;
+    struct fc_fetch *fetch;
+    uint64_t took_ms; /* duration of the last request */
+    bool busy;
+};
+
+enum fc_err fc_probes_create(const struct fc_download *download, struct fc_probes **probes)
+{
+    *probes = calloc(1, sizeof **probes);
+    if (!*probes)
+        return FC_E_NOMEM;
+    (*probes)->download = download;
+    return FC_OK;
+}
+
+void fc_probes_destroy(struct fc_probes *probes)
+{
+    if (probes)
+        fc_fetch_destroy(probes->fetch);
+    free(probes);
+}
+
+/* A key with a fragment names a part of a document, so the document's status says nothing. */
+static bool address_of(const struct fc_probes *probes, const char *key,
+                       char out[FC_FETCH_URL_BYTES])
+{
+    const struct fc_download *download = probes->download;
+    bool has = download->kind->address
+                   ? download->kind->address(download->url, key, out)
+                   : !strchr(key, '#') &&
+                         snprintf(out, FC_FETCH_URL_BYTES, "%s", key) < FC_FETCH_URL_BYTES;
+    return has && fc_links_same_host(out, download->url);
+}
+
+/* The length of an address without its last path segment or parameter value. */
+static size_t stem_length(const char *address)
+{
+    size_t len = strlen(address) - 1; /* a trailing slash belongs to the segment */
+    while (len > 0 && !strchr("/=", address[len - 1]))
+        len--;
+    return len;
+}
+
+/* The addresses that a harvester builds all have one form. */
+static struct group *find_group(struct fc_probes *probes, const char *address)
+{
+    size_t len = stem_length(address);
+    for (size_t i = 0; i < probes->group_count; i++) {
+        const char *other = probes->groups[i].address;
+        if (probes->download->kind->address ||
+            (stem_length(other) == len && memcmp(other, address, len) == 0))
+            return &probes->groups[i];
+    }
+    return NULL;
+}
+
+void fc_probes_add(struct fc_probes *probes, const char *key, struct fc_absence *absence)
+{
+    struct probe *probe = &probes->list[probes->count];
+    if (probes->count == FC_PROBES_MAX || !address_of(probes, key, probe->address))
+        return;
+    probes->count++;
+    probe->absence = absence;
+    probe->group = find_group(probes, probe->address);
+    if (!probe->group) {
+        probes->groups[probes->group_count].address = probe->address;
+        probe->group = &probes->groups[probes->group_count++];
+    }
+}
+
+bool fc_probes_want_control(const struct fc_probes *probes)
+{
+    for (size_t i = 0; i < probes->group_count; i++)
+        if (probes->groups[i].control_count < CONTROLS)
+            return true;
+    return false;
+}
+
+void fc_probes_offer_control(struct fc_probes *probes, const char *key)
+{
+    char address[FC_FETCH_URL_BYTES];
+    struct group *group = address_of(probes, key, address) ? find_group(probes, address) : NULL;
+    if (group && group->control_count < CONTROLS)
+        memcpy(group->controls[group->control_count++], address, strlen(address) + 1);
+}
+
+/* Returns the status, or 0 if it says nothing about the record. */
+static unsigned ask(struct fc_probes *probes, const char *address)
+{
+    const struct fc_fetch_request request = {.url = address};
+    struct fc_fetch_head head = {.final = false};
+    struct fc_buf body = {0};
+    char fault[200];
+    unsigned status = 0;
+    if (probes->busy)
+        return 0;
+    fc_answer_rest(probes->took_ms < PAUSE_MS ? probes->took_ms : PAUSE_MS);
+    uint64_t before_us = fc_clock_mono_us();
+    enum fc_err err =
+        fc_fetch_ask(probes->fetch, &request, &body, &head, &status, fault, sizeof fault);
+    probes->took_ms = (fc_clock_mono_us() - before_us) / 1000;
+    fc_buf_finish(&body);
+    probes->busy = err == FC_E_IO || (err == FC_OK && fc_fetch_status_is_temporary(status));
+    return err == FC_OK && fc_links_same_host(head.url, address) ? status : 0;
+}
+
+static void probe_group(struct fc_probes *probes, const struct group *group)
+{
+    bool trusted = group->control_count > 0 && ask(probes, group->controls[0]) == 200;
+    bool any = false;
+    for (size_t i = 0; i < probes->count && trusted; i++) {
+        struct probe *probe = &probes->list[i];
+        if (probe->group != group)
+            continue;
+        unsigned status = ask(probes, probe->address);
+        probe->gone = status == 404 || status == 410;
+        any = any || probe->gone;
+    }
+    trusted = any && ask(probes, group->controls[group->control_count - 1]) == 200;
+    for (size_t i = 0; i < probes->count; i++) {
+        struct probe *probe = &probes->list[i];
+        if (probe->group == group && probe->gone && trusted)
+            probe->absence->proven = 1;
+        else if (probe->group == group)
+            probe->absence->probes++;
+    }
+}
+
+enum fc_err fc_probes_run(struct fc_probes *probes)
+{
+    const struct fc_fetch_setup setup = {.timeout_ms = PROBE_MS,
+                                         .bytes_max = ANSWER_BYTES,
+                                         .accept = fc_crawl_accepted,
+                                         .public_only = !probes->download->any_address};
+    enum fc_err err = probes->count > 0 ? fc_fetch_create(&setup, &probes->fetch) : FC_OK;
+    for (size_t i = 0; i < probes->group_count && err == FC_OK && !probes->busy; i++)
+        probe_group(probes, &probes->groups[i]);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}

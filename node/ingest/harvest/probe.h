@@ -1,0 +1,29 @@
+/* Probes: asks a source at a missing record's own address whether it is gone (404 or 410).
+ *
+ * Many portals answer 404 at the IRIs of live datasets, or for everything during an upgrade. So an
+ * answer counts only between two controls: requests for live records with similar addresses, which
+ * must succeed. Requests are anonymous, sent one at a time, and only to the source's own host. */
+#ifndef FC_NODE_INGEST_HARVEST_PROBE_H
+#define FC_NODE_INGEST_HARVEST_PROBE_H
+
+#include "node/ingest/harvest/download.h"
+#include "node/ingest/harvest/ledger.h"
+
+enum { FC_PROBES_MAX = 20 }; /* missing records per harvest */
+
+struct fc_probes;
+/* The download is borrowed. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_probes_create(const struct fc_download *download,
+                                         struct fc_probes **probes);
+void fc_probes_destroy(struct fc_probes *probes); /* NULL is fine */
+/* Adds a missing entry, if it has an address and there is room. `absence` is borrowed. */
+void fc_probes_add(struct fc_probes *probes, const char *key, struct fc_absence *absence);
+/* Whether one of those entries still lacks a control. */
+bool fc_probes_want_control(const struct fc_probes *probes);
+/* Offers an entry that the source has as a control. */
+void fc_probes_offer_control(struct fc_probes *probes, const char *key);
+/* Sends the requests, and marks each absence as proven or probed. It stops at the first sign that
+ * the server is busy. Only FC_E_NOMEM is an error. */
+FC_MUST_USE enum fc_err fc_probes_run(struct fc_probes *probes);
+
+#endif
