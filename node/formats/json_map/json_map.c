@@ -238,3 +238,12 @@ void fc_json_map_describe(struct fc_json_map *map, fc_rdf_id subject,
         follow_alternatives(&walk, value, rule->path);
     }
 }
+
+void fc_json_map_nest(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                      const struct fc_json_shape *shape, const struct fc_json_view *value)
+{
+    const struct fc_json_rule rule =
+        FC_JSON_NODE("", property, shape, FC_JSON_RULE_ONE | FC_JSON_RULE_ENCODED);
+    struct walk walk = {.map = map, .rule = &rule, .subject = subject};
+    follow_alternatives(&walk, value, rule.path);
+}

@@ -79,6 +79,11 @@ struct fc_json_shape {
     const char *iri; /* path of the node's IRI; NULL, or no IRI there: a blank node */
 };
 
+/* Defines the shape of a blank node from its rules. */
+#define FC_JSON_SHAPE(name, type, ...)                                                             \
+    static const struct fc_json_rule name##_rules[] = {__VA_ARGS__, FC_JSON_END};                  \
+    static const struct fc_json_shape name = {type, name##_rules, NULL}
+
 /* Set `catalogue` and any of the options; the rest starts as zero. The first error sticks, and
  * later calls do nothing. A bad value is no error: it is reported in the catalogue's diagnostics.
  */
@@ -127,6 +132,9 @@ void fc_json_map_term(struct fc_json_map *map, fc_rdf_id subject, const char *pr
                       const struct fc_rdf_term *value);
 void fc_json_map_link(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                       fc_rdf_id object);
+/* Adds a nested node for a value, which may be NULL, as a row of the form NODE does. */
+void fc_json_map_nest(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                      const struct fc_json_shape *shape, const struct fc_json_view *value);
 /* Reports a problem with the current record. */
 void fc_json_map_report(struct fc_json_map *map, const char *problem);
 

@@ -1,7 +1,7 @@
 #include "node/formats/json_map/skim.h"
 
 #include "store/base/ascii.h"
-#include "store/json/scan.h"
+#include "store/json/parser.h"
 
 static uint8_t peek(struct fc_json_skim *skim)
 {
@@ -120,4 +120,21 @@ bool fc_json_skim_count(struct fc_span value, uint64_t *count)
     }
     *count = number;
     return true;
+}
+
+void fc_json_skim_text(struct fc_span value, char *out, size_t size)
+{
+    struct fc_arena arena = {0};
+    struct fc_span text;
+    out[0] = 0;
+    if (value.len == 0) {
+        return;
+    }
+    struct fc_json_parser parser = {
+        .at = value.data, .end = value.data + value.len, .arena = &arena};
+    if (fc_json_parser_string(&parser, &text) && text.len < size) {
+        memcpy(out, text.data, text.len);
+        out[text.len] = 0;
+    }
+    fc_arena_finish(&arena);
 }

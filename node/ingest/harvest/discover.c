@@ -10,6 +10,7 @@
 #include "node/ingest/crawl/media.h"
 #include "node/ingest/harvest/front_page.h"
 #include "node/ingest/harvest/places.h"
+#include "node/ingest/portals/addresses.h"
 #include "node/state/sources/source.h"
 #include "store/base/ascii.h"
 
@@ -182,6 +183,17 @@ static bool add_query(const char *url, const char *place, char out[FC_FETCH_URL_
                     memchr(url, '?', len) ? '&' : '?', place + 1) < FC_FETCH_URL_BYTES;
 }
 
+/* Tries the catalogues that portal software has for a page with such an address. */
+static bool look_at_portal(struct looking *looking, bool exists)
+{
+    char *found = looking->find->found;
+    size_t cursor = 0;
+    while (may_go_on(looking) && fc_portal_address_next(looking->asked, exists, &cursor, found))
+        if (look(looking, found) == FC_OK)
+            return true;
+    return false;
+}
+
 /* Probes each conventional path in all folders before the next, so that the best endpoint wins. */
 static bool look_at_places(struct looking *looking, const struct fc_front_page *front)
 {
@@ -289,8 +301,9 @@ static enum fc_err look_around(struct looking *looking)
     const struct fc_harvester *embedded = looking->embedded;
     snprintf(page, sizeof page, "%s", looking->head->url[0] ? looking->head->url : looking->asked);
     fc_front_page_read(looking->asked, page, status == 200, &front);
-    if ((status == 200 && look_at_link(looking, &front, page)) || look_at_places(looking, &front) ||
-        (status != 200 && look_above_endpoint(looking)))
+    if ((status == 200 && look_at_link(looking, &front, page)) ||
+        (!front.strayed && look_at_portal(looking, status == 200)) ||
+        look_at_places(looking, &front) || (status != 200 && look_above_endpoint(looking)))
         return FC_OK;
     if (embedded && !front.strayed && !looking->closed) {
         looking->find->kind = embedded;

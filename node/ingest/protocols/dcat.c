@@ -8,13 +8,16 @@
 #include "node/ingest/protocols/harvesters.h"
 
 /* Conventional paths, relative to a portal's front page. */
-static const char *const places[] = {"catalog.ttl", /* CKAN, udata */
-                                     "catalog.rdf",
-                                     "catalog.jsonld",
-                                     "api/feed/dcat-ap/3.0.0.json", /* ArcGIS Hub */
-                                     "api/feed/dcat-ap/2.1.1.json",
-                                     "dcat/catalog.ttl", /* fedcat */
-                                     NULL};
+static const char *const places[] = {
+    "catalog.ttl", /* CKAN, earlier udata */
+    "catalog.rdf",
+    "catalog.jsonld",
+    "api/1/site/catalog.ttl",                              /* udata */
+    "api/hub/repo/datasets?valueType=metadata&hydra=true", /* piveau */
+    "api/feed/dcat-ap/3.0.0.json",                         /* ArcGIS Hub */
+    "api/feed/dcat-ap/2.1.1.json",
+    "dcat/catalog.ttl", /* fedcat */
+    NULL};
 
 static bool is(const struct fc_source_page *page)
 {

@@ -2,12 +2,15 @@
 
 #include <string.h>
 
+#include "node/ingest/portals/portals.h"
 #include "node/ingest/protocols/ldes_source.h"
 
 /* More specific harvesters come first, since pages of every kind may mention DCAT. */
-const struct fc_harvester *const fc_harvesters[] = {&fc_dataspace_harvester, &fc_events_harvester,
-                                                    &fc_oai_harvester,       &fc_ldes_kind,
-                                                    &fc_dcat_harvester,      NULL};
+const struct fc_harvester *const fc_harvesters[] = {
+    &fc_ckan_harvester,      &fc_ogc_records_harvester,
+    &fc_dataspace_harvester, &fc_events_harvester,
+    &fc_oai_harvester,       &fc_ldes_kind,
+    &fc_dcat_harvester,      NULL};
 
 const struct fc_harvester *fc_harvester(const char *name)
 {

@@ -1,0 +1,10 @@
+/* Harvesters for the JSON APIs of portals. */
+#ifndef FC_NODE_INGEST_PORTALS_PORTALS_H
+#define FC_NODE_INGEST_PORTALS_PORTALS_H
+
+#include "node/state/sources/harvester.h"
+
+extern const struct fc_harvester fc_ckan_harvester;        /* node/ingest/portals/ckan.c */
+extern const struct fc_harvester fc_ogc_records_harvester; /* node/ingest/portals/ogc_records.c */
+
+#endif
