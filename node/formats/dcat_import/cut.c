@@ -19,11 +19,12 @@ enum {
 };
 
 enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct fc_rdf *from,
-                             const uint8_t *kinds)
+                             const uint8_t *kinds, const struct fc_dcat_backlinks *backlinks)
 {
     size_t bits = fc_rdf_term_count(from) / 8 + 1, statements;
     *cut = (struct fc_dcat_cut){.from = from,
                                 .kinds = kinds,
+                                .backlinks = backlinks,
                                 .topic_of = fc_rdf_find_iri(from, FC_FOAF "isPrimaryTopicOf"),
                                 .seen = calloc(bits, 1),
                                 .held = calloc(bits, 1)};
@@ -49,9 +50,14 @@ static bool is_border(const struct fc_dcat_cut *cut, fc_rdf_id id)
     return cut->kinds[id] & (blank ? FC_DCAT_IS_FRAME : NAMED);
 }
 
+static bool is_seen(const struct fc_dcat_cut *cut, fc_rdf_id node)
+{
+    return cut->seen[node / 8] & (1u << (node % 8));
+}
+
 static enum fc_err visit(struct fc_dcat_cut *cut, fc_rdf_id node, unsigned steps)
 {
-    if (cut->seen[node / 8] & (1u << (node % 8)))
+    if (is_seen(cut, node))
         return FC_OK;
     if (cut->count == NODES_MAX)
         return FC_E_BOUND;
@@ -95,6 +101,23 @@ static enum fc_err copy(struct fc_dcat_cut *cut, const struct fc_rdf_triple *tri
     return err == FC_OK ? follow(cut, triple, steps, ends) : err;
 }
 
+/* Copies those that point to this document's entry or distributions. */
+static enum fc_err copy_backlinks(struct fc_dcat_cut *cut, struct fc_dcat_backlink_run run,
+                                  unsigned steps)
+{
+    enum fc_err err = FC_OK;
+    bool few = run.count <= cut->count;
+    for (size_t i = 0, count = few ? run.count : cut->count; i < count && err == FC_OK; i++) {
+        fc_rdf_id node = few ? run.first[i].o : cut->queue[i].node;
+        const struct fc_rdf_triple *link =
+            is_seen(cut, node) ? fc_dcat_backlink_to(cut->backlinks, cut->from, run, node) : NULL;
+        if (link)
+            err = copy(cut, link, steps, true);
+    }
+    cut->work++;
+    return err;
+}
+
 static enum fc_err go_on(struct fc_dcat_cut *cut)
 {
     enum fc_err err = FC_OK;
@@ -104,8 +127,13 @@ static enum fc_err go_on(struct fc_dcat_cut *cut)
         const struct fc_rdf_triple *of = fc_rdf_of(cut->from, step.node, &count);
         bool ends = cut->kinds[step.node] & FC_DCAT_IS_CONCEPT; /* it links to all others */
         cut->bytes += fc_rdf_term(cut->from, step.node).text.len;
-        for (size_t i = 0; i < count && err == FC_OK; i++)
-            err = copy(cut, &of[i], step.steps, ends);
+        for (size_t i = 0; i < count && err == FC_OK;) {
+            const struct fc_dcat_backlink_run run = {&of[i],
+                                                     fc_dcat_backlinks_at(cut->backlinks, &of[i])};
+            err = run.count > 0 ? copy_backlinks(cut, run, step.steps)
+                                : copy(cut, &of[i], step.steps, ends);
+            i += run.count > 0 ? run.count : 1;
+        }
     }
     return err;
 }

@@ -1,9 +1,11 @@
 /* Subgraph extraction: builds one document from a catalogue's graph. It contains the given
  * statements plus the descriptions of the blank nodes they reach and of nodes with an IRI within
- * two steps, except other entries, catalogues and catalogue records. */
+ * two steps, except other entries, catalogues and catalogue records, and the back links to other
+ * entries. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_CUT_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_CUT_H
 
+#include "node/formats/dcat_import/backlinks.h"
 #include "node/formats/dcat_import/kinds.h"
 
 struct fc_dcat_step {
@@ -14,6 +16,7 @@ struct fc_dcat_cut {
     const struct fc_rdf *from;
     struct fc_rdf *to;    /* receives the statements; NULL: only measure them */
     const uint8_t *kinds; /* per term */
+    const struct fc_dcat_backlinks *backlinks;
     struct fc_dcat_names names;
     fc_rdf_id topic_of;
     struct fc_dcat_step *queue;
@@ -23,11 +26,12 @@ struct fc_dcat_cut {
     uint64_t work, work_max;
     uint64_t bytes; /* estimated size of this document */
 };
-/* `from` is sorted; it and `kinds` are borrowed. The total work for all documents is limited,
- * because a large node is copied into every entry that refers to it, which could take quadratic
- * time. FC_E_NOMEM. */
+/* `from` is sorted; it, `kinds` and `backlinks` are borrowed. The total work for all documents is
+ * limited, because a large node is copied into every entry that refers to it, which could take
+ * quadratic time. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct fc_rdf *from,
-                                         const uint8_t *kinds);
+                                         const uint8_t *kinds,
+                                         const struct fc_dcat_backlinks *backlinks);
 void fc_dcat_cut_finish(struct fc_dcat_cut *cut);
 static inline bool fc_dcat_cut_spent(const struct fc_dcat_cut *cut)
 {

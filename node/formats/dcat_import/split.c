@@ -40,6 +40,7 @@ struct tools {
 struct splitting {
     const struct fc_dcat_split *split;
     const uint8_t *kinds;
+    struct fc_dcat_backlinks backlinks;
     struct fc_dcat_cut cut;    /* what was done in order; of parts */
     atomic_uint_fast64_t work; /* of all that is done, in whatever order */
     struct tools *late;        /* for what was not made ahead; NULL: nothing yet */
@@ -63,7 +64,7 @@ static void *equip(void *ctx)
     struct tools *tools = calloc(1, sizeof *tools);
     if (!tools)
         return NULL;
-    enum fc_err err = fc_dcat_cut_init(&tools->cut, all->cut.from, all->kinds);
+    enum fc_err err = fc_dcat_cut_init(&tools->cut, all->cut.from, all->kinds, &all->backlinks);
     if (err == FC_OK)
         err = fc_rdf_create_part(all->cut.from, &tools->part);
     if (err == FC_OK)
@@ -291,7 +292,9 @@ enum fc_err fc_dcat_split(const struct fc_rdf *rdf, const struct fc_dcat_split *
     fc_rdf_id *entries = NULL;
     size_t count = 0;
     uint8_t *kinds = all ? fc_dcat_kinds(rdf) : NULL;
-    enum fc_err err = kinds ? fc_dcat_cut_init(&all->cut, rdf, kinds) : FC_E_NOMEM;
+    enum fc_err err = kinds ? fc_dcat_backlinks_find(rdf, kinds, &all->backlinks) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_dcat_cut_init(&all->cut, rdf, kinds, &all->backlinks);
     if (err == FC_OK) {
         all->split = split;
         all->kinds = kinds;
@@ -302,8 +305,10 @@ enum fc_err fc_dcat_split(const struct fc_rdf *rdf, const struct fc_dcat_split *
     if (err == FC_OK)
         err = tell_lost(&all->cut, split);
     free(entries);
-    if (all)
+    if (all) {
         fc_dcat_cut_finish(&all->cut);
+        fc_dcat_backlinks_finish(&all->backlinks);
+    }
     free(all);
     fc_spill_free(kinds, (size_t)fc_rdf_term_count(rdf) + 1);
     return err;

@@ -1,0 +1,129 @@
+#include "node/formats/dcat_import/backlinks.h"
+
+#include <stdlib.h>
+
+#include "node/formats/dcat_import/kinds.h"
+#include "store/base/list.h"
+#include "store/rdf/graph/names.h"
+
+enum {
+    SHORT_LIST_MAX = 100,  /* members of a list that are examined one by one */
+    OWN_STATEMENTS = 1000, /* of a member, searched for its reference to the listing node */
+};
+enum { MEMBER = 1, REFERRED = 2, SHARED = 4 };
+
+static void mark_members(const struct fc_rdf *rdf, const uint8_t *kinds, uint8_t *flags)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    fc_rdf_id distribution = fc_rdf_find_iri(rdf, FC_DCAT "distribution");
+    for (size_t i = 0; i < count; i++) {
+        if (kinds[all[i].s] & FC_DCAT_IS_ENTRY)
+            flags[all[i].s] |= MEMBER;
+        if (all[i].p == distribution)
+            flags[all[i].o] |= MEMBER;
+        flags[all[i].o] |= flags[all[i].o] & REFERRED ? SHARED : REFERRED;
+    }
+    for (size_t i = 0; i < count; i++) /* what a shared node refers to is shared too */
+        if ((flags[all[i].s] & (SHARED | MEMBER)) == SHARED)
+            flags[all[i].o] |= SHARED;
+}
+
+static bool refers_back(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
+{
+    size_t count;
+    const struct fc_rdf_triple *of = fc_rdf_of(rdf, triple->o, &count);
+    for (size_t i = 0; i < count && i < OWN_STATEMENTS; i++)
+        if (of[i].o == triple->s)
+            return true;
+    return false;
+}
+
+static enum fc_err add(struct fc_dcat_backlinks *links, const struct fc_rdf_triple *first,
+                       size_t count)
+{
+    if (!fc_list_room(links->runs, links->count, links->cap))
+        return FC_E_NOMEM;
+    links->runs[links->count++] = (struct fc_dcat_backlink_run){first, count};
+    return FC_OK;
+}
+
+/* `list` has the values of one property of a shared node. */
+static enum fc_err examine(struct fc_dcat_backlinks *links, const struct fc_rdf *rdf,
+                           const struct fc_rdf_triple *list, size_t count)
+{
+    enum fc_err err = FC_OK;
+    size_t members = 0;
+    for (size_t i = 0; i < count; i++)
+        members += (links->flags[list[i].o] & MEMBER) != 0;
+    if (members > 0 && count > SHORT_LIST_MAX)
+        return add(links, list, count);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        if ((links->flags[list[i].o] & MEMBER) && refers_back(rdf, &list[i]))
+            err = add(links, &list[i], 1);
+    return err;
+}
+
+enum fc_err fc_dcat_backlinks_find(const struct fc_rdf *rdf, const uint8_t *kinds,
+                                   struct fc_dcat_backlinks *links)
+{
+    size_t count, run;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    *links = (struct fc_dcat_backlinks){.flags = calloc((size_t)fc_rdf_term_count(rdf) + 1, 1)};
+    if (!links->flags)
+        return FC_E_NOMEM;
+    mark_members(rdf, kinds, links->flags);
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count && err == FC_OK; i += run) {
+        for (run = 1; i + run < count && all[i + run].s == all[i].s && all[i + run].p == all[i].p;)
+            run++;
+        if ((links->flags[all[i].s] & (SHARED | MEMBER)) == SHARED &&
+            !(kinds[all[i].s] & (FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD)))
+            err = examine(links, rdf, &all[i], run);
+    }
+    return err;
+}
+
+void fc_dcat_backlinks_finish(struct fc_dcat_backlinks *links)
+{
+    free(links->runs);
+    free(links->flags);
+    *links = (struct fc_dcat_backlinks){0};
+}
+
+static int by_start(const void *triple, const void *run)
+{
+    const struct fc_rdf_triple *sought = triple;
+    const struct fc_rdf_triple *first = ((const struct fc_dcat_backlink_run *)run)->first;
+    return (sought > first) - (sought < first);
+}
+
+size_t fc_dcat_backlinks_at(const struct fc_dcat_backlinks *links,
+                            const struct fc_rdf_triple *triple)
+{
+    const struct fc_dcat_backlink_run *run =
+        links->count > 0 && (links->flags[triple->s] & SHARED)
+            ? bsearch(triple, links->runs, links->count, sizeof *run, by_start)
+            : NULL;
+    return run ? run->count : 0;
+}
+
+const struct fc_rdf_triple *fc_dcat_backlink_to(const struct fc_dcat_backlinks *links,
+                                                const struct fc_rdf *rdf,
+                                                struct fc_dcat_backlink_run run, fc_rdf_id node)
+{
+    if (!(links->flags[node] & MEMBER))
+        return NULL;
+    const struct fc_rdf_term sought = fc_rdf_term(rdf, node);
+    for (size_t low = 0, high = run.count; low < high;) {
+        size_t middle = low + (high - low) / 2;
+        if (run.first[middle].o == node)
+            return &run.first[middle];
+        const struct fc_rdf_term found = fc_rdf_term(rdf, run.first[middle].o);
+        if (fc_rdf_term_cmp(&found, &sought) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return NULL;
+}
