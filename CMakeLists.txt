@@ -43,10 +43,10 @@ pkg_check_modules(ZMQ REQUIRED IMPORTED_TARGET libzmq>=4.3.4)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
 pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.75)
 pkg_check_modules(ZLIB REQUIRED IMPORTED_TARGET zlib)
+pkg_check_modules(ARCHIVE REQUIRED IMPORTED_TARGET libarchive>=3.4)
 pkg_check_modules(CURL REQUIRED IMPORTED_TARGET libcurl>=7.85)
 pkg_check_modules(SYSTEMD REQUIRED IMPORTED_TARGET libsystemd)
 pkg_check_modules(IGRAPH REQUIRED IMPORTED_TARGET igraph>=0.10) # fedcat-sim alone links it
-pkg_check_modules(ARCHIVE REQUIRED IMPORTED_TARGET libarchive>=3.4) # and this
 pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc) # and this
 
 # Assertions of our own invariants stay on in release builds.

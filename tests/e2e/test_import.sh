@@ -75,8 +75,9 @@ for mode in running stopped; do
     refused 5 "3 of 3 entries are no longer in the catalogue; nothing was changed" fc solo import "$d/empty.ttl" --quiet
     refused 5 "3 of 3 entries" fc solo import --max-delete 2 "$d/empty.ttl" --quiet
     refused 5 "3 of 3 entries" fc solo import --max-delete 99% "$d/empty.ttl" --quiet
-    counts 0 0 0 0 --keep "$d/empty.ttl"
-    counts 0 0 0 0 --prefix https://elsewhere.example/ "$d/empty.ttl"
+    refused 2 "mostly describes <https://x.example/Thing>" fc solo import --keep "$d/empty.ttl"
+    refused 2 "contains no dcat:Dataset" fc solo import --prefix https://elsewhere.example/ "$d/empty.ttl"
+    grep -q '0 deleted' "$SCRATCH/out"
     counts 0 0 0 3 --max-delete 3 --dry-run "$d/empty.ttl"
     counts 0 0 0 3 --max-delete 100% "$d/empty.ttl"
     [ "$(fc solo get https://offers.example/own)" = "$(cat "$d/own.json")" ] || fail "own entry is gone"

@@ -5,7 +5,9 @@
 #include "node/control/cli/cli.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/files/catalogue_file.h"
+#include "node/formats/files/cause.h"
 #include "node/ingest/import/import_report.h"
+#include "node/ingest/import/unnamed_keys.h"
 #include "node/ingest/publish/context_folder.h"
 #include "store/base/list.h"
 #include "store/config/quantity.h"
@@ -27,6 +29,7 @@ struct work {
     struct fc_progress progress;
     struct fc_catalogue catalogue;
     struct fc_import_report report;
+    bool has_text; /* one of the files is not empty */
 };
 
 static const struct fc_option options[] = {
@@ -83,6 +86,7 @@ static enum fc_exit parse_bytes(struct work *work, const struct input *input, co
     struct fc_cli *cli = work->report.cli;
     const struct fc_catalogue_file file = {path, input->base, bytes};
     enum fc_err err = fc_catalogue_file_add(&work->catalogue, &file, &input->file_format, &fault);
+    work->has_text = work->has_text || bytes.len > 0;
     if (err == FC_E_ARG) {
         fc_cli_warn(
             cli, "%s: cannot detect the format from the file's name or content: specify --format",
@@ -155,12 +159,23 @@ static enum fc_exit report(struct work *work, const struct input *input, enum fc
     return err == FC_OK ? status : fc_client_fail(cli, work->publisher.client, err, "stopped");
 }
 
+/* A file without entries is a success only if it is empty, or serves to delete entries. */
+static enum fc_exit explain_nothing(struct work *work, const struct input *input,
+                                    enum fc_exit status)
+{
+    char cause[400];
+    bool fails = status != FC_EXIT_REFUSED && work->has_text && work->report.counts.deleted == 0;
+    (fails ? fc_cli_warn : fc_cli_note)(work->report.cli, "%s: %s", input->paths[0],
+                                        fc_cause_no_entries(&work->catalogue, cause, sizeof cause));
+    return fails && status == FC_EXIT_OK ? FC_EXIT_USAGE : status;
+}
+
 static enum fc_exit bring_in(struct work *work, const struct input *input)
 {
     struct fc_harvest harvest = {
         .publisher = &work->publisher,
         .prefix = input->prefix,
-        .keep = input->keep || fc_catalogue_lacks_context(&work->catalogue),
+        .keep = input->keep || fc_catalogue_has_gaps(&work->catalogue),
         .part = work->catalogue.pages.part,
         .dry_run = input->dry_run,
         .limited = input->limited,
@@ -175,14 +190,12 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
     work->report.name = input->paths[0];
     work->report.dry_run = input->dry_run;
     work->report.keep = input->keep;
-    if (fc_dcat_count(work->catalogue.rdf) == 0)
-        fc_cli_note(
-            work->report.cli,
-            "%s: no dcat:Dataset, DataService or DatasetSeries found (for a single description in "
-            "other JSON, such as Croissant or schema.org, use fedcat publish)",
-            input->paths[0]);
     fc_progress_start(&work->progress, work->report.cli, "entries:");
-    return report(work, input, fc_harvest_run(&harvest, work->catalogue.rdf, &work->report.counts));
+    enum fc_err err = fc_unnamed_keys_keep(&harvest, &work->catalogue);
+    if (err == FC_OK)
+        err = fc_harvest_run(&harvest, work->catalogue.rdf, &work->report.counts);
+    enum fc_exit status = report(work, input, err);
+    return fc_dcat_count(work->catalogue.rdf) > 0 ? status : explain_nothing(work, input, status);
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)

@@ -34,7 +34,7 @@ enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
     if (err == FC_OK)
         err = fc_dcat_listed_names(catalogue->rdf);
     if (err == FC_OK)
-        err = fc_dcat_unnamed(catalogue->rdf);
+        err = fc_dcat_unnamed(catalogue->rdf, &catalogue->generated);
     fc_dcat_pages_read(catalogue->rdf, &catalogue->pages);
     return err == FC_OK ? fc_dcat_subcatalogues(catalogue->rdf) : err;
 }
@@ -44,10 +44,16 @@ bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue)
     return catalogue->odds.kept[FC_RDF_DIAGNOSTIC_CONTEXT][0].count > 0;
 }
 
+bool fc_catalogue_has_gaps(const struct fc_catalogue *catalogue)
+{
+    return fc_catalogue_lacks_context(catalogue) || catalogue->unread_files > 0;
+}
+
 void fc_catalogue_finish(struct fc_catalogue *catalogue)
 {
     fc_rdf_destroy(catalogue->rdf);
     fc_rdf_diagnostics_finish(&catalogue->odds);
+    fc_arena_finish(&catalogue->file_names);
     fc_inventory_finish(&catalogue->inventory);
     *catalogue = (struct fc_catalogue){.rdf = NULL};
 }

@@ -4,6 +4,8 @@
 
 #include "node/formats/dcat_import/inventory.h"
 #include "node/formats/dcat_import/pages.h"
+#include "node/formats/dcat_import/unnamed.h"
+#include "store/base/arena.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
@@ -15,6 +17,9 @@ struct fc_catalogue {            /* all zero is empty */
     struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */
     struct fc_dcat_pages pages;
     struct fc_inventory inventory;
+    struct fc_dcat_generated generated;
+    struct fc_arena file_names; /* of files in archives, for `odds` */
+    uint64_t unread_files;      /* invalid files in archives */
 };
 /* Adds a page. `syntax` 0: detect it from the name or content; FC_E_ARG if that fails. `name` and
  * `base`, which may be NULL, are borrowed for the catalogue's lifetime. Otherwise like fc_rdf_read.
@@ -28,6 +33,8 @@ FC_MUST_USE enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue);
 /* Whether a context was unavailable, so that entries may seem absent only because they were not
  * understood. */
 bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue);
+/* Likewise for any reason: a missing context, or an invalid file in an archive. */
+bool fc_catalogue_has_gaps(const struct fc_catalogue *catalogue);
 void fc_catalogue_finish(struct fc_catalogue *catalogue);
 
 #endif

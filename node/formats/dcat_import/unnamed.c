@@ -7,18 +7,25 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/split.h"
 #include "store/base/crypto.h"
+#include "store/base/list.h"
 #include "store/os/spill.h"
 #include "store/rdf/graph/names.h"
 
 enum { DEPTH = 4, ALIKE_MAX = 1000 };
-static const char urn[] = "urn:fedcat:unnamed:";
 
+struct pending { /* a node that needs a name */
+    fc_rdf_id node;
+    bool usable;
+    struct fc_hash hash;
+};
 struct naming {
     struct fc_rdf *rdf;
     fc_rdf_id *names;      /* new id by old id; FC_RDF_NONE: unchanged */
     fc_rdf_id *catalogues; /* the catalogue that lists it, or FC_RDF_NONE */
     uint8_t *owned;        /* it belongs to another node */
-    size_t count;
+    struct pending *pending;
+    size_t pending_count;
+    uint32_t count;
 };
 
 /* -- identifying a node ------------------------------------------------------------------------ */
@@ -60,6 +67,11 @@ static struct fc_hash hash_of(const struct fc_rdf *rdf, fc_rdf_id node, unsigned
     return sum;
 }
 
+struct fc_hash fc_dcat_content_hash(const struct fc_rdf *rdf, fc_rdf_id node)
+{
+    return hash_of(rdf, node, 0);
+}
+
 /* Hashes the value of a property, scoped to the node's catalogue. */
 static bool hash_value(const struct naming *naming, fc_rdf_id node, const char *property,
                        struct fc_hash *hash)
@@ -83,13 +95,18 @@ static bool hash_value(const struct naming *naming, fc_rdf_id node, const char *
 
 /* -- names ------------------------------------------------------------------------------------- */
 
+void fc_dcat_unnamed_iri(const struct fc_hash *hash, char out[FC_DCAT_UNNAMED_BYTES])
+{
+    memcpy(out, FC_DCAT_UNNAMED, sizeof FC_DCAT_UNNAMED);
+    fc_hex(hash->b, 16, out + strlen(FC_DCAT_UNNAMED));
+}
+
 /* False: the name is already in use. */
 static bool take_name(struct naming *naming, fc_rdf_id node, const struct fc_hash *hash,
                       enum fc_err *err)
 {
-    char name[sizeof urn + 32];
-    memcpy(name, urn, sizeof urn);
-    fc_hex(hash->b, 16, name + sizeof urn - 1);
+    char name[FC_DCAT_UNNAMED_BYTES];
+    fc_dcat_unnamed_iri(hash, name);
     if (fc_rdf_find_iri(naming->rdf, name) != FC_RDF_NONE)
         return false;
     *err = fc_rdf_intern_iri(naming->rdf, name, &naming->names[node]);
@@ -97,19 +114,60 @@ static bool take_name(struct naming *naming, fc_rdf_id node, const struct fc_has
     return true;
 }
 
-static enum fc_err name_one(struct naming *naming, fc_rdf_id node)
+static int by_hash(const void *a, const void *b)
+{
+    const struct pending *x = a, *y = b;
+    int order = fc_hash_cmp(&x->hash, &y->hash);
+    return order ? order : (x->node > y->node) - (x->node < y->node);
+}
+
+static bool is_shared(const struct naming *naming, size_t at)
+{
+    const struct pending *all = naming->pending;
+    return (at > 0 && fc_hash_eq(&all[at - 1].hash, &all[at].hash)) ||
+           (at + 1 < naming->pending_count && fc_hash_eq(&all[at + 1].hash, &all[at].hash));
+}
+
+/* Names the remaining nodes that have a value of this property to themselves. */
+static enum fc_err name_by(struct naming *naming, const char *property)
 {
     enum fc_err err = FC_OK;
-    struct fc_hash hash;
-    if ((hash_value(naming, node, FC_DCT "identifier", &hash) &&
-         take_name(naming, node, &hash, &err)) ||
-        (hash_value(naming, node, FC_DCAT "landingPage", &hash) &&
-         take_name(naming, node, &hash, &err)))
-        return err;
-    hash = hash_of(naming->rdf, node, 0);
-    for (unsigned i = 0; i < ALIKE_MAX && !take_name(naming, node, &hash, &err); i++)
-        hash = fc_hash("fedcat.unnamed.1", fc_span(hash.b, sizeof hash.b)); /* a duplicate */
+    for (size_t i = 0; i < naming->pending_count; i++) {
+        struct pending *one = &naming->pending[i];
+        one->usable = naming->names[one->node] == FC_RDF_NONE &&
+                      hash_value(naming, one->node, property, &one->hash);
+        if (!one->usable)
+            one->hash = (struct fc_hash){{0}};
+    }
+    qsort(naming->pending, naming->pending_count, sizeof *naming->pending, by_hash);
+    for (size_t i = 0; i < naming->pending_count && err == FC_OK; i++)
+        if (naming->pending[i].usable && !is_shared(naming, i))
+            (void)take_name(naming, naming->pending[i].node, &naming->pending[i].hash, &err);
     return err;
+}
+
+static enum fc_err name_all(struct naming *naming)
+{
+    enum fc_err err = name_by(naming, FC_DCT "identifier");
+    if (err == FC_OK)
+        err = name_by(naming, FC_DCAT "landingPage");
+    for (size_t i = 0; i < naming->pending_count && err == FC_OK; i++) {
+        fc_rdf_id node = naming->pending[i].node;
+        if (naming->names[node] != FC_RDF_NONE)
+            continue;
+        struct fc_hash hash = fc_dcat_content_hash(naming->rdf, node);
+        for (unsigned k = 0; k < ALIKE_MAX && !take_name(naming, node, &hash, &err); k++)
+            hash = fc_hash("fedcat.unnamed.1", fc_span(hash.b, sizeof hash.b)); /* a duplicate */
+    }
+    return err;
+}
+
+static enum fc_err add_pending(struct naming *naming, fc_rdf_id node)
+{
+    if (!fc_list_room_of(naming->pending, naming->pending_count))
+        return FC_E_NOMEM;
+    naming->pending[naming->pending_count++] = (struct pending){.node = node};
+    return FC_OK;
 }
 
 static void look_around(struct naming *naming)
@@ -125,7 +183,7 @@ static void look_around(struct naming *naming)
     }
 }
 
-enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf)
+enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf, struct fc_dcat_generated *generated)
 {
     uint32_t terms = fc_rdf_term_count(rdf);
     size_t bytes = ((size_t)terms + 1) * sizeof(fc_rdf_id);
@@ -145,12 +203,16 @@ enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf)
         bool alone = naming.catalogues[node] != FC_RDF_NONE || !naming.owned[node];
         if ((i == 0 || node != all[i - 1].s) && alone && fc_rdf_kind(rdf, node) == FC_RDF_BLANK &&
             fc_dcat_is_entry(rdf, node))
-            err = name_one(&naming, node);
+            err = add_pending(&naming, node);
     }
+    if (err == FC_OK && naming.pending_count > 0)
+        err = name_all(&naming);
+    *generated = (struct fc_dcat_generated){terms, naming.count};
     if (err == FC_OK && naming.count > 0) {
         fc_rdf_rename(rdf, naming.names);
         fc_rdf_sort(rdf);
     }
+    free(naming.pending);
     fc_spill_free(naming.names, bytes);
     fc_spill_free(naming.catalogues, bytes);
     fc_spill_free(naming.owned, (size_t)terms + 1);

@@ -27,6 +27,9 @@
       "contexts folder",                                                                           \
       "")                                                                                          \
     X(KEY, "key", false, "\"", "\" is neither a term of the context nor an IRI: ignored", "")      \
+    X(UNREAD, "unread_file", true, "\"",                                                           \
+      "\" in the archive cannot be read, so nothing is deleted: ", "")                             \
+    X(SKIPPED, "skipped_file", false, "\"", "\" in the archive is not a catalogue: skipped", "")   \
     X(PLACE, "place", true, "\"", "\": ", "")
 
 enum fc_rdf_diagnostic_kind {

@@ -1,0 +1,14 @@
+/* Keeps the published keys of entries that have no IRI of their own. */
+#ifndef FC_NODE_INGEST_IMPORT_UNNAMED_KEYS_H
+#define FC_NODE_INGEST_IMPORT_UNNAMED_KEYS_H
+
+#include "node/formats/dcat_import/catalogue.h"
+#include "node/ingest/import/harvest.h"
+
+/* Call once, before fc_harvest_run. Each entry with a generated IRI that matches one of this
+ * catalogue's entries in the feed (node/formats/dcat_import/traits.h) is renamed to that entry's
+ * key. The feed is the only state. Errors of the node; FC_E_NOMEM, FC_E_BOUND. */
+FC_MUST_USE enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest,
+                                             struct fc_catalogue *catalogue);
+
+#endif
