@@ -57,6 +57,27 @@ static enum fc_err explain_room(const struct fc_answer *answer, uint64_t room, c
     return FC_E_FULL;
 }
 
+static bool may_name_error(const struct fc_answer *answer)
+{
+    unsigned status = answer->status;
+    return answer->setup->kind->reads_errors && (status == 400 || status == 404 || status == 422);
+}
+
+/* Lets an error in the harvester's own format count as a page, and discards any other. */
+static void accept_error(struct fc_answer *answer)
+{
+    const struct fc_fetch_head *head = &answer->head;
+    struct fc_spill_text body = {0};
+    bool saved = fc_page_file_read(answer->setup->folder, answer->file, &body) == FC_OK;
+    const struct fc_source_page page = {answer->url, head->url, head->type, head->next,
+                                        fc_spill_text_span(&body)};
+    if (saved && body.len > 0 && answer->setup->kind->is(&page))
+        answer->status = 200;
+    else
+        fc_page_file_remove(answer->setup->folder, answer->file);
+    fc_spill_text_finish(&body);
+}
+
 /* Makes one attempt, writing the response to disk as it arrives. */
 static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *wanted, char *fault,
                        size_t fault_bytes)
@@ -75,8 +96,10 @@ static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *
     request.bytes_max = room < most ? room : most;
     err = fc_credential_fetch(answer->setup->credential, answer->setup->url, answer->fetch,
                               &request, NULL, &answer->head, &answer->status, fault, fault_bytes);
-    bool whole = err == FC_OK && answer->status == 200;
+    bool whole = err == FC_OK && (answer->status == 200 || may_name_error(answer));
     enum fc_err closed = fc_file_draft_close(&draft, 0600, whole);
+    if (whole && closed == FC_OK && answer->status != 200)
+        accept_error(answer);
     if (err == FC_E_BOUND && room < most)
         err = explain_room(answer, room, fault, fault_bytes);
     if (closed != FC_OK)

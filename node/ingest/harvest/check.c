@@ -10,6 +10,7 @@
 #include "node/ingest/harvest/discover.h"
 #include "node/ingest/harvest/download.h"
 #include "node/ingest/harvest/run.h"
+#include "node/ingest/oai/sets.h"
 #include "node/ingest/protocols/newest.h"
 #include "store/record/part.h"
 
@@ -17,6 +18,7 @@ struct checking {
     struct fc_cli *cli;
     struct fc_faults faults;
     uint64_t entries;
+    struct fc_oai_sets sets;
 };
 
 static enum fc_err count_entry(void *ctx, const char *iri, struct fc_span document)
@@ -54,6 +56,7 @@ static enum fc_exit print(struct checking *checking, const struct fc_download *g
         fc_json_text(json, "missing", gather->visit.missing[0] ? gather->visit.missing : NULL);
         fc_faults_json(json, &checking->faults, "entry");
         fc_rdf_diagnostics_json(json, odds);
+        fc_oai_sets_json(&checking->sets, json);
         fc_json_end(json);
         enum fc_exit status = fc_cli_print_json(cli, json);
         return status != FC_EXIT_OK || whole ? status : FC_EXIT_PARTLY;
@@ -101,12 +104,16 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
         return fc_source_refuse(cli, url, err, find.fault);
     if (fc_download_folder_create(folder) != FC_OK)
         return fc_cli_fail(cli, FC_E_IO, "%s", folder);
+    fc_oai_sets_fetch(&gather, &checking.sets);
+    if (!cli->json && !cli->quiet) /* first, since reading all records may take hours */
+        fc_oai_sets_print(&checking.sets);
     err = look_into(&checking, &gather, find.fault, sizeof find.fault);
     enum fc_exit status = err == FC_OK ? print(&checking, &gather)
                                        : fc_source_refuse(cli, find.found, err, find.fault);
     fc_download_folder_remove(folder);
     fc_download_finish(&gather);
     fc_faults_finish(&checking.faults);
+    fc_oai_sets_finish(&checking.sets);
     return status;
 }
 

@@ -15,7 +15,7 @@ const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page);
 extern const struct fc_harvester fc_dcat_harvester;      /* node/ingest/protocols/dcat.c */
 extern const struct fc_harvester fc_dataspace_harvester; /* node/ingest/protocols/dataspace.c */
 extern const struct fc_harvester fc_events_harvester;    /* node/ingest/protocols/events.c */
-extern const struct fc_harvester fc_oai_harvester;       /* node/ingest/protocols/oai.c */
+extern const struct fc_harvester fc_oai_harvester;       /* node/ingest/oai/harvester.c */
 
 /* Whether a connector's version document, fetched from `from`, lists `url` for some version. */
 bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const char *url);

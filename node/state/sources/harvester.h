@@ -60,6 +60,9 @@ struct fc_harvester {
     bool keeps_pages;
     /* A later page that answers 410 was removed by a retention policy, and is not missing. */
     bool pages_expire;
+    /* A response with status 400, 404 or 422 that `is` recognises is a page, and names its error.
+     */
+    bool reads_errors;
     /* Whether a page is immutable even though its server does not mark it so. */
     bool (*is_finished)(const struct fc_source_page *page);
     /* The source has documents to publish unchanged (node/ingest/protocols/signed.h), not
@@ -84,6 +87,8 @@ struct fc_harvester {
      * or 410 once it is gone; false if there is none. It is used only on the source's own host.
      * NULL: the entry's key. */
     bool (*address)(const char *url, const char *key, char out[FC_FETCH_URL_BYTES]);
+    /* Whether the response from `address` says that the record is gone, in place of its status. */
+    bool (*is_gone)(const struct fc_source_page *page);
 };
 
 #endif

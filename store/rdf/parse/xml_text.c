@@ -1,5 +1,6 @@
 #include "store/rdf/parse/xml_text.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
@@ -100,6 +101,22 @@ static enum fc_err replace(struct mending *m, size_t len, const char *with, stru
     return err;
 }
 
+static const char forbidden[] = "is a character that XML does not allow: read as a space";
+
+/* Whether a character reference, "#26" or "#x1a", names a character of XML 1.0 (section 2.2). */
+static bool is_allowed_reference(struct fc_span name)
+{
+    char digits[32], *end;
+    bool hex = name.len > 1 && name.data[1] == 'x';
+    fc_rdf_format(digits, sizeof digits, "%.*s", (int)name.len - 1 - hex,
+                  (const char *)name.data + 1 + hex);
+    unsigned long code = strtoul(digits, &end, hex ? 16 : 10);
+    if (*end || end == digits)
+        return true; /* not a number: the parser reports it */
+    return code == '\t' || code == '\n' || code == '\r' || (code >= ' ' && code < 0xd800) ||
+           (code >= 0xe000 && code < 0xfffe) || (code >= 0x10000 && code <= 0x10ffff);
+}
+
 /* An "&" either starts a reference or is a literal ampersand. */
 static enum fc_err look_at_reference(struct mending *m)
 {
@@ -116,6 +133,8 @@ static enum fc_err look_at_reference(struct mending *m)
         if (ends && fc_span_eq(name, fc_span_str(xml[i])))
             return (void)m->at++, FC_OK;
     unsigned code = ends ? named_character(name) : 0;
+    if (ends && number && !is_allowed_reference(name))
+        return replace(m, whole.len, " ", whole, forbidden);
     if (ends && (number || m->declares)) {
         m->at++;
         return FC_OK;
@@ -142,8 +161,10 @@ enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
         if (c == '&')
             err = look_at_reference(&m);
         else if (c < ' ' && c != '\t' && c != '\n' && c != '\r')
-            err = replace(&m, 1, " ", fc_span(text.data + m.at, 1),
-                          "is a character that XML does not allow: read as a space");
+            err = replace(&m, 1, " ", fc_span(text.data + m.at, 1), forbidden);
+        else if (c == 0xef && text.len - m.at > 2 && text.data[m.at + 1] == 0xbf &&
+                 (text.data[m.at + 2] & 0xfe) == 0xbe) /* U+FFFE, U+FFFF */
+            err = replace(&m, 3, " ", fc_span(text.data + m.at, 3), forbidden);
         else if (c != '<' || !(skip(&m, "<!--", "-->") || skip(&m, "<![CDATA[", "]]>") ||
                                skip(&m, "<?", "?>") || skip_type(&m)))
             m.at++;

@@ -1,45 +1,80 @@
-#include "node/ingest/protocols/oai_record.h"
+#include "node/ingest/oai/record.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "node/ingest/protocols/oai_values.h"
+#include "node/formats/datacite/datacite.h"
+#include "node/formats/datacite/values.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/formats/iso/record.h"
+#include "node/ingest/oai/response.h"
 #include "store/codes/codes.h"
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/xml_events.h"
 
-/* Checks the root element, because unused RDF namespace declarations are common. */
-static bool is_rdf(struct fc_span metadata)
+static bool has_root(struct fc_span metadata, const char *name)
 {
-    static const char rdf[] = FC_RDF_NS;
-    size_t len = 1;
-    while (len < metadata.len && !memchr(" \t\r\n/>", metadata.data[len], 6))
-        len++;
-    bool dublin_core = len > 3 && memcmp(metadata.data + len - 3, ":dc", 3) == 0;
-    return !dublin_core && memmem(metadata.data, metadata.len, rdf, sizeof rdf - 1);
+    size_t from = 1, to = 1;
+    for (; to < metadata.len && !memchr(" \t\r\n/>", metadata.data[to], 6); to++)
+        from = metadata.data[to] == ':' ? to + 1 : from;
+    return metadata.len > 0 &&
+           fc_span_eq(fc_span(metadata.data + from, to - from), fc_span_str(name));
 }
 
-static enum fc_err tell(struct fc_catalogue *catalogue, const char *key, const char *why)
+/* Checks the root element first, because unused RDF namespace declarations are common. */
+static enum fc_oai_format format_of(struct fc_span metadata)
 {
+    static const char rdf[] = FC_RDF_NS;
+    if (has_root(metadata, "MD_Metadata") || has_root(metadata, "MI_Metadata"))
+        return FC_OAI_ISO;
+    if (has_root(metadata, "resource") || has_root(metadata, "oai_datacite"))
+        return FC_OAI_DATACITE;
+    return !has_root(metadata, "dc") && memmem(metadata.data, metadata.len, rdf, sizeof rdf - 1)
+               ? FC_OAI_RDF
+               : FC_OAI_DUBLIN_CORE;
+}
+
+void fc_oai_record_skip(struct fc_catalogue *catalogue, const char *key, const char *why)
+{
+    char text[300];
+    fc_rdf_format(text, sizeof text, "the record is skipped: %s", why);
     (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(key),
-                                 fc_span_str(why));
-    return FC_OK;
+                                 fc_span_str(text));
+    fc_inventory_record(&catalogue->inventory, key, NULL);
 }
 
 /* -- RDF --------------------------------------------------------------------------------------- */
 
+/* Lists a record's entries in the inventory. */
+static void list_entries(struct fc_inventory *inventory, const char *key, const struct fc_rdf *rdf)
+{
+    size_t count, before = inventory->records.count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    for (size_t i = 0; i < count; i++) {
+        const struct fc_rdf_term subject = fc_rdf_term(rdf, all[i].s);
+        if ((i == 0 || all[i].s != all[i - 1].s) && subject.kind == FC_RDF_IRI &&
+            fc_dcat_has(rdf, (const char *)subject.text.data))
+            fc_inventory_record(inventory, key, (const char *)subject.text.data);
+    }
+    if (inventory->records.count == before)
+        fc_inventory_record(inventory, key, NULL);
+}
+
 /* Parses the record separately first, so that an invalid one cannot corrupt the shared graph. */
-static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, struct fc_span metadata)
+static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, struct fc_span metadata,
+                           struct fc_rdf_fault *fault)
 {
     struct fc_catalogue alone = {.contexts = catalogue->contexts};
-    struct fc_rdf_fault fault = {0};
-    enum fc_err err = fc_catalogue_add(&alone, key, FC_RDF_XML, metadata, NULL, &fault);
+    enum fc_err err = fc_catalogue_add(&alone, key, FC_RDF_XML, metadata, NULL, fault);
+    if (err == FC_OK) {
+        fc_rdf_sort(alone.rdf);
+        list_entries(&catalogue->inventory, key, alone.rdf);
+    }
     fc_catalogue_finish(&alone);
-    if (err == FC_E_FORMAT || err == FC_E_BOUND)
-        return tell(catalogue, key, fault.text);
-    return err == FC_OK ? fc_catalogue_add(catalogue, key, FC_RDF_XML, metadata, NULL, &fault)
-                        : err;
+    if (err != FC_OK)
+        return err == FC_E_BOUND ? FC_E_FORMAT : err;
+    return fc_catalogue_add(catalogue, key, FC_RDF_XML, metadata, NULL, fault);
 }
 
 /* -- Dublin Core ------------------------------------------------------------------------------- */
@@ -53,6 +88,7 @@ static const struct element {
                 {"creator", FC_DCT "creator", AGENT},
                 {"subject", FC_DCAT "keyword", TEXT},
                 {"description", FC_DCT "description", TEXT},
+                {"abstract", FC_DCT "description", TEXT},
                 {"publisher", FC_DCT "publisher", AGENT},
                 {"contributor", FC_DCT "contributor", AGENT},
                 {"date", FC_DCT "date", DATE},
@@ -235,24 +271,49 @@ static enum fc_err text(void *ctx, struct fc_span piece)
 }
 
 static enum fc_err add_dublin_core(struct fc_catalogue *catalogue, const char *key,
-                                   struct fc_span metadata)
+                                   struct fc_span metadata, struct fc_rdf_fault *fault)
 {
     struct reading r = {.rdf = catalogue->rdf};
     const struct fc_xml_events events = {&r, start, end, text};
-    struct fc_rdf_fault fault = {0};
     enum fc_err err = fc_rdf_intern_iri(r.rdf, key, &r.node);
     if (err == FC_OK)
-        err = fc_xml_events_read(metadata, &events, &catalogue->odds, &fault);
+        err = fc_xml_events_read(metadata, &events, &catalogue->odds, fault);
     if (err == FC_OK)
         err = say_summary(&r);
     fc_buf_finish(&r.text);
-    return err == FC_E_FORMAT ? tell(catalogue, key, fault.text) : err;
+    return err;
 }
 
-enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key,
+/* -- any format -------------------------------------------------------------------------------- */
+
+static enum fc_err convert(struct fc_catalogue *catalogue, const char *key, const char *url,
+                           struct fc_span metadata, struct fc_rdf_fault *fault)
+{
+    enum fc_oai_format format = format_of(metadata);
+    enum fc_err err;
+    if (format == FC_OAI_RDF)
+        return add_rdf(catalogue, key, metadata, fault);
+    if (format == FC_OAI_ISO)
+        err = fc_iso_add_bytes(catalogue, key, metadata);
+    else if (format == FC_OAI_DATACITE)
+        err = fc_datacite_add(catalogue, key, metadata, fault);
+    else
+        err = add_dublin_core(catalogue, key, metadata, fault);
+    if (err == FC_OK && fc_iri_ok(url)) {
+        const struct fc_rdf_term entry = fc_rdf_iri(key), original = fc_rdf_iri(url);
+        const struct fc_rdf_term link = fc_rdf_iri(FC_FOAF "isPrimaryTopicOf");
+        err = fc_rdf_add(catalogue->rdf, &entry, &link, &original);
+    }
+    if (err == FC_OK)
+        fc_inventory_record(&catalogue->inventory, key, key);
+    return err;
+}
+
+enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key, const char *url,
                               struct fc_span metadata)
 {
     fc_rdf_id id;
+    struct fc_rdf_fault fault = {0};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     if (err == FC_OK)
         err = fc_rdf_intern_iri(catalogue->rdf, key, &id);
@@ -260,6 +321,8 @@ enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key,
         return err;
     key = (const char *)fc_rdf_term(catalogue->rdf, id).text.data; /* outlives diagnostics */
     catalogue->odds.file = key;
-    return is_rdf(metadata) ? add_rdf(catalogue, key, metadata)
-                            : add_dublin_core(catalogue, key, metadata);
+    err = convert(catalogue, key, url, metadata, &fault);
+    if (err == FC_E_FORMAT)
+        fc_oai_record_skip(catalogue, key, fault.text[0] ? fault.text : "it cannot be read");
+    return err == FC_E_FORMAT ? FC_OK : err;
 }

@@ -1,6 +1,6 @@
 /* What the values of simple Dublin Core mean, by the conventions of OpenAIRE, COAR and DataCite. */
-#ifndef FC_NODE_INGEST_PROTOCOLS_OAI_VALUES_H
-#define FC_NODE_INGEST_PROTOCOLS_OAI_VALUES_H
+#ifndef FC_NODE_FORMATS_DATACITE_VALUES_H
+#define FC_NODE_FORMATS_DATACITE_VALUES_H
 
 #include "store/codes/codes.h"
 

@@ -1,4 +1,4 @@
-#include "node/ingest/protocols/oai_values.h"
+#include "node/formats/datacite/values.h"
 
 #include "store/base/ascii.h"
 #include "store/rdf/graph/names.h"

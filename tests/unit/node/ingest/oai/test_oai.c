@@ -10,9 +10,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/ingest/oai/record.h"
+#include "node/ingest/oai/response.h"
 #include "node/ingest/protocols/harvesters.h"
-#include "node/ingest/protocols/oai_record.h"
-#include "node/ingest/protocols/oai_response.h"
 #include "store/rdf/graph/names.h"
 
 #define SPACE "http://www.openarchives.org/OAI/2.0/"
@@ -21,10 +21,13 @@
     "<responseDate>2026-03-01T00:10:00Z</responseDate>" content "</OAI-PMH>"
 #define BASE "https://r.example/oai"
 
-static enum fc_err append(void *ctx, const char *id, struct fc_span metadata)
+static enum fc_err append(void *ctx, const struct fc_oai_record *record)
 {
+    const char *id = record->id;
+    struct fc_span metadata = record->problem ? fc_span_str("unusable") : record->metadata;
     char *all = ctx, *end = all + strlen(all);
-    snprintf(end, 500, "%s|%.*s\n", id, (int)metadata.len, (const char *)metadata.data);
+    snprintf(end, 500, "%s|%.*s\n", id, (int)metadata.len,
+             metadata.len > 0 ? (const char *)metadata.data : "");
     return FC_OK;
 }
 
@@ -56,6 +59,32 @@ static void records_stand_alone(void **state)
     fc_rdf_diagnostics_finish(&odds);
 }
 
+static void a_bad_record_costs_only_itself(void **state)
+{
+#define RECORD(id, content)                                                                        \
+    "<record><header><identifier>" id "</identifier></header><metadata>" content                   \
+    "</metadata></record>"
+    static const char text[] = "<b>Warning</b>: PHP\n<OAI-PMH><ListRecords>" RECORD("1",
+                                                                                    "<a>&#x1a;</a>")
+        RECORD("2", "<a><br></a>") RECORD("3", "<?xml version='1.0'?><record/>") RECORD("4", "")
+            RECORD("5", "<a>\xff</a>") "<resumptionToken completeListSize='9'>t</resumptionToken>"
+                                       "</ListRecords></OAI-PMH>";
+    (void)state;
+    for (size_t skip = 0; skip <= 20; skip += 20) { /* with and without the warning */
+        char all[2000] = "";
+        struct fc_oai_response answer = {.ctx = all, .record = append};
+        struct fc_rdf_diagnostics odds = {0};
+        struct fc_rdf_fault fault = {0};
+        assert_int_equal(fc_oai_response_read(fc_span_str(text + skip), &answer, &odds, &fault),
+                         FC_OK);
+        assert_string_equal(all, "1|<a> </a>\n2|unusable\n3|<record/>\n4|unusable\n5|unusable\n");
+        assert_string_equal(answer.token, "t");
+        assert_int_equal(answer.total, 9);
+        assert_int_equal(fc_rdf_diagnostics_values(&odds), 1);
+        fc_rdf_diagnostics_finish(&odds);
+    }
+}
+
 static void add(void *ctx, const char *address)
 {
     strcat(ctx, address);
@@ -70,6 +99,7 @@ static void add(void *ctx, const char *address)
     ANSWER("<ListRecords><record><header><identifier>1</identifier></header></record>"             \
            "<resumptionToken>" token "</resumptionToken></ListRecords>")
 #define IDENTIFY(kept) ANSWER("<Identify><deletedRecord>" kept "</deletedRecord></Identify>")
+#define REFUSED        ANSWER("<error code=\"badArgument\"/>")
 #define NOTHING        ANSWER("<error code=\"noRecordsMatch\"/>")
 
 static void lists_go_on(void **state)
@@ -83,9 +113,10 @@ static void lists_go_on(void **state)
          BASE "?verb=ListMetadataFormats#history,,,\n", false},
         {BASE "?verb=Identify", IDENTIFY("no"), BASE "?verb=ListMetadataFormats#whole,,,\n", false},
         {BASE "?verb=ListMetadataFormats#history,,,", FORMATS("oai_dc", "rdf"),
-         BASE "?verb=ListRecords&metadataPrefix=rdf#history,rdf,,\n", false},
+         BASE "?verb=ListRecords&metadataPrefix=rdf#history,rdf,,,,,oai_dc\n", false},
         {BASE "?verb=ListMetadataFormats#whole,,,", FORMATS("dcat3-rdfxml", "oai_dc"),
-         BASE "?verb=ListRecords&metadataPrefix=dcat3-rdfxml#whole,dcat3-rdfxml,,\n", false},
+         BASE "?verb=ListRecords&metadataPrefix=dcat3-rdfxml#whole,dcat3-rdfxml,,,,,oai_dc\n",
+         false},
         /* a history goes on from the day before its list was begun, which was in another month */
         {BASE "?verb=ListRecords&metadataPrefix=rdf#history,rdf,,", LIST("x y"),
          BASE "?verb=ListRecords&resumptionToken=x%20y#history,rdf,2026-02-28,\n", true},
@@ -99,10 +130,36 @@ static void lists_go_on(void **state)
          false},
         {BASE "?verb=ListRecords&metadataPrefix=rdf&from=2026-02-20#history,rdf,,2026-02-20",
          NOTHING, "", false},
-        /* without one all of it is asked for again, as for an address that is that of a list */
+        /* without one all of it is asked for again */
         {BASE "?verb=ListRecords&resumptionToken=x#whole,rdf,,", LIST(""), "", false},
         {BASE "?verb=ListRecords&metadataPrefix=dcat_ap&set=a", LIST("2"),
-         BASE "?verb=ListRecords&resumptionToken=2#whole,,2026-02-28,\n", false},
+         BASE "?verb=Identify#whole,dcat_ap,,,&set=a,,\n", false},
+        /* the base URL keeps its query, and a range of dates is never a history */
+        {BASE "?mode=oaipmh&verb=Identify&metadataPrefix=x&until=2020-01-01",
+         IDENTIFY("persistent"),
+         BASE "?mode=oaipmh&verb=ListRecords&metadataPrefix=x&until=2020-01-01"
+              "#whole,x,,,&until=2020-01-01,,\n",
+         false},
+        /* a refused token or day is sent once more in another form */
+        {BASE "?verb=ListRecords&resumptionToken=a%2Fb#whole,x,,,&set=s,,", REFUSED,
+         BASE
+         "?verb=ListRecords&metadataPrefix=x&set=s&resumptionToken=a%2Fb#whole,x,,,&set=s,r,\n",
+         false},
+        {BASE "?verb=ListRecords&metadataPrefix=x&resumptionToken=a#whole,x,,,,r,", REFUSED, "",
+         false},
+        {BASE "?verb=ListRecords&metadataPrefix=x&from=2026-02-20#history,x,,2026-02-20", REFUSED,
+         BASE
+         "?verb=ListRecords&metadataPrefix=x&from=2026-02-20T00:00:00Z#history,x,,2026-02-20,,s,\n",
+         false},
+        /* an empty last page still leads to the changes, and "0" can end a list */
+        {BASE "?verb=ListRecords&resumptionToken=9#history,x,2026-02-27,", NOTHING,
+         BASE "?verb=ListRecords&metadataPrefix=x&from=2026-02-27#history,x,,2026-02-27\n", true},
+        {BASE "?verb=ListRecords&metadataPrefix=x&resumptionToken=9#whole,x,,,,r,", LIST("0"), "",
+         false},
+        /* a format without records is given up, unless that would change the keys */
+        {BASE "?verb=ListRecords&metadataPrefix=iso19139#whole,iso19139,,,,,oai_dc", NOTHING,
+         BASE "?verb=ListRecords&metadataPrefix=oai_dc#whole,oai_dc,,\n", false},
+        {BASE "?verb=ListRecords&metadataPrefix=dcat#whole,dcat,,,,,oai_dc", NOTHING, "", false},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -141,10 +198,10 @@ static void a_record_is_read_by_its_form(void **state)
         "\"><d:Dataset rdf:about=\"urn:x:own\"><t:title>Tal</t:title></d:Dataset></rdf:RDF>";
     struct fc_catalogue catalogue = {.rdf = NULL};
     (void)state;
-    assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:1", fc_span_str(dublin_core)), FC_OK);
-    assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:2", fc_span_str(dspace)), FC_OK);
-    assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:3", fc_span_str(rdf)), FC_OK);
-    assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:4", fc_span_str("<a>")), FC_OK);
+    assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:1", "", fc_span_str(dublin_core)), FC_OK);
+    assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:2", "", fc_span_str(dspace)), FC_OK);
+    assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:3", "", fc_span_str(rdf)), FC_OK);
+    assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:4", "", fc_span_str("<a>")), FC_OK);
     assert_int_equal(fc_rdf_diagnostics_values(&catalogue.odds),
                      1); /* the last one, and no other */
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
@@ -188,9 +245,58 @@ static void dublin_core_values_get_their_properties(void **state)
         struct fc_catalogue catalogue = {.rdf = NULL};
         char record[300];
         snprintf(record, sizeof record, "<oai_dc:dc>%s</oai_dc:dc>", cases[i][0]);
-        assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:1", fc_span_str(record)), FC_OK);
+        assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:1", "", fc_span_str(record)), FC_OK);
         assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
         assert_string_equal(said(&catalogue, "urn:x:1", cases[i][1]), cases[i][2]);
+        fc_catalogue_finish(&catalogue);
+    }
+}
+
+static void datacite_values_get_their_properties(void **state)
+{
+#define PLACE(content) "<geoLocations><geoLocation>" content "</geoLocation></geoLocations>"
+#define BOX            "POLYGON((2 1,4 1,4 3,2 3,2 1))"
+    static const char *const cases[][4] = {
+        {"<identifier identifierType='DOI'>10.1/a</identifier>", FC_DCAT "landingPage",
+         "https://doi.org/10.1/a"},
+        {"<titles><title titleType='Subtitle'>B</title><title>C</title></titles>", FC_DCT "title",
+         "C"},
+        {"<publicationYear>2019</publicationYear>", FC_DCT "issued", "2019"},
+        {"<publicationYear>2019</publicationYear><dates><date "
+         "dateType='Issued'>2020-01-02</date></dates>",
+         FC_DCT "issued", "2020-01-02"},
+        {"<dates><date dateType='Collected'>2001/2003</date></dates>", FC_DCT "temporal", "2003",
+         FC_DCAT "endDate"},
+        {"<rightsList><rights rightsURI='info:eu-repo/semantics/openAccess'/><rights rightsURI='" BY
+         "'/></rightsList>",
+         FC_DCT "license", BY},
+        {"<resourceType resourceTypeGeneral='Software'/>", FC_RDF_TYPE, FC_DCAT "Resource"},
+        {"<resourceType resourceTypeGeneral='Dataset'>Survey</resourceType>", FC_RDF_TYPE,
+         FC_DCAT "Dataset"},
+        {PLACE("<geoLocationBox>1 2 3 4</geoLocationBox>"), FC_DCT "spatial", BOX, FC_DCAT "bbox"},
+        {PLACE("<geoLocationBox><westBoundLongitude>2</westBoundLongitude><eastBoundLongitude>4</"
+               "eastBoundLongitude><southBoundLatitude>1</"
+               "southBoundLatitude><northBoundLatitude>3</northBoundLatitude></geoLocationBox>"),
+         FC_DCT "spatial", BOX, FC_DCAT "bbox"},
+        {"<oaire:file>https://r.example/a.csv</oaire:file>", FC_DCAT "distribution",
+         "https://r.example/a.csv", FC_DCAT "downloadURL"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct fc_catalogue catalogue = {.rdf = NULL};
+        char record[600];
+        (void)snprintf(record, sizeof record,
+                       "<oai_datacite><payload><resource>%s</resource></payload></oai_datacite>",
+                       cases[i][0]);
+        assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:1", "", fc_span_str(record)), FC_OK);
+        assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
+        fc_rdf_id value =
+            fc_rdf_object(catalogue.rdf, fc_rdf_find_iri(catalogue.rdf, "urn:x:1"), cases[i][1]);
+        if (cases[i][3]) {
+            value = fc_rdf_object(catalogue.rdf, value, cases[i][3]);
+        }
+        assert_int_not_equal(value, FC_RDF_NONE);
+        assert_string_equal((const char *)fc_rdf_term(catalogue.rdf, value).text.data, cases[i][2]);
         fc_catalogue_finish(&catalogue);
     }
 }
@@ -199,6 +305,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(records_stand_alone),
+        cmocka_unit_test(a_bad_record_costs_only_itself),
+        cmocka_unit_test(datacite_values_get_their_properties),
         cmocka_unit_test(lists_go_on),
         cmocka_unit_test(a_record_is_read_by_its_form),
         cmocka_unit_test(dublin_core_values_get_their_properties),
