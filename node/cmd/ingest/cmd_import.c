@@ -191,7 +191,8 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
     work->report.dry_run = input->dry_run;
     work->report.keep = input->keep;
     fc_progress_start(&work->progress, work->report.cli, "entries:");
-    enum fc_err err = fc_unnamed_keys_keep(&harvest, &work->catalogue);
+    enum fc_err err =
+        fc_unnamed_keys_keep(&harvest, &work->catalogue, !harvest.part && !harvest.keep);
     if (err == FC_OK)
         err = fc_harvest_run(&harvest, work->catalogue.rdf, &work->report.counts);
     enum fc_exit status = report(work, input, err);

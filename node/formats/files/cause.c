@@ -283,7 +283,12 @@ char *fc_cause_no_entries(const struct fc_catalogue *catalogue, char *out, size_
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     for (size_t i = 0; i < count; i++)
         listed += fc_dcat_lists(&lists, &all[i]);
-    if (misspelt)
+    if (fc_catalogue_lacks_context(catalogue))
+        fc_rdf_format(out, size,
+                      "%s that could be read: the JSON-LD context %.120s is unavailable; save it "
+                      "in the contexts folder",
+                      none, catalogue->odds.kept[FC_RDF_DIAGNOSTIC_CONTEXT][0].text);
+    else if (misspelt)
         fc_rdf_format(out, size, "%s: change the class <%.80s> to <" FC_DCAT "Dataset>", none,
                       misspelt);
     else if (listed > 0)
@@ -291,7 +296,7 @@ char *fc_cause_no_entries(const struct fc_catalogue *catalogue, char *out, size_
                       "%s: it only lists the addresses of %zu, which fedcat source add fetches",
                       none, listed);
     else if (fc_rdf_diagnostics_values(&catalogue->odds) > 0 && class == FC_RDF_NONE)
-        fc_rdf_format(out, size, "%s that could be read: correct the reported errors", none);
+        fc_rdf_format(out, size, "%s that could be read: it has invalid values or records", none);
     else if (fc_rdf_find_iri(rdf, FC_DCAT "Catalog") != FC_RDF_NONE)
         fc_rdf_format(out, size, "%s: its dcat:Catalog is empty", none);
     else if (class != FC_RDF_NONE)

@@ -58,8 +58,8 @@ static void assess(struct fc_coverage *coverage, const struct fc_ledger *ledger,
     if (got == 0 && total > 0)
         got = count_in_graph(catalogue->rdf, total);
     coverage->has_total = inventory->has_total || total > 0;
-    coverage->partial = download->visit.missing[0] || catalogue->pages.part ||
-                        fc_catalogue_lacks_context(catalogue);
+    coverage->partial =
+        download->visit.missing[0] || catalogue->pages.part || fc_catalogue_has_gaps(catalogue);
     doubt[0] = 0;
     if (coverage->partial)
         (void)snprintf(doubt, size, "a part of the source could not be read");

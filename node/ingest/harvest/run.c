@@ -12,6 +12,7 @@
 
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/split.h"
+#include "node/formats/files/cause.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/deletion_rule.h"
 #include "node/ingest/harvest/private_entries.h"
@@ -20,6 +21,7 @@
 #include "node/ingest/harvest/unowned.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/import_report.h"
+#include "node/ingest/import/unnamed_keys.h"
 #include "node/ingest/protocols/signed.h"
 #include "node/ingest/publish/context_folder.h"
 #include "node/os/clock.h"
@@ -125,7 +127,10 @@ static enum fc_err harvest(struct work *work)
         .progress = show_entries,
     };
     fc_progress_start(&work->progress, work->cli, "entries:");
-    enum fc_err err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
+    enum fc_err err = fc_unnamed_keys_keep(&harvest, &work->gather.catalogue,
+                                           !harvest.part && !work->coverage.doubt[0]);
+    if (err == FC_OK)
+        err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
     fc_progress_end(&work->progress);
     if (err == FC_OK)
         err = delete_gone(work, &harvest);
@@ -190,7 +195,7 @@ static enum fc_err bring_in(struct work *work)
     struct fc_publisher_options key = {.as = work->source->as[0] ? work->source->as : NULL};
     if (!work->nothing_public && !work->gather.kind->documents && work->mine.count == 0 &&
         fc_dcat_count(work->gather.catalogue.rdf) == 0) {
-        say(work, "it contains no dcat:Dataset, DataService or DatasetSeries");
+        fc_cause_no_entries(&work->gather.catalogue, work->fault, sizeof work->fault);
         return FC_E_FORMAT;
     }
     enum fc_err err = fc_client_open(work->cli, &work->client);
@@ -408,7 +413,7 @@ static enum fc_err compare(struct work *work, enum fc_err crawled)
     work->nothing_public =
         refused || (work->held_back.public_entries == 0 && work->held_back.entries > 0);
     work->complete = refused ? crawled == FC_E_DENIED
-                             : !is_part(work) && !fc_catalogue_lacks_context(&gather->catalogue);
+                             : !is_part(work) && !fc_catalogue_has_gaps(&gather->catalogue);
     return FC_OK;
 }
 

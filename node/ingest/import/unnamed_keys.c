@@ -145,7 +145,8 @@ static enum fc_err rename_entries(struct matching *matching)
     return err;
 }
 
-enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest, struct fc_catalogue *catalogue)
+enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest, struct fc_catalogue *catalogue,
+                                 bool whole)
 {
     const struct fc_publisher *publisher = harvest->publisher;
     struct matching matching = {
@@ -157,7 +158,6 @@ enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest, struct fc_cat
     if (err == FC_E_MISSING) /* nothing was published yet */
         err = FC_OK;
     if (err == FC_OK && matching.any_gone) {
-        bool whole = !harvest->part && !harvest->keep;
         err = read_traits(&matching);
         if (err == FC_OK)
             err = fc_dcat_traits_pair(matching.before, matching.now, whole);

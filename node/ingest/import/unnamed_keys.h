@@ -7,8 +7,9 @@
 
 /* Call once, before fc_harvest_run. Each entry with a generated IRI that matches one of this
  * catalogue's entries in the feed (node/formats/dcat_import/traits.h) is renamed to that entry's
- * key. The feed is the only state. Errors of the node; FC_E_NOMEM, FC_E_BOUND. */
+ * key. `whole`: the catalogue has all entries that still exist. The feed is the only state. Errors
+ * of the node; FC_E_NOMEM, FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest,
-                                             struct fc_catalogue *catalogue);
+                                             struct fc_catalogue *catalogue, bool whole);
 
 #endif
