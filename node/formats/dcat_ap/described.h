@@ -8,6 +8,8 @@
 #include "node/formats/dcat_ap/members.h"
 #include "store/rdf/graph/rdf.h"
 
+typedef enum fc_err fc_dcat_other_entry(void *ctx, const struct fc_hash *participant,
+                                        struct fc_span key);
 /* Access to participants and other entries. */
 struct fc_dcat_others {
     struct fc_dcat_members *members; /* NULL: no known participants */
@@ -15,6 +17,9 @@ struct fc_dcat_others {
      * FC_E_MISSING: there is no such entry. NULL: other entries are not available. */
     enum fc_err (*holder)(void *ctx, const char *key, struct fc_hash *participant);
     void *ctx;
+    /* Calls back with the entries whose subject has this IRI although their key differs, such as
+     * credentials. A result other than FC_OK stops it and is returned. NULL: not available. */
+    enum fc_err (*about)(void *ctx, const char *iri, fc_dcat_other_entry *each, void *each_ctx);
 };
 
 struct fc_dcat_described;

@@ -71,23 +71,18 @@ static enum fc_err copy_agent(struct adding *adding, const struct fc_rdf *from, 
                                                                         : copy(&copying, id, DEPTH);
 }
 
-/* Reads the agent's own entry, if it has one. */
-static enum fc_err read_entry(struct adding *adding, const char *iri, struct fc_rdf *agent,
-                              struct fc_hash *participant)
+/* Adds to `agent` what an entry says about it. */
+static enum fc_err read_from(struct adding *adding, const struct fc_hash *participant,
+                             struct fc_span key, const char *iri, struct fc_rdf *agent)
 {
     struct fc_buf content = {0};
     struct fc_rdf *whole = NULL;
     struct fc_contexts contexts = *adding->contexts;
-    if (!adding->others->holder || !contexts.entry)
-        return FC_OK;
-    enum fc_err err = adding->others->holder(adding->others->ctx, iri, participant);
-    if (err == FC_OK)
-        err = contexts.entry(contexts.ctx, participant, fc_span_str(iri), &content);
+    enum fc_err err = contexts.entry(contexts.ctx, participant, key, &content);
     if (err == FC_OK)
         err = fc_rdf_create(&whole);
     if (err == FC_OK) {
-        const struct fc_dcat_entry entry = {.key = fc_span_str(iri),
-                                            .content = fc_buf_span(&content)};
+        const struct fc_dcat_entry entry = {.key = key, .content = fc_buf_span(&content)};
         contexts.publisher = *participant;
         err = fc_dcat_entry_describe(whole, &entry, &contexts);
     }
@@ -97,6 +92,71 @@ static enum fc_err read_entry(struct adding *adding, const char *iri, struct fc_
     }
     fc_rdf_destroy(whole);
     fc_buf_finish(&content);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+}
+
+struct choosing {
+    struct adding *adding;
+    const char *iri;
+    struct fc_rdf **best;
+    struct fc_hash *participant;
+    bool any;
+};
+
+/* The participant that has this IRI comes first, then the one that refers to it. */
+static bool is_better(const struct choosing *choosing, const struct fc_hash *participant)
+{
+    struct fc_dcat_members *members = choosing->adding->others->members;
+    const struct fc_dcat_member *owner =
+        members ? fc_dcat_members_named(members, choosing->iri) : NULL;
+    const struct fc_hash *referrer = &choosing->adding->contexts->publisher;
+    if (owner && !fc_hash_eq(&owner->id, participant))
+        return false;
+    if (!choosing->any)
+        return true;
+    if (fc_hash_eq(choosing->participant, participant) ||
+        fc_hash_eq(choosing->participant, referrer))
+        return false;
+    return fc_hash_eq(participant, referrer) ||
+           (members &&
+            fc_dcat_members_before(members, choosing->iri, participant, choosing->participant));
+}
+
+/* Not every credential about an agent names it. */
+static enum fc_err consider(void *ctx, const struct fc_hash *participant, struct fc_span key)
+{
+    struct choosing *choosing = ctx;
+    struct fc_rdf *agent = NULL;
+    size_t count = 0;
+    if (!is_better(choosing, participant))
+        return FC_OK;
+    enum fc_err err = fc_rdf_create(&agent);
+    if (err == FC_OK)
+        err = read_from(choosing->adding, participant, key, choosing->iri, agent);
+    if (err == FC_OK)
+        fc_rdf_all(agent, &count);
+    fc_rdf_destroy(count > 0 ? *choosing->best : agent);
+    if (count > 0) {
+        *choosing->best = agent;
+        *choosing->participant = *participant;
+        choosing->any = true;
+    }
+    return err;
+}
+
+/* Reads the agent's own entry, or else a credential about it, if there is one. */
+static enum fc_err read_entry(struct adding *adding, const char *iri, struct fc_rdf **agent,
+                              struct fc_hash *participant)
+{
+    const struct fc_dcat_others *others = adding->others;
+    struct choosing choosing = {adding, iri, agent, participant, false};
+    if (!others->holder || !adding->contexts->entry)
+        return FC_OK;
+    enum fc_err err = others->holder(others->ctx, iri, participant);
+    if (err == FC_OK)
+        return read_from(adding, participant, fc_span_str(iri), iri, *agent);
+    if (err == FC_E_MISSING && others->about)
+        err = others->about(others->ctx, iri, consider, &choosing);
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
 }
 
@@ -121,7 +181,7 @@ static enum fc_err add_agent(struct adding *adding, const char *iri)
     size_t count = 0;
     enum fc_err err = fc_rdf_create(&agent);
     if (err == FC_OK)
-        err = read_entry(adding, iri, agent, &participant);
+        err = read_entry(adding, iri, &agent, &participant);
     if (err == FC_OK)
         fc_rdf_all(agent, &count);
     if (err == FC_OK && count == 0)

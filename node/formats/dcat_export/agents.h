@@ -6,9 +6,9 @@
 #include "node/formats/dcat_ap/described.h"
 #include "store/rdf/contexts/contexts.h"
 
-/* Describes each agent that is not described yet, from its own entry or else its certificate. The
- * graph is sorted before and after. Entries are looked up through `contexts`. Store errors;
- * FC_E_NOMEM. */
+/* Describes each agent that is not described yet, from its own entry, a credential about it, or
+ * else its certificate. The graph is sorted before and after. Entries are looked up through
+ * `contexts`. Store errors; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_agents_add(struct fc_rdf *rdf, struct fc_dcat_described *described,
                                            const struct fc_dcat_others *others,
                                            const struct fc_contexts *contexts);

@@ -19,7 +19,8 @@ enum {
     PAGE_ENTRIES_DEFAULT = 100,
     PAGE_ENTRIES_MAX = 1000,
     PAGE_CONTENT_BYTES = 4 * 1024 * 1024, /* after which it ends with the entry it is at */
-    CURSOR_DIGITS = 128,                  /* participant and H(key) */
+    INDEX_WAIT_MS = 10 * 1000, /* then a page goes out without the agents not yet indexed */
+    CURSOR_DIGITS = 128,       /* participant and H(key) */
     ADDRESS_BYTES = FC_HTTP_BASE_BYTES + 256,
 };
 
@@ -41,7 +42,10 @@ struct page {
     uint64_t feed_ms, content_bytes;
     struct fc_dcat_entry *entries; /* of this page; texts in `texts` */
     struct fc_buf *texts;          /* two for each: key and content */
-    uint64_t items;                /* of the whole catalogue */
+    struct fc_asset_index *assets;
+    bool behind; /* the index was needed, and was not up to date */
+    bool waited;
+    uint64_t items; /* of the whole catalogue */
 
     /* while they are counted: how far that came */
     bool placed;
@@ -202,6 +206,7 @@ static enum fc_err describe(struct page *page, const char *base, const struct fc
     snprintf(node, sizeof node, "%s/", base);
     struct fc_dcat_http_others others;
     enum fc_err err = fc_dcat_http_others_init(&others, page->replica);
+    others.assets = page->assets;
     const struct fc_dcat_catalog catalog = {
         .iri = iri,
         .title = title,
@@ -219,9 +224,12 @@ static enum fc_err describe(struct page *page, const char *base, const struct fc
     };
     if (err == FC_OK)
         err = write_page(page, &catalog, frame, out);
+    page->behind = others.behind;
     fc_dcat_http_others_finish(&others);
     return err;
 }
+
+static void await_index(struct fc_http_call *call);
 
 static void reply(struct fc_http_call *call, struct page *page)
 {
@@ -248,6 +256,11 @@ static void reply(struct fc_http_call *call, struct page *page)
     if (err == FC_OK)
         fc_buf_append(&body, text, len);
     free(text);
+    if (err == FC_OK && page->behind && !page->waited) {
+        fc_buf_finish(&body);
+        fc_http_pause(call, await_index);
+        return;
+    }
     if (err != FC_OK) {
         fc_buf_finish(&body);
         fc_http_fail_err(call, err, "the catalogue cannot be written");
@@ -316,9 +329,10 @@ static void go_on(struct fc_http_call *call)
     enum fc_err err = FC_OK;
     page->replica = fc_http_replica(call);
     page->contexts = fc_interop_contexts(interop);
+    page->assets = fc_interop_asset_index(interop);
     if (!page->replica)
         return;
-    if (!is_counted(page, interop)) {
+    if (!page->waited && !is_counted(page, interop)) {
         page->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
         err = fc_replica_feeds(page->replica, count_feed, page);
         if (err == FC_E_AGAIN && !fc_http_stopping(call)) {
@@ -334,6 +348,28 @@ static void go_on(struct fc_http_call *call)
         reply(call, page);
     else
         fc_http_fail_err(call, err, "the catalogue cannot be read");
+}
+
+/* A slice of indexing, and when that is done, the page once more. */
+static void await_index(struct fc_http_call *call)
+{
+    struct page *page = fc_http_kept(call);
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica)
+        return;
+    enum fc_err err =
+        fc_asset_index_update(page->assets, replica, fc_clock_mono_us() + FC_HTTP_SLICE_US);
+    if (err == FC_E_AGAIN && fc_clock_wall_ms() < fc_http_now_ms(call) + INDEX_WAIT_MS &&
+        !fc_http_stopping(call)) {
+        fc_http_pause(call, await_index);
+        return;
+    }
+    for (uint64_t i = 0; i < 2 * page->limit; i++)
+        fc_buf_clear(&page->texts[i]);
+    page->written = page->content_bytes = 0;
+    page->more = false;
+    page->waited = true;
+    go_on(call);
 }
 
 static void give(struct fc_http_call *call, enum fc_dcat_syntax syntax)

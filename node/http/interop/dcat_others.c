@@ -1,5 +1,8 @@
 #include "node/http/interop/dcat_others.h"
 
+#include "node/http/server/http.h"
+#include "node/os/clock.h"
+
 enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others, struct fc_replica *replica)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
@@ -58,7 +61,46 @@ static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *parti
     return err == FC_OK && !choosing.any ? FC_E_MISSING : err;
 }
 
+struct passing {
+    const struct fc_replica *replica;
+    fc_dcat_other_entry *each;
+    void *ctx;
+};
+
+static enum fc_err pass_on(void *ctx, const struct fc_hash *participant,
+                           const struct fc_entry *entry)
+{
+    const struct passing *passing = ctx;
+    if (!fc_dcat_http_shows(passing->replica, participant, entry))
+        return FC_OK;
+    struct fc_buf key = {0}; /* the callback reads from the store */
+    fc_buf_append(&key, entry->key.data, entry->key.len);
+    enum fc_err err = fc_buf_check(&key);
+    if (err == FC_OK)
+        err = passing->each(passing->ctx, participant, fc_buf_span(&key));
+    fc_buf_finish(&key);
+    return err;
+}
+
+static enum fc_err find_about(void *ctx, const char *iri, fc_dcat_other_entry *each, void *each_ctx)
+{
+    struct fc_dcat_http_others *others = ctx;
+    struct passing passing = {others->replica, each, each_ctx};
+    enum fc_err err = FC_OK;
+    if (!others->assets)
+        return FC_OK;
+    if (!others->updated)
+        err = fc_asset_index_update(others->assets, others->replica,
+                                    fc_clock_mono_us() + FC_HTTP_SLICE_US);
+    others->updated = true;
+    others->behind = others->behind || err == FC_E_AGAIN;
+    if (err == FC_OK || err == FC_E_AGAIN)
+        err = fc_asset_index_subject(others->assets, others->replica, fc_span_str(iri), NULL,
+                                     pass_on, &passing);
+    return err == FC_E_BOUND ? FC_OK : err;
+}
+
 struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others)
 {
-    return (struct fc_dcat_others){&others->members, find_holder, others};
+    return (struct fc_dcat_others){&others->members, find_holder, others, find_about};
 }

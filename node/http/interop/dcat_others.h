@@ -3,11 +3,16 @@
 #define FC_NODE_HTTP_INTEROP_DCAT_OTHERS_H
 
 #include "node/formats/dcat_ap/described.h"
+#include "node/http/interop/asset_index.h"
 #include "store/replica/replica.h"
 
 struct fc_dcat_http_others {
     struct fc_replica *replica;
     struct fc_dcat_members members;
+    /* Finds credentials by their subject; set after init, or NULL. It is brought up to date at the
+     * first look-up, for one time slice. */
+    struct fc_asset_index *assets;
+    bool updated, behind; /* `behind`: that was not enough, so look-ups may have missed entries */
 };
 /* Store errors; FC_E_NOMEM. Finish it even on error. */
 FC_MUST_USE enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others,
