@@ -1,13 +1,11 @@
 /* The list of converters, more specific ones first. */
 #include "node/formats/ckan/package.h"
 #include "node/formats/files/converter.h"
+#include "node/formats/iso/record.h"
 
 #include "node/formats/datacite/datacite.h"
 #include "node/formats/ogc_records/record.h"
 
 const struct fc_converter *const fc_converters[] = {
-    &fc_ckan_converter,
-    &fc_ogc_records_converter,
-    &fc_datacite_converter,
-    NULL,
+    &fc_ckan_converter, &fc_ogc_records_converter, &fc_datacite_converter, &fc_iso_converter, NULL,
 };
