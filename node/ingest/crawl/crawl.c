@@ -31,6 +31,7 @@ struct walk {
     struct fc_page_list got;    /* pages of an interrupted harvest */
     void *known;                /* URLs of this crawl's pages (search.h) */
     unsigned files;             /* number of stored bodies */
+    size_t documents;           /* number of listed documents among the pages */
     uint64_t took_ms;           /* duration of the last response */
     unsigned status;            /* of the last response */
     char *fault;
@@ -61,7 +62,7 @@ static enum fc_err take_got(struct fc_crawl_page *page, const struct fc_crawl_pa
 static enum fc_err take_before(const struct walk *walk, struct fc_crawl_page *page,
                                const struct fc_crawl_page *before)
 {
-    page->file = walk->setup->kind->keeps_pages ? before->file : 0;
+    page->file = walk->visit->keeps ? before->file : 0;
     page->final = before->final;
     enum fc_err err = fc_page_list_copy(page, before->type, before->etag, before->modified);
     return err == FC_OK ? take_links(page, before) : err;
@@ -127,16 +128,25 @@ static int by_text(const void *a, const void *b)
     return strcmp(a, b);
 }
 
+static bool is_listed(const struct fc_harvester *kind, const char *url)
+{
+    return kind->without && kind->without(url) == FC_SOURCE_LACKS_LISTED;
+}
+
 /* Adds each URL only once, since pages also link backwards. */
 static enum fc_err add(struct walk *walk, const char *url)
 {
     struct fc_crawl *visit = walk->visit;
     if (tfind(url, &walk->known, by_text))
         return FC_OK;
-    if (visit->count >= FC_CRAWL_PAGES_MAX) {
-        snprintf(walk->fault, walk->fault_bytes, "it has more than %d pages", FC_CRAWL_PAGES_MAX);
+    bool listed = is_listed(walk->setup->kind, url);
+    if ((listed ? walk->documents : visit->count - walk->documents) >= FC_CRAWL_PAGES_MAX) {
+        snprintf(walk->fault, walk->fault_bytes, "it has more than %d %s", FC_CRAWL_PAGES_MAX,
+                 listed ? "listed documents" : "pages");
         return FC_E_BOUND;
     }
+    walk->documents += listed;
+    visit->keeps = visit->keeps || listed;
     enum fc_err err = fc_page_list_add(&visit->pages, &visit->count, &visit->cap, url);
     if (err == FC_OK && !tsearch(visit->pages[visit->count - 1].url, &walk->known, by_text))
         err = FC_E_NOMEM;
@@ -175,8 +185,7 @@ static enum fc_err see(struct walk *walk, size_t index, bool anew)
     const struct fc_crawl_page *got = fc_page_list_find(&walk->got, page.url);
     const struct fc_crawl_page *before = anew ? NULL : fc_page_list_find(&walk->before, page.url);
     enum fc_err err = FC_OK;
-    if (before && walk->setup->kind->keeps_pages &&
-        !fc_page_file_is(walk->setup->folder, before->file))
+    if (before && visit->keeps && !fc_page_file_is(walk->setup->folder, before->file))
         before = NULL; /* its body was lost */
     if (got) {
         err = take_got(&page, got);
@@ -215,6 +224,22 @@ static enum fc_err take_expired(struct walk *walk, size_t index)
     return err == FC_OK ? add_links(walk, &page) : err;
 }
 
+/* Uses the last copy of a listed document. Its validators are dropped, so that its return counts as
+ * a change and ends the report of the failure. */
+static enum fc_err take_failed(struct walk *walk, size_t index)
+{
+    struct fc_crawl_page *failed = &walk->visit->pages[index];
+    enum fc_err err = leave_as_it_was(walk, failed);
+    failed->etag[0] = failed->modified[0] = 0;
+    free(failed->problem);
+    failed->problem = strdup(walk->fault);
+    if (!failed->problem)
+        return FC_E_NOMEM;
+    walk->fault[0] = 0;
+    const struct fc_crawl_page page = *failed;
+    return err == FC_OK ? add_links(walk, &page) : err;
+}
+
 /* A later page that is permanently gone is skipped; the pages already read form a partial
  * catalogue. */
 static enum fc_err go_on_without(struct walk *walk, size_t index, enum fc_err err)
@@ -226,6 +251,12 @@ static enum fc_err go_on_without(struct walk *walk, size_t index, enum fc_err er
                                                : FC_SOURCE_LACKS_PART;
     if (index > 0 && kind->pages_expire && err == FC_E_MISSING && walk->status == 410)
         return take_expired(walk, index);
+    /* A server that asks for a pause gets it: the harvest resumes later. */
+    if (lack == FC_SOURCE_LACKS_LISTED &&
+        (err == FC_E_AGAIN
+             ? visit->retry_ms == 0
+             : err == FC_E_MISSING || err == FC_E_DENIED || err == FC_E_FORMAT || err == FC_E_ARG))
+        return take_failed(walk, index);
     if (lack == FC_SOURCE_LACKS_ITSELF && (err == FC_E_AGAIN || err == FC_E_FORMAT))
         return leave_as_it_was(walk, &visit->pages[index]);
     /* A guessed page that fails temporarily may exist, but does not hold up the rest. */
@@ -273,7 +304,7 @@ static enum fc_err see_all(struct walk *walk)
     bool changed = false;
     for (size_t i = 0; i < visit->count && err == FC_OK; i++) {
         err = go_on_without(walk, i, see(walk, i, walk->setup->anew));
-        changed = changed || visit->pages[i].fresh;
+        changed = changed || visit->pages[i].fresh || visit->pages[i].problem;
     }
     for (size_t i = 0; i < visit->count && err == FC_OK && changed; i++)
         if (visit->pages[i].file == 0 && !visit->pages[i].lost)
@@ -336,6 +367,8 @@ enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *vi
     enum fc_err err = fc_page_files_create(setup->folder);
     if (err == FC_OK)
         err = fc_page_list_read(setup->folder, "seen.ndjson", &walk.before);
+    for (size_t i = 0; i < walk.before.count && !visit->keeps; i++)
+        visit->keeps = is_listed(setup->kind, walk.before.pages[i].url);
     if (err == FC_OK)
         err = read_got(&walk);
     if (err == FC_OK)

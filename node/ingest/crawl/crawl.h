@@ -29,6 +29,7 @@ struct fc_crawl_page {
     char *type, *etag, *modified; /* response headers; "" if absent */
     char **links;                 /* to the following pages */
     size_t link_count;
+    char *problem;   /* why a listed document failed; NULL: it did not */
     unsigned waste;  /* set by `look`; 0: it has new entries; 1: as much as a usual empty page */
     unsigned wasted; /* the sum over the pages that led here since the last new entry */
     unsigned file;   /* its body is pages/<file>; 0: unchanged or lost */

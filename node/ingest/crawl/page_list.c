@@ -21,6 +21,7 @@ static void free_page(struct fc_crawl_page *page)
     free(page->url);
     free(page->from);
     free(page->type);
+    free(page->problem);
     free(page->etag);
     free(page->modified);
     for (size_t i = 0; i < page->link_count; i++)
@@ -63,7 +64,8 @@ enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char *url)
 
 enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url)
 {
-    for (size_t i = 0; i < page->link_count; i++)
+    enum { COMPARED = 16 }; /* a page may list thousands, and the crawl drops repeats anyway */
+    for (size_t i = 0; i < page->link_count && i < COMPARED; i++)
         if (strcmp(page->links[i], url) == 0)
             return FC_OK;
     if (!fc_list_room_of(page->links, page->link_count))

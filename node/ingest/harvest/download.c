@@ -10,6 +10,7 @@
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvest/novelty.h"
 #include "node/ingest/harvest/redirected_pages.h"
+#include "node/ingest/protocols/listed_documents.h"
 
 struct work {
     struct fc_download *gather;
@@ -27,9 +28,10 @@ struct leading { /* collects the links to following pages */
 static void lead_on(void *ctx, const char *address)
 {
     struct leading *leading = ctx;
+    bool exact = leading->exact || fc_listed_is_document(address);
     if (leading->err == FC_OK)
-        leading->err = leading->exact ? fc_page_list_link(leading->page, address)
-                                      : fc_links_add(leading->page, leading->from, address);
+        leading->err = exact ? fc_page_list_link(leading->page, address)
+                             : fc_links_add(leading->page, leading->from, address);
 }
 
 /* The first page is usually the only one, and large, so it is parsed only once. */
@@ -76,13 +78,25 @@ static void tell_lost(struct fc_download *gather, const struct fc_crawl_page *lo
             fc_span_str("it cannot be downloaded, or is not what was announced"));
 }
 
+static void tell_failed(struct fc_download *gather, const struct fc_crawl_page *page)
+{
+    char text[300];
+    fc_rdf_format(text, sizeof text, "%s: %s", page->lost ? "not read" : "its last copy is used",
+                  page->problem);
+    gather->catalogue.odds.file = gather->url;
+    (void)fc_rdf_diagnostics_add(&gather->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                 fc_span(page->url, strcspn(page->url, "#")), fc_span_str(text));
+}
+
 static enum fc_err put_together(struct fc_download *gather, char *fault, size_t fault_bytes)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < gather->visit.count && err == FC_OK; i++) {
         const struct fc_crawl_page *page = &gather->visit.pages[i];
         struct fc_spill_text body = {0};
-        if (page->lost)
+        if (page->problem)
+            tell_failed(gather, page);
+        else if (page->lost)
             tell_lost(gather, page);
         if (page->file == 0 || (i == 0 && gather->first_read))
             continue;
@@ -93,6 +107,7 @@ static enum fc_err put_together(struct fc_download *gather, char *fault, size_t 
             err = gather->kind->read(&gather->catalogue, &answer, fault, fault_bytes);
         fc_spill_text_finish(&body);
     }
+    fc_source_contexts_report(&gather->fetched, &gather->catalogue.odds);
     if (err == FC_OK)
         err = fc_redirected_pages_join(&gather->visit, gather->catalogue.rdf);
     if (err == FC_OK && gather->kind->settle)
@@ -134,7 +149,10 @@ enum fc_err fc_download_run(struct fc_download *gather, char *fault, size_t faul
                                          .ctx = &work,
                                          .look = look,
                                          .progress = show_pages};
-    gather->catalogue.contexts.folder = gather->contexts;
+    gather->fetched.folder = gather->folder;
+    gather->fetched.any_address = gather->any_address;
+    gather->catalogue.contexts = (struct fc_contexts){
+        .folder = gather->contexts, .entry = fc_source_contexts_get, .ctx = &gather->fetched};
     fc_progress_start(&work.progress, gather->cli, "pages:");
     enum fc_err err = fc_crawl_run(&setup, &gather->visit, fault, fault_bytes);
     if (err == FC_OK && gather->visit.unchanged && gather->reread)
@@ -151,6 +169,7 @@ void fc_download_finish(struct fc_download *gather)
 {
     fc_catalogue_finish(&gather->catalogue);
     fc_crawl_finish(&gather->visit);
+    fc_source_contexts_finish(&gather->fetched);
 }
 
 enum fc_err fc_download_folder_create(char folder[PATH_MAX])

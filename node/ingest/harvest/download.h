@@ -6,6 +6,7 @@
 
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/ingest/crawl/crawl.h"
+#include "node/ingest/harvest/source_contexts.h"
 #include "node/ingest/protocols/harvesters.h"
 
 struct fc_download {
@@ -19,6 +20,7 @@ struct fc_download {
     /* Results. */
     bool was_reread;
     struct fc_crawl visit;
+    struct fc_source_contexts fetched;
     struct fc_catalogue catalogue; /* empty if nothing changed */
     bool first_read;               /* it already has the first page */
 };

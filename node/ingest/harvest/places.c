@@ -43,10 +43,13 @@ static bool is_listed_earlier(const struct fc_harvester *const *kind, const char
 
 const char *fc_places_at(size_t index)
 {
-    for (size_t rank = 0; rank < RANKS; rank++)
+    for (size_t rank = 0; rank < RANKS; rank++) {
+        if (!preference[rank][0] && index-- == 0)
+            return "data.json"; /* Socrata, DKAN; a file that the DCAT harvester converts */
         for (const struct fc_harvester *const *kind = fc_harvesters; *kind; kind++)
             for (const char *const *at = (*kind)->places; *at; at++)
                 if (rank_of(*kind, *at) == rank && !is_listed_earlier(kind, *at) && index-- == 0)
                     return *at;
+    }
     return NULL;
 }

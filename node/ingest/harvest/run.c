@@ -207,7 +207,7 @@ static enum fc_err bring_in(struct work *work)
     work->report.publisher = &work->publisher;
     if (!work->order->dry_run && !work->nothing_public)
         err = fc_removed_text_begin(&work->publisher, work->source->name, &work->mine,
-                                    work->gather.kind->keeps_pages);
+                                    work->gather.visit.keeps);
     if (err != FC_OK)
         return err;
     err = work->complete ? withdraw(work) : FC_OK;
@@ -493,13 +493,14 @@ static enum fc_err do_it(struct work *work)
         err = fc_harvested_write(home, work->source->name, &work->now);
     if (err == FC_OK)
         err = write_ledger(work);
-    if (err == FC_OK && work->uncompared[0]) /* the next harvest must not count as unchanged */
+    /* After these, the next harvest must not count as unchanged. */
+    if (err == FC_OK && (work->uncompared[0] || fc_source_contexts_failed(&work->gather.fetched)))
         err = fc_crawl_drop(&work->gather.visit);
     else if (err == FC_OK)
         err = fc_crawl_done(&work->gather.visit);
     if (err == FC_OK)
         err = fc_removed_text_end(&work->publisher, work->source->name, &work->now,
-                                  work->gather.kind->keeps_pages);
+                                  work->gather.visit.keeps);
     return err;
 }
 

@@ -4,8 +4,11 @@
 #include <string.h>
 
 #include "node/formats/files/catalogue_file.h"
+#include "node/formats/json_map/skim.h"
 #include "node/ingest/crawl/media.h"
 #include "node/ingest/protocols/harvesters.h"
+#include "node/ingest/protocols/listed_documents.h"
+#include "store/rdf/graph/names.h"
 
 /* Conventional paths, relative to a portal's front page. */
 static const char *const places[] = {
@@ -19,13 +22,33 @@ static const char *const places[] = {
     "dcat/catalog.ttl", /* fedcat */
     NULL};
 
+static bool mentions(struct fc_span text, const char *word)
+{
+    return text.len > 0 && memmem(text.data, text.len, word, strlen(word));
+}
+
+/* With a remote context, a catalogue need not mention DCAT at all. */
+static bool names_context(struct fc_span body)
+{
+    const uint8_t *brace = memchr(body.data, '{', body.len);
+    struct fc_span context =
+        brace ? fc_json_skim_member(fc_span(brace, body.len - (size_t)(brace - body.data)),
+                                    "@context")
+              : fc_span("", 0);
+    return context.len > 0 && context.data[0] != '{' && !mentions(context, "schema.org");
+}
+
 static bool is(const struct fc_source_page *page)
 {
     struct fc_span body = page->body;
     if (fc_catalogue_file_is_converted(body))
         return true;
-    return fc_media_syntax(page->type, page->url, body) != 0 &&
-           (memmem(body.data, body.len, "ns/dcat", 7) || memmem(body.data, body.len, "dcat:", 5));
+    enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, body);
+    bool schema_org = mentions(body, "schema.org") &&
+                      (mentions(body, "Dataset") || mentions(body, "DataCatalog"));
+    return syntax != 0 && body.len > 0 &&
+           (mentions(body, "ns/dcat") || mentions(body, "dcat:") || schema_org ||
+            (syntax == FC_RDF_JSON_LD && names_context(body)));
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
@@ -42,7 +65,15 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     }
     const struct fc_catalogue_file file = {page->url, page->from, page->body};
     const struct fc_file_format format = {.otherwise = syntax};
+    const struct fc_listed_size before = fc_listed_size(catalogue->rdf);
     enum fc_err err = fc_catalogue_file_add(catalogue, &file, &format, &found);
+    if (err == FC_OK && fc_listed_is_document(page->url)) {
+        err = fc_listed_note(catalogue->rdf, before, page->url);
+        if (err == FC_E_FORMAT)
+            fc_rdf_say(&found, 0, 0, "%s",
+                       fc_catalogue_lacks_context(catalogue) ? "its JSON-LD context is unavailable"
+                                                             : "it describes nothing");
+    }
     if (err != FC_OK && found.line)
         snprintf(fault, fault_bytes, "line %u: %s", found.line, found.text);
     else if (err != FC_OK && found.text[0])
@@ -50,13 +81,42 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     return err;
 }
 
+struct paging {
+    const struct fc_source_leads *leads;
+    bool paged;
+};
+
+static void add_page(void *ctx, const char *address)
+{
+    struct paging *paging = ctx;
+    paging->paged = true;
+    paging->leads->add(paging->leads->ctx, address);
+}
+
 static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                  const struct fc_source_leads *leads)
 {
-    fc_dcat_pages_next(catalogue->rdf, leads->ctx, leads->add);
-    if (page->next[0])
-        leads->add(leads->ctx, page->next);
+    struct paging paging = {leads, false};
+    if (!fc_listed_is_document(page->url)) {
+        fc_dcat_pages_next(catalogue->rdf, &paging, add_page);
+        if (page->next[0])
+            add_page(&paging, page->next);
+    }
+    bool paged = paging.paged ||
+                 fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PagedCollection") != FC_RDF_NONE ||
+                 fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PartialCollectionView") != FC_RDF_NONE;
+    fc_listed_documents(catalogue->rdf, page, paged, leads);
 }
 
-const struct fc_harvester fc_dcat_harvester = {
-    .name = "dcat", .places = places, .is = is, .read = read_page, .next = next};
+static enum fc_source_lack without(const char *url)
+{
+    return fc_listed_is_document(url) ? FC_SOURCE_LACKS_LISTED : FC_SOURCE_LACKS_PART;
+}
+
+const struct fc_harvester fc_dcat_harvester = {.name = "dcat",
+                                               .places = places,
+                                               .is = is,
+                                               .read = read_page,
+                                               .next = next,
+                                               .settle = fc_listed_settle,
+                                               .without = without};

@@ -30,6 +30,9 @@ enum fc_source_lack {
     /* One document among others: if it is gone it is deleted, and while it is unavailable or
      * invalid its entry is left unchanged. */
     FC_SOURCE_LACKS_ITSELF,
+    /* A document that the catalogue lists: after any failure its last copy is used, so a source
+     * with such pages keeps all bodies. Its URL is not rewritten. */
+    FC_SOURCE_LACKS_LISTED,
 };
 
 struct fc_harvester {

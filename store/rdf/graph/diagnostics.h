@@ -23,8 +23,8 @@
       "\" is not a valid date, so date searches may not find it: write dates like ", "")           \
     X(TEXT, "text", true, "\"", "\" ", "")                                                         \
     X(CONTEXT, "context", true, "the context ",                                                    \
-      " is unknown, and contexts are never fetched: its terms are skipped. Save it in the "        \
-      "contexts folder",                                                                           \
+      " is unknown: its terms are skipped. Save it in the contexts folder, since contexts are "    \
+      "never fetched except by sources",                                                           \
       "")                                                                                          \
     X(KEY, "key", false, "\"", "\" is neither a term of the context nor an IRI: ignored", "")      \
     X(UNREAD, "unread_file", true, "\"",                                                           \

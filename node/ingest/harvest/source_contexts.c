@@ -1,0 +1,148 @@
+#include "node/ingest/harvest/source_contexts.h"
+
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#include "node/os/fetch.h"
+#include "store/base/append.h"
+#include "store/base/ascii.h"
+#include "store/os/file.h"
+#include "store/rdf/contexts/contexts.h"
+#include "store/rdf/graph/fault.h"
+
+enum { TIMEOUT_MS = 30 * 1000, FRESH_S = 24 * 60 * 60, NAME_BYTES = 16 };
+
+/* Appends a document with only the "@context" of a response. FC_E_FORMAT: it has none. */
+static enum fc_err extract(struct fc_span body, struct fc_buf *out)
+{
+    struct fc_json_value *document = NULL;
+    enum fc_err err = fc_json_parse(body, &document, NULL);
+    const struct fc_json_value *context = err == FC_OK ? fc_json_get(document, "@context") : NULL;
+    if (context) {
+        fc_buf_text(out, "{\"@context\":");
+        err = fc_json_dump(context, out);
+        fc_buf_text(out, "}");
+    }
+    fc_json_free(document);
+    if (!context && err != FC_E_NOMEM) {
+        return FC_E_FORMAT;
+    }
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
+/* Replaces the file; after a failure `problem` says why. */
+static void download(const struct fc_source_contexts *contexts, const char *url, const char *path,
+                     char *problem, size_t size)
+{
+    const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
+                                         .bytes_max = FC_CONTEXT_BYTES_MAX,
+                                         .accept = "application/ld+json, application/json;q=0.9",
+                                         .public_only = !contexts->any_address};
+    struct fc_fetch *fetch = NULL;
+    struct fc_buf body = {0}, context = {0};
+    char encoded[FC_FETCH_URL_BYTES], fault[200] = "";
+    unsigned status = 0;
+    enum fc_err err = fc_fetch_resolve("http://localhost/", url, encoded)
+                          ? fc_fetch_create(&setup, &fetch)
+                          : FC_E_ARG;
+    if (err == FC_OK) {
+        err = fc_fetch_get(fetch, encoded, &body, &status, fault, sizeof fault);
+    }
+    if (err == FC_OK && status != 200) {
+        fc_rdf_format(fault, sizeof fault, "the server responded with status %u", status);
+        err = FC_E_MISSING;
+    }
+    if (err == FC_OK && (err = extract(fc_buf_span(&body), &context)) == FC_E_FORMAT) {
+        fc_rdf_format(fault, sizeof fault, "the response is not a JSON-LD context");
+    }
+    if (err == FC_OK) {
+        err = fc_file_write(path, fc_buf_span(&context), 0600, false);
+    }
+    if (err != FC_OK) {
+        fc_rdf_format(problem, size, "this context cannot be downloaded: %s",
+                      fault[0] ? fault : fc_err_text(err));
+    }
+    fc_fetch_destroy(fetch);
+    fc_buf_finish(&body);
+    fc_buf_finish(&context);
+}
+
+/* Tries each URL once. */
+static enum fc_err refresh(struct fc_source_contexts *contexts, struct fc_span url,
+                           const char *path)
+{
+    struct stat status;
+    bool kept = stat(path, &status) == 0;
+    size_t i = 0;
+    while (i < contexts->count && !fc_span_eq(fc_span_str(contexts->tried[i].url), url)) {
+        i++;
+    }
+    if ((kept && time(NULL) - status.st_mtime < FRESH_S) || i < contexts->count ||
+        i == FC_SOURCE_CONTEXTS_MAX) {
+        return FC_OK;
+    }
+    contexts->tried[i].url = (char *)fc_span_dup(url);
+    if (!contexts->tried[i].url) {
+        return FC_E_NOMEM;
+    }
+    contexts->count++;
+    download(contexts, contexts->tried[i].url, path, contexts->tried[i].problem,
+             sizeof contexts->tried[i].problem);
+    if (kept) {
+        contexts->tried[i].problem[0] = 0;
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_source_contexts_get(void *ctx, const struct fc_hash *publisher, struct fc_span url,
+                                   struct fc_buf *content)
+{
+    struct fc_source_contexts *contexts = ctx;
+    char name[(2 * NAME_BYTES) + 1], *path;
+    (void)publisher;
+    if (!fc_ascii_begins(url, "https://") && !fc_ascii_begins(url, "http://")) {
+        return FC_E_MISSING;
+    }
+    const struct fc_hash hash = fc_hash("fedcat.context.1", url);
+    fc_hex(hash.b, NAME_BYTES, name);
+    if (asprintf(&path, "%s/context-%s", contexts->folder, name) < 0) {
+        return FC_E_NOMEM;
+    }
+    enum fc_err err = refresh(contexts, url, path);
+    if (err == FC_OK) {
+        err = fc_file_read(path, FC_CONTEXT_BYTES_MAX, content);
+    }
+    free(path);
+    return err;
+}
+
+bool fc_source_contexts_failed(const struct fc_source_contexts *contexts)
+{
+    size_t i = 0;
+    while (i < contexts->count && !contexts->tried[i].problem[0]) {
+        i++;
+    }
+    return i < contexts->count;
+}
+
+void fc_source_contexts_report(const struct fc_source_contexts *contexts,
+                               struct fc_rdf_diagnostics *odds)
+{
+    odds->file = NULL;
+    for (size_t i = 0; i < contexts->count; i++) {
+        if (contexts->tried[i].problem[0]) {
+            (void)fc_rdf_diagnostics_add(odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                         fc_span_str(contexts->tried[i].url),
+                                         fc_span_str(contexts->tried[i].problem));
+        }
+    }
+}
+
+void fc_source_contexts_finish(struct fc_source_contexts *contexts)
+{
+    for (size_t i = 0; i < contexts->count; i++) {
+        free(contexts->tried[i].url);
+    }
+    contexts->count = 0;
+}
