@@ -59,3 +59,34 @@ for words in 'Thesis 7' 'Ada & Co' landingPage 'dcat:Dataset'; do
 done
 sed -i 5d "$SCRATCH/old/records"
 says '0 new, 0 changed, 11 unchanged, 1 deleted' fc solo source run old
+
+# a web page in the list, or a malformed record, deletes nothing
+printf 'forgets\nclosed\n' >"$SCRATCH/old/mode"
+refused 2 'instead of an OAI-PMH response' fc solo source run old
+echo forgets >"$SCRATCH/old/mode"
+fc solo source run old >/dev/null 2>&1
+sed -i 's/Thesis 7/<br>/' "$SCRATCH/old/records"
+says 'oai:repo.example:7": the record is skipped' fc solo source run old
+says '10 unchanged, 0 deleted' fc solo source run old
+fc solo get oai:repo.example:7 | grep -q 'Thesis 7' || fail "the malformed record lost its entry"
+
+# Invenio: errors with status 422, DataCite, and a set that stays selected in the list of changes
+repository zen invenio
+for i in $(seq 120); do echo "oai:zen.example:$i 2024-05-01 Survey $i"; done >"$SCRATCH/zen/records"
+says 'ones  *The ones' "$FEDCAT" source check "$address/oai?set=ones" --any-address
+says 'has no set "twos"' "$FEDCAT" source check "$address/oai?set=twos" --any-address
+fc solo source add "$address/oai?set=ones" --name zen --any-address >/dev/null 2>&1
+eventually 60 is zen good
+says second fc solo get oai:zen.example:11
+says 'verb=GetRecord&metadataPrefix=datacite&identifier=oai%3Azen.example%3A11' fc solo get oai:zen.example:11
+printf "oai:zen.example:%s $today New\n" 121 122 >>"$SCRATCH/zen/records"
+says '1 new, 0 changed, 12 unchanged, 0 deleted' fc solo source run zen
+printf 'invenio\nexpired\n' >"$SCRATCH/zen/mode"
+refused 1 badResumptionToken fc solo source run zen --anew
+
+# pycsw's base URL and tokens, from a pasted request; EPrints' RDF
+sed -i '16,$d' "$SCRATCH/zen/records"
+echo pycsw >"$SCRATCH/zen/mode"
+says '15 entries' "$FEDCAT" source check "$address/oai?verb=ListRecords&mode=oaipmh&metadataPrefix=oai_dc" --any-address
+echo eprints >"$SCRATCH/zen/mode"
+says '15 entries' "$FEDCAT" source check "$address/oai" --any-address
