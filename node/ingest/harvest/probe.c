@@ -112,6 +112,16 @@ void fc_probes_offer_control(struct fc_probes *probes, const char *key)
         memcpy(group->controls[group->control_count++], address, strlen(address) + 1);
 }
 
+static unsigned status_by_content(const struct fc_harvester *kind,
+                                  const struct fc_source_page *page, unsigned status)
+{
+    if (page->body.len == 0 || !kind->is(page))
+        return 0;
+    if (kind->is_gone(page))
+        return 410;
+    return status == 200 ? 200 : 0;
+}
+
 /* Returns the status, or 0 if it says nothing about the record. */
 static unsigned ask(struct fc_probes *probes, const char *address)
 {
@@ -127,8 +137,12 @@ static unsigned ask(struct fc_probes *probes, const char *address)
     enum fc_err err =
         fc_fetch_ask(probes->fetch, &request, &body, &head, &status, fault, sizeof fault);
     probes->took_ms = (fc_clock_mono_us() - before_us) / 1000;
-    fc_buf_finish(&body);
     probes->busy = err == FC_E_IO || (err == FC_OK && fc_fetch_status_is_temporary(status));
+    const struct fc_harvester *kind = probes->download->kind;
+    const struct fc_source_page page = {address, head.url, head.type, "", fc_buf_span(&body)};
+    if (err == FC_OK && kind->is_gone) /* the protocol has its own words for it */
+        status = status_by_content(kind, &page, status);
+    fc_buf_finish(&body);
     return err == FC_OK && fc_links_same_host(head.url, address) ? status : 0;
 }
 

@@ -496,6 +496,9 @@ static enum fc_err do_it(struct work *work)
     /* After these, the next harvest must not count as unchanged. */
     if (err == FC_OK && (work->uncompared[0] || fc_source_contexts_failed(&work->gather.fetched)))
         err = fc_crawl_drop(&work->gather.visit);
+    else if (err == FC_OK && work->gather.kind->keeps_pages &&
+             work->gather.catalogue.inventory.complete_only) /* its history has gaps */
+        err = fc_crawl_forget(&work->gather.visit);
     else if (err == FC_OK)
         err = fc_crawl_done(&work->gather.visit);
     if (err == FC_OK)
