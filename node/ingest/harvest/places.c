@@ -8,8 +8,8 @@
 /* The portal's own DCAT needs no conversion, and its native API has more than its exports for
  * other catalogues. "" stands for the harvesters that are not listed, and a path overrides the
  * rank of its harvester. */
-static const char *const preference[] = {"dcat",    "ckan",   "csw",      "",
-                                         "oai-pmh", "events", "dataspace"};
+static const char *const preference[] = {"dcat", "ckan",    "csw",    "data.json",
+                                         "",     "oai-pmh", "events", "dataspace"};
 enum { RANKS = sizeof preference / sizeof preference[0] };
 
 static size_t position_of(const char *name)
@@ -44,8 +44,6 @@ static bool is_listed_earlier(const struct fc_harvester *const *kind, const char
 const char *fc_places_at(size_t index)
 {
     for (size_t rank = 0; rank < RANKS; rank++) {
-        if (!preference[rank][0] && index-- == 0)
-            return "data.json"; /* Socrata, DKAN; a file that the DCAT harvester converts */
         for (const struct fc_harvester *const *kind = fc_harvesters; *kind; kind++)
             for (const char *const *at = (*kind)->places; *at; at++)
                 if (rank_of(*kind, *at) == rank && !is_listed_earlier(kind, *at) && index-- == 0)

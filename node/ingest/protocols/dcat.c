@@ -20,6 +20,7 @@ static const char *const places[] = {
     "api/feed/dcat-ap/3.0.0.json",                         /* ArcGIS Hub */
     "api/feed/dcat-ap/2.1.1.json",
     "dcat/catalog.ttl", /* fedcat */
+    "data.json",        /* Socrata, DKAN */
     NULL};
 
 static bool mentions(struct fc_span text, const char *word)
