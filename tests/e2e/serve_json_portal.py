@@ -1,4 +1,4 @@
-"""A mock of CKAN's action API, OGC API - Records and udata's catalogue: serve_json_portal.py FOLDER
+"""A mock of CKAN's action API, OGC API - Records and DCAT endpoints: serve_json_portal.py FOLDER
 
 FOLDER/packages.json has the datasets and FOLDER/mode a word; both are read for each request. The
 port is written to FOLDER/port, and each request to FOLDER/asked. Behaviour follows:
@@ -10,6 +10,9 @@ port is written to FOLDER/port, and each request to FOLDER/asked. Behaviour foll
   400 for a filter that cannot be evaluated.
 - opendatateam/udata, udata/core/organization/api.py, OrganizationRdfFormatAPI, and udata/rdf.py,
   paginate_catalog.
+- ckan/ckanext-dcat, ckanext/dcat/logic.py, _pagination_info: links are literals, start with the
+  configured address and repeat fq without encoding it.
+- the OpenAPI description of piveau hub-repo 4.3.3, listCatalogueDatasets: offset and limit only.
 """
 import json
 import pathlib
@@ -78,21 +81,25 @@ def items(packages, query, mode, url):
                     'features': [feature(p) for p in packages[start:end]]})
 
 
-def udata_catalogue(packages, query, url):
+def turtle(packages):
+    return ''.join(f'<urn:x:{p["id"]}> a <http://www.w3.org/ns/dcat#Dataset> .\n' for p in packages)
+
+
+def paged_catalogue(packages, query, url):
     page = int(query.get('page', 1))
     text = '@prefix hydra: <http://www.w3.org/ns/hydra/core#> .\n'
-    text += f'<{url}> hydra:totalItems {len(packages)} .\n'
+    text += f'[] hydra:totalItems {len(packages)} .\n'
     if page * ROWS_MAX < len(packages):
-        text += f'<{url}?page={page}> hydra:next <{url}?page={page + 1}> .\n'
-    for package in packages[(page - 1) * ROWS_MAX:page * ROWS_MAX]:
-        text += f'<urn:udata:{package["id"]}> a <http://www.w3.org/ns/dcat#Dataset> .\n'
+        text += f'[] hydra:next {json.dumps(f"{url}page={page + 1}")} .\n'
+    text += turtle(packages[(page - 1) * ROWS_MAX:page * ROWS_MAX])
     return 200, 'application/x-turtle', text
 
 
 def answer(host, path, query):
     packages = json.loads((FOLDER / 'packages.json').read_text())
     mode = (FOLDER / 'mode').read_text().strip()
-    if path in ('/ckan', '/ckan/de/organization/roads', '/udata/organizations/roads/'):
+    if path in ('/ckan', '/ckan/de/organization/roads', '/udata/organizations/roads/',
+                '/data/catalogues/city'):
         return HTML
     if path == '/ckan/api/3/action/package_search':
         return package_search(packages, query, mode)
@@ -101,7 +108,13 @@ def answer(host, path, query):
         return as_json({'success': True, 'result': found[0]}) if found else MISSING
     packages = filtered(packages, '-dataset_type:harvest')
     if path == '/udata/api/1/organizations/roads/catalog.ttl':
-        return udata_catalogue(filtered(packages, 'organization:"roads"'), query, host + path)
+        return paged_catalogue(filtered(packages, 'organization:"roads"'), query, f'{host}{path}?')
+    if path == '/dcat/catalog.ttl':
+        fq = query['fq']
+        return paged_catalogue(filtered(packages, fq), query, f'{host}/catalog.ttl?fq={fq}&')
+    if path == '/api/hub/repo/catalogues/city/datasets' and query.get('valueType') == 'metadata':
+        rest = packages[int(query.get('offset', 0)):]
+        return 200, 'text/turtle', turtle(rest[:int(query.get('limit', 100))])
     if path == '/ogc/collections':
         return as_json({'collections': [
             {'itemType': kind, 'links': [{'rel': 'items', 'href': f'collections/{kind}/items'}]}

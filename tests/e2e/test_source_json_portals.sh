@@ -36,6 +36,9 @@ for path in /ckan /ckan/api/3 '/ckan/api/3/action/package_search?rows=2&start=4'
 done
 check '6 entries' /ckan/de/organization/roads
 check '6 entries' /udata/organizations/roads/
+check '6 entries' '/dcat/catalog.ttl?fq=organization:%22roads%22'
+check '10 entries' '/data/catalogues/city?locale=en'
+check '10 entries' '/api/hub/repo/catalogues/city/datasets?valueType=metadata&limit=3'
 check 'no catalogue was found' /ckan/organization/raods
 
 # A withdrawal shifts no page, and servers that cannot sort or filter are read by offset.

@@ -204,6 +204,18 @@ static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *
     fc_json_map_nest(map, subject, property, shaped ? &geometry : &place_name, value);
 }
 
+/* CKAN's form calls "url" the source, so it often holds the name of an office. */
+static void add_source(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                       const struct fc_json_view *value)
+{
+    const char *text = fc_json_map_text(map, value, "");
+    if (text && (strstr(text, "://") || fc_ascii_begins(fc_span_str(text), "www."))) {
+        fc_json_map_add(map, subject, property, FC_JSON_AS_IRI, text);
+    } else {
+        fc_json_map_add(map, subject, FC_DCT "source", FC_JSON_AS_RESOURCE, text);
+    }
+}
+
 /* DCAT-AP allows one publisher: a stated one wins over the package's organisation. */
 static void add_publisher(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                           const struct fc_json_view *package)
@@ -225,7 +237,7 @@ static const struct fc_json_rule package_rules[] = {
     FC_JSON_RULE("identifier|guid|id", FC_DCT "identifier", PLAIN, ONE),
     FC_JSON_NODE("alternate_identifier|doi", ADMS "identifier", &other_id, ENCODED),
     FC_JSON_RULE("uri", "http://www.w3.org/2002/07/owl#sameAs", IRI, ONE),
-    FC_JSON_RULE("url|landing_page", FC_DCAT "landingPage", IRI, 0),
+    FC_JSON_CUSTOM("url|landing_page", FC_DCAT "landingPage", add_source, 0),
     FC_JSON_RULE("tags_translated|tags.display_name|tags.name|tags", FC_DCAT "keyword", TEXT,
                  ENCODED),
     FC_JSON_RULE("keywords", FC_DCAT "keyword", TEXT, LIST),

@@ -7,7 +7,7 @@
 
 #define CKAN   "api/3/action/package_search?rows=0"
 #define UDATA  "api/1/site/catalog.ttl"
-#define PIVEAU "datasets?valueType=metadata&hydra=true"
+#define PIVEAU "datasets?valueType=metadata"
 
 /* `page` is the end of a path, in which "*" is any one segment and "#" a UUID. In `catalogue`, "*"
  * is that segment; it replaces the end of the path, or all of it if it starts with a slash. */
@@ -37,8 +37,8 @@ static const struct rule {
     {"/api/1/datasets", UDATA, false},
     {"/catalogues/*/datasets", "catalogues/*/" PIVEAU, false},
     {"/catalogues/*", "/api/hub/repo/catalogues/*/" PIVEAU, false},
-    {"/api/hub/repo", "api/hub/repo/" PIVEAU, true},
-    {"/api/hub/repo/datasets", "api/hub/repo/" PIVEAU, false},
+    {"/api/hub/repo", "api/hub/repo/" PIVEAU "&hydra=true", true},
+    {"/api/hub/repo/datasets", "api/hub/repo/" PIVEAU "&hydra=true", false},
     {"/collections/*", "collections/*?f=json", false},
     {"/collections/*/items", "collections/*/items?f=json", false},
 };

@@ -6,6 +6,7 @@
 #include "node/formats/files/catalogue_file.h"
 #include "node/formats/json_map/skim.h"
 #include "node/ingest/crawl/media.h"
+#include "node/ingest/portals/dcat_paging.h"
 #include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/listed_documents.h"
 #include "store/rdf/graph/names.h"
@@ -98,11 +99,8 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
                  const struct fc_source_leads *leads)
 {
     struct paging paging = {leads, false};
-    if (!fc_listed_is_document(page->url)) {
-        fc_dcat_pages_next(catalogue->rdf, &paging, add_page);
-        if (page->next[0])
-            add_page(&paging, page->next);
-    }
+    if (!fc_listed_is_document(page->url))
+        fc_dcat_paging_next(catalogue->rdf, page, &(struct fc_source_leads){&paging, add_page});
     bool paged = paging.paged ||
                  fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PagedCollection") != FC_RDF_NONE ||
                  fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PartialCollectionView") != FC_RDF_NONE;
