@@ -28,7 +28,7 @@ struct leading { /* collects the links to following pages */
 static void lead_on(void *ctx, const char *address)
 {
     struct leading *leading = ctx;
-    bool exact = leading->exact || fc_listed_is_document(address);
+    bool exact = leading->exact || fc_listing_is_document(address);
     if (leading->err == FC_OK)
         leading->err = exact ? fc_page_list_link(leading->page, address)
                              : fc_links_add(leading->page, leading->from, address);

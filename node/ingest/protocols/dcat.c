@@ -67,10 +67,10 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     }
     const struct fc_catalogue_file file = {page->url, page->from, page->body};
     const struct fc_file_format format = {.otherwise = syntax};
-    const struct fc_listed_size before = fc_listed_size(catalogue->rdf);
+    const struct fc_listing_size before = fc_listing_size(catalogue->rdf);
     enum fc_err err = fc_catalogue_file_add(catalogue, &file, &format, &found);
-    if (err == FC_OK && fc_listed_is_document(page->url)) {
-        err = fc_listed_note(catalogue->rdf, before, page->url);
+    if (err == FC_OK && fc_listing_is_document(page->url)) {
+        err = fc_listing_note(catalogue->rdf, before, page->url);
         if (err == FC_E_FORMAT)
             fc_rdf_say(&found, 0, 0, "%s",
                        fc_catalogue_lacks_context(catalogue) ? "its JSON-LD context is unavailable"
@@ -99,17 +99,17 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
                  const struct fc_source_leads *leads)
 {
     struct paging paging = {leads, false};
-    if (!fc_listed_is_document(page->url))
+    if (!fc_listing_is_document(page->url))
         fc_dcat_paging_next(catalogue->rdf, page, &(struct fc_source_leads){&paging, add_page});
     bool paged = paging.paged ||
                  fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PagedCollection") != FC_RDF_NONE ||
                  fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PartialCollectionView") != FC_RDF_NONE;
-    fc_listed_documents(catalogue->rdf, page, paged, leads);
+    fc_listing_documents(catalogue->rdf, page, paged, leads);
 }
 
 static enum fc_source_lack without(const char *url)
 {
-    return fc_listed_is_document(url) ? FC_SOURCE_LACKS_LISTED : FC_SOURCE_LACKS_PART;
+    return fc_listing_is_document(url) ? FC_SOURCE_LACKS_LISTED : FC_SOURCE_LACKS_PART;
 }
 
 const struct fc_harvester fc_dcat_harvester = {.name = "dcat",
@@ -117,5 +117,5 @@ const struct fc_harvester fc_dcat_harvester = {.name = "dcat",
                                                .is = is,
                                                .read = read_page,
                                                .next = next,
-                                               .settle = fc_listed_settle,
+                                               .settle = fc_listing_settle,
                                                .without = without};

@@ -28,14 +28,14 @@ struct listing {
     bool has_datasets; /* it describes a dataset, or something that it lists */
 };
 
-bool fc_listed_is_document(const char *url)
+bool fc_listing_is_document(const char *url)
 {
     return url[0] && url[strlen(url) - 1] == '#';
 }
 
-struct fc_listed_size fc_listed_size(const struct fc_rdf *rdf)
+struct fc_listing_size fc_listing_size(const struct fc_rdf *rdf)
 {
-    struct fc_listed_size size = {0, 0};
+    struct fc_listing_size size = {0, 0};
     if (rdf) {
         (void)fc_rdf_all(rdf, &size.plain);
         (void)fc_rdf_named(rdf, &size.named);
@@ -62,7 +62,7 @@ static bool is_one_of(const fc_rdf_id *ids, size_t count, fc_rdf_id id)
 /* A class alone does not count as a description. False: out of memory. */
 static bool listing_init(struct listing *l, const struct fc_rdf *rdf)
 {
-    const struct fc_listed_size size = fc_listed_size(rdf);
+    const struct fc_listing_size size = fc_listing_size(rdf);
     const fc_rdf_id dataset = fc_rdf_find_iri(rdf, FC_DCAT "Dataset");
     const fc_rdf_id distribution = fc_rdf_find_iri(rdf, FC_DCAT "Distribution");
     *l = (struct listing){.rdf = rdf,
@@ -109,12 +109,12 @@ static bool url_of(const struct fc_rdf *rdf, fc_rdf_id id, bool document,
 
 /* A page that describes datasets itself may refer to those of its other pages or of other portals,
  * so only links within its own host are followed, and only if it is not paged. */
-void fc_listed_documents(const struct fc_rdf *rdf, const struct fc_source_page *page, bool paged,
-                         const struct fc_source_leads *leads)
+void fc_listing_documents(const struct fc_rdf *rdf, const struct fc_source_page *page, bool paged,
+                          const struct fc_source_leads *leads)
 {
     struct listing l;
     char url[FC_FETCH_URL_BYTES + 1];
-    const bool catalogue = !fc_listed_is_document(page->url);
+    const bool catalogue = !fc_listing_is_document(page->url);
     const bool ready = listing_init(&l, rdf);
     for (size_t i = 0; i < l.count && ready; i++) {
         const struct fc_rdf_triple t = triple_at(rdf, i);
@@ -149,9 +149,9 @@ static unsigned weight_of(const struct fc_rdf *rdf, const struct fc_rdf_triple *
            fc_rdf_is(rdf, t->o, FC_DCAT "DataService");
 }
 
-enum fc_err fc_listed_note(struct fc_rdf *rdf, struct fc_listed_size before, const char *url)
+enum fc_err fc_listing_note(struct fc_rdf *rdf, struct fc_listing_size before, const char *url)
 {
-    const struct fc_listed_size now = fc_listed_size(rdf);
+    const struct fc_listing_size now = fc_listing_size(rdf);
     const size_t plain = now.plain - before.plain, count = plain + now.named - before.named;
     struct fc_rdf_triple note = {.o = FC_RDF_NONE};
     unsigned most = 0;
@@ -226,7 +226,7 @@ static enum fc_err relist(struct fc_rdf *rdf, const struct listing *l, fc_rdf_id
     return err;
 }
 
-enum fc_err fc_listed_settle(struct fc_catalogue *catalogue)
+enum fc_err fc_listing_settle(struct fc_catalogue *catalogue)
 {
     struct fc_rdf *rdf = catalogue->rdf;
     struct listing l = {0};

@@ -7,23 +7,23 @@
 #include "node/state/sources/harvester.h"
 #include "store/rdf/graph/rdf.h"
 
-bool fc_listed_is_document(const char *url);
+bool fc_listing_is_document(const char *url);
 /* Reports the documents and nested catalogues that a page lists without describing them. `rdf` has
  * only that page. `paged`: other pages follow. */
-void fc_listed_documents(const struct fc_rdf *rdf, const struct fc_source_page *page, bool paged,
-                         const struct fc_source_leads *leads);
+void fc_listing_documents(const struct fc_rdf *rdf, const struct fc_source_page *page, bool paged,
+                          const struct fc_source_leads *leads);
 
 /* The number of statements in all graphs of a catalogue. */
-struct fc_listed_size {
+struct fc_listing_size {
     size_t plain, named;
 };
-struct fc_listed_size fc_listed_size(const struct fc_rdf *rdf); /* accepts NULL */
+struct fc_listing_size fc_listing_size(const struct fc_rdf *rdf); /* accepts NULL */
 /* Call after a document was added to a graph that had the size `before`: notes which dataset it
  * describes. FC_E_FORMAT: it has no statements; FC_E_BOUND, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_listed_note(struct fc_rdf *rdf, struct fc_listed_size before,
-                                       const char *url);
+FC_MUST_USE enum fc_err fc_listing_note(struct fc_rdf *rdf, struct fc_listing_size before,
+                                        const char *url);
 /* Call after all pages. A dataset that has another IRI than the listed URL replaces it in the list,
  * and one without an IRI gets that URL. FC_E_BOUND, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_listed_settle(struct fc_catalogue *catalogue);
+FC_MUST_USE enum fc_err fc_listing_settle(struct fc_catalogue *catalogue);
 
 #endif
