@@ -7,11 +7,11 @@
 #include "node/control/cli/faults.h"
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/split.h"
+#include "node/ingest/crawl/newest.h"
 #include "node/ingest/harvest/discover.h"
 #include "node/ingest/harvest/download.h"
 #include "node/ingest/harvest/run.h"
 #include "node/ingest/oai/sets.h"
-#include "node/ingest/protocols/newest.h"
 #include "store/record/part.h"
 
 struct checking {
@@ -104,7 +104,9 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
         return fc_source_refuse(cli, url, err, find.fault);
     if (fc_download_folder_create(folder) != FC_OK)
         return fc_cli_fail(cli, FC_E_IO, "%s", folder);
-    fc_oai_sets_fetch(&gather, &checking.sets);
+    const struct fc_crawl_setup source = {
+        .kind = find.kind, .url = find.found, .credential = credential, .any_address = any_address};
+    fc_oai_sets_fetch(&source, &checking.sets);
     if (!cli->json && !cli->quiet) /* first, since reading all records may take hours */
         fc_oai_sets_print(&checking.sets);
     err = look_into(&checking, &gather, find.fault, sizeof find.fault);

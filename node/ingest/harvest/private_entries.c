@@ -8,7 +8,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/ingest/protocols/newest.h"
+#include "node/ingest/crawl/newest.h"
 #include "store/os/file.h"
 #include "store/record/part.h"
 

@@ -1,9 +1,9 @@
-/* Harvester for OAI-PMH 2.0 repositories, as run by libraries, archives and some data portals. */
+#include "node/ingest/oai/harvester.h"
+
 #include <string.h>
 
 #include "node/ingest/oai/history.h"
 #include "node/ingest/oai/paging.h"
-#include "node/ingest/protocols/harvesters.h"
 
 /* Dataverse, OJS and most others; Invenio; DSpace 7 and later, and earlier; EPrints. */
 static const char *const places[] = {"oai?verb=Identify",

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "node/formats/dsp/upstream.h"
+#include "node/ingest/crawl/newest.h"
 #include "node/ingest/oai/record.h"
-#include "node/ingest/protocols/newest.h"
 #include "store/base/percent.h"
 #include "store/document/text.h"
 
@@ -111,7 +111,7 @@ static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version
     if (text[0] == DELETED) {
         fc_inventory_deleted(&catalogue->inventory, key);
     } else {
-        catalogue->odds.file = NULL;
+        catalogue->odds.file = "ListRecords";
         fc_oai_record_skip(catalogue, key, text + len + 1);
     }
     return FC_OK;

@@ -28,6 +28,7 @@ struct reading {
     bool header, metadata, deleted;
     char id[FC_OAI_TOKEN_BYTES];
     struct fc_buf document;
+    unsigned roots;               /* elements in its metadata */
     unsigned document_depth;      /* depth of its root while that is open, else 0 */
     const uint8_t *document_rest; /* just after the root's start tag */
 };
@@ -99,7 +100,7 @@ static enum fc_err begin_document(struct reading *r, const char **attributes, st
 {
     size_t end = tag.len > 0 ? tag.len - 1 : 0;
     end -= end > 0 && tag.data[end - 1] == '/';
-    fc_buf_clear(&r->document);
+    r->roots++;
     fc_buf_append(&r->document, tag.data, end);
     for (size_t i = 0; i < r->declared_count; i++)
         if (!is_hidden(r, i, attributes))
@@ -134,6 +135,7 @@ static enum fc_err start(void *ctx, const char *name, const char **attributes, s
     if (r->depth == 3 && strcmp(word, "record") == 0) {
         r->id[0] = 0;
         r->deleted = false;
+        r->roots = 0;
         const char *malformed = attribute(attributes, "malformed");
         copy(r->malformed, sizeof r->malformed, fc_span_str(malformed ? malformed : ""));
         fc_buf_clear(&r->document);
@@ -200,12 +202,26 @@ static void take_text(struct reading *r, const char *word)
     }
 }
 
+/* Some servers send Dublin Core elements without their container. */
+static enum fc_err wrap_document(struct reading *r)
+{
+    struct fc_buf wrapped = {0};
+    fc_buf_append(&wrapped, "<dc>", 4);
+    fc_buf_append(&wrapped, r->document.data, r->document.len);
+    fc_buf_append(&wrapped, "</dc>", 5);
+    fc_buf_finish(&r->document);
+    r->document = wrapped;
+    return fc_buf_check(&wrapped);
+}
+
 static enum fc_err end_record(struct reading *r)
 {
     struct fc_oai_response *answer = r->answer;
     struct fc_oai_record record = {.id = r->id, .deleted = r->deleted};
     if (++answer->records <= r->delivered || !answer->record)
         return FC_OK;
+    if (r->roots > 1 && wrap_document(r) != FC_OK)
+        return FC_E_NOMEM;
     if (!r->id[0])
         record.problem = "it has no usable identifier";
     else if (!r->deleted && r->malformed[0])

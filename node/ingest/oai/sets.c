@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/ingest/crawl/credential.h"
+#include "node/ingest/oai/harvester.h"
 #include "node/ingest/oai/request.h"
 #include "store/base/list.h"
 
@@ -38,7 +39,7 @@ static enum fc_err add_set(void *ctx, const char *spec, const char *name)
 }
 
 /* Replaces `answer`, whose token is that of the page before. */
-static bool fetch_page(const struct fc_download *source, struct fc_fetch *fetch,
+static bool fetch_page(const struct fc_crawl_setup *source, struct fc_fetch *fetch,
                        struct fc_oai_sets *sets, struct fc_oai_response *answer)
 {
     char url[FC_FETCH_URL_BYTES];
@@ -60,7 +61,7 @@ static bool fetch_page(const struct fc_download *source, struct fc_fetch *fetch,
     return ok && strcmp(answer->verb, "ListSets") == 0;
 }
 
-void fc_oai_sets_fetch(const struct fc_download *source, struct fc_oai_sets *sets)
+void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *sets)
 {
     const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
                                          .bytes_max = PAGE_BYTES,

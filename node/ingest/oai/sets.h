@@ -2,7 +2,8 @@
 #ifndef FC_NODE_INGEST_OAI_SETS_H
 #define FC_NODE_INGEST_OAI_SETS_H
 
-#include "node/ingest/harvest/download.h"
+#include "node/ingest/crawl/crawl.h"
+#include "store/json/json.h"
 
 struct fc_oai_set {
     char *spec, *name;
@@ -12,9 +13,9 @@ struct fc_oai_sets { /* all zero is empty */
     size_t count, cap;
     bool more; /* the list is cut short */
 };
-/* Asks the source of a download that has not begun. Other kinds of sources, and repositories that
- * do not answer, have no sets. */
-void fc_oai_sets_fetch(const struct fc_download *source, struct fc_oai_sets *sets);
+/* Uses the kind, URL, credential and address rule of `source`. Other kinds of sources, and
+ * repositories that do not answer, have no sets. */
+void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *sets);
 void fc_oai_sets_print(const struct fc_oai_sets *sets);
 /* Adds "sets" and "more_sets", unless there are none. */
 void fc_oai_sets_json(const struct fc_oai_sets *sets, struct fc_json *json);

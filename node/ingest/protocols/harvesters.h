@@ -2,6 +2,7 @@
 #ifndef FC_NODE_INGEST_PROTOCOLS_HARVESTERS_H
 #define FC_NODE_INGEST_PROTOCOLS_HARVESTERS_H
 
+#include "node/ingest/oai/harvester.h"
 #include "node/state/sources/harvester.h"
 
 /* NULL-terminated. A response belongs to the first harvester that recognises it. */
@@ -16,7 +17,6 @@ extern const struct fc_harvester fc_csw_harvester;       /* node/ingest/csw/csw.
 extern const struct fc_harvester fc_dcat_harvester;      /* node/ingest/protocols/dcat.c */
 extern const struct fc_harvester fc_dataspace_harvester; /* node/ingest/protocols/dataspace.c */
 extern const struct fc_harvester fc_events_harvester;    /* node/ingest/protocols/events.c */
-extern const struct fc_harvester fc_oai_harvester;       /* node/ingest/oai/harvester.c */
 
 /* Whether a connector's version document, fetched from `from`, lists `url` for some version. */
 bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const char *url);

@@ -1,11 +1,11 @@
 /* Harvesting of signed documents, mainly credentials, which are published byte for byte rather than
- * as statements. A catalogue stores them by key as described in node/ingest/protocols/newest.h. */
+ * as statements. A catalogue stores them by key as described in node/ingest/crawl/newest.h. */
 #ifndef FC_NODE_INGEST_PROTOCOLS_SIGNED_H
 #define FC_NODE_INGEST_PROTOCOLS_SIGNED_H
 
 #include "node/formats/dcat_import/catalogue.h"
+#include "node/ingest/crawl/newest.h"
 #include "node/ingest/import/harvest.h"
-#include "node/ingest/protocols/newest.h"
 
 /* Adds a document; the last one added under a key wins. One that cannot be an entry is reported in
  * the catalogue's diagnostics. `place`: where it came from. FC_E_BOUND, FC_E_NOMEM. */

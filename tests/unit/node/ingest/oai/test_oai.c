@@ -64,9 +64,9 @@ static void a_bad_record_costs_only_itself(void **state)
 #define RECORD(id, content)                                                                        \
     "<record><header><identifier>" id "</identifier></header><metadata>" content                   \
     "</metadata></record>"
-    static const char text[] = "<b>Warning</b>: PHP\n<OAI-PMH><ListRecords>" RECORD("1",
-                                                                                    "<a>&#x1a;</a>")
-        RECORD("2", "<a><br></a>") RECORD("3", "<?xml version='1.0'?><record/>") RECORD("4", "")
+    static const char text[] = "<b>Warning</b>: PHP\n<OAI-PMH><ListRecords>" RECORD(
+        "1", "<a>&#x1a;</a>") RECORD("2", "<a><br></a>")
+        RECORD("3", "<?xml version='1.0'?><record/>") RECORD("4", "") RECORD("6", "<a/><b/>")
             RECORD("5", "<a>\xff</a>") "<resumptionToken completeListSize='9'>t</resumptionToken>"
                                        "</ListRecords></OAI-PMH>";
     (void)state;
@@ -77,7 +77,9 @@ static void a_bad_record_costs_only_itself(void **state)
         struct fc_rdf_fault fault = {0};
         assert_int_equal(fc_oai_response_read(fc_span_str(text + skip), &answer, &odds, &fault),
                          FC_OK);
-        assert_string_equal(all, "1|<a> </a>\n2|unusable\n3|<record/>\n4|unusable\n5|unusable\n");
+        assert_string_equal(
+            all,
+            "1|<a> </a>\n2|unusable\n3|<record/>\n4|unusable\n6|<dc><a/><b/></dc>\n5|unusable\n");
         assert_string_equal(answer.token, "t");
         assert_int_equal(answer.total, 9);
         assert_int_equal(fc_rdf_diagnostics_values(&odds), 1);

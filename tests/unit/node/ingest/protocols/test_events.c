@@ -10,8 +10,8 @@
 #include <string.h>
 
 #include "node/formats/dcat_import/catalogue.h"
+#include "node/ingest/crawl/newest.h"
 #include "node/ingest/protocols/harvesters.h"
-#include "node/ingest/protocols/newest.h"
 
 #define SERVICE "https://ces.example/v2/credentials-events"
 #define EVENT(id, more)                                                                            \

@@ -1,7 +1,7 @@
 /* Last-write-wins document set, stored in a graph, for sources whose pages are a history of
  * documents. Each statement holds a document's name, arrival order and bytes. */
-#ifndef FC_NODE_INGEST_PROTOCOLS_NEWEST_H
-#define FC_NODE_INGEST_PROTOCOLS_NEWEST_H
+#ifndef FC_NODE_INGEST_CRAWL_NEWEST_H
+#define FC_NODE_INGEST_CRAWL_NEWEST_H
 
 #include "store/rdf/graph/rdf.h"
 

@@ -1,4 +1,4 @@
-#include "node/ingest/protocols/newest.h"
+#include "node/ingest/crawl/newest.h"
 
 #include <stdio.h>
 
