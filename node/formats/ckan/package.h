@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_CKAN_PACKAGE_H
 #define FC_NODE_FORMATS_CKAN_PACKAGE_H
 
-#include "node/formats/files/converter.h"
+#include "node/formats/dcat_import/converter.h"
 #include "node/formats/json_map/json_map.h"
 
 /* Adds a package and reports it in the inventory. `site` is the portal's URL, without a trailing

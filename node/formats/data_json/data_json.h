@@ -4,7 +4,7 @@
 #ifndef FC_NODE_FORMATS_DATA_JSON_DATA_JSON_H
 #define FC_NODE_FORMATS_DATA_JSON_DATA_JSON_H
 
-#include "node/formats/files/converter.h"
+#include "node/formats/dcat_import/converter.h"
 
 extern const struct fc_converter fc_data_json_converter;
 

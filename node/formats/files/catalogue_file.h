@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_FILES_CATALOGUE_FILE_H
 #define FC_NODE_FORMATS_FILES_CATALOGUE_FILE_H
 
-#include "node/formats/files/converter.h"
+#include "node/formats/files/converters.h"
 
 struct fc_file_format { /* all zero: detect it */
     enum fc_rdf_syntax syntax;

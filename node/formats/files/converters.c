@@ -1,7 +1,7 @@
 /* The list of converters, more specific ones first. */
+#include "node/formats/files/converters.h"
 #include "node/formats/ckan/package.h"
 #include "node/formats/data_json/data_json.h"
-#include "node/formats/files/converter.h"
 #include "node/formats/iso/record.h"
 #include "node/formats/schema_org/documents.h"
 

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_ISO_RECORD_H
 #define FC_NODE_FORMATS_ISO_RECORD_H
 
-#include "node/formats/files/converter.h"
+#include "node/formats/dcat_import/converter.h"
 #include "node/formats/xml_map/xml_tree.h"
 
 /* Keys come from the record's identifier. A UUID becomes urn:uuid:..., an IRI stays, and any other

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_FORMATS_JSON_MAP_SEQUENCE_H
 #define FC_NODE_FORMATS_JSON_MAP_SEQUENCE_H
 
-#include "node/formats/files/converter.h"
+#include "node/formats/dcat_import/converter.h"
 #include "node/formats/json_map/json_map.h"
 
 struct fc_json_sequence {

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_FORMATS_OGC_RECORDS_RECORD_H
 #define FC_NODE_FORMATS_OGC_RECORDS_RECORD_H
 
-#include "node/formats/files/converter.h"
+#include "node/formats/dcat_import/converter.h"
 #include "node/formats/json_map/json_map.h"
 
 /* Adds a record, unless it was added before, and reports it in the inventory. Its key is its URL

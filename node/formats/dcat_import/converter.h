@@ -1,7 +1,7 @@
 /* Converter interface, one per catalogue format that is not RDF: recognises a file and converts its
  * records to DCAT statements. node/formats/files/converters.c lists them. */
-#ifndef FC_NODE_FORMATS_FILES_CONVERTER_H
-#define FC_NODE_FORMATS_FILES_CONVERTER_H
+#ifndef FC_NODE_FORMATS_DCAT_IMPORT_CONVERTER_H
+#define FC_NODE_FORMATS_DCAT_IMPORT_CONVERTER_H
 
 #include "node/formats/dcat_import/catalogue.h"
 
@@ -24,9 +24,5 @@ struct fc_converter {
     enum fc_err (*convert)(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                            struct fc_rdf_fault *fault);
 };
-
-/* NULL-terminated. A file belongs to the first converter that recognises it; if none does, it is
- * read as RDF. */
-extern const struct fc_converter *const fc_converters[];
 
 #endif
