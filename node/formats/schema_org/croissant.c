@@ -17,7 +17,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     enum { HASH_BYTES = 16 };
     char hex[(2 * HASH_BYTES) + 1], base[80];
     struct fc_hasher hasher;
-    fc_hasher_init(&hasher, "fedcat.croissant.1");
+    fc_hasher_init(&hasher, "fedcat.croissant");
     fc_hasher_add(&hasher, fc_json_skim_member(file->bytes, "url"));
     fc_hasher_add(&hasher, fc_json_skim_member(file->bytes, "name"));
     const struct fc_hash hash = fc_hasher_end(&hasher);

@@ -1,0 +1,46 @@
+#!/usr/bin/env python3
+"""serve_documents.py FOLDER: a static web server with ETags, on a free port of 127.0.0.1.
+
+@HERE@ in a file becomes the server's URL. If NAME.status exists, NAME is answered with that status.
+The port is written to FOLDER/port, and each request to FOLDER/asked as "STATUS PATH".
+"""
+
+import hashlib
+import sys
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from urllib.parse import unquote, urlsplit
+
+FOLDER = Path(sys.argv[1])
+TYPES = {".html": "text/html", ".json": "application/json", ".jsonld": "application/ld+json"}
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_GET(self) -> None:
+        name = unquote(urlsplit(self.path).path).lstrip("/") or "index.html"
+        path, forced = FOLDER / name, FOLDER / f"{name}.status"
+        status, body = 404, b""
+        if forced.is_file():
+            status = int(forced.read_text())
+        elif path.is_file():
+            here = f"http://{self.headers['Host']}".encode()
+            status, body = 200, path.read_bytes().replace(b"@HERE@", here)
+        tag = f'"{hashlib.sha256(body).hexdigest()}"'
+        if status == 200 and self.headers["If-None-Match"] == tag:
+            status, body = 304, b""
+        with (FOLDER / "asked").open("a", encoding="utf-8") as log:
+            log.write(f"{status} {name}\n")
+        self.send_response(status)
+        self.send_header("Content-Type", TYPES.get(path.suffix, "text/turtle"))
+        self.send_header("Content-Length", str(len(body)))
+        self.send_header("ETag", tag)
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, *_: object) -> None:
+        pass
+
+
+server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+(FOLDER / "port").write_text(str(server.server_port))
+server.serve_forever()
