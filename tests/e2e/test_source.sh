@@ -59,7 +59,10 @@ grep -q '^200' "$SCRATCH/stadt/asked" && fail "a page was sent again"
 
 # what changed, came and went
 sed -i 's/^7$/7 neu/; /^12$/d; $a 26' "$SCRATCH/stadt/sets"
-says '1 new, 1 changed, 23 unchanged, 1 deleted' fc solo source run stadt
+says '1 new, 1 changed, 23 unchanged, 0 deleted' fc solo source run stadt
+curl -sf "$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)/sources/stadt" >"$SCRATCH/page"
+grep -q 'stadt.example/set/12' "$SCRATCH/page" || fail "the page does not name the missing entry"
+says '25 unchanged, 1 deleted' fc solo source run stadt # a second harvest confirms the absence
 has 25 || fail "$(entries) entries"
 
 # bad nights delete nothing, and say what was wrong
@@ -81,6 +84,7 @@ has 26 || fail "$(entries) entries after an empty one"
 night stadt ''
 cp "$SCRATCH/sets" "$SCRATCH/stadt/sets"
 fc solo source run stadt >/dev/null 2>&1 || fail "the morning after: $(fc solo source list)"
+says '1 deleted' fc solo source run stadt
 has 25 || fail "$(entries) entries the morning after"
 
 # broken off at the second page: it goes on from there

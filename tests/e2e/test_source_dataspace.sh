@@ -72,6 +72,7 @@ look dsp-source "$(url solo)" "$DATA" "$SCRATCH/offered.json"
 
 # what is gone is deleted; a bad night deletes nothing, and is forgotten the morning after
 sed -i '/^asset-9$/d' "$SCRATCH/edc/assets"
+says '1 entry is missing from the source but kept' fc solo source run edc
 says '55 unchanged, 1 deleted' fc solo source run edc
 before=$(version)
 echo 'departments down' >"$SCRATCH/edc/mode"

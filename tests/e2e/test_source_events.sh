@@ -96,7 +96,8 @@ pages_are kept
 rm "$S/docs/1"
 echo 503 >"$S/docs/2.status"
 jq 'map(select(.id != "e-jwt"))' "$S/events.json" >"$S/events.new" && mv "$S/events.new" "$S/events.json"
-says '29 unchanged, 2 deleted' fc solo source run gx
+says '29 unchanged, 1 deleted' fc solo source run gx
+says '29 unchanged, 1 deleted' fc solo source run gx # the second harvest without the event
 fc solo get "$U/docs/2" >/dev/null || fail "what is away for a moment was deleted"
 for _ in first second; do # also when erasure has removed the stored copy
     fc solo erase >/dev/null
