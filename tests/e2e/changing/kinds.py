@@ -253,7 +253,7 @@ class OgcRecords(Portal):
         """A record."""
         properties = {"type": "dataset", "title": self.title(name), "keywords": ["table"]}
         properties["updated"] = stamp(self.live[name])
-        return {"id": name, "type": "Feature", "time": None, "properties": properties}
+        return {"id": name, "type": "Feature", "links": [], "properties": properties}
 
     def answer(self, request):
         if request.path != self.path:
@@ -274,6 +274,83 @@ class OgcRecords(Portal):
         )
 
 
+class Csw(Portal):
+    """CSW 2.0.2 with Dublin Core, from a server that ignores the requested order."""
+
+    path = "/csw"
+
+    def record(self, name):
+        """A record."""
+        return (
+            f"<Record><dc:identifier>{name}</dc:identifier><dc:type>dataset</dc:type>"
+            f"<dc:title>{self.title(name)}</dc:title></Record>"
+        )
+
+    def records(self, query):
+        """GetRecords."""
+        since = re.search("<Literal>(.*)</Literal>|$", query.get("constraint", ""))[1] or ""
+        matches = [name for name in self.newest_first() if stamp(self.live[name]) >= since]
+        names, more = self.page(matches, int(query.get("startPosition", 1)) - 1)
+        names = names[: int(query.get("maxRecords", 0))]
+        return (
+            f'<SearchStatus timestamp="{stamp(self.clock)}"/><SearchResults'
+            f' numberOfRecordsMatched="{len(matches)}" numberOfRecordsReturned="{len(names)}"'
+            f' nextRecord="{more + 1 if more else 0}">{"".join(map(self.record, names))}'
+            "</SearchResults>"
+        )
+
+    def answer(self, request):
+        if request.path != self.path:
+            return NOT_FOUND
+        space, operation = "http://www.opengis.net/cat/csw/2.0.2", request.query.get("request")
+        root = f"{operation}Response"
+        if operation == "GetRecords":
+            content = self.records(request.query)
+        elif operation == "GetRecordById":
+            content = self.record(request.query["id"]) if request.query["id"] in self.live else ""
+        else:
+            root = "Capabilities"
+            content = (
+                '<OperationsMetadata><Operation name="GetRecords"><Parameter name="outputSchema">'
+                f"<Value>{space}</Value></Parameter></Operation></OperationsMetadata>"
+            )
+        spaces = f'xmlns="{space}" xmlns:dc="http://purl.org/dc/elements/1.1/"'
+        return Answer(200, "application/xml", f"<{root} {spaces}>{content}</{root}>")
+
+
+class DataJson(Portal):
+    """One file of DCAT-US."""
+
+    path = "/data.json"
+
+    def answer(self, request):
+        if request.path != self.path:
+            return NOT_FOUND
+        datasets = [
+            {"identifier": f"https://data.example/{name}", "title": self.title(name)}
+            for name in self.live
+        ]
+        schema = "https://project-open-data.cio.gov/v1.1/schema"
+        return as_json({"conformsTo": schema, "dataset": datasets})
+
+
+class ListedDocuments(Portal):
+    """A catalogue that only lists its datasets, each of which is a document."""
+
+    path = "/catalog.ttl"
+
+    def answer(self, request):
+        name = request.path.rsplit("/", 1)[-1]
+        if request.path == self.path:
+            listed = ", ".join(f"<{self.url}/dataset/{name}>" for name in self.live)
+            text = f"<{self.url}{self.path}> a dcat:Catalog; dcat:dataset {listed} .\n"
+        elif name in self.live:
+            text = f'<{self.url}{request.path}> a dcat:Dataset; dct:title "{self.title(name)}" .\n'
+        else:
+            return NOT_FOUND
+        return Answer(200, "text/turtle", PREFIXES + text)
+
+
 KINDS = [
     Hydra,
     HydraWithoutPages,
@@ -286,4 +363,7 @@ KINDS = [
     Ckan,
     CkanByOffset,
     OgcRecords,
+    Csw,
+    DataJson,
+    ListedDocuments,
 ]
