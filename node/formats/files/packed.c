@@ -94,7 +94,8 @@ static enum fc_err read_gzip(struct unpacking *unpacking, const struct fc_unpack
 static enum fc_err fail(struct unpacking *unpacking, struct archive *archive)
 {
     const char *reason = archive_error_string(archive);
-    if (archive_read_has_encrypted_entries(archive) > 0)
+    /* The second call crashes if no format was recognised. */
+    if (archive_format(archive) != 0 && archive_read_has_encrypted_entries(archive) > 0)
         fc_rdf_say(unpacking->fault, 0, 0,
                    "the archive is encrypted: unpack it with its password and import the result");
     else
