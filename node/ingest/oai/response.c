@@ -26,6 +26,7 @@ struct reading {
     /* The current record. */
     char malformed[FC_OAI_TEXT_BYTES];
     bool header, metadata, deleted;
+    bool naming; /* in the element that stands in for a missing identifier */
     char id[FC_OAI_TOKEN_BYTES];
     struct fc_buf document;
     unsigned roots;               /* elements in its metadata */
@@ -127,6 +128,11 @@ static enum fc_err start(void *ctx, const char *name, const char **attributes, s
     struct reading *r = ctx;
     const char *word = local(name);
     r->depth++;
+    /* pycsw leaves the headers of ISO records empty. */
+    if (r->document_depth > 0 && r->depth == r->document_depth + 1 && !r->id[0]) {
+        r->naming = strcmp(word, "fileIdentifier") == 0;
+        r->text.len = 0;
+    }
     if (r->document_depth > 0)
         return FC_OK;
     if (r->metadata)
@@ -260,6 +266,10 @@ static enum fc_err end(void *ctx, const char *name, struct fc_span tag)
     const char *word = local(name);
     enum fc_err err = FC_OK;
     if (r->document_depth > 0) {
+        if (r->naming && r->depth == r->document_depth + 1) {
+            copy(r->id, sizeof r->id, fc_buf_span(&r->text));
+            r->naming = false;
+        }
         err = r->depth == r->document_depth ? end_document(r, tag) : FC_OK;
     } else {
         take_text(r, word);
@@ -276,7 +286,7 @@ static enum fc_err end(void *ctx, const char *name, struct fc_span tag)
 static enum fc_err text(void *ctx, struct fc_span piece)
 {
     struct reading *r = ctx;
-    if (r->document_depth > 0 || r->text.len >= FC_OAI_TOKEN_BYTES)
+    if ((r->document_depth > 0 && !r->naming) || r->text.len >= FC_OAI_TOKEN_BYTES)
         return FC_OK;
     fc_buf_append(&r->text, piece.data, piece.len);
     return fc_buf_check(&r->text);

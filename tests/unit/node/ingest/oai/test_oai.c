@@ -87,6 +87,21 @@ static void a_bad_record_costs_only_itself(void **state)
     }
 }
 
+static void an_iso_record_names_itself(void **state)
+{
+#define ISO "<m><fileIdentifier> <s>f</s> </fileIdentifier><x>y</x></m>"
+    static const char text[] =
+        "<OAI-PMH><ListRecords>" RECORD("", ISO) RECORD("h", ISO) "</ListRecords></OAI-PMH>";
+    char all[2000] = "";
+    struct fc_oai_response answer = {.ctx = all, .record = append};
+    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_fault fault = {0};
+    (void)state;
+    assert_int_equal(fc_oai_response_read(fc_span_str(text), &answer, &odds, &fault), FC_OK);
+    assert_string_equal(all, "f|" ISO "\nh|" ISO "\n");
+    fc_rdf_diagnostics_finish(&odds);
+}
+
 static void add(void *ctx, const char *address)
 {
     strcat(ctx, address);
@@ -309,6 +324,7 @@ int main(void)
         cmocka_unit_test(records_stand_alone),
         cmocka_unit_test(a_bad_record_costs_only_itself),
         cmocka_unit_test(datacite_values_get_their_properties),
+        cmocka_unit_test(an_iso_record_names_itself),
         cmocka_unit_test(lists_go_on),
         cmocka_unit_test(a_record_is_read_by_its_form),
         cmocka_unit_test(dublin_core_values_get_their_properties),
