@@ -7,6 +7,7 @@ The port is written to FOLDER/port, and each request to FOLDER/asked as "STATUS 
 
 import hashlib
 import sys
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
@@ -35,7 +36,8 @@ class Handler(BaseHTTPRequestHandler):
         self.send_header("Content-Length", str(len(body)))
         self.send_header("ETag", tag)
         self.end_headers()
-        self.wfile.write(body)
+        with suppress(ConnectionError):  # discovery reads only the start
+            self.wfile.write(body)
 
     def log_message(self, *_: object) -> None:
         pass

@@ -6,6 +6,7 @@
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/files/catalogue_file.h"
 #include "node/formats/files/cause.h"
+#include "node/formats/schema_org/to_dcat.h"
 #include "node/ingest/import/import_report.h"
 #include "node/ingest/import/unnamed_keys.h"
 #include "node/ingest/publish/context_folder.h"
@@ -119,7 +120,9 @@ static enum fc_exit read_catalogue(struct work *work, const struct input *input)
     }
     if (status != FC_EXIT_OK)
         return status;
-    enum fc_err err = fc_catalogue_close(&work->catalogue);
+    enum fc_err err = fc_schema_org_to_dcat(&work->catalogue);
+    if (err == FC_OK)
+        err = fc_catalogue_close(&work->catalogue);
     if (err == FC_OK && fc_catalogue_lacks_context(&work->catalogue) &&
         fc_dcat_count(work->catalogue.rdf) == 0) {
         fc_rdf_diagnostics_print(&work->catalogue.odds, false);

@@ -3,6 +3,7 @@
 #include "node/formats/data_json/dataset.h"
 #include "node/formats/json_map/skim.h"
 #include "store/base/ascii.h"
+#include "store/os/page_out.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 
@@ -198,15 +199,18 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
         fc_rdf_say(fault, 0, 0, "not a data.json catalogue: it has no list named \"dataset\"");
         return FC_E_FORMAT;
     }
+    const bool whole = fc_json_skim_is_whole(file->bytes);
+    const uint8_t *resident = file->bytes.data;
     find_url(&all, file);
     all.catalogue = fc_json_map_node(&all.map, NULL);
     for (size_t number = 1; all.map.err == FC_OK && fc_json_skim_next(&skim, NULL, &record);
          number++) {
         add_record(&all, record, number);
+        fc_page_out(&resident, record.data);
     }
     fc_buf_finish(&all.described);
     enum fc_err err = fc_json_map_finish(&all.map);
-    if (err == FC_OK && (skim.broken || !fc_json_skim_is_whole(file->bytes))) {
+    if (err == FC_OK && (skim.broken || !whole)) {
         unsigned line, column;
         fc_json_view_place(file->bytes, skim.at, &line, &column);
         fc_rdf_say(fault, line, column, "the JSON is cut off or malformed: download it again");

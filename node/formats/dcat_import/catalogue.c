@@ -3,7 +3,6 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/subcatalogues.h"
 #include "node/formats/dcat_import/unnamed.h"
-#include "node/formats/schema_org/to_dcat.h"
 
 enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                              enum fc_rdf_syntax syntax, struct fc_span bytes, const char *base,
@@ -31,9 +30,7 @@ enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
     if (err != FC_OK)
         return err;
     fc_rdf_sort(catalogue->rdf);
-    err = fc_schema_org_to_dcat(catalogue);
-    if (err == FC_OK)
-        err = fc_dcat_listed_classes(catalogue->rdf);
+    err = fc_dcat_listed_classes(catalogue->rdf);
     if (err == FC_OK)
         err = fc_dcat_listed_names(catalogue->rdf);
     if (err == FC_OK)

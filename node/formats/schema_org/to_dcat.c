@@ -379,9 +379,14 @@ static bool has_any(const struct fc_rdf *rdf)
 enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue)
 {
     struct converting c = {.map = {.catalogue = catalogue}, .rdf = catalogue->rdf};
-    if (!has_any(c.rdf)) {
+    if (!c.rdf || !has_any(c.rdf)) {
         return FC_OK;
     }
+    enum fc_err err = fc_rdf_join_graphs(c.rdf);
+    if (err != FC_OK) {
+        return err;
+    }
+    fc_rdf_sort(c.rdf);
     (void)fc_rdf_all(c.rdf, &c.count);
     size_t all_bytes = (c.count + 1) * sizeof *c.all, terms = fc_rdf_term_count(c.rdf);
     c.all = fc_spill_alloc(all_bytes);

@@ -6,7 +6,7 @@
 
 #include "node/formats/dcat_import/catalogue.h"
 
-/* The graph is sorted before and after. FC_E_BOUND, FC_E_NOMEM. */
+/* Call after the last page, before fc_catalogue_close. FC_E_BOUND, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue);
 /* The local name of a term in any spelling of schema.org's namespace; else NULL. */
 const char *fc_schema_org_name(const struct fc_rdf *rdf, fc_rdf_id id);

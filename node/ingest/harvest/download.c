@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "node/control/cli/cli.h"
+#include "node/formats/schema_org/to_dcat.h"
 #include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvest/novelty.h"
@@ -114,6 +115,8 @@ static enum fc_err put_together(struct fc_download *gather, char *fault, size_t 
         err = gather->kind->settle(&gather->catalogue);
     if (err == FC_OK && gather->kind->recall)
         err = gather->kind->recall(&gather->catalogue, gather->folder);
+    if (err == FC_OK)
+        err = fc_schema_org_to_dcat(&gather->catalogue);
     return err == FC_OK ? fc_catalogue_close(&gather->catalogue) : err;
 }
 

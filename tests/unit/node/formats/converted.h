@@ -6,6 +6,7 @@
 
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/files/catalogue_file.h"
+#include "node/formats/schema_org/to_dcat.h"
 
 struct converted {
     enum fc_err err;
@@ -30,6 +31,7 @@ static inline const struct converted *converted(const char *text)
         .err = fc_catalogue_file_add(&catalogue, &file, &(struct fc_file_format){0}, &fault)};
     if (result.err == FC_OK) {
         size_t count;
+        assert_int_equal(fc_schema_org_to_dcat(&catalogue), FC_OK);
         assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
         result.entries = fc_dcat_count(catalogue.rdf);
         result.reports = fc_rdf_diagnostics_values(&catalogue.odds);
