@@ -1,7 +1,7 @@
-/* Harvester for OGC Catalogue Services for the Web (CSW) 2.0.2, such as GeoNetwork and pycsw. */
+#include "node/ingest/csw/csw.h"
+
 #include "node/formats/iso/record.h"
 #include "node/ingest/csw/paging.h"
-#include "node/ingest/protocols/harvesters.h"
 #include "store/base/ascii.h"
 #include "store/base/percent.h"
 

@@ -1,0 +1,1 @@
+<ExceptionReport><Exception exceptionCode="NoApplicableCode"><ExceptionText>no</ExceptionText></Exception></ExceptionReport>

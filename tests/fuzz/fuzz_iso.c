@@ -1,0 +1,26 @@
+#include <stdlib.h>
+
+#include "node/formats/iso/record.h"
+#include "node/ingest/csw/response.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+/* Reads any bytes as a file of ISO records and as a CSW response. */
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    const struct fc_catalogue_file file = {"fuzz", "https://geo.example/", fc_span(data, size)};
+    struct fc_catalogue catalogue = {0};
+    struct fc_csw_response response = {0};
+    struct fc_rdf_fault fault = {0};
+    if (fc_rdf_create(&catalogue.rdf) != FC_OK) {
+        abort();
+    }
+    (void)fc_iso_converter.is(file.bytes);
+    enum fc_err err = fc_iso_converter.convert(&catalogue, &file, &fault);
+    if (err == FC_E_FORMAT && !fault.text[0]) {
+        abort();
+    }
+    (void)!fc_csw_response_read(file.bytes, &response, NULL);
+    fc_catalogue_finish(&catalogue);
+    return 0;
+}
