@@ -139,6 +139,11 @@ void fc_iso_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
         if (fc_xml_is_url(concept)) {
             fc_xml_add_iri(map, subject, property_of(concept), concept);
         }
+        const char *in_gemet = strstr(concept, "/inspire-theme/");
+        if (in_gemet && strlen(in_gemet) == strlen("/inspire-theme/xx")) {
+            fc_xml_add_iri(map, subject, FC_DCAT "theme",
+                           fc_xml_format(map, FC_ISO_INSPIRE "theme%s", strrchr(concept, '/')));
+        }
         const struct fc_xml_node *const *name = fc_xml_select(map, *at, "*,*/textGroup/*");
         for (; inspire && *name && !strstr(concept, "inspire.ec.europa.eu/"); name++) {
             const char *theme = theme_named((*name)->text);

@@ -40,14 +40,9 @@ static const char *class_of(const struct fc_iso_record *record, bool dublin_core
     return FC_DCAT "Dataset";
 }
 
-/* Describes the original record. It is no dcat:CatalogRecord, which would not stay with the entry.
- */
+/* Links to the original record, or else says how to find it. */
 static void add_original(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *id)
 {
-    static const struct fc_xml_rule rules[] = {
-        FC_XML_RULE("dateStamp/*,dateInfo/*[./dateType/*/@codeListValue=revision]/date/*",
-                    FC_DCT "modified", FC_XML_DATE, .once = true),
-        FC_XML_END};
     const struct fc_iso_record *record = map->ctx;
     const struct fc_iso_origin *origin = record->origin;
     const char *url = fc_iso_value_at(record->root, "metadataLinkage/*/linkage");
@@ -58,13 +53,13 @@ static void add_original(struct fc_xml_map *map, struct fc_xml_subject *subject,
                             origin->service, fc_xml_escape(map, origin->schema, true),
                             fc_xml_escape(map, id, true));
     }
-    struct fc_xml_subject original = {.iri = fc_xml_is_url(url) ? fc_xml_escape(map, url, false)
-                                                                : NULL,
-                                      .parent = subject,
-                                      .property = FC_FOAF "isPrimaryTopicOf"};
+    if (fc_xml_is_url(url)) {
+        fc_xml_add_iri(map, subject, FC_FOAF "isPrimaryTopicOf", url);
+        return;
+    }
+    struct fc_xml_subject original = {.parent = subject, .property = FC_FOAF "isPrimaryTopicOf"};
     fc_xml_add_text(map, &original, FC_DCT "identifier", id, NULL);
     fc_xml_add_iri(map, &original, FC_DCT "source", origin->file);
-    fc_xml_map(map, &original, record->root, rules);
 }
 
 /* Marks a key as described, with a blank node that no statement uses. */

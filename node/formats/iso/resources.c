@@ -1,5 +1,6 @@
 /* Online resources of ISO records: distributions, web pages, service endpoints and formats. */
 #include "node/formats/iso/internal.h"
+#include "store/document/text.h"
 
 /* Service protocols, by a part of their name or IRI, and their formats. */
 static const char *const protocols[][2] = {{"wmts", "WMTS_SRVC"},
@@ -99,6 +100,14 @@ static bool is_word_of(const char *words, const char *word)
     return at && at > words && at[-1] == ' ' && at[len] == ' ';
 }
 
+/* Any scheme but "file", whose paths mean nothing elsewhere. */
+static bool is_link(const char *url)
+{
+    size_t len = strspn(url, "abcdefghijklmnopqrstuvwxyz0123456789");
+    return fc_xml_is_url(url) || (len > 1 && strncmp(url + len, "://", 3) == 0 &&
+                                  strncmp(url, "file:", 5) != 0 && fc_iri_ok(url));
+}
+
 void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_iso_link *link)
 {
@@ -107,7 +116,7 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     if (strncasecmp(url, "www.", 4) == 0) {
         url = fc_xml_format(map, "http://%s", url);
     }
-    if (!fc_xml_is_url(url)) {
+    if (!is_link(url)) {
         if (url[0]) {
             (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(url),
                                          fc_span_str("is not a URL: the link is skipped"));

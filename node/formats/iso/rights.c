@@ -40,6 +40,8 @@ static const char *find_license(struct fc_xml_map *map, const struct fc_xml_node
     }
     at = fc_xml_select(
         map, resource,
+        "resourceConstraints/*[./useConstraints][!./accessConstraints]/otherConstraints/Anchor/"
+        "@href,"
         "resourceConstraints/*[./useConstraints]/otherConstraints|useLimitation/Anchor/@href,"
         "resourceConstraints/*/reference/*/onlineResource/*/linkage/*");
     for (; *at; at++) {

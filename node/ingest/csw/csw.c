@@ -56,7 +56,7 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
     fc_rdf_format(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
     response->record = listed && schema != FC_CSW_DCAT ? add_record : NULL;
     response->ctx = &reading;
-    catalogue->odds.file = NULL; /* the URLs are long, and diagnostics name the record */
+    catalogue->odds.file = "GetRecords"; /* the URLs are long, and diagnostics name the record */
     enum fc_err err = fc_csw_response_read(page->body, response, listed ? &catalogue->odds : NULL);
     response->ctx = NULL;
     return err;

@@ -69,7 +69,9 @@ static void strip_start_page(char *folder)
 {
     for (;;) {
         const char *last = last_segment(folder);
-        if (!last[0] || (!is_language(last) && !is_among(start_pages, last, strcspn(last, "./"))))
+        bool geonetwork = strcmp(last, "catalog.search/") == 0;
+        if (!last[0] || (!geonetwork && !is_language(last) &&
+                         !is_among(start_pages, last, strcspn(last, "./"))))
             return;
         folder[last - folder] = 0;
     }

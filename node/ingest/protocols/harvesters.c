@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "node/ingest/csw/csw.h"
 #include "node/ingest/portals/portals.h"
 #include "node/ingest/protocols/ldes_source.h"
 

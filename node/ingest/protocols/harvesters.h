@@ -13,7 +13,6 @@ const struct fc_harvester *fc_harvester(const char *name);
 /* The harvester for a response; NULL if it is not a catalogue. */
 const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page);
 
-extern const struct fc_harvester fc_csw_harvester;       /* node/ingest/csw/csw.c */
 extern const struct fc_harvester fc_dcat_harvester;      /* node/ingest/protocols/dcat.c */
 extern const struct fc_harvester fc_dataspace_harvester; /* node/ingest/protocols/dataspace.c */
 extern const struct fc_harvester fc_events_harvester;    /* node/ingest/protocols/events.c */
