@@ -70,7 +70,8 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
     }
     if (fc_json_skim_count(fc_json_skim_member(fc_json_skim_member(value, "result"), "count"),
                            &count)) {
-        fc_json_sequence_total(map, count);
+        size_t left_out = map->catalogue->inventory.deleted.count;
+        fc_json_sequence_total(map, count > left_out ? count - left_out : 0);
     }
 }
 

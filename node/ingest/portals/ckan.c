@@ -143,6 +143,7 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const char *url,
     struct fc_json_sequence sequence = {catalogue->inventory.records.count};
     struct fc_json_skim skim;
     struct fc_span text;
+    catalogue->odds.file = "package"; /* a page's URL would not help to find it */
     (void)fc_json_skim_open(&skim, packages);
     while (map.err == FC_OK && fc_json_skim_next(&skim, NULL, &text)) {
         const struct fc_json_view *package = fc_json_sequence_load(&sequence, &map, text);

@@ -130,6 +130,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         (void)snprintf(fault, fault_bytes, "it is not a complete response of OGC API - Records");
         return FC_E_FORMAT;
     }
+    catalogue->odds.file = "record"; /* a page's URL would not help to find it */
     if (items) {
         read_totals(&catalogue->inventory, page);
     }
