@@ -9,7 +9,7 @@
 
 #include "store/base/arena.h"
 
-enum { FC_SPILL_BYTES = 32 * 1024 * 1024 };
+enum { FC_SPILL_BYTES = 16 * 1024 * 1024 };
 
 /* Zero-filled. NULL: out of memory. */
 void *fc_spill_alloc(size_t bytes);

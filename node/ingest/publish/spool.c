@@ -8,7 +8,7 @@
 #include "store/os/spill.h"
 
 /* The first blocks are small and in memory; later ones may be file-backed (store/os/spill.h). */
-enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 8, BLOCK_BYTES_LARGE = 2 * FC_SPILL_BYTES };
+enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 3, BLOCK_BYTES_LARGE = 2 * FC_SPILL_BYTES };
 
 /* Locates a document: a `struct head`, its three strings, then its bytes. */
 struct row {
@@ -171,6 +171,7 @@ void fc_spool_clear(struct fc_spool *spool)
 {
     for (size_t i = 0; i < spool->block_count; i++) {
         spool->blocks[i].len = 0;
+        fc_spill_rest(spool->blocks[i].bytes, spool->blocks[i].cap);
     }
     spool->filling = spool->bytes = 0;
     spool->count = spool->next = 0;
