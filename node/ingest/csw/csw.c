@@ -17,6 +17,9 @@ static bool is(const struct fc_source_page *page)
     bool asked = fc_csw_parameter(page->url, "request", request, sizeof request);
     bool lists = strcasecmp(request, "GetRecords") == 0;
     enum fc_csw_response_kind kind = fc_csw_response_kind(page->body);
+    if (kind == FC_CSW_IS_RECORDS_BY_ID) { /* as a source, it stands for that record alone */
+        return strstr(page->url, FC_CSW_RECORD_MARK) != NULL;
+    }
     if (kind == FC_CSW_IS_EXCEPTION) {
         return lists || (!asked && strcasestr(page->url, "csw"));
     }

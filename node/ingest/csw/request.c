@@ -201,5 +201,6 @@ bool fc_csw_record_url(const char *url, const char *ids, char out[FC_FETCH_URL_B
     struct fc_buf text = {0};
     begin(&text, url, "GetRecordById&elementSetName=brief&id=", true);
     append(&text, ids);
+    append(&text, FC_CSW_RECORD_MARK);
     return copy_out(&text, out, FC_FETCH_URL_BYTES);
 }

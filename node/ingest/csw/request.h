@@ -27,6 +27,8 @@ enum fc_csw_step {
 };
 enum { FC_CSW_PAGE_RECORDS = 50, FC_CSW_UNSORTED = 2 };
 
+#define FC_CSW_RECORD_MARK "#csw-record" /* ends the URLs from fc_csw_record_url */
+
 struct fc_csw_request {
     unsigned step, schema;
     unsigned sort;        /* names for the identifier are tried in turn, up to FC_CSW_UNSORTED */
