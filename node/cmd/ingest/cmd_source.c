@@ -419,10 +419,13 @@ const struct fc_command fc_command_source = {
     .summary = "Harvest external catalogues into a feed on a schedule",
     .help =
         "A source is the URL of a DCAT catalogue, the front page of a portal that has one (CKAN, "
-        "udata, ArcGIS Hub), a Dataspace Protocol connector, an event stream (LDES), a Credentials "
+        "udata, ArcGIS Hub), a data.json file, CKAN's API, a geodata catalogue (CSW, OGC API - "
+        "Records), a Dataspace Protocol connector, an event stream (LDES), a Credentials "
         "Events Service (Gaia-X) or a repository (OAI-PMH). A running node harvests it "
-        "periodically: it signs new and changed entries, deletes those that have disappeared, and "
-        "leaves entries from other sources or commands alone. Nothing is deleted if the catalogue "
+        "periodically: it signs new and changed entries, and leaves entries from other sources or "
+        "commands alone. "
+        "An entry is deleted once the source reports it as gone, or two complete harvests lack it. "
+        "Nothing is deleted if the catalogue "
         "is unreachable, empty or incomplete. Entries are public, so for a source with a token or "
         "password, only what is also visible without it is published, unless you use --public. "
         "`add SOURCE` with --public, --no-public or a --token option changes an existing source. "
