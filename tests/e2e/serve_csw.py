@@ -79,7 +79,8 @@ def get_records(query, mode, records):
         raise Refused("Invalid outputSchema parameter value")
     records = select(query, mode, records)
     start, asked = int(query.get("startposition", 1)), int(query.get("maxrecords", 10))
-    page = records[start - 1 :][: min(asked, CAP)] if query.get("resulttype") == "results" else []
+    first, last = start - 1, start - 1 + min(asked, CAP)
+    page = records[first:last] if query.get("resulttype") == "results" else []
     written = [text for text in (write(record, schema) for record in page) if text]
     after = start + (asked if "next-asked" in mode else len(page))
     after = 0 if after > len(records) or "next-zero" in mode else after
