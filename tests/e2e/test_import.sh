@@ -169,7 +169,7 @@ grep -q '"@type":\["dct:Odd","dcat:Dataset"\]' export.jsonld
 printf '<a> <b> <c> .\n' >relative.ttl
 expect 2 fc solo import --keep relative.ttl >/dev/null 2>err
 grep -q '^relative.ttl:1: <a> is relative: use --base' err
-fc solo import --base https://x.example/ relative.ttl --keep >/dev/null 2>&1
+refused 2 'nothing in it has a class' fc solo import --base https://x.example/ relative.ttl --keep
 printf '<https://a.example/> a <https://b.example/> ;\n  oops:x "1" .\n' >prefix.ttl
 expect 2 fc solo import --keep prefix.ttl >/dev/null 2>err
 grep -q '^prefix.ttl:2: the prefix "oops:" is not declared' err
@@ -188,7 +188,7 @@ grep -q ' 1 new, .* 0 deleted' out || fail "$(cat out)"
 printf '{"@graph":[\n{"@id":}]}' >broken.jsonld
 refused 2 "broken.jsonld:2:" fc solo import broken.jsonld
 printf 'hello' >unknown
-refused 2 "specify --format" fc solo import unknown
+refused 2 'it is plain text ("hello")' fc solo import unknown
 printf '<https://a.example/> <https://b.example/> "\xff" .\n' >latin.ttl
 refused 2 "latin.ttl:1: not UTF-8" fc solo import latin.ttl
 printf '<https://a.example/> <https://b.example/> "\0" .\n' >zero.ttl

@@ -35,7 +35,9 @@ struct work {
 
 static const struct fc_option options[] = {
     {"format", 'f', "turtle|ntriples|rdfxml|jsonld|nquads|trig",
-     "Input format (default: detected from the file's name or content)", FC_TEXT(format)},
+     "Input format, also iso19139, datacite, ogc-records, ckan, datajson, croissant or html "
+     "(default: detected from the file's name or content)",
+     FC_TEXT(format)},
     {"base", 0, "IRI", "Base for relative IRIs in the input", FC_TEXT(base)},
     {"prefix", 0, "IRI",
      "Only keys with this prefix belong to this catalogue; use it to import several into one feed",
@@ -238,7 +240,9 @@ const struct fc_command fc_command_import = {
     .args = "FILE|-...",
     .summary = "Import a DCAT catalogue into a feed, signing only the changes",
     .help = "Reads Turtle, TriG, N-Triples, N-Quads, RDF/XML and JSON-LD, as written by CKAN and "
-            "piveau. Each dataset, data service, series or other resource in the catalogue becomes "
+            "piveau, and converts ISO 19139, data.json and other catalogue formats; also from "
+            "gzip, zip and tar files. Each dataset, data service, series or other resource in the "
+            "catalogue becomes "
             "one entry, with its distributions and everything else that describes it; its IRI is "
             "the key. Importing the same catalogue again changes nothing. Previously imported "
             "entries that are no longer in the catalogue are deleted; entries published in other "
