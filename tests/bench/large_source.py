@@ -77,7 +77,8 @@ def dcat(base: str, query: dict[str, str], total: int) -> str:
     """A page of Hydra's PagedCollection."""
     page = int(query.get("page", 1))
     following = f'; hydra:nextPage "{base}?page={page + 1}"' if page * PAGE < total else ""
-    return f"""@prefix dcat: <http://www.w3.org/ns/dcat#> . @prefix dct: <http://purl.org/dc/terms/> .
+    return f"""@prefix dcat: <http://www.w3.org/ns/dcat#> .
+@prefix dct: <http://purl.org/dc/terms/> .
 @prefix foaf: <http://xmlns.com/foaf/0.1/> . @prefix vcard: <http://www.w3.org/2006/vcard/ns#> .
 @prefix xsd: <http://www.w3.org/2001/XMLSchema#> .
 @prefix hydra: <http://www.w3.org/ns/hydra/core#> .
@@ -116,8 +117,9 @@ def datajson(_: str, __: dict[str, str], total: int) -> str:
             "description": one.text, "keyword": one.keywords, "modified": one.date,
             "publisher": {"name": f"Office {one.office}"}, "accessLevel": "public",
             "contactPoint": {"fn": "Desk", "hasEmail": f"mailto:{one.office}@portal.example"},
-            "license": LICENCE, "distribution": [{"downloadURL": url, "title": title, "format": form}
-                                                 for url, title, form in one.files]})
+            "license": LICENCE,
+            "distribution": [{"downloadURL": url, "title": title, "format": form}
+                             for url, title, form in one.files]})
 
     return ('{"conformsTo": "https://project-open-data.cio.gov/v1.1/schema", "dataset": ['
             + ",".join(dataset(record(i)) for i in range(total)) + "]}")

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Catalogue files as people have them: compressed, with datasets that lack an IRI, with publishers
 # that list their datasets, and files that are no catalogue at all.
+# shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 prefixes='@prefix dcat: <http://www.w3.org/ns/dcat#> . @prefix dct: <http://purl.org/dc/terms/> .
 @prefix foaf: <http://xmlns.com/foaf/0.1/> .'
@@ -19,7 +20,7 @@ clear_feed() { fc solo import --max-delete 100% --quiet nothing.ttl >/dev/null; 
 
 found solo
 mkdir "$SCRATCH/files"
-cd "$SCRATCH/files"
+cd "$SCRATCH/files" || exit
 turtle >nothing.ttl
 
 # compressed files
@@ -133,7 +134,8 @@ cat >firm.json <<'END'
 END
 fc solo publish firm.json >/dev/null 2>&1
 counts 1 0 0 0 import --keep <(turtle '<urn:beds> a dcat:Dataset ; dct:title "Beds" ; dct:publisher <https://firm.example/firm> .')
-url=http://$(sed -n "s/^  listen: '\(127.*\)'/\1/p" "$SCRATCH/solo/fedcat.yaml")/dcat/catalog.ttl?limit=1
+address=$(sed -n "s/^  listen: '\(127.*\)'/\1/p" "$SCRATCH/solo/fedcat.yaml")
+url="http://$address/dcat/catalog.ttl?limit=1"
 until curl -fsS -D head -o page "$url" && grep -q '"Beds"' page; do
     url=$(sed -n 's/^link: <\(.*\)>; rel="next".*/\1/Ip' head)
     [ -n "$url" ] || fail "no page has the dataset"

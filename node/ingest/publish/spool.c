@@ -7,8 +7,8 @@
 #include "store/base/list.h"
 #include "store/os/spill.h"
 
-/* The first blocks are small and in memory; later ones may be file-backed (store/os/spill.h). */
-enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 3, BLOCK_BYTES_LARGE = 2 * FC_SPILL_BYTES };
+/* The first block is small and in memory; later ones are file-backed (store/os/spill.h). */
+enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 1, BLOCK_BYTES_LARGE = 2 * FC_SPILL_BYTES };
 
 /* Locates a document: a `struct head`, its three strings, then its bytes. */
 struct row {
