@@ -1,7 +1,6 @@
 #!/bin/bash
 # Catalogue files as people have them: compressed, with datasets that lack an IRI, with publishers
 # that list their datasets, and files that are no catalogue at all.
-# shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 prefixes='@prefix dcat: <http://www.w3.org/ns/dcat#> . @prefix dct: <http://purl.org/dc/terms/> .
 @prefix foaf: <http://xmlns.com/foaf/0.1/> .'
@@ -115,7 +114,8 @@ done
 # a source takes the same files, and keeps keys in the same way
 port=$(new_port)
 python3 -m http.server --bind 127.0.0.1 "$port" >/dev/null 2>&1 &
-PID[files]=$!
+# shellcheck disable=SC2034 # lib.sh ends it
+PID["files"]=$!
 zip_up source.zip 2.ttl all/trees.ttl
 touch -d '1 hour ago' source.zip
 eventually 60 curl -fsS "http://127.0.0.1:$port/source.zip"
