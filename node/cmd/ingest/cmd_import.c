@@ -240,9 +240,10 @@ const struct fc_command fc_command_import = {
     .args = "FILE|-...",
     .summary = "Import a DCAT catalogue into a feed, signing only the changes",
     .help = "Reads Turtle, TriG, N-Triples, N-Quads, RDF/XML and JSON-LD, as written by CKAN and "
-            "piveau, and converts ISO 19139, data.json and other catalogue formats; also from "
-            "gzip, zip and tar files. Each dataset, data service, series or other resource in the "
-            "catalogue becomes "
+            "piveau. Converts ISO 19139 and 19115-3 (also in saved CSW responses), OGC API - "
+            "Records, CKAN's JSON, data.json, DataCite, and schema.org datasets (also Croissant "
+            "and in web pages) to DCAT. Files may be in gzip, zip or tar archives. Each dataset, "
+            "data service, series or other resource in the catalogue becomes "
             "one entry, with its distributions and everything else that describes it; its IRI is "
             "the key. Importing the same catalogue again changes nothing. Previously imported "
             "entries that are no longer in the catalogue are deleted; entries published in other "

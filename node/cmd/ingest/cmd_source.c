@@ -418,10 +418,12 @@ const struct fc_command fc_command_source = {
             "SOURCE | remove SOURCE",
     .summary = "Harvest external catalogues into a feed on a schedule",
     .help =
-        "A source is the URL of a DCAT catalogue, the front page of a portal that has one (CKAN, "
-        "udata, ArcGIS Hub), a data.json file, CKAN's API, a geodata catalogue (CSW, OGC API - "
-        "Records), a Dataspace Protocol connector, an event stream (LDES), a Credentials "
-        "Events Service (Gaia-X) or a repository (OAI-PMH). A running node harvests it "
+        "A source is the URL of a DCAT catalogue, of a portal's front page (CKAN, udata, piveau, "
+        "ArcGIS Hub), of CKAN's API, of a geodata catalogue (CSW with ISO 19139 or 19115-3, OGC "
+        "API - Records), of a repository (OAI-PMH with Dublin Core or DataCite), of a Dataspace "
+        "Protocol connector, of an event stream (LDES), of a Credentials Events Service (Gaia-X), "
+        "or of any file that import reads, such as data.json, a page with schema.org datasets or "
+        "an archive (gzip, zip, tar). A running node harvests it "
         "periodically: it signs new and changed entries, and leaves entries from other sources or "
         "commands alone. "
         "An entry is deleted once the source reports it as gone, or two complete harvests lack it. "
