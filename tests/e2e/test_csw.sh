@@ -60,3 +60,15 @@ says 'DC no-iso' fc solo get "urn:uuid:$(uuid 1)"
 says 'ISO Map 10' fc solo get "urn:uuid:$(uuid 10)"
 says 'DC dc-only' fc solo get "urn:uuid:$(uuid 20)"
 says 'ISO Map 21' fc solo get "urn:uuid:$(uuid 21)"
+
+# Earlier releases stored a GetRecords URL with the kind "dcat", and read only its first page.
+for i in $(seq 101 123); do echo "$(uuid "$i") 2024-05-01 Map $i"; done >"$server/records"
+stop solo
+fc solo source add "$csw?request=GetRecords&outputSchema=http://www.isotc211.org/2005/gmd" \
+    --name old --any-address >/dev/null 2>&1
+settings=$(find "$SCRATCH" -path '*/sources/old/source.json')
+sed -i 's/"kind": *"csw"/"kind":"dcat"/' "$settings"
+says '23 new' fc solo source run old --dry-run
+[ "$(jq -r .kind "$settings")" = dcat ] || fail "a dry run changed the source"
+says '23 new' fc solo source run old
+[ "$(jq -r .kind "$settings")" = csw ] || fail "the source is still of kind dcat"

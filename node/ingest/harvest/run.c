@@ -15,6 +15,7 @@
 #include "node/formats/files/cause.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/deletion_rule.h"
+#include "node/ingest/harvest/kind_upgrade.h"
 #include "node/ingest/harvest/private_entries.h"
 #include "node/ingest/harvest/removed_text.h"
 #include "node/ingest/harvest/source_keys.h"
@@ -424,9 +425,13 @@ static enum fc_err crawl(struct work *work)
     enum fc_err err =
         fc_credential_create(source, &work->credential, work->fault, sizeof work->fault);
     if (err == FC_OK)
+        err = fc_source_upgrade_kind(&work->cli->home, work->source, work->credential,
+                                     work->order->dry_run);
+    if (err == FC_OK)
         err = fc_private_entries_check_cache(work->gather.folder, filtered);
     if (err != FC_OK)
         return err;
+    work->gather.kind = fc_harvester(source->kind);
     work->gather.credential = filtered ? NULL : work->credential;
     err = fc_coverage_download(&work->coverage, &work->ledger, &work->gather,
                                !filtered && work->mine.count > 0, work->fault, sizeof work->fault);
