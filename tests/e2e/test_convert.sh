@@ -106,3 +106,22 @@ awk 'BEGIN { for (i = 0; i < 400000; i++)
 most=100000 # KiB of addresses, which sanitizers take by the terabyte
 [ -z "${FEDCAT_SANITIZED:-}" ] || most=unlimited
 (ulimit -v $most && convert long.nq --to nquads | sort | cmp - <(sort long.nq)) || fail "a long file"
+
+# catalogue formats that are not RDF become DCAT, and archives are unpacked
+cat >record.xml <<'END'
+<MD_Metadata xmlns="http://www.isotc211.org/2005/gmd" xmlns:gco="http://www.isotc211.org/2005/gco">
+<fileIdentifier><gco:CharacterString>urn:x:rivers</gco:CharacterString></fileIdentifier>
+<identificationInfo><MD_DataIdentification><citation><CI_Citation>
+<title><gco:CharacterString>Rivers</gco:CharacterString></title>
+</CI_Citation></citation></MD_DataIdentification></identificationInfo></MD_Metadata>
+END
+convert record.xml --to ntriples >record.nt
+grep -q '^<urn:x:rivers> <http://purl.org/dc/terms/title> "Rivers"' record.nt || fail "$(cat record.nt)"
+convert - --from iso19139 --to ntriples <record.xml | cmp record.nt
+gzip <record.xml | convert - --to ntriples | cmp record.nt
+echo '<urn:x:s> <urn:x:p> "o" <urn:x:g> .' >graph.nq
+gzip -k graph.nq
+convert graph.nq.gz --to nquads | cmp graph.nq
+echo '<html><body>Sign in</body></html>' >page
+expect 1 convert - <page 2>said
+grep -q 'web page' said || fail "$(cat said)"

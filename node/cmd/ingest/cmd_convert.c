@@ -3,6 +3,10 @@
 #include <string.h>
 
 #include "node/control/cli/cli.h"
+#include "node/formats/files/catalogue_file.h"
+#include "node/formats/files/cause.h"
+#include "node/formats/files/packed.h"
+#include "node/formats/schema_org/documents.h"
 #include "node/ingest/publish/context_folder.h"
 #include "store/document/text.h"
 #include "store/os/file.h"
@@ -30,7 +34,7 @@ static const struct {
 
 struct input {
     const char *path, *from, *to, *base;
-    enum fc_rdf_syntax syntax;
+    struct fc_file_format format;
     enum form form;
     bool strict;
     uint64_t max_steps;
@@ -38,7 +42,9 @@ struct input {
 
 static const struct fc_option options[] = {
     {"from", 0, "turtle|ntriples|rdfxml|jsonld|nquads|trig",
-     "Input format (default: detected from the file's name or content)", FC_TEXT(from)},
+     "Input format, or another that import reads (default: detected from the file's name or "
+     "content)",
+     FC_TEXT(from)},
     {"to", 0, "turtle|ntriples|nquads|trig|jsonld|rdfxml|canonical",
      "Output format (default: turtle, or trig if there are named graphs)", FC_TEXT(to)},
     {"base", 0, "IRI", "Base for relative IRIs in the input", FC_TEXT(base)},
@@ -62,11 +68,10 @@ static void check(struct argp_state *state)
                    "unknown format \"%s\": expected turtle, ntriples, nquads, trig, jsonld, rdfxml "
                    "or canonical",
                    input->to);
-    if (input->from && !(input->syntax = fc_rdf_syntax(input->from)))
-        argp_error(
-            state,
-            "unknown format \"%s\": expected turtle, ntriples, rdfxml, jsonld, nquads or trig",
-            input->from);
+    char names[256];
+    if (input->from && !fc_file_format_named(input->from, &input->format))
+        argp_error(state, "unknown format \"%s\": expected %s", input->from,
+                   fc_file_format_names(names, sizeof names));
     if (input->base && !fc_iri_ok(input->base))
         argp_error(state, "invalid --base %s: expected a URL such as https://data.example/catalog",
                    input->base);
@@ -77,8 +82,9 @@ struct work {
     struct fc_contexts contexts;
     const struct input *input;
     FILE *in;
-    FILE *out;           /* standard output; with --strict, a temporary file */
-    struct fc_buf begun; /* the prefix that was read to detect the format */
+    FILE *out;                     /* standard output; with --strict, a temporary file */
+    struct fc_buf begun;           /* the prefix that was read to detect the format */
+    struct fc_catalogue catalogue; /* of a file that is not plain RDF; `odds` borrows its names */
     struct fc_rdf_diagnostics odds;
     struct fc_rdf_fault fault;
     bool any;       /* statements were written */
@@ -166,6 +172,9 @@ static enum fc_err write_piece(void *ctx, struct fc_rdf *rdf)
 
 /* Reading. */
 
+static const char undetected[] =
+    "cannot detect the format from the file's name or content: specify --from";
+
 static enum fc_err begin(struct work *work)
 {
     uint8_t *room = fc_buf_extend(&work->begun, FC_RDF_PIECE_BYTES);
@@ -194,8 +203,40 @@ static enum fc_err convert_whole(struct work *work, enum fc_rdf_syntax syntax)
         enum fc_err written = write_piece(work, rdf);
         err = err == FC_OK || work->unwritten ? written : err;
     }
+    if (err == FC_E_FORMAT && !work->any && !work->input->format.syntax) /* say what it is */
+        (void)fc_cause_not_rdf(fc_buf_span(&work->begun), &work->fault);
     fc_rdf_destroy(rdf);
     return err;
+}
+
+/* Reads an archive, or a format that is not RDF, as import does. */
+static enum fc_err convert_catalogue(struct work *work)
+{
+    const struct input *input = work->input;
+    struct fc_catalogue *catalogue = &work->catalogue;
+    struct fc_spill_text text = {0};
+    *catalogue = (struct fc_catalogue){.contexts = work->contexts, .strict = input->strict};
+    enum fc_err err = fc_spill_text_add(&text, fc_buf_span(&work->begun));
+    if (err == FC_OK)
+        err = fc_spill_text_read(&text, work->in);
+    const struct fc_catalogue_file file = {input->path, input->base, fc_spill_text_span(&text)};
+    if (err == FC_OK)
+        err = fc_catalogue_file_add(catalogue, &file, &input->format, &work->fault);
+    fc_spill_text_finish(&text);
+    work->odds = catalogue->odds;
+    catalogue->odds = (struct fc_rdf_diagnostics){0};
+    if (err == FC_E_ARG)
+        fc_rdf_say(&work->fault, 0, 0, "%s", undetected);
+    return err == FC_OK && catalogue->rdf ? write_piece(work, catalogue->rdf) : err;
+}
+
+/* Croissant has a converter, but is JSON-LD as it stands. */
+static bool is_catalogue_file(const struct input *input, struct fc_span begins)
+{
+    if (input->format.converter || fc_packed_is(begins))
+        return true;
+    return !input->format.syntax && fc_catalogue_file_is_converted(begins) &&
+           !fc_croissant_converter.is(begins);
 }
 
 static enum fc_err convert(struct work *work)
@@ -203,10 +244,12 @@ static enum fc_err convert(struct work *work)
     const struct input *input = work->input;
     enum fc_err err = begin(work);
     struct fc_span begins = fc_buf_span(&work->begun);
-    enum fc_rdf_syntax syntax = input->syntax ? input->syntax : fc_rdf_guess(input->path, begins);
+    if (err == FC_OK && is_catalogue_file(input, begins))
+        return convert_catalogue(work);
+    enum fc_rdf_syntax syntax =
+        input->format.syntax ? input->format.syntax : fc_rdf_guess(input->path, begins);
     if (err == FC_OK && !syntax) {
-        fc_rdf_say(&work->fault, 0, 0,
-                   "cannot detect the format from the file's name or content: specify --from");
+        fc_rdf_say(&work->fault, 0, 0, "%s", undetected);
         return FC_E_FORMAT;
     }
     bool lines = (syntax == FC_RDF_NTRIPLES || syntax == FC_RDF_NQUADS) && fc_rdf_is_lines(begins);
@@ -294,6 +337,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         (void)fclose(work.in);
     fc_buf_finish(&work.begun);
     fc_rdf_diagnostics_finish(&work.odds);
+    fc_catalogue_finish(&work.catalogue);
     free(folder);
     return status;
 }
@@ -303,7 +347,8 @@ const struct fc_command fc_command_convert = {
     .family = "catalogue",
     .args = "FILE|-",
     .summary = "Convert RDF between Turtle, JSON-LD, RDF/XML, N-Quads and more",
-    .help = "Reads the same formats as import, just as leniently, and needs no node. Input that "
+    .help = "Reads the same formats as import, just as leniently, and needs no node. ISO 19139, "
+            "data.json and other catalogue formats that are not RDF become DCAT. Input that "
             "cannot be parsed is skipped and reported, and the exit status is then 3; --strict "
             "rejects such a file. \"canonical\" is RDFC-1.0: the same statements always produce "
             "the same text. Files may be of any size.",
