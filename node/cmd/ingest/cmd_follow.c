@@ -1,10 +1,10 @@
 /* `follow`: a service of credentials events, read into a feed. */
 #include <inttypes.h>
 #include <string.h>
-#include <time.h>
 
 #include "node/control/cli/cli.h"
 #include "node/formats/input/documents.h"
+#include "node/ingest/crawl/fetch_retry.h"
 #include "node/ingest/events/new_events.h"
 #include "node/ingest/publish/batch.h"
 #include "node/state/config/outbound.h"
@@ -160,12 +160,6 @@ static enum fc_err page(void *ctx)
     return work->batch ? fc_batch_flush(work->batch) : FC_OK;
 }
 
-static void wait_ms(uint64_t ms)
-{
-    struct timespec left = {.tv_sec = (time_t)(ms / 1000), .tv_nsec = (long)(ms % 1000) * 1000000};
-    nanosleep(&left, NULL);
-}
-
 static enum fc_exit report(struct work *work, enum fc_exit status)
 {
     struct fc_cli *cli = work->cli;
@@ -226,7 +220,7 @@ static enum fc_exit follow_on(struct work *work, struct fc_follow *follow)
             }
         }
         if (failures > 0 || events == 0) {
-            wait_ms(failures > 0 ? fc_follow_backoff_ms(failures) : work->input->every_ms);
+            fc_answer_rest(failures > 0 ? fc_follow_backoff_ms(failures) : work->input->every_ms);
         }
     }
 }
