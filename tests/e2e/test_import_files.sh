@@ -56,6 +56,25 @@ zip_up readme.zip all/README.md
 refused 2 'none of its files is a readable catalogue. README.md' fc solo import readme.zip
 clear_feed
 
+expect 1 fc solo import all/ 2>err
+grep -qF 'is a folder: name its files, as in all/*.xml' err || fail "$(cat err)"
+
+# converted formats delete only on request, however often they are imported
+for name in oaks elms; do
+    jq -n --arg name $name '{"@context": "https://schema.org/", "@type": "Dataset",
+        "@id": "urn:uuid:\($name)", name: $name}' >$name.jsonld
+done
+echo "<html><script type='application/ld+json'>$(cat elms.jsonld)</script></html>" >elms.html
+counts 1 0 0 0 import all/trees.ttl
+counts 1 0 0 0 import oaks.jsonld
+counts 0 0 1 0 import oaks.jsonld
+counts 1 0 0 0 import elms.html
+counts 0 0 1 0 import elms.html
+grep -q '2 entries from earlier imports .* --max-delete 2' err || fail "$(cat err)"
+counts 0 0 1 1 import elms.html --max-delete 1 --prefix urn:uuid:
+counts 0 0 1 1 import all/trees.ttl
+clear_feed
+
 # what a file is instead
 is() { # WORDS NAME CONTENT
     printf '%b' "$3" >"$2"

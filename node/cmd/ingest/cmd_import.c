@@ -1,6 +1,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "node/control/cli/cli.h"
 #include "node/formats/dcat_import/split.h"
@@ -108,6 +109,16 @@ static enum fc_exit parse_bytes(struct work *work, const struct input *input, co
                            : fc_cli_fail(cli, err, "%s", path);
 }
 
+static enum fc_exit fail_to_load(struct fc_cli *cli, const char *path, enum fc_err err)
+{
+    struct stat status;
+    if (stat(path, &status) != 0 || !S_ISDIR(status.st_mode))
+        return fc_cli_fail(cli, err, "%s", path);
+    fc_cli_warn(cli, "%s is a folder: name its files, as in %s%s*.xml, or a zip or tar file of it",
+                path, path, path[strlen(path) - 1] == '/' ? "" : "/");
+    return fc_cli_exit(err);
+}
+
 /* All files into one graph: they are the pages of one catalogue. */
 static enum fc_exit read_catalogue(struct work *work, const struct input *input)
 {
@@ -117,7 +128,7 @@ static enum fc_exit read_catalogue(struct work *work, const struct input *input)
         struct fc_spill_text text = {0};
         enum fc_err err = fc_spill_text_load(&text, input->paths[i]);
         status = err == FC_OK ? parse_bytes(work, input, input->paths[i], fc_spill_text_span(&text))
-                              : fc_cli_fail(cli, err, "%s", input->paths[i]);
+                              : fail_to_load(cli, input->paths[i], err);
         fc_spill_text_finish(&text);
     }
     if (status != FC_EXIT_OK)
@@ -177,10 +188,12 @@ static enum fc_exit explain_nothing(struct work *work, const struct input *input
 
 static enum fc_exit bring_in(struct work *work, const struct input *input)
 {
+    /* Records in other formats do not show that they are a whole catalogue, or which one. */
+    bool only_adds = work->catalogue.converted && !input->limited;
     struct fc_harvest harvest = {
         .publisher = &work->publisher,
         .prefix = input->prefix,
-        .keep = input->keep || fc_catalogue_has_gaps(&work->catalogue),
+        .keep = input->keep || only_adds || fc_catalogue_has_gaps(&work->catalogue),
         .part = work->catalogue.pages.part,
         .dry_run = input->dry_run,
         .limited = input->limited,
@@ -201,6 +214,11 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
     if (err == FC_OK)
         err = fc_harvest_run(&harvest, work->catalogue.rdf, &work->report.counts);
     enum fc_exit status = report(work, input, err);
+    if (err == FC_OK && only_adds && !input->keep && work->report.counts.gone > 0)
+        fc_cli_note(work->report.cli,
+                    "%" PRIu64 " entries from earlier imports are not in this input and were kept. "
+                    "If it is the whole catalogue, delete them with --max-delete %" PRIu64,
+                    work->report.counts.gone, work->report.counts.gone);
     return fc_dcat_count(work->catalogue.rdf) > 0 ? status : explain_nothing(work, input, status);
 }
 
@@ -246,7 +264,8 @@ const struct fc_command fc_command_import = {
             "data service, series or other resource in the catalogue becomes "
             "one entry, with its distributions and everything else that describes it; its IRI is "
             "the key. Importing the same catalogue again changes nothing. Previously imported "
-            "entries that are no longer in the catalogue are deleted; entries published in other "
+            "entries that are no longer in the catalogue are deleted (for converted formats, only "
+            "with --max-delete); entries published in other "
             "ways are left alone. Several files are treated as pages of one catalogue; if pages "
             "are missing, nothing is deleted.",
     .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",

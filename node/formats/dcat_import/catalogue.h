@@ -20,6 +20,7 @@ struct fc_catalogue {            /* all zero is empty */
     struct fc_dcat_generated generated;
     struct fc_arena file_names; /* of files in archives, for `odds` */
     uint64_t unread_files;      /* invalid files in archives */
+    bool converted; /* from a format other than DCAT, which may hold just a few records */
 };
 /* Adds a page. `syntax` 0: detect it from the name or content; FC_E_ARG if that fails. `name` and
  * `base`, which may be NULL, are borrowed for the catalogue's lifetime. Otherwise like fc_rdf_read.

@@ -52,6 +52,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_conve
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     *fault = (struct fc_rdf_fault){0};
     catalogue->odds.file = file->name;
+    catalogue->converted = true;
     if (err == FC_OK)
         err = converter->convert(catalogue, file, fault);
     return err == FC_OK && catalogue->strict && fc_rdf_diagnostics_any(&catalogue->odds)

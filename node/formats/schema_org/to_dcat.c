@@ -376,12 +376,28 @@ static bool has_any(const struct fc_rdf *rdf)
     return false;
 }
 
+/* Whether the graph has one of the terms that make an entry without any conversion. */
+static bool has_dcat_entries(const struct fc_rdf *rdf)
+{
+    static const char *const terms[] = {
+        FC_DCAT "Dataset",  FC_DCAT "DataService", FC_DCAT "DatasetSeries",
+        FC_DCAT "Resource", FC_DCAT "dataset",     FC_DCAT "service",
+        FC_DCAT "resource", FC_DCAT "catalog",     FC_DCAT "inCatalog"};
+    for (size_t i = 0; i < sizeof terms / sizeof terms[0]; i++) {
+        if (fc_rdf_find_iri(rdf, terms[i]) != FC_RDF_NONE) {
+            return true;
+        }
+    }
+    return false;
+}
+
 enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue)
 {
     struct converting c = {.map = {.catalogue = catalogue}, .rdf = catalogue->rdf};
     if (!c.rdf || !has_any(c.rdf)) {
         return FC_OK;
     }
+    catalogue->converted = catalogue->converted || !has_dcat_entries(c.rdf);
     enum fc_err err = fc_rdf_join_graphs(c.rdf);
     if (err != FC_OK) {
         return err;
