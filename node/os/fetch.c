@@ -176,6 +176,11 @@ static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, char *
                            size_t fault_bytes)
 {
     const char *why = fetch->error[0] ? fetch->error : curl_easy_strerror(result);
+    char handshake[CURL_ERROR_SIZE + 32];
+    if (result == CURLE_SSL_CONNECT_ERROR) {
+        snprintf(handshake, sizeof handshake, "the TLS handshake failed (%s)", why);
+        why = handshake;
+    }
     if (fetch->too_large) {
         snprintf(fault, fault_bytes, "the response is larger than %" PRIu64 " bytes", fetch->most);
         return FC_E_BOUND;

@@ -22,6 +22,7 @@ is_good() { fc solo source list --json | grep "\"name\":\"$1\"" | grep -q '"resu
 mode ''
 jq -n '[range(10; 21) | {id: "id-\(.)", name: "set-\(.)", title: "Set \(.)",
     type: (if . == 20 then "harvest" else "dataset" end),
+    license_id: "cc-by", license_title: "Namensnennung",
     metadata_modified: "2024-05-\(.)T10:00:00.5",
     organization: {name: (if . < 16 then "roads" else "parks" end)}}]' >"$portal/packages.json"
 python3 "$here/serve_json_portal.py" "$portal" &
@@ -34,6 +35,11 @@ for path in /ckan /ckan/api/3 '/ckan/api/3/action/package_search?rows=2&start=4'
     /ogc/collections/record/items; do
     check '10 entries' "$path"
 done
+for path in 3/action/package_list action/tag_list '3/action/package_list?limit=5'; do
+    check "$address/ckan/api/3/action/package_search?rows=0" "/ckan/api/$path"
+done
+says '10 entries' "$FEDCAT" source check " $address/ckan "$'\r' --any-address
+says 'put http:// before' "$FEDCAT" source check "${address#http://}/ckan" --any-address
 check '6 entries' /ckan/de/organization/roads
 check '6 entries' /udata/organizations/roads/
 check '6 entries' '/dcat/catalog.ttl?fq=organization:%22roads%22'
@@ -55,6 +61,8 @@ fc solo source add "$address/ogc" --name ogc --any-address >/dev/null 2>&1
 eventually 60 is_good ckan
 eventually 60 is_good ogc
 says 'package_show?id=id-12' fc solo get "$address/ckan/dataset/id-12"
+says '"CC BY"' fc solo get "$address/ckan/dataset/id-12"
+says 'Set 12' fc solo search license:cc-by 12
 says 'id-12?f=json' fc solo get "$address/ogc/collections/record/items/id-12"
 
 # Only changes are requested, and a new name keeps the key.

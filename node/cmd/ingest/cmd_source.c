@@ -10,6 +10,7 @@
 #include "node/ingest/publish/publisher.h"
 #include "node/state/config/outbound.h"
 #include "node/state/sources/missing.h"
+#include "store/base/ascii.h"
 #include "store/base/date.h"
 #include "store/config/quantity.h"
 
@@ -18,6 +19,7 @@ struct input {
     struct fc_token_options token;
     uint64_t every_ms;
     bool any_address, anew, dry_run, public, not_public;
+    char trimmed[FC_FETCH_URL_BYTES]; /* `what` without surrounding blanks */
 };
 
 static const struct fc_option options[] = {
@@ -360,9 +362,23 @@ static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *sourc
 static const char *const verbs[] = {"add",   "list",   "check",  "run", "report",
                                     "pause", "resume", "remove", NULL};
 
+/* A pasted URL often has blanks around it. One that is too long is refused later. */
+static void trim_argument(struct input *input)
+{
+    if (!input->what || strlen(input->what) >= sizeof input->trimmed)
+        return;
+    const char *text = input->what + strspn(input->what, " \t\r\n");
+    size_t len = strlen(text);
+    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1]))
+        len--;
+    snprintf(input->trimmed, sizeof input->trimmed, "%.*s", (int)len, text);
+    input->what = input->trimmed;
+}
+
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
+    trim_argument(input);
     fc_cli_check_subcommand(state, input->verb, verbs);
     bool alone = strcmp(input->verb, "list") == 0, free = strcmp(input->verb, "run") == 0;
     if (alone && input->what)

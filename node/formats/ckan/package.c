@@ -62,6 +62,12 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
     if (!text || strcmp(text, "License not specified") == 0 || strcmp(text, "notspecified") == 0) {
         return;
     }
+    /* "cc-by" has no version and thus no IRI, but a name that the licence filter knows. */
+    const char *id = fc_json_map_text(map, value, "license_id");
+    const struct fc_code *known = id ? fc_code_find(FC_CODES_LICENSE, fc_span_str(id)) : NULL;
+    if (known && strncmp(id, "other", 5) != 0 && !fc_json_map_text(map, value, "license_url")) {
+        text = known->name;
+    }
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
         const char *name = fc_json_map_text(map, value, paths[i]);
         const struct fc_code *code =

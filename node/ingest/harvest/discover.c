@@ -326,6 +326,11 @@ static enum fc_err look_everywhere(struct looking *looking)
         snprintf(find->fault, sizeof find->fault, "%s", fc_credential_wanted(find->credential));
         return FC_E_DENIED;
     }
+    if (err != FC_OK && !strstr(find->url, "://") && strstr(find->fault, "TLS handshake failed")) {
+        size_t len = strlen(find->fault);
+        snprintf(find->fault + len, sizeof find->fault - len,
+                 ". If the server has no HTTPS, put http:// before the address");
+    }
     return err;
 }
 

@@ -25,9 +25,8 @@ static const struct rule {
     {"/api/3", CKAN, true},
     {"/api/action", CKAN, true},
     {"/api/3/action", CKAN, true},
-    {"/api/action/package_list", CKAN, false},
-    {"/api/3/action/package_list", CKAN, false},
-    {"/api/3/action/status_show", CKAN, false},
+    {"/api/action/*", CKAN, true},
+    {"/api/3/action/*", CKAN, true},
     {"/api/1/organizations/*", "api/1/organizations/*/catalog.ttl", false},
     {"/organizations/*", "api/1/organizations/*/catalog.ttl", false},
     {"/organizations/*/datasets", "api/1/organizations/*/catalog.ttl", false},
@@ -97,14 +96,15 @@ static bool apply(const struct rule *rule, const char *url, bool translated,
     size_t kept = (size_t)(start - url) + (rule->catalogue[0] == '/' ? 0 : path.len);
     size_t star = strcspn(target, "*");
     return snprintf(out, FC_FETCH_URL_BYTES, "%.*s/%.*s%.*s%s", (int)kept, url, (int)star, target,
-                    (int)name.len, (const char *)name.data,
+                    target[star] ? (int)name.len : 0, (const char *)name.data,
                     target + star + (target[star] != 0)) < FC_FETCH_URL_BYTES;
 }
 
 bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
                             char out[FC_FETCH_URL_BYTES])
 {
-    static const char *const neutral[] = {"locale", "lang", "page", "sort", "f", NULL};
+    static const char *const neutral[] = {"locale", "lang", "page", "limit",
+                                          "offset", "sort", "f",    NULL};
     char url[FC_FETCH_URL_BYTES];
     fc_url_query_without(page, neutral, url);
     /* Any other parameter may select a part of the page's datasets. Each rule is first tried
