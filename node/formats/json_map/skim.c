@@ -1,6 +1,7 @@
 #include "node/formats/json_map/skim.h"
 
 #include "store/base/ascii.h"
+#include "store/base/pack.h"
 #include "store/json/parser.h"
 
 static uint8_t peek(struct fc_json_skim *skim)
@@ -132,7 +133,7 @@ void fc_json_skim_text(struct fc_span value, char *out, size_t size)
     }
     struct fc_json_parser parser = {
         .at = value.data, .end = value.data + value.len, .arena = &arena};
-    if (fc_json_parser_string(&parser, &text) && text.len < size) {
+    if (fc_json_parser_string(&parser, &text) && text.len < size && fc_utf8_valid(text)) {
         memcpy(out, text.data, text.len);
         out[text.len] = 0;
     }
