@@ -56,6 +56,7 @@ says '0 new, 1 changed' fc solo source run geo
 echo >"$server/mode"
 sed -i 's/ Map 1$/ no-iso/; s/ Map 10$/ broken/; s/ Map 20$/ dc-only/' "$server/records"
 says 'record 9 of the list.*Raised exception' fc solo source run geo --anew
+says "$(uuid 1).*read as Dublin Core" fc solo source run geo --anew
 says 'DC no-iso' fc solo get "urn:uuid:$(uuid 1)"
 says 'ISO Map 10' fc solo get "urn:uuid:$(uuid 10)"
 says 'DC dc-only' fc solo get "urn:uuid:$(uuid 20)"

@@ -313,6 +313,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
     if (!id) {
         fc_json_map_report(map, "the package is skipped: it has neither an id nor a name");
         fc_inventory_record(inventory, map->record, NULL);
+        inventory->unidentified++;
         return;
     }
     if (!is_public_dataset(fields)) {

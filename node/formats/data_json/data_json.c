@@ -125,6 +125,8 @@ static void list_invalid(struct converting *all, struct fc_span text)
     if (id[0]) {
         fc_json_map_link(&all->map, all->catalogue, FC_DCAT "dataset",
                          fc_json_map_node(&all->map, key_of(all, id)));
+    } else {
+        all->map.catalogue->inventory.unidentified++;
     }
 }
 
@@ -144,6 +146,7 @@ static void add_record(struct converting *all, struct fc_span text, size_t numbe
     map->record = id ? id : map->record;
     if (!id && !fc_json_map_find(map, record, "title")) {
         fc_json_map_report(map, "the record is skipped: it has neither identifier nor title");
+        map->catalogue->inventory.unidentified++;
         return;
     }
     fc_rdf_id dataset = fc_json_map_node(map, id ? key_of(all, id) : NULL);

@@ -264,6 +264,7 @@ enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key, str
     struct reading reading = {catalogue, key, 0};
     struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = add_record};
     enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, fault);
+    catalogue->inventory.unidentified += records.skipped;
     if (err == FC_OK && reading.records == 0) {
         fc_rdf_say(fault, 0, 0, "it has no DataCite <resource> element with content");
         err = FC_E_FORMAT;

@@ -17,6 +17,8 @@ struct fc_inventory { /* all zero is empty */
     /* Set directly by the harvester. */
     bool reports_deletions; /* a list of changes names every record that was deleted */
     bool complete_only;     /* this server cannot list changes: do not call `changes` */
+    bool broke_off;         /* an error came in place of the list's next page */
+    uint64_t unidentified;  /* skipped records that cannot be matched to their entries */
     /* Set through the functions below. */
     struct fc_inventory_records records, deleted;
     bool has_total, has_size;

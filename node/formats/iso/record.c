@@ -127,6 +127,8 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
     }
     if (origin->service && id[0]) {
         fc_inventory_record(&catalogue->inventory, id, problem ? NULL : key);
+    } else if (problem && !origin->key) {
+        catalogue->inventory.unidentified++;
     }
     return fc_xml_map_finish(&map);
 }
@@ -205,7 +207,9 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = add_record};
     reading.origin.file = file->base && fc_xml_is_url(file->base) ? file->base : NULL;
     catalogue->odds.file = file->name;
-    return fc_xml_records_read(file->bytes, &records, &catalogue->odds, fault);
+    enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, fault);
+    catalogue->inventory.unidentified += records.skipped;
+    return err;
 }
 
 const struct fc_converter fc_iso_converter = {.name = "iso19139", .is = is_iso, .convert = convert};

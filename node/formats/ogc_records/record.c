@@ -232,6 +232,7 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
     if (!id) {
         fc_json_map_report(map, "the record is skipped: it has no id");
         fc_inventory_record(&map->catalogue->inventory, map->record, NULL);
+        map->catalogue->inventory.unidentified++;
         return;
     }
     const char *key = key_of(map, items, id, self);

@@ -114,7 +114,7 @@ void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out)
     size_t count;
     if (fc_source_list(home, &list, &count) != FC_OK)
         return;
-    put_family(out, "fedcat_source_entries", "Entries in a source's catalogue.", list, count,
+    put_family(out, "fedcat_source_entries", "Entries that a source holds.", list, count,
                entries_of);
     put_family(out, "fedcat_source_left_out",
                "Entries and values of a source that were skipped or repaired.", list, count,

@@ -40,12 +40,25 @@ static enum fc_source_lack without(const char *url)
 struct reading {
     struct fc_catalogue *catalogue;
     struct fc_iso_origin origin;
+    bool fallback; /* Dublin Core in place of ISO; records that came as ISO are ignored */
 };
 
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 {
     struct reading *reading = ctx;
-    return fc_iso_add(reading->catalogue, record, &reading->origin);
+    struct fc_catalogue *catalogue = reading->catalogue;
+    size_t before, after;
+    (void)fc_rdf_all(catalogue->rdf, &before);
+    enum fc_err err = fc_iso_add(catalogue, record, &reading->origin);
+    (void)fc_rdf_all(catalogue->rdf, &after);
+    if (reading->fallback && after > before) {
+        (void)fc_rdf_diagnostics_add(
+            &catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
+            fc_span_str(fc_xml_text(record, "identifier")),
+            fc_span_str(
+                "read as Dublin Core, with fewer details: the server fails to send it as ISO"));
+    }
+    return err;
 }
 
 static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_source_page *page,
@@ -54,7 +67,9 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
     const struct fc_csw_request request = fc_csw_request_of(page->url);
     unsigned schema = request.step == FC_CSW_FALLBACK ? FC_CSW_DUBLIN_CORE : request.schema;
     char service[FC_FETCH_URL_BYTES];
-    struct reading reading = {catalogue, {.service = service, .schema = fc_csw_schema_iri(schema)}};
+    struct reading reading = {catalogue,
+                              {.service = service, .schema = fc_csw_schema_iri(schema)},
+                              request.step == FC_CSW_FALLBACK};
     bool listed = request.step >= FC_CSW_PAGE;
     fc_rdf_format(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
     response->record = listed && schema != FC_CSW_DCAT ? add_record : NULL;
@@ -196,6 +211,19 @@ static bool is_gone(const struct fc_source_page *page)
            response.kind == FC_CSW_IS_RECORDS_BY_ID && !response.problem[0] && response.count == 0;
 }
 
+static bool is_live(const struct fc_source_page *page)
+{
+    struct fc_csw_response response = {0};
+    return fc_csw_response_read(page->body, &response, NULL) == FC_OK &&
+           response.kind == FC_CSW_IS_RECORDS_BY_ID && !response.problem[0] && response.count > 0;
+}
+
+static bool is_filtered(const char *url)
+{
+    char text[100];
+    return fc_csw_parameter(url, "constraint", text, sizeof text);
+}
+
 const struct fc_harvester fc_csw_harvester = {.name = "csw",
                                               .places = places,
                                               .is = is,
@@ -206,4 +234,6 @@ const struct fc_harvester fc_csw_harvester = {.name = "csw",
                                               .without = without,
                                               .changes = changes,
                                               .address = address,
-                                              .is_gone = is_gone};
+                                              .is_gone = is_gone,
+                                              .is_live = is_live,
+                                              .is_filtered = is_filtered};

@@ -72,6 +72,8 @@ static void assess(struct fc_coverage *coverage, const struct fc_ledger *ledger,
         (void)snprintf(doubt, size,
                        "the source announced %" PRIu64 " records but delivered %" PRIu64, total,
                        got);
+    else if (inventory->broke_off && !coverage->has_total)
+        (void)snprintf(doubt, size, "the source sent an error in place of its next page");
     else if (lost_a_guess(download))
         (void)snprintf(doubt, size, "the source refused the page after a full one");
     else if (ledger->had_total && !coverage->has_total && !coverage->changes)

@@ -8,7 +8,12 @@
 #include "store/base/list.h"
 #include "store/record/part.h"
 
-enum { ABSENCES_NEEDED = 2, PROBES_EACH = 3 };
+enum {
+    ABSENCES_NEEDED = 2,
+    ABSENCES_UNANSWERED = 4, /* some servers fail at the address of every deleted record */
+    PROBES_EACH = 3,
+    REPLACED = UINT8_MAX, /* as `probes`: the record now has another key, so do not ask for it */
+};
 
 struct judging {
     const struct fc_deletion_rule *rule;
@@ -19,6 +24,8 @@ struct judging {
     struct fc_absences absences;     /* in the order of `missing` */
     uint64_t held;                   /* the source's entries in the feed before this harvest */
     struct fc_probes *probes;
+    uint64_t live;       /* missing entries whose records the source still serves */
+    bool may_be_skipped; /* a missing entry may be a record that was skipped */
 };
 
 static bool is_whole(const struct fc_coverage *coverage)
@@ -110,6 +117,18 @@ static enum fc_err scan_feed(struct judging *judging,
 
 /* -- evidence ---------------------------------------------------------------------------------- */
 
+/* Which entry a record without an identifier used to be is unknown, so it protects all of them,
+ * unless it was there before they went missing and cannot account for so many. */
+static void weigh_skipped(struct judging *judging)
+{
+    const struct fc_deletion_rule *rule = judging->rule;
+    uint64_t skipped = rule->download->catalogue.inventory.unidentified;
+    uint64_t *known = &rule->ledger->unidentified;
+    judging->may_be_skipped = skipped > *known || skipped >= judging->absences.count;
+    if (is_complete(rule->coverage) && (judging->absences.count == 0 || skipped < *known))
+        *known = skipped;
+}
+
 static void weigh(struct judging *judging)
 {
     const struct fc_deletion_rule *rule = judging->rule;
@@ -119,11 +138,13 @@ static void weigh(struct judging *judging)
         may_have_shifted = may_have_shifted || absences->list[i].harvests == 0;
     for (size_t i = 0; i < absences->count; i++) {
         struct fc_absence *absence = &absences->list[i];
-        if (is_complete(rule->coverage) && !absence->proven &&
+        if (fc_harvest_keys_have(&judging->keys.replaced, &absence->key))
+            absence->probes = REPLACED;
+        if (is_complete(rule->coverage) && !judging->may_be_skipped && !absence->proven &&
             ++absence->harvests >= ABSENCES_NEEDED + may_have_shifted)
-            absence->proven = 1;
+            absence->proven = FC_PROOF_ABSENT;
         if (!rule->coverage->partial && fc_harvest_keys_have(&judging->keys.deleted, &absence->key))
-            absence->proven = 1;
+            absence->proven = FC_PROOF_STATED;
     }
 }
 
@@ -143,6 +164,23 @@ static enum fc_err note_control(void *ctx, const struct fc_message_entry *messag
     return FC_OK;
 }
 
+/* A list can have gaps that its total does not show, so absence yields to the record itself. */
+static void spare_live(struct judging *judging)
+{
+    for (size_t i = 0; i < judging->absences.count; i++) {
+        struct fc_absence *absence = &judging->absences.list[i];
+        if (absence->proven != FC_PROOF_ABSENT || absence->probes == REPLACED)
+            continue;
+        enum fc_liveness answer = fc_probes_ask_live(judging->probes, judging->missing.list[i]);
+        if (answer == FC_LIVENESS_SHOWN) {
+            *absence = (struct fc_absence){.key = absence->key, .harvests = 1};
+            judging->live++;
+        } else if (answer == FC_LIVENESS_UNANSWERED && absence->harvests < ABSENCES_UNANSWERED) {
+            absence->proven = FC_PROOF_NONE;
+        }
+    }
+}
+
 static enum fc_err probe(struct judging *judging)
 {
     if (judging->rule->download->credential) /* a private record would look gone */
@@ -155,7 +193,11 @@ static enum fc_err probe(struct judging *judging)
     }
     if (err == FC_OK && fc_probes_want_control(judging->probes))
         err = scan_feed(judging, note_control);
-    return err == FC_OK ? fc_probes_run(judging->probes) : err;
+    if (err == FC_OK)
+        err = fc_probes_run(judging->probes);
+    if (err == FC_OK)
+        spare_live(judging);
+    return err;
 }
 
 /* -- deleting ---------------------------------------------------------------------------------- */
@@ -231,11 +273,17 @@ static enum fc_err carry_out(struct judging *judging, bool may_delete,
     return err;
 }
 
-static void explain(const struct fc_coverage *coverage, struct fc_deletion_result *result)
+static void explain(const struct judging *judging, struct fc_deletion_result *result)
 {
-    const char *reason = result->too_many     ? "more are missing than may be deleted at once"
-                         : coverage->doubt[0] ? coverage->doubt
-                                              : "another complete harvest must confirm the absence";
+    const char *reason = "another complete harvest must confirm the absence";
+    if (result->too_many)
+        reason = "more are missing than may be deleted at once";
+    else if (judging->rule->coverage->doubt[0])
+        reason = judging->rule->coverage->doubt;
+    else if (judging->live > 0)
+        reason = "the source's list lacks records that it still serves at their own addresses";
+    else if (judging->may_be_skipped && result->kept.count > 0)
+        reason = "they may be among the records that were skipped as unreadable";
     (void)snprintf(result->reason, sizeof result->reason, "%s", reason);
 }
 
@@ -255,13 +303,14 @@ enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,
     if (err == FC_OK && judging.suspects.count > 0)
         err = scan_feed(&judging, note_missing);
     bool within = is_within_limit(&judging), may_delete = within && !rule->coverage->partial;
+    weigh_skipped(&judging);
     weigh(&judging);
     if (err == FC_OK && may_delete && judging.missing.count > 0)
         err = probe(&judging);
     if (err == FC_OK)
         err = carry_out(&judging, may_delete, result);
     result->too_many = !within && !rule->coverage->partial;
-    explain(rule->coverage, result);
+    explain(&judging, result);
     fc_probes_destroy(judging.probes);
     fc_ledger_keys_finish(&judging.keys);
     fc_harvest_names_finish(&judging.missing);

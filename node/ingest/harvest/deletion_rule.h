@@ -9,6 +9,9 @@
  *     record without changing the total. The next harvest then lacks the withdrawn one, so if a
  *     paged source has just lost other entries, a third absence is required.
  *
+ * Absence does not count while the record's own address serves it, or while it may be a record that
+ * was skipped without an identifier.
+ *
  * If more entries are missing than the limit allows (node/ingest/import/deletions.h), or a page is
  * missing, nothing is deleted. */
 #ifndef FC_NODE_INGEST_HARVEST_DELETION_RULE_H

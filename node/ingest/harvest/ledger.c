@@ -17,6 +17,7 @@ enum field {
     SERVER_CLOCK,
     HAD_TOTAL,
     FILTERED,
+    UNIDENTIFIED,
     FIELDS
 };
 enum { THIS_FORMAT = 1, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
@@ -40,6 +41,7 @@ static enum fc_err decode(struct fc_span file, struct fc_ledger *ledger)
                                  .since_ms = fields[SINCE_MS],
                                  .entries = fields[ENTRIES],
                                  .rereads = fields[REREADS],
+                                 .unidentified = fields[UNIDENTIFIED],
                                  .server_clock = fields[SERVER_CLOCK] != 0,
                                  .had_total = fields[HAD_TOTAL] != 0,
                                  .filtered = fields[FILTERED] != 0};
@@ -76,7 +78,8 @@ enum fc_err fc_ledger_write(const char *folder, const struct fc_ledger *ledger)
                                      [REREADS] = ledger->rereads,
                                      [SERVER_CLOCK] = ledger->server_clock,
                                      [HAD_TOTAL] = ledger->had_total,
-                                     [FILTERED] = ledger->filtered};
+                                     [FILTERED] = ledger->filtered,
+                                     [UNIDENTIFIED] = ledger->unidentified};
     uint8_t header[HEADER_BYTES];
     struct fc_buf file = {0};
     for (size_t i = 0; i < HEADER_BYTES; i++)

@@ -11,8 +11,9 @@ struct fc_absence {
     struct fc_hash key;
     uint8_t harvests; /* complete harvests that lacked it */
     uint8_t probes;   /* requests for its own address that did not show it to be gone */
-    uint8_t proven;   /* 1: there is enough evidence to delete it */
+    uint8_t proven;   /* an fc_proof; not 0: there is enough evidence to delete it */
 };
+enum fc_proof { FC_PROOF_NONE, FC_PROOF_STATED, FC_PROOF_ABSENT };
 struct fc_absences { /* sorted by key */
     struct fc_absence *list;
     size_t count, cap;
@@ -20,13 +21,14 @@ struct fc_absences { /* sorted by key */
 struct fc_ledger {                       /* all zero is empty */
     struct fc_inventory_records records; /* sorted */
     struct fc_absences absences;
-    uint64_t complete_ms; /* start of the complete harvest that changes can build on; 0: none */
-    uint64_t since_ms;    /* the changes up to this time are known */
-    uint64_t entries;     /* in the source */
-    uint64_t rereads;     /* of unchanged pages, since they last changed */
-    bool server_clock;    /* `since_ms` is by the server's clock */
-    bool had_total;       /* the last complete harvest announced a total */
-    bool filtered;        /* the last harvest was that of an FC_SOURCE_FILTERED source */
+    uint64_t complete_ms;  /* start of the complete harvest that changes can build on; 0: none */
+    uint64_t since_ms;     /* the changes up to this time are known */
+    uint64_t entries;      /* in the source */
+    uint64_t rereads;      /* of unchanged pages, since they last changed */
+    uint64_t unidentified; /* records without an identifier that cost no entry */
+    bool server_clock;     /* `since_ms` is by the server's clock */
+    bool had_total;        /* the last complete harvest announced a total */
+    bool filtered;         /* the last harvest was that of an FC_SOURCE_FILTERED source */
 };
 
 /* A missing or damaged file reads as empty. File errors. */

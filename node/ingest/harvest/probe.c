@@ -30,6 +30,7 @@ struct fc_probes {
     struct fc_fetch *fetch;
     uint64_t took_ms; /* duration of the last request */
     bool busy;
+    bool live; /* the last answer held a live record */
 };
 
 enum fc_err fc_probes_create(const struct fc_download *download, struct fc_probes **probes)
@@ -130,6 +131,7 @@ static unsigned ask(struct fc_probes *probes, const char *address)
     struct fc_buf body = {0};
     char fault[200];
     unsigned status = 0;
+    probes->live = false;
     if (probes->busy)
         return 0;
     fc_answer_rest(probes->took_ms < PAUSE_MS ? probes->took_ms : PAUSE_MS);
@@ -140,6 +142,8 @@ static unsigned ask(struct fc_probes *probes, const char *address)
     probes->busy = err == FC_E_IO || (err == FC_OK && fc_fetch_status_is_temporary(status));
     const struct fc_harvester *kind = probes->download->kind;
     const struct fc_source_page page = {address, head.url, head.type, "", fc_buf_span(&body)};
+    probes->live =
+        err == FC_OK && status == 200 && body.len > 0 && kind->is_live && kind->is_live(&page);
     if (err == FC_OK && kind->is_gone) /* the protocol has its own words for it */
         status = status_by_content(kind, &page, status);
     fc_buf_finish(&body);
@@ -162,7 +166,7 @@ static void probe_group(struct fc_probes *probes, const struct group *group)
     for (size_t i = 0; i < probes->count; i++) {
         struct probe *probe = &probes->list[i];
         if (probe->group == group && probe->gone && trusted)
-            probe->absence->proven = 1;
+            probe->absence->proven = FC_PROOF_STATED;
         else if (probe->group == group)
             probe->absence->probes++;
     }
@@ -174,8 +178,23 @@ enum fc_err fc_probes_run(struct fc_probes *probes)
                                          .bytes_max = ANSWER_BYTES,
                                          .accept = fc_crawl_accepted,
                                          .public_only = !probes->download->any_address};
-    enum fc_err err = probes->count > 0 ? fc_fetch_create(&setup, &probes->fetch) : FC_OK;
+    enum fc_err err = fc_fetch_create(&setup, &probes->fetch);
     for (size_t i = 0; i < probes->group_count && err == FC_OK && !probes->busy; i++)
         probe_group(probes, &probes->groups[i]);
     return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+enum fc_liveness fc_probes_ask_live(struct fc_probes *probes, const char *key)
+{
+    const struct fc_download *download = probes->download;
+    char address[FC_FETCH_URL_BYTES];
+    if (!download->kind->is_live || download->kind->is_filtered(download->url) ||
+        !address_of(probes, key, address))
+        return FC_LIVENESS_NOT_SHOWN;
+    if (!probes->fetch)
+        return FC_LIVENESS_UNANSWERED;
+    (void)ask(probes, address);
+    if (probes->live)
+        return FC_LIVENESS_SHOWN;
+    return probes->busy ? FC_LIVENESS_UNANSWERED : FC_LIVENESS_NOT_SHOWN;
 }

@@ -26,4 +26,13 @@ void fc_probes_offer_control(struct fc_probes *probes, const char *key);
  * the server is busy. Only FC_E_NOMEM is an error. */
 FC_MUST_USE enum fc_err fc_probes_run(struct fc_probes *probes);
 
+enum fc_liveness {
+    FC_LIVENESS_NOT_SHOWN, /* also if the source has no way to show it, or is filtered */
+    FC_LIVENESS_SHOWN,
+    FC_LIVENESS_UNANSWERED, /* the server is busy or unreachable */
+};
+/* Asks whether the source still serves an entry's record. That needs no controls, and does not
+ * count towards FC_PROBES_MAX. Call it after fc_probes_run. */
+enum fc_liveness fc_probes_ask_live(struct fc_probes *probes, const char *key);
+
 #endif

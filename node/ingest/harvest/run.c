@@ -243,6 +243,14 @@ static void count(struct work *work)
         .reduced = work->held_back.reduced.count};
 }
 
+/* A report counts what its harvest delivered; the source also holds the entries that were kept. */
+static void count_held(struct work *work, enum fc_err err)
+{
+    size_t held = err != FC_OK || work->nothing_public ? work->mine.count : work->now.count;
+    if (held > work->source->counts.entries)
+        work->source->counts.entries = held;
+}
+
 static void explain_unowned(struct work *work)
 {
     const struct fc_source *source = work->source;
@@ -612,6 +620,7 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     enum fc_err kept = FC_OK;
     if (!order->dry_run && (err != FC_OK || !work.gather.visit.unchanged))
         kept = write_report(&work);
+    count_held(&work, err);
     if (kept == FC_OK && !order->dry_run)
         kept = fc_source_write_state(&cli->home, source);
     enum fc_exit status = print(&work, err);

@@ -65,6 +65,7 @@ struct reading {
 static enum fc_err keep(void *ctx, const struct fc_oai_record *record)
 {
     struct reading *reading = ctx;
+    reading->catalogue->inventory.unidentified += !record->id[0];
     return fc_oai_history_add(reading->catalogue, reading->request, record, ++reading->records);
 }
 
@@ -88,6 +89,10 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     }
     if (!step.counts) {
         return FC_OK;
+    }
+    if (step.answer.error[0] && !step.request.from[0] &&
+        fc_oai_parameter(page->url, "resumptionToken").len > 0) {
+        catalogue->inventory.broke_off = true;
     }
     if (step.answer.total > 0 && !step.request.from[0]) {
         fc_inventory_total(&catalogue->inventory, step.answer.total);
@@ -113,6 +118,24 @@ static bool is_gone(const struct fc_source_page *page)
     return valid && (deleted || strcmp(answer.error, "idDoesNotExist") == 0);
 }
 
+static bool is_live(const struct fc_source_page *page)
+{
+    bool deleted = true;
+    struct fc_oai_response answer = {.ctx = &deleted, .record = note_deleted};
+    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_fault fault = {0};
+    bool valid = is(page) && fc_oai_response_read(page->body, &answer, &odds, &fault) == FC_OK;
+    fc_rdf_diagnostics_finish(&odds);
+    return valid && !deleted && strcmp(answer.verb, "GetRecord") == 0;
+}
+
+static bool is_filtered(const char *url)
+{
+    struct fc_oai_request request;
+    fc_oai_request_read(url, &request);
+    return request.selection[0] != 0;
+}
+
 const struct fc_harvester fc_oai_harvester = {.name = "oai-pmh",
                                               .places = places,
                                               .is = is,
@@ -125,4 +148,6 @@ const struct fc_harvester fc_oai_harvester = {.name = "oai-pmh",
                                               .ask = ask,
                                               .without = without,
                                               .address = fc_oai_history_address,
-                                              .is_gone = is_gone};
+                                              .is_gone = is_gone,
+                                              .is_live = is_live,
+                                              .is_filtered = is_filtered};

@@ -137,6 +137,8 @@ static void check_total(struct fc_inventory *inventory, const struct fc_rdf *his
                                    (repeated > 0 || inventory->total_min < inventory->total_max);
         inventory->total_min += later;
         inventory->total_max += later;
+    } else {
+        inventory->complete_only = inventory->broke_off;
     }
 }
 

@@ -250,6 +250,29 @@ static bool address(const char *url, const char *key, char out[FC_FETCH_URL_BYTE
                     url, key + site.len + strlen(dataset)) < FC_FETCH_URL_BYTES;
 }
 
+/* package_show also answers for deleted packages, and for types that are not harvested. */
+static bool is_live(const struct fc_source_page *page)
+{
+    char state[16], type[16];
+    const struct fc_span package = fc_json_skim_member(page->body, "result");
+    fc_json_skim_text(fc_json_skim_member(package, "state"), state, sizeof state);
+    fc_json_skim_text(fc_json_skim_member(package, "type"), type, sizeof type);
+    return strcmp(state, "active") == 0 && strcmp(type, "harvest") != 0 &&
+           strcmp(type, "showcase") != 0 &&
+           !fc_span_begins(fc_json_skim_member(package, "private"), fc_span_str("true"));
+}
+
+static bool is_filtered(const char *url)
+{
+    static const char *const neutral[] = {"fq",    "sort",   "rows", "start", "fl",
+                                          "limit", "offset", "page", NULL};
+    char rest[FC_FETCH_URL_BYTES];
+    struct request request;
+    request_read(url, &request);
+    fc_url_query_without(url, neutral, rest);
+    return request.filter[0] || strchr(rest + strcspn(rest, "?"), '=');
+}
+
 static const char *const places[] = {"api/3/action/package_search?rows=0", NULL};
 
 const struct fc_harvester fc_ckan_harvester = {.name = "ckan",
@@ -258,4 +281,6 @@ const struct fc_harvester fc_ckan_harvester = {.name = "ckan",
                                                .read = read_page,
                                                .next = next,
                                                .changes = changes,
-                                               .address = address};
+                                               .address = address,
+                                               .is_live = is_live,
+                                               .is_filtered = is_filtered};

@@ -236,6 +236,20 @@ static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BY
     return fc_url_query_add(out, "filter", filter);
 }
 
+static bool is_live(const struct fc_source_page *page)
+{
+    return is_text(fc_json_skim_member(page->body, "type"), "Feature") &&
+           fc_json_skim_member(page->body, "id").len > 0;
+}
+
+static bool is_filtered(const char *url)
+{
+    static const char *const neutral[] = {"f", "limit", "lang", "sortby", NULL};
+    char rest[FC_FETCH_URL_BYTES];
+    fc_url_query_without(url, neutral, rest);
+    return strchr(rest + strcspn(rest, "?"), '=') != NULL;
+}
+
 static const char *const places[] = {"collections?f=json", NULL};
 
 const struct fc_harvester fc_ogc_records_harvester = {.name = "ogc-records",
@@ -244,4 +258,6 @@ const struct fc_harvester fc_ogc_records_harvester = {.name = "ogc-records",
                                                       .read = read_page,
                                                       .next = next,
                                                       .without = without,
-                                                      .changes = changes};
+                                                      .changes = changes,
+                                                      .is_live = is_live,
+                                                      .is_filtered = is_filtered};

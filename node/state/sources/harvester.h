@@ -92,6 +92,11 @@ struct fc_harvester {
     bool (*address)(const char *url, const char *key, char out[FC_FETCH_URL_BYTES]);
     /* Whether the response from `address` says that the record is gone, in place of its status. */
     bool (*is_gone)(const struct fc_source_page *page);
+    /* Whether a successful response from `address` holds the live record. A web page never does. */
+    bool (*is_live)(const struct fc_source_page *page);
+    /* Required with `is_live`: whether the source's URL selects records, so that a live one may
+     * have left it. */
+    bool (*is_filtered)(const char *url);
 };
 
 #endif

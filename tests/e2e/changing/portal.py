@@ -32,6 +32,7 @@ class Portal:
     """The records and the server. A subclass in kinds.py speaks one protocol."""
 
     path = "/"  # of the source
+    query = ""
     page_size = 4
     addresses = "exact"  # a record's own address: "exact", "always 404" or "always 200"
 
@@ -128,7 +129,8 @@ class Node:
     def __init__(self, portal):
         self.home = Path(tempfile.mkdtemp(dir=os.environ["SCRATCH"])) / "home"
         shutil.copytree(Path(os.environ["SCRATCH"]) / "solo", self.home)
-        added = self.run("source", "add", portal.url + portal.path, "--name=it", "--any-address")
+        url = portal.url + portal.path + portal.query
+        added = self.run("source", "add", url, "--name=it", "--any-address")
         assert added.returncode == 0, added.stdout
 
     def run(self, *arguments):
