@@ -12,6 +12,7 @@ enum {
     ABSENCES_NEEDED = 2,
     ABSENCES_UNANSWERED = 4, /* some servers fail at the address of every deleted record */
     PROBES_EACH = 3,
+    WAS_LIVE = UINT8_MAX - 1, /* as `probes`: one other answer may be a maintenance page */
     REPLACED = UINT8_MAX, /* as `probes`: the record now has another key, so do not ask for it */
 };
 
@@ -173,10 +174,13 @@ static void spare_live(struct judging *judging)
             continue;
         enum fc_liveness answer = fc_probes_ask_live(judging->probes, judging->missing.list[i]);
         if (answer == FC_LIVENESS_SHOWN) {
-            *absence = (struct fc_absence){.key = absence->key, .harvests = 1};
+            *absence = (struct fc_absence){.key = absence->key, .harvests = 1, .probes = WAS_LIVE};
             judging->live++;
         } else if (answer == FC_LIVENESS_UNANSWERED && absence->harvests < ABSENCES_UNANSWERED) {
             absence->proven = FC_PROOF_NONE;
+        } else if (absence->probes == WAS_LIVE) {
+            absence->proven = FC_PROOF_NONE;
+            absence->probes = 0;
         }
     }
 }

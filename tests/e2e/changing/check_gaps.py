@@ -66,8 +66,12 @@ class Gaps(unittest.TestCase):
                 node.harvest("--anew", "--max-delete=100%")
                 self.assertEqual(node.names(), set(portal.live))
                 self.assertIn("still serves", node.report()["missing_reason"])
-                self.hide(portal, hidden, lambda _: BUSY)
-                self.assertIn("0 deleted", node.harvest("--anew").stdout)
+                for page in BUSY, MAINTENANCE:
+                    self.hide(portal, hidden, lambda _, page=page: page)
+                    self.assertIn("0 deleted", node.harvest("--anew").stdout)
+                portal.disturb = lambda _, answer: answer()
+                portal.withdraw(hidden)
+                self.assertIn("1 deleted", node.harvest("--anew").stdout)
 
     def test_record_leaves_a_filtered_view(self):
         """It is live, but no longer selected."""
