@@ -316,6 +316,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
         inventory->unidentified++;
         return;
     }
+    name = name ? name : id; /* it may be an object */
     if (!is_public_dataset(fields)) {
         fc_inventory_deleted(inventory, id);
         return;

@@ -68,6 +68,7 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
             break;
         }
     }
+    sequence->broken = list && skim.broken ? skim.at : NULL;
     if (fc_json_skim_count(fc_json_skim_member(fc_json_skim_member(value, "result"), "count"),
                            &count)) {
         size_t left_out = map->catalogue->inventory.deleted.count;

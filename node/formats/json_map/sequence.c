@@ -66,6 +66,12 @@ enum fc_err fc_json_sequence_convert(
         len = value_len(rest);
         if (len > 0) {
             add(&map, file, &sequence, fc_span(rest.data, len));
+            if (sequence.broken && map.err == FC_OK) {
+                fc_json_view_place(all, sequence.broken, &fault->line, &fault->column);
+                (void)snprintf(fault->text, sizeof fault->text,
+                               "the list of records is malformed here: save the file again");
+                map.err = FC_E_FORMAT;
+            }
         } else if (lines && at + rest.len < all.len) { /* a cut-off file has no final line end */
             len = rest.len;
             (void)fc_json_sequence_load(&sequence, &map, rest);

@@ -7,6 +7,7 @@
 
 struct fc_json_sequence {
     uint64_t records;
+    const uint8_t *broken; /* set by `add`: where a list is malformed, so that its rest is lost */
 };
 
 /* Passes each array or object of the file to `add`. In a file with one value on each line, a broken

@@ -312,6 +312,7 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
             break;
         }
     }
+    sequence->broken = list && skim.broken ? skim.at : NULL;
     if (fc_json_skim_count(fc_json_skim_member(value, "numberMatched"), &total)) {
         fc_json_sequence_total(map, total);
     }
