@@ -136,7 +136,7 @@ static bool is_xml_error(struct fc_span head)
 
 static bool is_json_error(struct fc_span text)
 {
-    static const char *const keys[] = {"\"error", "\"message\"", "\"detail\"", "\"status\""};
+    static const char *const keys[] = {"\"error", "\"message\"", "\"detail\""};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
         if (text.len < ERROR_BYTES && fc_ascii_begins(text, "{") && has(text, keys[i]) &&
             !has(text, "\"description\""))

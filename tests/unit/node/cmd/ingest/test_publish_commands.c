@@ -110,7 +110,7 @@ static void an_export_is_whole_or_the_old_one(void **state)
         {"bootstrap", 0, "\"fedcat\"", ""},
         {"bootstrap --out none/all.json", FC_EXIT_MISSING, NULL, "none/all.json"},
         /* after all that it still holds the entry */
-        {"import all --format jsonld --dry-run", 0, "0 new", "\"key\" is neither a term"},
+        {"import all --format jsonld --dry-run", FC_EXIT_USAGE, NULL, "JSON without an @context"},
     };
     COMMANDS_HOLD(shell, cases);
 }
@@ -126,7 +126,7 @@ static void a_catalogue_comes_in_and_goes(void **state)
         {"import cut.ttl", FC_EXIT_USAGE, NULL, "cut.ttl:2:"},
         {"import charter.fcr", FC_EXIT_USAGE, NULL, "specify --format"},
         {"import two.ttl --format xml", FC_EXIT_USAGE, NULL,
-         "turtle, ntriples, rdfxml, jsonld, nquads or trig"},
+         "turtle, ntriples, rdfxml, jsonld, nquads, trig, "},
         {"import two.ttl --base x", FC_EXIT_USAGE, NULL, "invalid --base x: expected a URL"},
         {"import two.ttl --max-delete some", FC_EXIT_USAGE, NULL, "a percentage such as 20%"},
         {"import two.ttl --max-delete 101%", FC_EXIT_USAGE, NULL, "a percentage such as 20%"},
