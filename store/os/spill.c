@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "store/os/file.h"
+#include "store/os/resident.h"
 
 /* Returns -1 on failure. */
 static int make_file(void)
@@ -25,6 +26,15 @@ static int make_file(void)
     return fd;
 }
 
+/* With read-ahead, the kernel caches a file in units of up to 2 MiB and maps a whole unit on each
+ * fault, so a few scattered reads would exceed the budget. */
+static void add_to_budget(void *memory, size_t bytes)
+{
+    fc_resident_add(memory, bytes);
+    if (fc_resident_is_tight())
+        (void)madvise(memory, bytes, MADV_RANDOM);
+}
+
 /* Allocate the blocks now: a disk that fills up later would kill the process. */
 static void *map(size_t bytes)
 {
@@ -34,7 +44,9 @@ static void *map(size_t bytes)
         memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
     if (fd >= 0)
         close(fd);
-    if (memory == MAP_FAILED) /* also shared, so that its pages can be released */
+    if (memory != MAP_FAILED)
+        add_to_budget(memory, bytes);
+    else /* also shared, so that its pages can be released */
         memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     return memory == MAP_FAILED ? NULL : memory;
 }
@@ -63,7 +75,7 @@ void *fc_spill_alloc(size_t bytes)
 {
     if (bytes < PAGE_BYTES)
         return calloc(1, bytes);
-    return bytes > FC_SPILL_BYTES ? map(bytes) : take_pages(bytes);
+    return bytes > FC_SPILL_BYTES || fc_resident_is_tight() ? map(bytes) : take_pages(bytes);
 }
 
 void *fc_spill_grow(void *memory, size_t before, size_t bytes)
@@ -80,10 +92,12 @@ void *fc_spill_grow(void *memory, size_t before, size_t bytes)
 
 void fc_spill_free(void *memory, size_t bytes)
 {
-    if (memory && bytes >= PAGE_BYTES)
-        munmap(memory, bytes);
-    else
+    if (!memory || bytes < PAGE_BYTES) {
         free(memory);
+        return;
+    }
+    fc_resident_remove(memory);
+    munmap(memory, bytes);
 }
 
 void fc_spill_rest(void *memory, size_t bytes)
@@ -188,10 +202,11 @@ enum fc_err fc_spill_text_map(struct fc_spill_text *text, const char *path)
         return fc_file_error(errno);
     bool large = fstat(fd, &about) == 0 && about.st_size > FC_SPILL_BYTES;
     size_t size = large ? (size_t)about.st_size : 0;
-    void *bytes = large ? mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
+    void *bytes = large ? mmap(NULL, size, PROT_READ, MAP_SHARED, fd, 0) : MAP_FAILED;
     close(fd);
     if (bytes == MAP_FAILED)
         return fc_spill_text_load(text, path);
+    fc_resident_add(bytes, size);
     *text = (struct fc_spill_text){bytes, size, size};
     return FC_OK;
 }

@@ -1,7 +1,7 @@
 /* Spill-to-disk allocator, for data that may exceed physical memory. Allocations up to
  * FC_SPILL_BYTES are ordinary memory; larger ones are mapped from an unnamed file in $TMPDIR
  * (default /var/tmp), which the kernel pages in and out. If that file cannot be created, ordinary
- * memory is used. */
+ * memory is used. Under a tight budget (store/os/resident.h), files are used from 2 MiB. */
 #ifndef FC_STORE_OS_SPILL_H
 #define FC_STORE_OS_SPILL_H
 

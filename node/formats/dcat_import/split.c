@@ -11,6 +11,7 @@
 #include "store/base/limits.h"
 #include "store/base/list.h"
 #include "store/base/thread_pool.h"
+#include "store/os/resident.h"
 #include "store/os/spill.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
@@ -130,6 +131,7 @@ static void write_document(const struct fc_dcat_split *split, struct tools *tool
 static void make(struct splitting *all, struct tools *tools, struct job *job)
 {
     const char *name = (const char *)fc_rdf_term(all->cut.from, job->entry).text.data;
+    fc_resident_step();
     job->begun = true;
     tools->cut.work = 0;
     job->err = cut_out(tools, job);

@@ -28,8 +28,11 @@
 #include "node/os/clock.h"
 #include "node/state/home/restored.h"
 #include "node/state/sources/reading.h"
+#include "store/os/resident.h"
 
 enum { FAULTS_REPORTED = 500, PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
+/* Leaves room below 200 MB for the pages that are touched between two checks. */
+enum { RESIDENT_BYTES = 150 * 1024 * 1024 };
 
 struct work {
     struct fc_cli *cli;
@@ -611,7 +614,9 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
         fc_source_reading_mark(fd);
     source->started_ms = fc_clock_wall_ms();
     enum fc_err err = order->dry_run ? FC_OK : write_begun(&cli->home, source);
+    fc_resident_budget_start(RESIDENT_BYTES);
     err = err == FC_OK ? do_and_confirm(&work) : err;
+    fc_resident_budget_stop();
     if (!work.gather.visit.unchanged)
         count(&work);
     else

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/base/list.h"
+#include "store/os/resident.h"
 #include "store/os/spill.h"
 
 /* The first block is small and in memory; later ones are file-backed (store/os/spill.h). */
@@ -165,6 +166,7 @@ void fc_spool_take(struct fc_spool *spool)
 {
     assert(spool->next < spool->count);
     spool->next++;
+    fc_resident_step();
 }
 
 void fc_spool_clear(struct fc_spool *spool)

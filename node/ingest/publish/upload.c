@@ -3,8 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/os/resident.h"
+
 enum {
     OPS_BYTES_DELTA = FC_OPS_BYTES_MAX * 9 / 10,
+    COPIES_BYTES = FC_BATCH_DELTA_BYTES + OPS_BYTES_DELTA,
     OP_OVERHEAD = 64, /* bytes per op beyond its strings */
 };
 
@@ -17,6 +20,8 @@ struct fc_shipment {
     struct fc_op *ops;
     struct fc_content *contents;
     uint32_t count;
+    uint8_t *copies; /* of the documents in `items`, COPIES_BYTES; NULL: none are made */
+    size_t copied;
 };
 
 enum fc_err fc_shipment_create(const struct fc_batch_config *config, struct fc_shipment **out)
@@ -46,6 +51,7 @@ void fc_shipment_destroy(struct fc_shipment *shipment)
     free(shipment->items);
     free(shipment->ops);
     free(shipment->contents);
+    free(shipment->copies);
     free(shipment);
 }
 
@@ -108,12 +114,35 @@ static int compare_numbers(const void *a, const void *b)
     return left->number < right->number ? -1 : left->number > right->number;
 }
 
+/* Returns a copy, or `bytes` itself if there is no room. */
+static const void *copy(struct fc_shipment *shipment, const void *bytes, size_t len)
+{
+    if (!shipment->copies || len > COPIES_BYTES - shipment->copied) {
+        return bytes;
+    }
+    shipment->copied += len;
+    return memcpy(shipment->copies + shipment->copied - len, bytes, len);
+}
+
+/* A delta's documents are scattered over the spool. Under a memory budget, each further pass over
+ * them would map most of it again. */
+static void copy_item(struct fc_shipment *shipment, struct fc_spooled *item)
+{
+    item->key = copy(shipment, item->key, strlen(item->key) + 1);
+    item->media_type = copy(shipment, item->media_type, strlen(item->media_type) + 1);
+    item->bytes.data = copy(shipment, item->bytes.data, item->bytes.len);
+}
+
 /* Fills the next delta with adjacent entries, which are reported in input order. */
 static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
 {
     struct fc_spooled *item = shipment->items;
     size_t content_bytes = 0, op_bytes = 0;
     shipment->count = 0;
+    shipment->copied = 0;
+    if (!shipment->copies && fc_resident_is_tight()) {
+        shipment->copies = malloc(COPIES_BYTES);
+    }
     for (; shipment->count < shipment->config->ops_max && fc_spool_front(spool, item); item++) {
         content_bytes += item->bytes.len;
         op_bytes += strlen(item->key) + strlen(item->media_type) + OP_OVERHEAD;
@@ -121,6 +150,7 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
             (content_bytes > FC_BATCH_DELTA_BYTES || op_bytes > OPS_BYTES_DELTA)) {
             break;
         }
+        copy_item(shipment, item);
         fc_spool_take(spool);
         shipment->count++;
     }

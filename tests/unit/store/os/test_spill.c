@@ -12,6 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "store/os/resident.h"
 #include "store/os/spill.h"
 #include "tests/support/memory.h"
 #include "tests/support/sanitized.h"
@@ -127,12 +128,40 @@ static void texts_have_no_end(void **state)
     tempdir_destroy(folder);
 }
 
+/* Pages of files leave the process and keep their content; other memory is left alone. */
+static void keeps_to_a_budget(void **state)
+{
+    enum { BYTES = 160 * MIB, SMALL_BYTES = 4 * MIB, STRIDE = 4096 };
+    uint8_t *private = fc_spill_alloc(SMALL_BYTES);
+    (void)state;
+    assert_non_null(private);
+    memset(private, 9, SMALL_BYTES);
+    fc_resident_budget_start(MIB);
+    assert_false(fc_resident_is_tight());
+    uint8_t *large = fc_spill_alloc(BYTES), *small = fc_spill_alloc(SMALL_BYTES);
+    assert_true(large && small && fc_resident_is_tight());
+    memset(small, 7, SMALL_BYTES);
+    for (size_t at = 0; at < BYTES; at += STRIDE) {
+        large[at] = (uint8_t)(at / STRIDE % 251);
+        fc_resident_step();
+    }
+    assert_true(own_memory("RssFile:") + own_memory("RssShmem:") < BYTES / 2.0);
+    for (size_t at = 0; at < BYTES; at += STRIDE)
+        assert_int_equal(large[at], at / STRIDE % 251);
+    assert_true(private[SMALL_BYTES - 1] == 9 && small[SMALL_BYTES - 1] == 7);
+    fc_spill_free(large, BYTES);
+    fc_spill_free(small, SMALL_BYTES);
+    assert_false(fc_resident_is_tight());
+    fc_resident_budget_stop();
+    fc_spill_free(private, SMALL_BYTES);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(room_is_made_at_once), cmocka_unit_test(grows_and_rests),
         cmocka_unit_test(needs_no_disk),        cmocka_unit_test(leaves_nothing),
-        cmocka_unit_test(texts_have_no_end),
+        cmocka_unit_test(texts_have_no_end),    cmocka_unit_test(keeps_to_a_budget),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
