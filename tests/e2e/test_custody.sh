@@ -92,7 +92,7 @@ expect 1 fc one cosign "$SCRATCH/sealed.fcr" --key "$SCRATCH/sealed.key" \
 
 # every command explains itself, with an example
 for command in $("$FEDCAT" --help | sed -n 's/^  \([a-z][a-z-]*\) .*/\1/p'); do
-    "$FEDCAT" "$command" --help | grep -q "Example:" || fail "$command --help has no example"
+    "$FEDCAT" "$command" --help | grep "Example:" >/dev/null || fail "$command --help has no example"
 done
 stop one
 stop two
