@@ -16,10 +16,10 @@ enum fc_rule_kind {
 
 struct fc_rule {
     enum fc_rule_kind kind;
-    uint64_t serial;        /* 1 to FC_NUMBER_MAX */
+    uint64_t serial;          /* 1 to FC_NUMBER_MAX */
     struct fc_span statement; /* as it was written; the writer ignores it */
-    struct fc_span section; /* its name, for FC_RULE_SECTION */
-    struct fc_span reason;  /* without the tag */
+    struct fc_span section;   /* its name, for FC_RULE_SECTION */
+    struct fc_span reason;    /* without the tag */
 };
 
 /* Reads the tag of a takedown's reason; spans borrow from `text`. Returns false if there is none,

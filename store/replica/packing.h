@@ -13,7 +13,7 @@ struct fc_packing {
     struct fc_hash key_hash;
     struct fc_span plain;
     uint64_t last_lift; /* serial of the last lift of a block on the key, or 0 */
-    bool may_be_same; /* like `old`, whose strings are not read */
+    bool may_be_same;   /* like `old`, whose strings are not read */
     struct fc_entry old;
     /* Results: */
     enum fc_err err;

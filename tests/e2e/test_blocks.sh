@@ -5,7 +5,8 @@
 
 other=${RELEASED:-$FEDCAT}
 [ -x "$other" ] || skip "there is no $RELEASED; tests/release/build makes it"
-PROGRAM[old]=$other
+# shellcheck disable=SC2034 # lib.sh reads it
+PROGRAM["old"]=$other
 alice=(--key "$SCRATCH/alice.key")
 bruno=(--key "$SCRATCH/bruno.key")
 both=("${alice[@]}" "${bruno[@]}" --submit --quiet --out "$SCRATCH/signed.fcr")
@@ -76,6 +77,7 @@ eventually 60 shows hub $o/c "third text"
 governed takedown "$provider" $o/c
 governed takedown "$provider" $o/c --lift
 refused 5 "not in force" fc hub submit "$SCRATCH/late.fcr" --quiet
+# shellcheck disable=SC2016 # expanded at each try
 eventually 60 eval 'fc shop status | grep "^unblocked .*$o/c"'
 put c "third text"
 for node in hub old; do eventually 60 shows $node $o/c "third text"; done
@@ -117,6 +119,7 @@ key=$(fc hub history "Operator of hub" --json | grep -o 'urn:fedcat:rules:[^"]*'
 fc hub delete "$key" --quiet >/dev/null
 eventually 60 shows hub "$key"
 eventually 60 same_digest hub shop old
+# shellcheck disable=SC2016 # expanded at each try
 eventually 60 eval '[ "$(fc old log --type takedown --json | wc -l)" = \
     "$(fc hub log --type takedown --json | wc -l)" ]'
 fc old charter rotate --name Second "${both[@]}" >/dev/null 2>&1

@@ -3,7 +3,7 @@
 # upgraded, and is offered again if a rotation drops it.
 . "$(dirname "$0")/lib.sh"
 
-PROGRAM[shop]=${RELEASED:-$FEDCAT}
+PROGRAM["shop"]=${RELEASED:-$FEDCAT}
 [ -x "${PROGRAM[shop]}" ] || skip "there is no $RELEASED; tests/release/build makes it"
 both=(--key "$SCRATCH/alice.key" --key "$SCRATCH/bruno.key" --quiet)
 key=https://offers.example/a

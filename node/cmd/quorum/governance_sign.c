@@ -253,7 +253,7 @@ static enum fc_exit sign_and_write(struct fc_cli *cli, const struct fc_governanc
         fc_signing_close(&signing);
         return status;
     }
-    struct fc_tally *tallies = calloc(batch->file.count, sizeof *tallies);
+    struct fc_tally *tallies = calloc(batch->file.count + 1, sizeof *tallies);
     struct fc_span bytes = fc_buf_span(&batch->file.bytes);
     enum fc_err err = !tallies                ? FC_E_NOMEM
                       : input->replaces_draft ? fc_file_write(path, bytes, 0644, false)

@@ -190,14 +190,14 @@ bool fc_bootstrapper_expects_peers(const struct fc_bootstrapper *boot)
         if (node.descriptor && !fc_key_eq(&node.key, self))
             return true;
     }
+    for (uint32_t i = 0; i < boot->seed_count; i++)
+        if (boot->seeds[i].peers.node_count == 0)
+            return true;
     for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != NULL; i++)
         for (uint32_t j = 0; j < source->node_count; j++)
             if (!fc_key_eq(&source->nodes[j].key, self) &&
                 !fc_revocation_of_node(ledger, &source->nodes[j].key))
                 return true;
-    for (uint32_t i = 0; i < boot->seed_count; i++)
-        if (boot->seeds[i].peers.node_count == 0)
-            return true;
     return false;
 }
 
