@@ -162,7 +162,7 @@ static enum fc_err parse(struct reading *r, size_t *used)
     enum { CHUNK_BYTES = 16 * 1024 * 1024 }; /* a long token is looked at again with each */
     for (size_t at = 0; at < r->bytes.len || at == 0;) {
         size_t len = r->bytes.len - at < CHUNK_BYTES ? r->bytes.len - at : CHUNK_BYTES;
-        const char *chunk = (const char *)r->bytes.data + at;
+        const char *chunk = len > 0 ? (const char *)r->bytes.data + at : "";
         at += len;
         enum XML_Status status = XML_Parse(r->parser, chunk, (int)len, at == r->bytes.len);
         if (r->err != FC_OK)
