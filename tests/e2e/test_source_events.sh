@@ -94,9 +94,10 @@ pages_are kept
 
 # withdrawn: at its address, by the service; what cannot be had for now stays
 rm "$S/docs/1"
-echo 503 >"$S/docs/2.status"
 jq 'map(select(.id != "e-jwt"))' "$S/events.json" >"$S/events.new" && mv "$S/events.new" "$S/events.json"
 says '29 unchanged, 1 deleted' fc solo source run gx
+# Only now: a 404 counts if two live documents, which may be any, answer in the same harvest.
+echo 503 >"$S/docs/2.status"
 says '29 unchanged, 1 deleted' fc solo source run gx # the second harvest without the event
 fc solo get "$U/docs/2" >/dev/null || fail "what is away for a moment was deleted"
 for _ in first second; do # also when erasure has removed the stored copy
