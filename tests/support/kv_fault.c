@@ -126,6 +126,12 @@ static void fault_close(struct fc_kv *kv)
     free(kv);
 }
 
+/* Without it, searches would never use the caches that last for a commit. */
+static uint64_t fault_number(const struct fc_txn *txn)
+{
+    return fc_kv_txn_number(((const struct fault_txn *)txn)->inner);
+}
+
 static const struct fc_kv_ops fault_ops = {.begin = fault_begin,
                                            .commit = fault_commit,
                                            .abort = fault_abort,
@@ -137,7 +143,8 @@ static const struct fc_kv_ops fault_ops = {.begin = fault_begin,
                                            .reserve = fault_reserve,
                                            .backup = fault_backup,
                                            .check = fault_check,
-                                           .close = fault_close};
+                                           .close = fault_close,
+                                           .number = fault_number};
 
 struct fc_kv *fc_kv_fault_create(struct fc_kv *inner, struct fc_kv_fault **out)
 {

@@ -16,6 +16,8 @@ enum { GROWTH_BYTES = 128 * 1024 };
 /* With less free disk space, commits bypass the journal: a store cannot be opened without room to
  * replay them. */
 enum { FREE_BYTES_LEAST = 64 * 1024 * 1024 };
+/* A batch is contiguous. Two of them fit in the file, since one is synced while the next grows. */
+enum { BATCH_BYTES = FC_JOURNAL_FILE_BYTES_MAX / 16 * 7 };
 
 struct commit {
     struct fc_journal_state state;
@@ -39,6 +41,12 @@ struct fc_journal {
     bool wary;          /* a commit failed: the next bypasses the journal */
     int failure;        /* a sync or the file's removal failed: the state on disk is unknown */
     struct fc_buf blocks;
+    struct batch {
+        size_t at, len; /* of its parts in the file */
+        uint16_t parts; /* 0: there is no batch */
+        bool full;      /* it takes no part but the closing one */
+        bool closed;    /* that one is on disk */
+    } batch;
 };
 
 /* the file */
@@ -238,8 +246,8 @@ static size_t find_place(const struct fc_journal *journal, size_t len)
     return at;
 }
 
-/* Builds the next commit's record and allocates space for it. False: it bypasses the journal. */
-static bool plan(struct fc_journal *journal, const struct fc_buf *changes)
+/* Builds the next record. False: there can be none. */
+static bool build(struct fc_journal *journal, const struct fc_buf *changes, uint16_t part)
 {
     if (changes->failed || journal->wary)
         return false;
@@ -251,12 +259,38 @@ static bool plan(struct fc_journal *journal, const struct fc_buf *changes)
         return false;
     uint64_t number = journal->commits[0].state.number + journal->count;
     fc_buf_clear(&journal->blocks);
-    fc_journal_record_write(number, &journal->commits[journal->next_base].state,
-                            fc_buf_span(changes), &journal->blocks);
-    size_t at = find_place(journal, journal->blocks.len);
-    if (journal->blocks.failed || !make_room(journal, at + journal->blocks.len))
+    fc_journal_part_write(number, part, &journal->commits[journal->next_base].state,
+                          fc_buf_span(changes), &journal->blocks);
+    journal->next = (struct commit){.state.number = number};
+    return !journal->blocks.failed;
+}
+
+/* Builds the next commit's record and allocates space for it. False: it bypasses the journal. */
+static bool plan(struct fc_journal *journal, const struct fc_buf *changes)
+{
+    if (!build(journal, changes, 0))
         return false;
-    journal->next = (struct commit){.state.number = number, .at = at, .len = journal->blocks.len};
+    size_t at = find_place(journal, journal->blocks.len);
+    if (!make_room(journal, at + journal->blocks.len))
+        return false;
+    journal->next.at = at;
+    journal->next.len = journal->blocks.len;
+    return true;
+}
+
+/* The same for a part, and the closing part after it. */
+static bool plan_part(struct fc_journal *journal, const struct fc_buf *changes)
+{
+    struct batch *batch = &journal->batch;
+    if (batch->full || !build(journal, changes, (uint16_t)(batch->parts + 1)))
+        return false;
+    if (batch->parts == 0)
+        batch->at = find_place(journal, BATCH_BYTES);
+    size_t len = batch->len + journal->blocks.len + FC_JOURNAL_BLOCK_BYTES;
+    if (len > BATCH_BYTES || !make_room(journal, batch->at + len))
+        return false;
+    journal->next.at = batch->at + batch->len;
+    journal->next.len = journal->blocks.len;
     return true;
 }
 
@@ -267,14 +301,17 @@ static void end_doubt(struct fc_journal *journal)
 {
     if (!journal->in_doubt)
         return;
-    int rc = journal->count > 1 ? write_zeros(journal->fd, journal->next.at, FC_JOURNAL_BLOCK_BYTES)
-                                : set_mark(journal, FC_JOURNAL_IDLE, true);
+    int rc = journal->count > 1 || journal->batch.parts > 0
+                 ? write_zeros(journal->fd, journal->next.at, FC_JOURNAL_BLOCK_BYTES)
+                 : set_mark(journal, FC_JOURNAL_IDLE, true);
     journal->in_doubt = rc != 0;
 }
 
 int fc_journal_settle(struct fc_journal *journal)
 {
     end_doubt(journal);
+    if (journal->batch.parts > 0)
+        return journal->failure = EIO;
     int rc = fc_syncer_catch_up(&journal->syncer);
     /* Also if it is idle already: that mark may not have been synced. */
     if (rc == 0 && journal->mark != FC_JOURNAL_NONE)
@@ -308,18 +345,75 @@ static int step_aside(struct fc_journal *journal)
     return rc;
 }
 
+static int check_ready(struct fc_journal *journal)
+{
+    if (journal->batch.parts == 0)
+        return journal->in_doubt ? fc_journal_settle(journal) : failure(journal);
+    end_doubt(journal);
+    return journal->in_doubt ? EIO : failure(journal);
+}
+
+static int write_next(struct fc_journal *journal)
+{
+    int rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), journal->next.at);
+    if (rc == 0 && journal->mark != FC_JOURNAL_NEEDED)
+        rc = set_mark(journal, FC_JOURNAL_NEEDED, true);
+    return rc;
+}
+
+int fc_journal_defer(struct fc_journal *journal, const struct fc_buf *changes, bool *noted)
+{
+    struct batch *batch = &journal->batch;
+    *noted = false;
+    int rc = check_ready(journal);
+    if (rc != 0 || !plan_part(journal, changes))
+        return rc;
+    rc = write_next(journal);
+    if (rc == 0) {
+        batch->parts++;
+        batch->len += journal->next.len;
+        forget(journal, journal->next_base);
+    } else if (batch->parts > 0) {
+        batch->full = journal->in_doubt = true;
+        end_doubt(journal);
+    } else {
+        fc_journal_end(journal, false);
+    }
+    *noted = rc == 0;
+    return rc;
+}
+
+/* The closing part has no changes, so it does no harm if the batch's commit then fails. */
+static int close_batch(struct fc_journal *journal)
+{
+    struct batch *batch = &journal->batch;
+    if (batch->closed)
+        return 0;
+    batch->full = true;
+    if (!build(journal, &(struct fc_buf){0}, (uint16_t)(FC_JOURNAL_PART_CLOSES + batch->parts + 1)))
+        return ENOMEM;
+    int rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), batch->at + batch->len);
+    journal->next.at = batch->at;
+    journal->next.len = batch->len + journal->blocks.len;
+    batch->closed = rc == 0;
+    return rc;
+}
+
 int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, bool *noted)
 {
     *noted = false;
-    int rc = journal->in_doubt ? fc_journal_settle(journal) : failure(journal);
+    int rc = check_ready(journal);
     if (rc != 0)
         return rc;
+    if (journal->batch.parts > 0) {
+        rc = close_batch(journal);
+        *noted = rc == 0;
+        return rc;
+    }
     journal->next = (struct commit){0};
     if (!plan(journal, changes))
         return step_aside(journal);
-    rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), journal->next.at);
-    if (rc == 0 && journal->mark != FC_JOURNAL_NEEDED)
-        rc = set_mark(journal, FC_JOURNAL_NEEDED, true);
+    rc = write_next(journal);
     if (rc != 0)
         fc_journal_end(journal, false);
     *noted = rc == 0;
@@ -329,6 +423,9 @@ int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, b
 void fc_journal_end(struct fc_journal *journal, bool committed)
 {
     bool noted = journal->next.len > 0;
+    if (!committed && journal->batch.parts > 0)
+        return;
+    journal->batch = (struct batch){0};
     journal->wary = !committed;
     if (!committed) { /* on a full disk, the pinned pages may be the only free space */
         journal->in_doubt = noted;

@@ -9,6 +9,9 @@
  * rolls the store back to the base and replays the later commits. A cleanly closed store has no
  * journal.
  *
+ * The store may also defer commits: it keeps their rows in memory (store/kv/journal/overlay.h) and
+ * later writes the whole batch to its file as one commit.
+ *
  * The store's file carries a mark while the journal exists. It makes older programs refuse the
  * store, and tells recovery whether missing records mean damage.
  *
@@ -50,7 +53,14 @@ FC_MUST_USE int fc_journal_begin(struct fc_journal *journal, const struct fc_buf
 /* Call after the commit, unless the call above failed. */
 void fc_journal_end(struct fc_journal *journal, bool committed);
 
-/* Syncs the store, removes the journal file and the mark, and releases all pinned pages. */
+/* Adds a commit to the batch. `*noted`: it is on disk; otherwise there is no room for it. The next
+ * fc_journal_begin, with no changes, is for the commit of the batch; if that fails, the batch stays
+ * in the journal and it can be tried again. */
+FC_MUST_USE int fc_journal_defer(struct fc_journal *journal, const struct fc_buf *changes,
+                                 bool *noted);
+
+/* Syncs the store, removes the journal file and the mark, and releases all pinned pages. With an
+ * uncommitted batch, the journal fails instead. */
 FC_MUST_USE int fc_journal_settle(struct fc_journal *journal);
 /* A sync failed, so nothing more can be committed. The file holds exactly what was committed:
  * destroy the journal and reopen the store. */

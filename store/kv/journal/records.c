@@ -9,7 +9,9 @@ enum {
     AT_BASE = AT_NUMBER + 8,
     AT_HEAD = AT_BASE + 8,
     AT_CHANGES = AT_HEAD + FC_JOURNAL_HEAD_BYTES,
+    PART_FACTOR = 256,
 };
+_Static_assert((int)FC_JOURNAL_COMMITS_MAX < (int)PART_FACTOR, "the distance to the base fits");
 
 static struct fc_hash checksum(const uint8_t *start, struct fc_span changes)
 {
@@ -25,9 +27,17 @@ static size_t least(size_t a, size_t b)
 void fc_journal_record_write(uint64_t number, const struct fc_journal_state *base,
                              struct fc_span changes, struct fc_buf *blocks)
 {
+    fc_journal_part_write(number, 0, base, changes, blocks);
+}
+
+void fc_journal_part_write(uint64_t number, uint16_t part_number,
+                           const struct fc_journal_state *base, struct fc_span changes,
+                           struct fc_buf *blocks)
+{
+    uint64_t of_part = number + (uint64_t)part_number * PART_FACTOR + (number - base->number);
     uint8_t start[AT_CHANGES];
     fc_put_be64(start + AT_NUMBER, number);
-    fc_put_be64(start + AT_BASE, base->number);
+    fc_put_be64(start + AT_BASE, part_number > 0 ? of_part : base->number);
     memcpy(start + AT_HEAD, base->head, sizeof base->head);
     struct fc_hash sum = checksum(start, changes);
     memcpy(start, sum.b, sizeof sum.b);
@@ -69,35 +79,71 @@ static enum fc_err read_record(struct fc_span file, size_t at, struct fc_buf *re
     return memcmp(sum.b, record->data, sizeof sum.b) == 0 ? FC_OK : FC_E_MISSING;
 }
 
+/* 0 for a whole commit, whose base lies before it. */
+static uint64_t part_and_distance(const struct fc_buf *record)
+{
+    uint64_t number = fc_get_be64(record->data + AT_NUMBER);
+    uint64_t base = fc_get_be64(record->data + AT_BASE);
+    return base > number ? base - number : 0;
+}
+
+static uint16_t part_of(const struct fc_buf *record)
+{
+    return (uint16_t)(part_and_distance(record) / PART_FACTOR);
+}
+
 static void take_latest(const struct fc_buf *record, struct fc_journal_left *left)
 {
     left->last = fc_get_be64(record->data + AT_NUMBER);
-    left->base.number = fc_get_be64(record->data + AT_BASE);
+    left->base.number = part_of(record) > 0 ? left->last - part_and_distance(record) % PART_FACTOR
+                                            : fc_get_be64(record->data + AT_BASE);
     memcpy(left->base.head, record->data + AT_HEAD, sizeof left->base.head);
 }
 
 static enum fc_err find_latest(struct fc_span file, struct fc_buf *record,
                                struct fc_journal_left *left)
 {
+    uint16_t last_part = 0;
     for (size_t at = 0; file.len - at >= FC_JOURNAL_BLOCK_BYTES; at += FC_JOURNAL_BLOCK_BYTES) {
-        if (fc_get_be64(file.data + at) <= left->last)
+        uint64_t number = fc_get_be64(file.data + at);
+        if (number == 0 || number < left->last)
             continue;
         enum fc_err err = read_record(file, at, record);
-        if (err == FC_OK)
-            take_latest(record, left);
-        else if (err != FC_E_MISSING)
+        if (err != FC_OK && err != FC_E_MISSING)
             return err;
+        if (err == FC_OK && (number > left->last || part_of(record) > last_part)) {
+            take_latest(record, left);
+            last_part = part_of(record);
+        }
     }
     return FC_OK;
 }
 
+/* What was found of a commit. */
+struct progress {
+    uint32_t parts;
+    bool ended, has_gap;
+};
+
+static void count_part(struct progress *progress, uint32_t part)
+{
+    progress->parts += part > 0;
+    progress->has_gap = progress->has_gap || part % FC_JOURNAL_PART_CLOSES != progress->parts;
+    progress->ended = part == 0 || part >= FC_JOURNAL_PART_CLOSES;
+}
+
+static bool is_whole(const struct progress *progress, bool last)
+{
+    return !progress->has_gap && (progress->ended || (last && progress->parts > 0));
+}
+
 static enum fc_err gather(struct fc_span file, struct fc_buf *record, struct fc_journal_left *left)
 {
-    bool found[FC_JOURNAL_COMMITS_MAX] = {false};
-    uint32_t count = 0;
+    struct progress found[FC_JOURNAL_COMMITS_MAX] = {{0}};
+    uint32_t count = (uint32_t)(left->last - left->base.number);
     for (size_t at = 0; file.len - at >= FC_JOURNAL_BLOCK_BYTES; at += FC_JOURNAL_BLOCK_BYTES) {
         uint64_t number = fc_get_be64(file.data + at), index = number - left->base.number - 1;
-        if (number <= left->base.number || number > left->last || found[index])
+        if (number <= left->base.number || number > left->last || found[index].ended)
             continue;
         enum fc_err err = read_record(file, at, record);
         if (err == FC_E_MISSING)
@@ -109,12 +155,12 @@ static enum fc_err gather(struct fc_span file, struct fc_buf *record, struct fc_
         }
         if (err != FC_OK)
             return err;
-        found[index] = true;
-        count++;
+        count_part(&found[index], part_of(record));
+        left->batched = left->batched || found[index].parts > 0;
     }
-    while (left->intact < FC_JOURNAL_COMMITS_MAX && found[left->intact])
+    while (left->intact < count && is_whole(&found[left->intact], left->intact == count - 1))
         left->intact++;
-    left->count = count == left->last - left->base.number ? count : 0;
+    left->count = left->intact == count ? count : 0;
     return FC_OK;
 }
 

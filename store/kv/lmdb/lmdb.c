@@ -12,6 +12,7 @@
 #include "store/kv/journal/changes.h"
 #include "store/kv/journal/journal.h"
 #include "store/kv/lmdb/advice.h"
+#include "store/kv/lmdb/deferred.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/gate.h"
 #include "store/kv/lmdb/pages.h"
@@ -25,6 +26,12 @@ enum {
     PASS_STEPS = 256,
     PASS_CHANGES = 1024
 }; /* of a cursor, a transaction: it goes through many */
+enum {
+    DEFERRED_CHANGES_BYTES = 64 * 1024, /* of one transaction; a larger one is written directly */
+    TICK_US = 5 * 1000 * 1000,
+    OVERLAY_BYTES = 8 * 1024 * 1024,    /* only aborted writes take it so far */
+    FLUSH_ROOM_BYTES = 32 * 1024 * 1024 /* of the map, which cannot grow before the flush */
+};
 static const char format_name[] = "fedcat.format"; /* beside the tables, not in one of them */
 
 static const uint64_t map_bytes_default = (uint64_t)1 << 30;
@@ -71,7 +78,11 @@ struct lmdb {
     void (*written)(void *ctx, enum fc_table table,
                     struct fc_span key); /* while there is a spare */
     void *written_ctx;
-    uint64_t number_offset; /* commit numbers go on across a switch; the library's start again */
+    struct fc_lmdb_deferred deferred;
+    bool defers;
+    uint32_t direct_left, direct_commits;
+    uint64_t tick_us;       /* when the next is due */
+    atomic_int flush_error; /* of the last flush, while its commits are missing from the file */
     bool dir_unsynced;      /* a power cut could undo the switch: nothing may be committed */
 };
 
@@ -84,6 +95,11 @@ struct lmdb_txn {
     struct lmdb_cursor *cursors;
     uint64_t changes; /* how many writes there were, for cursors to notice */
     atomic_bool cut;  /* a reader's: nothing more is to be read */
+    uint64_t number;
+    struct fc_overlay_view view;   /* deferred rows, which hide those of `txn`; mostly none */
+    bool defers;                   /* a writer that writes to the overlay: `txn` only reads */
+    int64_t added[FC_TABLE_COUNT]; /* rows, by such a writer */
+    struct fc_overlay *flushed;    /* after it stops deferring: its caller may still point there */
 };
 
 struct lmdb_reader {
@@ -99,6 +115,8 @@ struct lmdb_cursor {
     struct lmdb_txn *txn;
     struct lmdb_cursor *prev, *next;
     MDB_cursor *cursor;
+    enum fc_table table;
+    struct fc_overlay_row ahead; /* while `on_row`: the first deferred row after the key */
     enum place place;
     bool on_row;      /* the library's cursor stands on the key... */
     uint64_t changes; /* ...as long as the transaction's count is this */
@@ -214,6 +232,11 @@ static void open_again(struct lmdb *lmdb)
     fc_lmdb_gate_open(&lmdb->gate);
 }
 
+static bool has_room(const struct lmdb *lmdb, uint64_t bytes)
+{
+    return !lmdb->must_grow && lmdb->map_bytes - used_bytes(lmdb) >= bytes + margin_bytes(lmdb);
+}
+
 static enum fc_err set_map(struct lmdb *lmdb, uint64_t bytes)
 {
     uint64_t limit = map_limit(lmdb);
@@ -304,14 +327,14 @@ static enum fc_err check_format(MDB_txn *txn)
     return value.mv_size == 4 && fc_get_be32(value.mv_data) == FORMAT ? FC_OK : FC_E_VERSION;
 }
 
-static enum fc_err put_format(MDB_txn *txn)
+static int put_format(MDB_txn *txn)
 {
     MDB_dbi dbi;
     uint8_t bytes[4];
     fc_put_be32(bytes, FORMAT);
     MDB_val key = val(fc_span_str(format_name)), value = val(fc_span(bytes, sizeof bytes));
     int rc = mdb_dbi_open(txn, NULL, 0, &dbi);
-    return translate(rc ? rc : mdb_put(txn, dbi, &key, &value, 0));
+    return rc ? rc : mdb_put(txn, dbi, &key, &value, 0);
 }
 
 /* Opens the tables of an environment that was just opened, making them if asked. */
@@ -321,7 +344,7 @@ static enum fc_err enter(struct lmdb *lmdb, bool create)
     int rc = mdb_txn_begin(lmdb->env, NULL, create ? 0 : MDB_RDONLY, &txn);
     if (rc)
         return translate(rc);
-    enum fc_err err = create ? put_format(txn) : check_format(txn);
+    enum fc_err err = create ? translate(put_format(txn)) : check_format(txn);
     if (!err)
         err = open_tables(lmdb, txn, create ? MDB_CREATE : 0);
     if (!err)
@@ -391,13 +414,10 @@ static enum fc_err start_journal(struct lmdb *lmdb)
     return lmdb->journal ? FC_OK : FC_E_NOMEM;
 }
 
-static int redo(const struct lmdb *lmdb, struct fc_span changes)
+static int apply(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span changes)
 {
-    MDB_txn *txn;
     struct fc_journal_change change;
-    int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
-    if (rc)
-        return rc;
+    int rc = 0;
     while (!rc && changes.len > 0) {
         if (!fc_journal_change_take(&changes, &change) || change.table >= FC_TABLE_COUNT) {
             rc = MDB_CORRUPTED;
@@ -408,10 +428,20 @@ static int redo(const struct lmdb *lmdb, struct fc_span changes)
         rc =
             change.deletes ? mdb_del(txn, table, &key, NULL) : mdb_put(txn, table, &key, &value, 0);
     }
+    return rc == MDB_NOTFOUND ? MDB_CORRUPTED : rc;
+}
+
+static int redo(const struct lmdb *lmdb, struct fc_span changes)
+{
+    MDB_txn *txn;
+    int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
+    if (rc)
+        return rc;
+    rc = apply(lmdb, txn, changes);
     if (!rc)
         return mdb_txn_commit(txn);
     mdb_txn_abort(txn);
-    return rc == MDB_NOTFOUND ? MDB_CORRUPTED : rc;
+    return rc;
 }
 
 /* Each commit gets its number again, and the base stays whole: this can be cut off at any time. */
@@ -499,6 +529,9 @@ static enum fc_err resume(struct lmdb *lmdb)
     enum fc_err err = open_data(lmdb, NULL);
     if (err)
         close_env(lmdb);
+    else /* the journal was replayed */
+        fc_lmdb_deferred_flushed(&lmdb->deferred);
+    lmdb->flush_error = 0;
     lmdb->must_reopen = err != FC_OK;
     open_again(lmdb);
     return err;
@@ -518,6 +551,86 @@ static bool is_unusable(const struct lmdb *lmdb)
     return lmdb->must_reopen || (lmdb->journal && fc_journal_failed(lmdb->journal));
 }
 
+/* deferred commits */
+
+static enum fc_err write_error(struct lmdb *lmdb, int rc)
+{
+    if (rc == MDB_MAP_FULL)
+        return note_map_full(lmdb);
+    if (rc == EIO && fc_lmdb_is_full(lmdb->dir)) /* the library's name for a short write */
+        return FC_E_FULL;
+    return translate(rc);
+}
+
+static int put_row(MDB_txn *txn, MDB_dbi table, const struct fc_overlay_row *row)
+{
+    MDB_val key = val(row->key), value = val(row->value);
+    int rc = row->appended ? mdb_put(txn, table, &key, &value, MDB_APPEND) : MDB_KEYEXIST;
+    return rc == MDB_KEYEXIST ? mdb_put(txn, table, &key, &value, 0) : rc;
+}
+
+static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)
+{
+    struct fc_overlay_view view = lmdb->deferred.view;
+    int rc = put_format(txn); /* the journal counts on a commit, even if the rows cancel out */
+    for (enum fc_table table = 0; table < FC_TABLE_COUNT; table++) {
+        struct fc_overlay_row row = fc_overlay_seek(view, table, fc_span("", 0));
+        for (; row.node && !rc; row = fc_overlay_next(view, &row)) {
+            MDB_val key = val(row.key);
+            rc = row.deleted ? mdb_del(txn, lmdb->tables[table], &key, NULL)
+                             : put_row(txn, lmdb->tables[table], &row);
+            rc = rc == MDB_NOTFOUND ? 0 : rc;
+        }
+    }
+    return rc;
+}
+
+static int commit_deferred(const struct lmdb *lmdb)
+{
+    MDB_txn *txn = NULL;
+    bool noted = false;
+    int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
+    if (!rc)
+        rc = write_deferred(lmdb, txn);
+    if (!rc)
+        rc = fc_journal_begin(lmdb->journal, &(struct fc_buf){0}, &noted);
+    if (rc) {
+        mdb_txn_abort(txn);
+        return rc;
+    }
+    rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, noted);
+    assert(!rc && noted);
+    rc = mdb_txn_commit(txn);
+    fc_journal_end(lmdb->journal, !rc);
+    return rc;
+}
+
+static int flush(struct lmdb *lmdb)
+{
+    int rc = lmdb->deferred.view.commit > 0 ? commit_deferred(lmdb) : 0;
+    if (!rc && lmdb->deferred.view.overlay)
+        fc_lmdb_deferred_flushed(&lmdb->deferred);
+    lmdb->flush_error = rc;
+    return rc;
+}
+
+/* If the library has given up or the map is too small, reopening replays the journal instead. */
+static enum fc_err flush_or_replay(struct lmdb *lmdb)
+{
+    int rc = flush(lmdb);
+    if ((rc == MDB_PANIC || rc == MDB_MAP_FULL) && !lmdb->open)
+        return reopen(lmdb);
+    return write_error(lmdb, rc);
+}
+
+static bool can_defer(const struct lmdb *lmdb)
+{
+    const struct fc_overlay *overlay = lmdb->deferred.view.overlay;
+    return lmdb->defers && lmdb->direct_left == 0 && !lmdb->written &&
+           (!overlay || fc_overlay_bytes(overlay) < OVERLAY_BYTES) &&
+           has_room(lmdb, FLUSH_ROOM_BYTES);
+}
+
 /* transactions */
 
 static enum fc_err prepare(struct lmdb *lmdb, bool write)
@@ -527,6 +640,8 @@ static enum fc_err prepare(struct lmdb *lmdb, bool write)
         return FC_E_LOCKED;
     if (is_unusable(lmdb))
         err = lmdb->open ? FC_E_IO : reopen(lmdb);
+    if (!err && write && !can_defer(lmdb))
+        err = flush_or_replay(lmdb);
     if (err || !write)
         return err;
     if (lmdb->must_grow && lmdb->open)
@@ -559,11 +674,17 @@ static enum fc_err lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
     struct lmdb_txn *made = calloc(1, sizeof *made);
     if (!made)
         return FC_E_NOMEM;
-    err = begin_txn(lmdb, write, &made->txn);
+    made->defers = write && can_defer(lmdb);
+    err = begin_txn(lmdb, write && !made->defers, &made->txn);
     if (err) {
         free(made);
         return err;
     }
+    uint64_t last = mdb_txn_id(made->txn) - (write && !made->defers);
+    bool current = fc_lmdb_deferred_view(&lmdb->deferred, last, &made->view, &made->number);
+    assert(current); /* only this thread flushes */
+    made->number += write;
+    made->view.commit += made->defers;
     made->base.ops = &lmdb_ops;
     made->lmdb = lmdb;
     made->write = write;
@@ -599,8 +720,10 @@ static void lmdb_cursor_close(struct fc_kv_cursor *base)
 
 static void close_cursors(struct lmdb_txn *txn)
 {
-    while (txn->cursors)
-        lmdb_cursor_close(&txn->cursors->base);
+    for (struct lmdb_cursor *cursor = txn->cursors, *next; cursor; cursor = next) {
+        next = cursor->next;
+        lmdb_cursor_close(&cursor->base);
+    }
 }
 
 /* After the library's transaction has ended. */
@@ -610,6 +733,10 @@ static void forget(struct lmdb_txn *txn)
     if (txn->changes >= PASS_CHANGES)
         fc_lmdb_advice_pass(&lmdb->advice, false);
     lmdb->open--;
+    if (txn->defers && txn->view.overlay)
+        fc_overlay_abort(txn->view.overlay);
+    fc_overlay_release(txn->view.overlay);
+    fc_overlay_release(txn->flushed);
     if (txn->write)
         lmdb->writer = NULL;
     free(txn);
@@ -627,14 +754,51 @@ static void lmdb_abort(struct fc_txn *base)
 
 static enum fc_err fail(struct lmdb_txn *txn, int rc)
 {
-    enum fc_err err = translate(rc);
-    if (rc == MDB_MAP_FULL)
-        err = note_map_full(txn->lmdb);
-    if (rc == EIO && fc_lmdb_is_full(txn->lmdb->dir)) /* the library's name for a short write */
-        err = FC_E_FULL;
+    enum fc_err err = write_error(txn->lmdb, rc);
     if (!txn->failed)
         txn->failed = err;
     return txn->failed;
+}
+
+/* Turns a deferring writer into a direct one: flushes the commits before it and repeats its writes.
+ * Its cursors find their places again by key. */
+static enum fc_err stop_deferring(struct lmdb_txn *txn)
+{
+    struct lmdb *lmdb = txn->lmdb;
+    MDB_txn *direct = NULL;
+    int rc = flush(lmdb);
+    if (!rc)
+        rc = mdb_txn_begin(lmdb->env, NULL, 0, &direct);
+    if (rc)
+        return fail(txn, rc);
+    rc = apply(lmdb, direct, fc_buf_span(&lmdb->changes));
+    for (struct lmdb_cursor *cursor = txn->cursors; cursor; cursor = cursor->next) {
+        mdb_cursor_close(cursor->cursor);
+        cursor->cursor = NULL; /* which the library refuses to work on */
+        cursor->on_row = false;
+        if (!rc)
+            rc = mdb_cursor_open(direct, lmdb->tables[cursor->table], &cursor->cursor);
+    }
+    mdb_txn_abort(txn->txn);
+    txn->flushed = txn->view.overlay;
+    txn->txn = direct;
+    txn->view.overlay = NULL;
+    txn->defers = false;
+    return rc ? fail(txn, rc) : FC_OK;
+}
+
+/* Commits to the journal and the overlay, or stops deferring if the journal has no room. */
+static enum fc_err try_deferring(struct lmdb_txn *txn)
+{
+    struct lmdb *lmdb = txn->lmdb;
+    bool noted;
+    int rc = fc_journal_defer(lmdb->journal, &lmdb->changes, &noted);
+    if (rc)
+        return fail(txn, rc);
+    if (!noted)
+        return stop_deferring(txn);
+    fc_lmdb_deferred_commit(&lmdb->deferred, txn->added);
+    return FC_OK;
 }
 
 static int commit_synced(const struct lmdb_txn *txn)
@@ -651,7 +815,7 @@ static int commit_synced(const struct lmdb_txn *txn)
 
 static int commit_journaled(const struct lmdb_txn *txn)
 {
-    const struct lmdb *lmdb = txn->lmdb;
+    struct lmdb *lmdb = txn->lmdb;
     bool noted;
     int rc = fc_journal_begin(lmdb->journal, &lmdb->changes, &noted);
     if (rc) {
@@ -660,6 +824,7 @@ static int commit_journaled(const struct lmdb_txn *txn)
     }
     rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, noted);
     assert(!rc);
+    lmdb->direct_left -= noted && lmdb->direct_left > 0;
     rc = noted ? mdb_txn_commit(txn->txn) : commit_synced(txn);
     fc_journal_end(lmdb->journal, !rc);
     return rc;
@@ -670,7 +835,9 @@ static enum fc_err lmdb_commit(struct fc_txn *base)
     struct lmdb_txn *txn = (struct lmdb_txn *)base;
     const struct fc_buf *changes = &txn->lmdb->changes;
     enum fc_err err = txn->failed;
-    if (err) {
+    if (!err && txn->defers && changes->len > 0)
+        err = try_deferring(txn);
+    if (err || txn->defers) {
         lmdb_abort(base);
         return err;
     }
@@ -694,6 +861,13 @@ static enum fc_err lmdb_get(struct fc_txn *base, enum fc_table table, struct fc_
     struct lmdb_txn *txn = (struct lmdb_txn *)base;
     if (is_cut(txn))
         return FC_E_CLOSED;
+    if (txn->view.overlay) {
+        struct fc_overlay_row row = fc_overlay_get(txn->view, table, key);
+        if (row.node) {
+            *value = row.value;
+            return row.deleted ? FC_E_MISSING : FC_OK;
+        }
+    }
     MDB_val k = val(key), v;
     int rc = mdb_get(txn->txn, txn->lmdb->tables[table], &k, &v);
     if (rc)
@@ -721,52 +895,77 @@ static void count_change(struct lmdb_txn *txn)
         fc_lmdb_advice_pass(&txn->lmdb->advice, true);
 }
 
-static enum fc_err changed(const struct lmdb_txn *txn, const struct fc_journal_change *change)
+static void note_change(const struct lmdb_txn *txn, const struct fc_journal_change *change)
 {
     if (txn->lmdb->journal)
         fc_journal_change_add(&txn->lmdb->changes, change);
     if (txn->lmdb->written)
         txn->lmdb->written(txn->lmdb->written_ctx, (enum fc_table)change->table, change->key);
-    return FC_OK;
+}
+
+static enum fc_err write_direct(struct lmdb_txn *txn, enum fc_table table,
+                                const struct fc_overlay_row *row)
+{
+    MDB_dbi dbi = txn->lmdb->tables[table];
+    MDB_val key = val(row->key);
+    int rc = row->deleted ? mdb_del(txn->txn, dbi, &key, NULL) : put_row(txn->txn, dbi, row);
+    if (rc == MDB_NOTFOUND && row->deleted)
+        return FC_E_MISSING;
+    return rc ? fail(txn, rc) : FC_OK;
+}
+
+static enum fc_err write_overlay(struct lmdb_txn *txn, enum fc_table table,
+                                 const struct fc_overlay_row *row)
+{
+    struct fc_span old;
+    enum fc_err err = lmdb_get(&txn->base, table, row->key, &old);
+    if (err == FC_E_MISSING && row->deleted)
+        return err;
+    txn->added[table] += row->deleted ? -1 : err == FC_E_MISSING;
+    if (err && err != FC_E_MISSING)
+        return txn->failed = err;
+    if (!txn->view.overlay)
+        txn->view.overlay = fc_lmdb_deferred_begin(&txn->lmdb->deferred, mdb_txn_id(txn->txn));
+    return txn->failed =
+               txn->view.overlay ? fc_overlay_write(txn->view.overlay, table, row) : FC_E_NOMEM;
+}
+
+static enum fc_err write_row(struct lmdb_txn *txn, enum fc_table table, struct fc_overlay_row row)
+{
+    const struct fc_buf *changes = &txn->lmdb->changes;
+    assert(txn->write);
+    if (txn->defers && !txn->failed && changes->len + row.value.len > DEFERRED_CHANGES_BYTES)
+        txn->failed = stop_deferring(txn);
+    if (txn->failed)
+        return txn->failed;
+    count_change(txn);
+    enum fc_err err =
+        txn->defers ? write_overlay(txn, table, &row) : write_direct(txn, table, &row);
+    if (err)
+        return err;
+    note_change(txn, &(struct fc_journal_change){(uint8_t)table, row.deleted, row.key, row.value});
+    return txn->defers && changes->failed ? fail(txn, ENOMEM) : FC_OK;
 }
 
 static enum fc_err lmdb_put(struct fc_txn *base, enum fc_table table, struct fc_span key,
                             struct fc_span value, bool append)
 {
-    struct lmdb_txn *txn = (struct lmdb_txn *)base;
-    assert(txn->write);
-    if (txn->failed)
-        return txn->failed;
-    MDB_val k = val(key), v = val(value);
-    int rc = MDB_KEYEXIST;
-    count_change(txn);
-    if (append)
-        rc = mdb_put(txn->txn, txn->lmdb->tables[table], &k, &v, MDB_APPEND);
-    if (rc == MDB_KEYEXIST)
-        rc = mdb_put(txn->txn, txn->lmdb->tables[table], &k, &v, 0);
-    struct fc_journal_change change = {.table = (uint8_t)table, .key = key, .value = value};
-    return rc ? fail(txn, rc) : changed(txn, &change);
+    return write_row((struct lmdb_txn *)base, table,
+                     (struct fc_overlay_row){.key = key, .value = value, .appended = append});
 }
 
 static enum fc_err lmdb_del(struct fc_txn *base, enum fc_table table, struct fc_span key)
 {
-    struct lmdb_txn *txn = (struct lmdb_txn *)base;
-    assert(txn->write);
-    if (txn->failed)
-        return txn->failed;
-    MDB_val k = val(key);
-    count_change(txn);
-    int rc = mdb_del(txn->txn, txn->lmdb->tables[table], &k, NULL);
-    if (rc == MDB_NOTFOUND)
-        return FC_E_MISSING;
-    struct fc_journal_change change = {.table = (uint8_t)table, .deletes = true, .key = key};
-    return rc ? fail(txn, rc) : changed(txn, &change);
+    return write_row((struct lmdb_txn *)base, table,
+                     (struct fc_overlay_row){.key = key, .deleted = true});
 }
 
 static enum fc_err lmdb_clear(struct fc_txn *base, enum fc_table table)
 {
     struct lmdb_txn *txn = (struct lmdb_txn *)base;
     assert(txn->write);
+    if (txn->defers && !txn->failed)
+        txn->failed = stop_deferring(txn);
     if (txn->failed)
         return txn->failed;
     do /* it reads the whole table, so it counts as a pass */
@@ -797,6 +996,12 @@ static enum fc_err lmdb_unmark(struct fc_txn *base, bool undo)
         fc_lmdb_advice_pass(&txn->lmdb->advice, false);
     txn->changes = 0;
     fc_buf_clear(&txn->lmdb->changes);
+    if (txn->defers) {
+        if (txn->view.overlay)
+            fc_overlay_abort(txn->view.overlay);
+        memset(txn->added, 0, sizeof txn->added);
+        return FC_OK;
+    }
     mdb_txn_abort(txn->txn);
     txn->txn = NULL; /* which the library refuses to work on */
     int rc = mdb_txn_begin(txn->lmdb->env, NULL, 0, &txn->txn);
@@ -819,6 +1024,7 @@ static enum fc_err lmdb_cursor_open(struct fc_txn *base, enum fc_table table,
     }
     made->base.ops = &lmdb_ops;
     made->txn = txn;
+    made->table = table;
     made->place = PLACE_START;
     made->on_row = false;
     made->steps = 0;
@@ -860,19 +1066,59 @@ static int move_to(struct lmdb_cursor *cursor, struct fc_span key, MDB_val *foun
     return mdb_cursor_get(cursor->cursor, found, data, key.len ? MDB_SET_RANGE : MDB_FIRST);
 }
 
+static enum fc_err stand_on_deferred(struct lmdb_cursor *cursor, const struct fc_overlay_row *row,
+                                     struct fc_span *found, struct fc_span *value)
+{
+    *found = row->key;
+    *value = row->value;
+    stand_at(cursor, row->key);
+    return FC_OK;
+}
+
+/* Goes to the lesser of `cursor->ahead` and the row that the library's cursor was just moved to,
+ * with result `rc`. Passes over deleted rows. */
+static enum fc_err merge_forward(struct lmdb_cursor *cursor, int rc, MDB_val key, MDB_val data,
+                                 struct fc_span *found, struct fc_span *value)
+{
+    struct fc_overlay_row *row = &cursor->ahead;
+    while (row->node && (!rc || rc == MDB_NOTFOUND)) {
+        int order = rc ? 1 : fc_span_cmp(span(key), row->key);
+        if (order < 0)
+            break;
+        if (!row->deleted)
+            return stand_on_deferred(cursor, row, found, value);
+        if (order == 0)
+            rc = mdb_cursor_get(cursor->cursor, &key, &data, MDB_NEXT);
+        *row = fc_overlay_next(cursor->txn->view, row);
+    }
+    cursor->on_row = false;
+    return rc ? translate(rc) : stand_on(cursor, key, data, found, value);
+}
+
+static void look_ahead(struct lmdb_cursor *cursor, struct fc_span key, bool after)
+{
+    struct fc_overlay_view view = cursor->txn->view;
+    cursor->ahead.node = NULL;
+    if (view.overlay)
+        cursor->ahead = fc_overlay_seek(view, cursor->table, key);
+    if (after && cursor->ahead.node && fc_span_eq(cursor->ahead.key, key))
+        cursor->ahead = fc_overlay_next(view, &cursor->ahead);
+}
+
 static enum fc_err lmdb_seek(struct fc_kv_cursor *base, struct fc_span key, struct fc_span *found,
                              struct fc_span *value)
 {
     struct lmdb_cursor *cursor = (struct lmdb_cursor *)base;
     if (is_cut(cursor->txn))
         return FC_E_CLOSED;
-    MDB_val k, v;
+    MDB_val k, v = {0};
     end_pass(cursor);
+    look_ahead(cursor, key, false);
     int rc = move_to(cursor, key, &k, &v);
-    if (!rc)
-        return stand_on(cursor, k, v, found, value);
-    stand_at(cursor, key);
-    return translate(rc);
+    enum fc_err err = merge_forward(cursor, rc, k, v, found, value);
+    if (err)
+        stand_at(cursor, key);
+    return err;
 }
 
 static enum fc_err lmdb_next(struct fc_kv_cursor *base, struct fc_span *found,
@@ -882,37 +1128,52 @@ static enum fc_err lmdb_next(struct fc_kv_cursor *base, struct fc_span *found,
     struct fc_span at = fc_span(cursor->key, cursor->key_len);
     if (is_cut(cursor->txn))
         return FC_E_CLOSED;
-    MDB_val k, v;
+    MDB_val k = {0}, v = {0};
     int rc;
     if (cursor->steps < PASS_STEPS && ++cursor->steps == PASS_STEPS)
         fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, true);
     if (cursor->place == PLACE_START) {
+        look_ahead(cursor, fc_span("", 0), false);
         rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_FIRST);
     } else if (cursor->on_row && cursor->changes == cursor->txn->changes) {
         rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_NEXT);
     } else {
+        look_ahead(cursor, at, true);
         rc = move_to(cursor, at, &k, &v);
         if (!rc && fc_span_eq(span(k), at))
             rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_NEXT);
     }
-    if (!rc)
-        return stand_on(cursor, k, v, found, value);
-    cursor->on_row = false;
-    return translate(rc);
+    return merge_forward(cursor, rc, k, v, found, value);
 }
 
 static enum fc_err lmdb_seek_before(struct fc_kv_cursor *base, struct fc_span key,
                                     struct fc_span *found, struct fc_span *value)
 {
     struct lmdb_cursor *cursor = (struct lmdb_cursor *)base;
-    MDB_val k, v;
+    struct fc_overlay_view view = cursor->txn->view;
+    struct fc_overlay_row row = {.node = NULL};
+    MDB_val k = {0}, v = {0};
+    if (view.overlay)
+        row = fc_overlay_before(view, cursor->table, key);
     int rc = key.len ? move_to(cursor, key, &k, &v) : MDB_NOTFOUND;
     if (!rc)
         rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_PREV);
     else if (rc == MDB_NOTFOUND)
         rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_LAST);
-    if (!rc)
+    while (row.node && (!rc || rc == MDB_NOTFOUND)) {
+        int order = rc ? -1 : fc_span_cmp(span(k), row.key);
+        if (order > 0)
+            break;
+        if (!row.deleted)
+            return stand_on_deferred(cursor, &row, found, value);
+        if (order == 0)
+            rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_PREV);
+        row = fc_overlay_before(view, cursor->table, row.key);
+    }
+    if (!rc) {
+        look_ahead(cursor, span(k), true);
         return stand_on(cursor, k, v, found, value);
+    }
     cursor->place = PLACE_START;
     cursor->on_row = false;
     return translate(rc);
@@ -954,15 +1215,26 @@ static void lmdb_reader_close(struct fc_kv_reader *base)
     free(reader);
 }
 
+/* A flush may come between the library's snapshot and the overlay's: then both are taken again. */
+static int take_snapshot(struct lmdb_txn *at)
+{
+    struct lmdb *lmdb = at->lmdb;
+    int rc =
+        at->txn ? mdb_txn_renew(at->txn) : mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &at->txn);
+    while (!rc &&
+           !fc_lmdb_deferred_view(&lmdb->deferred, mdb_txn_id(at->txn), &at->view, &at->number)) {
+        mdb_txn_reset(at->txn);
+        rc = mdb_txn_renew(at->txn);
+    }
+    return rc;
+}
+
 static enum fc_err lmdb_reader_begin(struct fc_kv_reader *base, struct fc_txn **txn)
 {
     struct lmdb_reader *reader = (struct lmdb_reader *)base;
     struct lmdb *lmdb = reader->at.lmdb;
     fc_lmdb_gate_enter(&lmdb->gate);
-    int rc = EIO;
-    if (lmdb->env && !lmdb->must_reopen)
-        rc = reader->at.txn ? mdb_txn_renew(reader->at.txn)
-                            : mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &reader->at.txn);
+    int rc = lmdb->env && !lmdb->must_reopen ? take_snapshot(&reader->at) : EIO;
     if (rc) {
         fc_lmdb_gate_leave(&lmdb->gate);
         return translate(rc);
@@ -982,13 +1254,14 @@ static void lmdb_reader_end(struct fc_kv_reader *base)
     struct lmdb_reader *reader = (struct lmdb_reader *)base;
     close_cursors(&reader->at);
     mdb_txn_reset(reader->at.txn);
+    fc_overlay_release(reader->at.view.overlay);
+    reader->at.view.overlay = NULL;
     fc_lmdb_gate_leave(&reader->at.lmdb->gate);
 }
 
 static uint64_t lmdb_number(const struct fc_txn *base)
 {
-    const struct lmdb_txn *txn = (const struct lmdb_txn *)base;
-    return mdb_txn_id(txn->txn) + txn->lmdb->number_offset;
+    return ((const struct lmdb_txn *)base)->number;
 }
 
 /* the whole store */
@@ -1004,7 +1277,7 @@ static enum fc_err lmdb_stat(struct fc_kv *kv, struct fc_kv_stat *stat)
         MDB_stat table;
         err = translate(mdb_stat(((struct lmdb_txn *)txn)->txn, lmdb->tables[i], &table));
         if (!err)
-            stat->rows[i] = table.ms_entries;
+            stat->rows[i] = table.ms_entries + (uint64_t)lmdb->deferred.added[i];
     }
     lmdb_abort(txn);
     stat->used_bytes = used_bytes(lmdb);
@@ -1019,6 +1292,8 @@ static enum fc_err lmdb_reserve(struct fc_kv *kv, uint64_t bytes)
     if (bytes > map_limit(lmdb) / 4)
         return FC_E_FULL;
     enum fc_err err = is_unusable(lmdb) ? reopen(lmdb) : FC_OK;
+    if (!err && !has_room(lmdb, bytes * 2))
+        err = flush_or_replay(lmdb);
     if (!err)
         err = grow_when_idle(lmdb);
     if (!err) /* twice: a changed row takes a whole page, and splits leave pages half empty */
@@ -1040,6 +1315,9 @@ static enum fc_err lmdb_copy(struct fc_kv *kv, int fd)
 {
     struct lmdb *lmdb = (struct lmdb *)kv;
     MDB_txn *held = NULL;
+    int unflushed = lmdb->flush_error;
+    if (unflushed)
+        return unflushed == ENOSPC ? FC_E_FULL : FC_E_IO;
     fc_lmdb_gate_enter(&lmdb->gate);
     int rc =
         lmdb->env && !lmdb->must_reopen ? mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &held) : EIO;
@@ -1067,8 +1345,11 @@ static void lmdb_close(struct fc_kv *kv)
     fc_lmdb_gate_finish(&lmdb->gate);
     fc_lmdb_advice_finish(&lmdb->advice);
     pthread_mutex_destroy(&lmdb->readers_mutex);
+    if (lmdb->journal && !is_unusable(lmdb))
+        (void)flush(lmdb);
     if (lmdb->journal)
         (void)!fc_journal_settle(lmdb->journal); /* else whoever opens the store next does */
+    fc_lmdb_deferred_finish(&lmdb->deferred);
     close_env(lmdb);
     fc_buf_finish(&lmdb->changes);
     if (lmdb->owner >= 0)
@@ -1152,6 +1433,9 @@ enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv
     lmdb->owner = -1;
     lmdb->flags = MDB_NOSUBDIR | MDB_NOTLS | (config->unsynced ? MDB_NOSYNC : 0);
     lmdb->journaled = config->journal && !config->unsynced;
+    lmdb->defers = lmdb->journaled && config->defers;
+    lmdb->direct_left = lmdb->direct_commits = config->direct_commits;
+    fc_lmdb_deferred_init(&lmdb->deferred);
     lmdb->map_bytes = first_map_bytes(config);
     lmdb->map_bytes_max = config->map_bytes_max;
     lmdb->dir = strdup(config->path);
@@ -1164,6 +1448,29 @@ enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv
     }
     *kv = &lmdb->base;
     return FC_OK;
+}
+
+enum fc_err fc_kv_lmdb_flush(struct fc_kv *kv)
+{
+    struct lmdb *lmdb = (struct lmdb *)kv;
+    if (kv->ops != &lmdb_ops || !lmdb->deferred.view.overlay)
+        return FC_OK;
+    assert(!lmdb->writer);
+    enum fc_err err = prepare(lmdb, false);
+    lmdb->flush_error = err ? EIO : 0;
+    return err ? err : flush_or_replay(lmdb);
+}
+
+enum fc_err fc_kv_lmdb_tick(struct fc_kv *kv, uint64_t now_us)
+{
+    struct lmdb *lmdb = (struct lmdb *)kv;
+    assert(kv->ops == &lmdb_ops);
+    if (now_us < lmdb->tick_us)
+        return FC_OK;
+    lmdb->tick_us = now_us + TICK_US;
+    lmdb->direct_left +=
+        lmdb->deferred.view.commit == 0 && lmdb->direct_left < lmdb->direct_commits;
+    return fc_kv_lmdb_flush(kv);
 }
 
 /* the spare store */
@@ -1185,6 +1492,9 @@ enum fc_err fc_kv_lmdb_spare_open(struct fc_kv *kv,
     struct lmdb *lmdb = (struct lmdb *)kv;
     if (lmdb->written)
         return FC_E_LOCKED;
+    enum fc_err err = fc_kv_lmdb_flush(kv); /* and nothing is deferred while there is a spare */
+    if (err)
+        return err;
     char *path = fc_path_join(lmdb->dir, FC_LMDB_SPARE);
     const struct fc_kv_lmdb_config config = {
         .path = path,
@@ -1192,7 +1502,7 @@ enum fc_err fc_kv_lmdb_spare_open(struct fc_kv *kv,
         .map_bytes = lmdb->map_bytes < map_bytes_default ? lmdb->map_bytes : 0,
         .map_bytes_max = lmdb->map_bytes_max,
         .unsynced = (lmdb->flags & MDB_NOSYNC) != 0};
-    enum fc_err err = path ? fc_lmdb_spare_remove(lmdb->dir) : FC_E_NOMEM;
+    err = path ? fc_lmdb_spare_remove(lmdb->dir) : FC_E_NOMEM;
     if (!err)
         err = fc_kv_lmdb_open(&config, spare);
     free(path);
@@ -1241,7 +1551,7 @@ enum fc_err fc_kv_lmdb_spare_switch(struct fc_kv *kv, struct fc_kv *spare)
         err = fc_lmdb_spare_move(lmdb->dir);
         lmdb->dir_unsynced = !err;
         if (!err)
-            lmdb->number_offset = number - spare_number;
+            fc_lmdb_deferred_renumber(&lmdb->deferred, number - spare_number);
         enum fc_err resumed = resume(lmdb);
         err = err ? err : resumed;
     }

@@ -18,6 +18,10 @@ struct fc_kv_lmdb_config {
     uint64_t map_bytes_max; /* 0: none */
     bool unsynced;          /* for simulations: commits outlive this process, not the machine */
     bool journal; /* small commits are quicker, for one who makes many (store/kv/journal) */
+    /* With a journal: after `direct_commits` small commits, further ones stay in the journal and in
+     * memory until their pages are written together. The caller calls fc_kv_lmdb_tick. */
+    bool defers;
+    uint32_t direct_commits;
     uint64_t
         large_bytes; /* from here on it may not fit memory (store/kv/lmdb/advice.h); 0: 2 GiB */
     /* NULL, or where to report a damaged journal, and whether to repair it */
@@ -26,6 +30,14 @@ struct fc_kv_lmdb_config {
 /* FC_E_LOCKED when another process owns the store; FC_E_VERSION when it was written in a format
  * this program does not read; FC_E_CORRUPT; FC_E_FULL; FC_E_IO; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv **kv);
+
+/* Writes deferred commits to the data file. fc_kv_copy and fc_kv_backup see only that file, so call
+ * this first; they fail if it did. Not while a writer is open. The errors of fc_kv_commit, which
+ * lose nothing here. */
+FC_MUST_USE enum fc_err fc_kv_lmdb_flush(struct fc_kv *kv);
+/* Call about once a second, with a monotonic time. Every five seconds it flushes, or else allows
+ * one more direct commit, up to `direct_commits`. */
+FC_MUST_USE enum fc_err fc_kv_lmdb_tick(struct fc_kv *kv, uint64_t now_us);
 
 const char *fc_kv_lmdb_directory(const struct fc_kv *kv); /* of a store that was opened above */
 

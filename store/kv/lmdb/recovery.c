@@ -112,7 +112,7 @@ static enum fc_err repair(struct fc_lmdb_recovery *recovery, const struct fc_jou
         err = fc_lmdb_flag_set(recovery->dir, FC_LMDB_REPAIR, true);
     if (err)
         return err;
-    damage->counted = covers(left, newest->number);
+    damage->counted = covers(left, newest->number) && !left->batched;
     damage->kept = to_base ? left->base.number + left->intact : newest->number;
     damage->lost = (left->last > newest->number ? left->last : newest->number) - damage->kept;
     report_lost_changes(left, damage);

@@ -39,17 +39,29 @@ static int mem_teardown(void **state)
     return 0;
 }
 
-static int lmdb_setup(void **state)
+static int open_lmdb(void **state, bool defers)
 {
     struct store *store = calloc(1, sizeof *store);
     assert_non_null(store);
     store->dir = tempdir_create();
-    struct fc_kv_lmdb_config config = {.path = store->dir, .create = true};
+    struct fc_kv_lmdb_config config = {
+        .path = store->dir, .create = true, .journal = defers, .defers = defers};
     OK(fc_kv_lmdb_open(&config, &store->kv));
     *state = store;
     return 0;
 }
 
+static int lmdb_setup(void **state)
+{
+    return open_lmdb(state, false);
+}
+
+static int deferred_setup(void **state)
+{
+    return open_lmdb(state, true);
+}
+
+#define deferred_teardown lmdb_teardown
 static int lmdb_teardown(void **state)
 {
     struct store *store = *state;
@@ -656,6 +668,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         SUITE(mem),
         SUITE(lmdb),
+        SUITE(deferred),
         ON(mem, clones_are_independent),
         ON(mem, clone_outlives_its_source),
         ON(mem, clones_keep_one_copy),

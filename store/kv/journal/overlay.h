@@ -1,0 +1,50 @@
+/* Overlay: the rows of commits that are in the journal but not yet in the store's file.
+ *
+ * One insert-only skip list per table, in which each row keeps a version per write (like LevelDB's
+ * memtable). One thread writes. Others read without a lock, each as of a commit; commits count from
+ * 1. Rows and values stay valid as long as the overlay does. */
+#ifndef FC_STORE_KV_JOURNAL_OVERLAY_H
+#define FC_STORE_KV_JOURNAL_OVERLAY_H
+
+#include "store/kv/core/kv.h"
+
+struct fc_overlay;
+struct fc_overlay *fc_overlay_create(void); /* with one reference; NULL: out of memory */
+struct fc_overlay *fc_overlay_retain(struct fc_overlay *overlay);
+void fc_overlay_release(struct fc_overlay *overlay); /* NULL is fine */
+
+struct fc_overlay_node;
+struct fc_overlay_row {
+    struct fc_span key, value;
+    bool deleted;
+    bool appended;                      /* with fc_kv_append */
+    const struct fc_overlay_node *node; /* NULL: there is no such row */
+};
+
+/* For the writer. */
+
+/* Adds to the next commit. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_overlay_write(struct fc_overlay *overlay, enum fc_table table,
+                                         const struct fc_overlay_row *row);
+void fc_overlay_commit(struct fc_overlay *overlay);
+void fc_overlay_abort(struct fc_overlay *overlay);
+size_t fc_overlay_bytes(const struct fc_overlay *overlay); /* aborted writes included */
+
+/* For any thread. Deleted rows are returned too, since they hide those of the file. */
+
+struct fc_overlay_view {
+    struct fc_overlay *overlay;
+    uint32_t commit; /* the last one that is seen; the writer may ask for its next */
+};
+struct fc_overlay_row fc_overlay_get(struct fc_overlay_view view, enum fc_table table,
+                                     struct fc_span key);
+/* The first row at or after `key`. */
+struct fc_overlay_row fc_overlay_seek(struct fc_overlay_view view, enum fc_table table,
+                                      struct fc_span key);
+struct fc_overlay_row fc_overlay_next(struct fc_overlay_view view,
+                                      const struct fc_overlay_row *row);
+/* The last row before `key`; an empty key means the last of all. */
+struct fc_overlay_row fc_overlay_before(struct fc_overlay_view view, enum fc_table table,
+                                        struct fc_span key);
+
+#endif
