@@ -80,14 +80,28 @@ uint8_t *fc_span_dup(struct fc_span span)
     return copy;
 }
 
+static char hex_digit(uint8_t value)
+{
+    return (char)(value + '0' + (value > 9 ? 'a' - '9' - 1 : 0));
+}
+
 void fc_hex(const uint8_t *data, size_t len, char *out)
 {
-    static const char digits[] = "0123456789abcdef";
-    for (size_t i = 0; i < len; i++) {
-        out[2 * i] = digits[data[i] >> 4];
-        out[2 * i + 1] = digits[data[i] & 15];
+    enum { STEP = 16 }; /* a fixed count, so that compilers convert them at once */
+    size_t at = 0;
+    for (; len - at >= STEP; at += STEP) {
+        char digits[2 * STEP];
+        for (size_t i = 0; i < STEP; i++) {
+            digits[2 * i] = hex_digit(data[at + i] >> 4);
+            digits[2 * i + 1] = hex_digit(data[at + i] & 15);
+        }
+        memcpy(out + 2 * at, digits, sizeof digits);
     }
-    out[2 * len] = 0;
+    for (; at < len; at++) {
+        out[2 * at] = hex_digit(data[at] >> 4);
+        out[2 * at + 1] = hex_digit(data[at] & 15);
+    }
+    out[2 * len] = '\0';
 }
 
 static int digit(char c)

@@ -1,6 +1,10 @@
 #include "store/base/crypto.h"
 
+/* The EVP interface allocates, and looks the algorithm up under a lock. */
+#define OPENSSL_SUPPRESS_DEPRECATED
+
 #include <assert.h>
+#include <openssl/sha.h>
 #include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
@@ -54,10 +58,15 @@ struct fc_hash fc_hash(const char *personal, struct fc_span bytes)
     return fc_hash2(personal, bytes, fc_span(NULL, 0));
 }
 
+/* Every document is hashed when it is indexed. Unlike libsodium, OpenSSL uses the SHA instructions
+ * of the processor. */
 struct fc_hash fc_sha256(struct fc_span bytes)
 {
     struct fc_hash hash;
-    crypto_hash_sha256(hash.b, bytes.data, bytes.len);
+    SHA256_CTX state;
+    SHA256_Init(&state); /* these cannot fail */
+    SHA256_Update(&state, bytes.data, bytes.len);
+    SHA256_Final(hash.b, &state);
     return hash;
 }
 

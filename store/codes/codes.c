@@ -226,6 +226,17 @@ const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text)
     return list == FC_CODES_LICENSE ? license_of(&reading) : reading.code;
 }
 
+const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position)
+{
+    while (*position < sizeof rows / sizeof rows[0]) {
+        const struct fc_code *code = &rows[(*position)++].code;
+        if (code->iri && fc_code_find(list, fc_span_str(code->iri)) == code) {
+            return code;
+        }
+    }
+    return NULL;
+}
+
 uint64_t fc_codes_version(void)
 {
     return fc_fnv_byte(lists_hash, RULES_VERSION);

@@ -26,6 +26,8 @@ struct fc_code { /* static */
 
 /* NULL: the text is not in the list. Thread-safe, and fast enough to call for every value. */
 const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text);
+/* Iterates over the codes of a list that have an IRI. `*position` starts at 0; NULL ends it. */
+const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position);
 /* Changes whenever a result of fc_code_find may; part of the index version. */
 uint64_t fc_codes_version(void);
 

@@ -90,7 +90,7 @@ FC_MUST_USE enum fc_err fc_document_show(struct fc_span bytes, struct fc_documen
                                          void *ctx);
 /* The last two again, for a caller that reads many documents (store/description/cache.h). Of the
  * summary, the first sets only the key, kind, subject, name, language, provider and its name,
- * country, validity, themes and labels. */
+ * format, issuer, country, validity, themes and labels. */
 struct fc_desc_cache;
 FC_MUST_USE enum fc_err fc_document_index_cached(
     struct fc_desc_cache *cache, struct fc_span bytes, struct fc_document *out,

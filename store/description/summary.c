@@ -166,12 +166,14 @@ void fc_summary_fill_indexed(struct fc_describer *d, struct fc_document *out)
     const struct fc_description *about = d->about;
     const char *country = about->country ? about->country : about->provider.country;
     out->kind = field(d, about->kind);
+    out->format = field(d, format_of(d));
     if (!d->main) {
         return;
     }
     out->subject = fc_summary_text(d, iri_of(d, d->main), FC_CONTENT_BYTES_MAX);
     out->name = field(d, own_text(d, about->titles));
     out->language = field(d, about->language);
+    out->issuer = field(d, fc_desc_first(d, d->credential, FC_PROP_ISSUER));
     out->provider = field(d, about->provider.iri);
     out->provider_name = field(d, own_text(d, about->provider.names));
     out->country = field(d, country ? country : about->publisher.country);
@@ -187,14 +189,12 @@ void fc_summary_fill_rest(struct fc_describer *d, struct fc_document *out)
     struct fc_desc_list keywords = {0};
     out->media_type = field(d, d->statements->media_type);
     out->proof = d->statements->proof;
-    out->format = field(d, format_of(d));
     fill_subjects(d, out);
     if (!d->main) {
         return;
     }
     out->description =
         fc_summary_text(d, own_text(d, about->descriptions), FC_SUMMARY_DESCRIPTION_BYTES_MAX);
-    out->issuer = field(d, fc_desc_first(d, d->credential, FC_PROP_ISSUER));
     out->terms = field(d, about->terms.count > 0 ? about->terms.items[0] : NULL);
     out->endpoint = field(d, endpoint_of(d));
     out->license = field(d, license_of(d));

@@ -1012,6 +1012,14 @@ static const char *by_code(const char *code)
     return NULL;
 }
 
+const char *fc_country_alpha3(const char *alpha2)
+{
+    for (size_t i = 0; i < COUNTRIES; i++)
+        if (strcmp(countries[i].alpha2, alpha2) == 0)
+            return countries[i].alpha3[0] ? countries[i].alpha3 : NULL;
+    return NULL;
+}
+
 const char *fc_country_names(size_t number)
 {
     return number < COUNTRIES ? countries[number].names : NULL;

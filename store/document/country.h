@@ -9,6 +9,7 @@
  * in one, or a name in a European language. NULL: not a country. */
 const char *fc_country_find(struct fc_span text);
 const char *fc_country_named(struct fc_span text); /* the same for names only, not codes */
+const char *fc_country_alpha3(const char *alpha2); /* NULL: unknown */
 /* All names of a country, folded, each between two bars; `number` counts from 0, NULL after the
  * last. */
 const char *fc_country_names(size_t number);

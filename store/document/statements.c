@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/base/ascii.h"
+#include "store/document/isolated_reader.h"
 #include "store/document/nodes.h"
 #include "store/document/processor.h"
 
@@ -204,4 +205,50 @@ enum fc_err fc_statements_read(struct fc_span document, const struct fc_statemen
         *out = (struct fc_statements){.proof = "none"};
     }
     return err;
+}
+
+static enum fc_err ignore_warning(void *ctx, const struct fc_ld_odd *warning)
+{
+    (void)ctx;
+    (void)warning;
+    return FC_OK;
+}
+
+/* Only a processor that has finished a trial within its share is kept. */
+static enum fc_err build_isolated(const struct reading *r, struct fc_isolated_reader *reader,
+                                  bool trial)
+{
+    const struct fc_ld_options options = {
+        .ctx = reader->ctx, .load = reader->load, .odd = ignore_warning};
+    enum fc_err err = reader->cached ? FC_OK : fc_ld_create(&options, &reader->cached);
+    if (err == FC_OK) {
+        err = build(r, reader->cached, (struct fc_ld_lossless){.trial = trial});
+    }
+    if (err != FC_OK || !trial || !fc_ld_lossless_end(reader->cached)) {
+        fc_isolated_reader_finish(reader);
+    }
+    return err;
+}
+
+void fc_isolated_reader_finish(struct fc_isolated_reader *reader)
+{
+    fc_ld_destroy(reader->cached);
+    reader->cached = NULL;
+}
+
+enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader, struct fc_span document,
+                                    struct fc_arena *arena, struct fc_statements *out,
+                                    struct fc_document_fault *fault)
+{
+    struct reading r = {.bytes = document.len, .arena = arena, .out = out};
+    *fault = (struct fc_document_fault){0};
+    enum fc_err err = fc_envelope_open(document, false, arena, &r.envelope, fault);
+    if (err != FC_OK) {
+        return err;
+    }
+    err = build_isolated(&r, reader, true);
+    if (err == FC_E_BOUND) {
+        err = build_isolated(&r, reader, false);
+    }
+    return err == FC_OK ? fc_envelope_identify(&r.envelope, arena, out) : err;
 }

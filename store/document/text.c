@@ -45,22 +45,30 @@ bool fc_jwt_split(struct fc_span text, struct fc_jwt *out)
     return part == 2 && parts[0].len > 0 && parts[1].len > 0;
 }
 
+/* "jwt", or a credential's subtype that ends in it. The drafts of VC-JOSE-COSE and Gaia-X have many
+ * of those: vc+jwt, vp+ld+jwt, vc+ld+json+jwt, dc+sd-jwt. */
+static bool is_jwt_subtype(const char *subtype, size_t len)
+{
+    if (len < 3 || strncasecmp(subtype + len - 3, "jwt", 3) != 0) {
+        return false;
+    }
+    return len == 3 || strncasecmp(subtype, "vc+", 3) == 0 || strncasecmp(subtype, "vp+", 3) == 0 ||
+           strncasecmp(subtype, "dc+", 3) == 0;
+}
+
 struct fc_span fc_jwt_in_data_url(const char *url)
 {
-    static const char *const types[] = {
-        "data:application/vc+jwt",         "data:application/vp+jwt",
-        "data:application/vc+ld+json+jwt", "data:application/vp+ld+json+jwt",
-        "data:application/vc+sd-jwt",      "data:application/vp+sd-jwt",
-        "data:application/dc+sd-jwt"};
-    bool data = (url[0] | 0x20) == 'd' && (url[1] | 0x20) == 'a';
-    for (size_t i = 0; data && i < sizeof types / sizeof types[0]; i++) {
-        size_t len = strlen(types[i]);
-        if (strncasecmp(url, types[i], len) == 0 && (url[len] == ',' || url[len] == ';')) {
-            const char *comma = strchr(url + len, ','); /* parameters may stand before it */
-            return fc_span_str(comma ? comma + 1 : url + len + 1);
-        }
+    static const char prefix[] = "data:application/";
+    if ((url[0] | 0x20) != 'd' || strncasecmp(url, prefix, sizeof prefix - 1) != 0) {
+        return fc_span(NULL, 0);
     }
-    return fc_span(NULL, 0);
+    const char *subtype = url + sizeof prefix - 1;
+    size_t len = strcspn(subtype, ",;");
+    if (!subtype[len] || !is_jwt_subtype(subtype, len)) {
+        return fc_span(NULL, 0);
+    }
+    const char *comma = strchr(subtype + len, ','); /* parameters may stand before it */
+    return fc_span_str(comma ? comma + 1 : subtype + len + 1);
 }
 
 /* A blank, a control, or one of <>"{}|\^` */

@@ -36,6 +36,13 @@ void fc_json_embed(struct fc_json *json, const char *key, struct fc_span bytes);
 /* Bytes that fc_json_write or fc_json_dump made, as they are. */
 void fc_json_made(struct fc_json *json, const char *key, struct fc_span bytes);
 
+/* For hot paths: the buffer of the open object, which must have a member already. The caller
+ * appends further members, each with the comma before it. NULL after a failure. */
+struct fc_buf *fc_json_members(struct fc_json *json);
+/* Appends a value as fc_json_span and fc_json_uint write it. */
+void fc_json_put_span(struct fc_buf *out, struct fc_span text);
+void fc_json_put_uint(struct fc_buf *out, uint64_t value);
+
 /* Prints the value, on one line or indented, with a newline, and empties the builder. FC_E_NOMEM,
  * FC_E_IO. */
 FC_MUST_USE enum fc_err fc_json_print(struct fc_json *json, FILE *out, bool indent);

@@ -4,6 +4,7 @@
 
 #include "store/base/date.h"
 #include "store/base/pack.h"
+#include "store/base/simd.h"
 #include "store/json/inside.h"
 #include "store/json/json.h"
 
@@ -95,14 +96,71 @@ void fc_json_end(struct fc_json *json)
     }
 }
 
+struct fc_buf *fc_json_members(struct fc_json *json)
+{
+    if (!json) {
+        return NULL;
+    }
+    if (json->depth == 0 || json->array[json->depth - 1] || !json->any[json->depth - 1]) {
+        json->failed = true;
+    }
+    return json->failed ? NULL : &json->out;
+}
+
+/* Copies text, and returns whether it is ASCII that needs no escapes. */
+static bool copy_plain(uint8_t *to, struct fc_span text)
+{
+    if (text.len < 16) {
+        unsigned special = 0;
+        for (size_t i = 0; i < text.len; i++) {
+            uint8_t byte = to[i] = text.data[i];
+            special |= ((uint8_t)(byte - ' ') >= 0x60) | (byte == '"') | (byte == '\\');
+        }
+        return !special;
+    }
+    fc_simd special = {0};
+    for (size_t at = 0; at < text.len; at += 16) {
+        size_t from = at + 16 <= text.len ? at : text.len - 16;
+        const fc_simd bytes = fc_simd_at(text.data + from);
+        memcpy(to + from, &bytes, sizeof bytes);
+        special |= (fc_simd)((bytes - ' ' >= 0x60) | (bytes == '"') | (bytes == '\\'));
+    }
+    return fc_simd_first(special) == 16;
+}
+
+static void put_hex(struct fc_buf *out, const void *bytes, size_t len)
+{
+    char *room = (char *)fc_buf_extend(out, 2 * len + 2);
+    if (room) {
+        fc_hex(bytes, len, room + 1);
+        room[0] = room[2 * len + 1] = '"';
+    }
+}
+
+void fc_json_put_span(struct fc_buf *out, struct fc_span text)
+{
+    uint8_t *room = fc_buf_extend(out, text.len + 2);
+    if (!room) {
+        return;
+    }
+    room[0] = room[text.len + 1] = '"';
+    if (copy_plain(room + 1, text)) {
+        return;
+    }
+    out->len -= text.len + 2;
+    if (fc_utf8_valid(text)) {
+        fc_json_quote(text, out);
+    } else {
+        fc_buf_append(out, "{\"hex\":", 7);
+        put_hex(out, text.data, text.len);
+        fc_buf_append(out, "}", 1);
+    }
+}
+
 void fc_json_span(struct fc_json *json, const char *key, struct fc_span text)
 {
-    if (!fc_utf8_valid(text)) {
-        fc_json_object(json, key);
-        fc_json_hex(json, "hex", text.data, text.len);
-        fc_json_end(json);
-    } else if (begin(json, key)) {
-        fc_json_quote(text, &json->out);
+    if (begin(json, key)) {
+        fc_json_put_span(&json->out, text);
     }
 }
 
@@ -117,21 +175,9 @@ void fc_json_text(struct fc_json *json, const char *key, const char *text)
 
 void fc_json_hex(struct fc_json *json, const char *key, const void *bytes, size_t len)
 {
-    static const char digits[] = "0123456789abcdef";
-    if (!begin(json, key)) {
-        return;
+    if (begin(json, key)) {
+        put_hex(&json->out, bytes, len);
     }
-    char *room = (char *)fc_buf_extend(&json->out, 2 * len + 2);
-    if (!room) {
-        return;
-    }
-    *room++ = '"';
-    for (size_t i = 0; i < len; i++) {
-        uint8_t byte = ((const uint8_t *)bytes)[i];
-        *room++ = digits[byte >> 4];
-        *room++ = digits[byte & 15];
-    }
-    *room = '"';
 }
 
 void fc_json_hash(struct fc_json *json, const char *key, const struct fc_hash *hash)
@@ -144,7 +190,7 @@ void fc_json_key(struct fc_json *json, const char *key, const struct fc_key *pub
     fc_json_hex(json, key, public_key->b, sizeof public_key->b);
 }
 
-void fc_json_uint(struct fc_json *json, const char *key, uint64_t value)
+void fc_json_put_uint(struct fc_buf *out, uint64_t value)
 {
     char text[24];
     bool quoted = value > INT64_MAX;
@@ -155,8 +201,13 @@ void fc_json_uint(struct fc_json *json, const char *key, uint64_t value)
         value /= 10;
     } while (value > 0);
     text[--at] = '"';
+    fc_buf_append(out, text + at + !quoted, sizeof text - at - (quoted ? 0 : 2));
+}
+
+void fc_json_uint(struct fc_json *json, const char *key, uint64_t value)
+{
     if (begin(json, key)) {
-        put(json, text + at + !quoted, sizeof text - at - (quoted ? 0 : 2));
+        fc_json_put_uint(&json->out, value);
     }
 }
 

@@ -1,5 +1,7 @@
 #include "store/text/words.h"
+#include "store/text/compose.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <utf8proc.h>
 
@@ -337,4 +339,20 @@ uint32_t fc_words_fingerprint(void)
         for (const char *at = versions[i]; *at; at++)
             sum = (sum ^ (uint8_t)*at) * 0x01000193u;
     return sum;
+}
+
+void fc_text_compose(struct fc_buf *text, size_t from)
+{
+    enum { ACCENT_LEAD = 0xcc }; /* U+0300 to U+033F */
+    utf8proc_uint8_t *composed = NULL;
+    if (text->len <= from || !memchr(text->data + from, ACCENT_LEAD, text->len - from))
+        return;
+    utf8proc_ssize_t len = utf8proc_map(text->data + from, (utf8proc_ssize_t)(text->len - from),
+                                        &composed, UTF8PROC_STABLE | UTF8PROC_COMPOSE);
+    text->failed = text->failed || len == UTF8PROC_ERROR_NOMEM;
+    if (len >= 0) {
+        text->len = from;
+        fc_buf_append(text, composed, (size_t)len);
+    }
+    free(composed);
 }

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/os/file.h"
+#include "store/json/view.h"
 #include "store/rdf/contexts/published.h"
 #include "store/rdf/contexts/snapshot.h"
 
@@ -38,8 +38,8 @@ static enum fc_err find_file(const char *folder, struct fc_span address, struct 
                            (int)path.len, (const char *)path.data, endings[i]);
         if (len < 0 || (size_t)len >= sizeof name)
             return FC_E_MISSING;
-        enum fc_err err = folder ? fc_file_read(name, FC_CONTEXT_BYTES_MAX, out)
-                                 : fc_contexts_snapshot_read(name, out);
+        enum fc_err err =
+            folder ? fc_contexts_read_file(name, out) : fc_contexts_snapshot_read(name, out);
         if (err == FC_OK || err == FC_E_NOMEM)
             return err;
         out->len = before;
@@ -69,5 +69,37 @@ enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span 
         err = find_file(contexts->folder, address, out);
     if (err == FC_E_MISSING && contexts && contexts->entry)
         err = find_entry(contexts, address, out);
+    return err;
+}
+
+static enum fc_err check_is_context(struct fc_span text)
+{
+    struct fc_arena arena = {0};
+    struct fc_json_fault fault;
+    const struct fc_json_view *top = NULL;
+    enum fc_err err = fc_json_view_read(&arena, text, NULL, &top, &fault);
+    const bool usable = err == FC_OK && fc_json_view_get(top, "@context");
+    fc_arena_finish(&arena);
+    return usable || err == FC_E_NOMEM ? err : FC_E_CORRUPT;
+}
+
+enum fc_err fc_contexts_find_for_proof(struct fc_span address, struct fc_buf *out,
+                                       bool *approximate)
+{
+    const size_t before = out->len;
+    *approximate = false;
+    enum fc_err err = fc_context_published(address, true, out);
+    if (err != FC_E_MISSING) {
+        return err;
+    }
+    err = find_file(NULL, address, out);
+    if (err == FC_OK) {
+        const size_t len = out->len - before;
+        return len > 0 ? check_is_context(fc_span(out->data + before, len)) : FC_E_CORRUPT;
+    }
+    if (err == FC_E_MISSING) {
+        err = fc_context_published(address, false, out);
+        *approximate = err == FC_OK;
+    }
     return err;
 }

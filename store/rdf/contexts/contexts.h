@@ -1,6 +1,6 @@
 /* JSON-LD context loader. Looks for a context among the built-in ones, then in the operator's
  * folder (store/rdf/contexts/snapshot.h comes first), then among the entries of the document's
- * publisher. Built-in contexts cannot be overridden, and nothing is fetched. */
+ * publisher. Built-in contexts cannot be overridden for reading, and nothing is fetched. */
 #ifndef FC_STORE_RDF_CONTEXTS_CONTEXTS_H
 #define FC_STORE_RDF_CONTEXTS_CONTEXTS_H
 
@@ -25,5 +25,12 @@ struct fc_contexts {
  * not found; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span address,
                                          struct fc_buf *out);
+
+/* Appends the context that a signature is checked with: an exact built-in copy, else the file in
+ * the operator's folder, else a built-in approximation, which sets `*approximate`. Entries are not
+ * used, because anyone can publish them. FC_E_MISSING: not found; FC_E_CORRUPT: the operator's file
+ * is not a JSON-LD context; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_contexts_find_for_proof(struct fc_span address, struct fc_buf *out,
+                                                   bool *approximate);
 
 #endif

@@ -5,8 +5,8 @@
 
 #include "store/base/bytes.h"
 
-/* Appends the context for a URL as a JSON-LD document. `exact`: only if the copy is identical to
- * the published one, as signatures require. FC_E_MISSING: not built in; FC_E_NOMEM. */
+/* Appends the context for a URL as a JSON-LD document. `exact`: only if it is an exact copy of
+ * the published one, not an approximation. FC_E_MISSING: not built in; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_context_published(struct fc_span address, bool exact,
                                              struct fc_buf *out);
 

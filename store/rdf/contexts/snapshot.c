@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "store/base/decode.h"
 #include "store/base/list.h"
 #include "store/os/file.h"
 #include "store/rdf/contexts/contexts.h"
@@ -40,10 +41,27 @@ static void finish(struct snapshot *snapshot)
     *snapshot = (struct snapshot){0};
 }
 
+enum fc_err fc_contexts_read_file(const char *path, struct fc_buf *out)
+{
+    struct fc_buf bytes = {0}, hold = {0};
+    struct fc_span text;
+    enum fc_err err = fc_file_read(path, FC_CONTEXT_BYTES_MAX, &bytes);
+    if (err == FC_OK) {
+        err = fc_decode(fc_buf_span(&bytes), &hold, &text);
+    }
+    if (err == FC_OK) {
+        fc_buf_append(out, text.data, text.len);
+        err = fc_buf_check(out);
+    }
+    fc_buf_finish(&hold);
+    fc_buf_finish(&bytes);
+    return err;
+}
+
 static enum fc_err add_file(struct snapshot *snapshot, const char *path)
 {
     struct file file = {0};
-    enum fc_err err = fc_file_read(path, FC_CONTEXT_BYTES_MAX, &file.text);
+    enum fc_err err = fc_contexts_read_file(path, &file.text);
     if (err != FC_OK) {
         fc_buf_finish(&file.text);
         return err == FC_E_NOMEM ? err : FC_OK;

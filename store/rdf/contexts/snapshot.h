@@ -19,5 +19,7 @@ uint32_t fc_contexts_snapshot_fingerprint(void);
 bool fc_contexts_snapshot_is_of(const char *folder);
 /* Appends the file at a path within the folder. FC_E_MISSING, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_contexts_snapshot_read(const char *path, struct fc_buf *out);
+/* Appends a file from disk as UTF-8 without a byte order mark. Errors as for fc_file_read. */
+FC_MUST_USE enum fc_err fc_contexts_read_file(const char *path, struct fc_buf *out);
 
 #endif

@@ -7,8 +7,9 @@
 #include "store/json/jcs.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/number.h"
 
-enum { NUMBER_BYTES = 64 };
+enum { NUMBER_BYTES = FC_LD_NUMBER_BYTES };
 
 /* One digit, a point, and up to fifteen more without trailing zeros. */
 static void write_double(double value, char out[NUMBER_BYTES])
@@ -41,6 +42,15 @@ static const char *write_number(const struct fc_json_view *value, bool as_double
     else
         snprintf(out, NUMBER_BYTES, "%.0f", real == 0 ? 0.0 : real);
     return FC_XSD "integer";
+}
+
+const char *fc_ld_number(struct fc_span json, bool as_double, char out[FC_LD_NUMBER_BYTES])
+{
+    struct fc_json_view value = {.kind = FC_JSON_INT, .text = json};
+    for (size_t i = 0; i < json.len; i++)
+        if (json.data[i] == '.' || json.data[i] == 'e' || json.data[i] == 'E')
+            value.kind = FC_JSON_REAL;
+    return write_number(&value, as_double, out);
 }
 
 static enum fc_err write_json(struct fc_ld *ld, const struct fc_json_view *value,

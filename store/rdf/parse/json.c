@@ -27,7 +27,7 @@ struct waiting {
     struct fc_rdf_term literal;
     const uint8_t *at;
 };
-enum { WAITING = 4 };
+enum { WAITING = 4, STRIDE = 128 };
 
 struct reading {
     struct fc_rdf_reader *reader;
@@ -41,6 +41,10 @@ struct reading {
     struct fc_hash_table taken_table; /* of positions in `taken`; its count is theirs */
     struct waiting waiting[WAITING];  /* a ring */
     unsigned next, waiting_count;
+    /* Only if lines are recorded: */
+    struct fc_span whole; /* all documents */
+    uint32_t *breaks;     /* the line breaks before each STRIDE bytes of them */
+    fc_rdf_id subject;    /* of the last statement */
 };
 
 static unsigned line_of(void *ctx, struct fc_span text)
@@ -53,6 +57,40 @@ static unsigned line_of(void *ctx, struct fc_span text)
         return 0;
     fc_json_view_place(r->bytes, at, &line, &column);
     return line + r->lines_before;
+}
+
+/* Statements do not come in the order of the text, so their lines are looked up in a table. */
+static enum fc_err count_breaks(struct reading *r, struct fc_span bytes)
+{
+    uint32_t count = 0;
+    r->whole = bytes;
+    r->breaks = calloc(bytes.len / STRIDE + 1, sizeof *r->breaks);
+    for (size_t i = 0; r->breaks && i < bytes.len; i++) {
+        count += bytes.data[i] == '\n';
+        if ((i + 1) % STRIDE == 0)
+            r->breaks[(i + 1) / STRIDE] = count;
+    }
+    return r->breaks ? FC_OK : FC_E_NOMEM;
+}
+
+/* For a position outside the text, the line of the last statement. */
+static unsigned line_at(const struct reading *r, const uint8_t *at)
+{
+    if (!at || at < r->whole.data || at > r->whole.data + r->whole.len)
+        return r->reader->line ? r->reader->line : 1;
+    const size_t offset = (size_t)(at - r->whole.data);
+    unsigned line = r->breaks[offset / STRIDE] + 1;
+    for (size_t i = offset - offset % STRIDE; i < offset; i++)
+        line += r->whole.data[i] == '\n';
+    return line;
+}
+
+static inline enum fc_err take_triple(struct reading *r, struct fc_rdf_triple triple,
+                                      const uint8_t *at)
+{
+    if (r->breaks)
+        r->reader->line = line_at(r, at);
+    return fc_rdf_take_triple(r->reader, triple.s, triple.p, triple.o);
 }
 
 /* -- terms ------------------------------------------------------------------------------------- */
@@ -127,7 +165,7 @@ static enum fc_err take_waiting(struct reading *r)
     r->reader->graph = w->graph;
     enum fc_err err =
         fc_rdf_take_literal(r->reader, literal->text, literal->datatype, literal->language, &o);
-    return err == FC_OK ? fc_rdf_take_triple(r->reader, w->s, w->p, o) : err;
+    return err == FC_OK ? take_triple(r, (struct fc_rdf_triple){w->s, w->p, o}, w->at) : err;
 }
 
 static enum fc_err let_wait(struct reading *r, fc_rdf_id s, fc_rdf_id p, fc_rdf_id graph,
@@ -154,6 +192,10 @@ static enum fc_err take(void *ctx, const struct fc_ld_statement *statement)
     if (r->strict && !fc_ld_well_formed(statement, false))
         return FC_OK;
     enum fc_err err = take_resource(r, parts[FC_LD_SUBJECT], true, &s);
+    if (r->breaks && s != r->subject) {
+        r->subject = s;
+        fc_rdf_take_start(r->reader, s, line_at(r, parts[FC_LD_SUBJECT]->at));
+    }
     if (err == FC_OK)
         err = take_resource(r, parts[FC_LD_PREDICATE], false, &p);
     if (err == FC_OK && parts[FC_LD_GRAPH]->term.text.len > 0)
@@ -165,7 +207,8 @@ static enum fc_err take(void *ctx, const struct fc_ld_statement *statement)
     if (err == FC_OK)
         err = take_resource(r, parts[FC_LD_OBJECT], !class, &o);
     r->reader->graph = graph;
-    return err == FC_OK ? fc_rdf_take_triple(r->reader, s, p, o) : err;
+    return err == FC_OK ? take_triple(r, (struct fc_rdf_triple){s, p, o}, parts[FC_LD_OBJECT]->at)
+                        : err;
 }
 
 /* -- what store/rdf/jsonld asks
@@ -269,12 +312,16 @@ enum fc_err fc_rdf_read_json(struct fc_rdf_reader *reader, struct fc_span bytes)
     reader->ctx = &r;
     reader->line_of = line_of;
     reader->base = fc_span("", 0);
-    enum fc_err err = fc_ld_create(&options, &r.ld);
+    r.subject = FC_RDF_NONE;
+    enum fc_err err = reader->lines ? count_breaks(&r, bytes) : FC_OK;
+    if (err == FC_OK)
+        err = fc_ld_create(&options, &r.ld);
     if (err == FC_OK)
         err = read_documents(&r, bytes);
     reader->graph = FC_RDF_NONE;
     fc_ld_destroy(r.ld);
     free(r.taken);
+    free(r.breaks);
     fc_hash_table_finish(&r.taken_table);
     return err;
 }

@@ -133,6 +133,7 @@ enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, stru
                                    .fault = fault,
                                    .odds = odds,
                                    .contexts = from->contexts,
+                                   .lines = from->lines,
                                    .graph = FC_RDF_NONE,
                                    .document_base = fc_span_str(from->base ? from->base : "")};
     struct decoded hold = {.utf16 = {0}};
@@ -171,10 +172,11 @@ enum fc_err fc_rdf_read(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, struct fc
 static enum fc_err check_grammar(enum fc_rdf_syntax syntax, struct fc_span bytes,
                                  const struct fc_rdf_from *from, struct fc_rdf_fault *fault)
 {
+    const struct fc_rdf_from again = {.base = from->base, .contexts = from->contexts};
     struct fc_rdf *rdf;
     enum fc_err err = fc_rdf_create(&rdf);
     if (err == FC_OK)
-        err = fc_rdf_read_from(rdf, syntax, bytes, from, NULL, fault);
+        err = fc_rdf_read_from(rdf, syntax, bytes, &again, NULL, fault);
     fc_rdf_destroy(rdf);
     return err;
 }

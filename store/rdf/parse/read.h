@@ -7,6 +7,7 @@
 
 struct fc_contexts;        /* store/rdf/contexts/contexts.h */
 struct fc_rdf_diagnostics; /* store/rdf/graph/diagnostics.h */
+struct fc_rdf_lines;       /* store/rdf/parse/lines.h */
 
 enum fc_rdf_syntax {
     FC_RDF_TURTLE = 1,
@@ -38,6 +39,7 @@ FC_MUST_USE enum fc_err fc_rdf_read(struct fc_rdf *rdf, enum fc_rdf_syntax synta
 struct fc_rdf_from {
     const char *base;                   /* as above */
     const struct fc_contexts *contexts; /* where JSON-LD finds them; NULL: in the program alone */
+    struct fc_rdf_lines *lines;         /* receives the line of each statement; may be NULL */
 };
 FC_MUST_USE enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
                                          struct fc_span bytes, const struct fc_rdf_from *from,

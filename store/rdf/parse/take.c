@@ -312,6 +312,9 @@ enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf
     if (s == FC_RDF_NONE || p == FC_RDF_NONE || o == FC_RDF_NONE)
         return FC_OK;
     enum fc_err err = fc_rdf_add_in(reader->rdf, reader->graph, s, p, o);
+    if (reader->lines && err == FC_OK)
+        fc_rdf_lines_add(reader->lines, (struct fc_rdf_triple){s, p, o},
+                         reader->line ? reader->line : reader->line_of(reader->ctx, none()));
     if (err != FC_E_FORMAT)
         return err;
     return fc_rdf_diagnostic(

@@ -5,6 +5,7 @@
 #define FC_STORE_RDF_PARSE_TAKE_H
 
 #include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/parse/lines.h"
 #include "store/rdf/parse/read.h"
 
 struct fc_rdf_reader {
@@ -20,6 +21,8 @@ struct fc_rdf_reader {
     void *ctx;
     /* The line of a value that was just read; 0: unknown. */
     unsigned (*line_of)(void *ctx, struct fc_span text);
+    struct fc_rdf_lines *lines; /* NULL: lines are not recorded */
+    unsigned line;              /* of the next statement, if they are; 0: ask `line_of` */
 };
 
 /* Reports a warning: FC_OK, or in strict mode FC_E_FORMAT with the fault. */
@@ -59,6 +62,13 @@ FC_MUST_USE enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct
 /* Adds a statement to reader->graph, unless one of its terms is FC_RDF_NONE. */
 FC_MUST_USE enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf_id p,
                                            fc_rdf_id o);
+/* Records the line on which a node's description begins. */
+static inline void fc_rdf_take_start(struct fc_rdf_reader *reader, fc_rdf_id node, unsigned line)
+{
+    if (reader->lines)
+        fc_rdf_lines_add(reader->lines, (struct fc_rdf_triple){node, FC_RDF_NONE, FC_RDF_NONE},
+                         line);
+}
 /* After parsing: drops references to nodes without a known IRI that have no statements. */
 FC_MUST_USE enum fc_err fc_rdf_take_end(struct fc_rdf_reader *reader);
 

@@ -10,6 +10,15 @@ enum { DEPTH_MAX = 256 };
 static enum fc_err read_object(struct fc_turtle *r, fc_rdf_id *id);
 static enum fc_err read_properties(struct fc_turtle *r, fc_rdf_id subject);
 
+/* The line of the next token, if lines are recorded; else 0. */
+static inline unsigned next_line(struct fc_turtle *r)
+{
+    if (!r->reader->lines)
+        return 0;
+    (void)fc_turtle_next(&r->text);
+    return fc_turtle_line(&r->text, r->text.at);
+}
+
 static enum fc_err deeper(struct fc_turtle *r)
 {
     if (++r->depth > DEPTH_MAX)
@@ -20,10 +29,13 @@ static enum fc_err deeper(struct fc_turtle *r)
 /* [ ... ]; *empty: there is nothing in it. */
 static enum fc_err read_nested(struct fc_turtle *r, fc_rdf_id *id, bool *empty)
 {
+    const unsigned line = next_line(r);
     enum fc_err err = deeper(r);
     r->text.at++;
     if (err == FC_OK)
         err = fc_turtle_nameless(r, id);
+    if (err == FC_OK)
+        fc_rdf_take_start(r->reader, *id, line);
     *empty = fc_turtle_next(&r->text) == ']';
     if (err == FC_OK && !*empty)
         err = read_properties(r, *id);
@@ -41,6 +53,7 @@ static enum fc_err read_list(struct fc_turtle *r, fc_rdf_id *id)
     r->text.at++;
     *id = r->nil;
     while (err == FC_OK && !fc_turtle_take(&r->text, ')')) {
+        r->reader->line = next_line(r);
         err = fc_turtle_nameless(r, &next);
         if (err == FC_OK && cell == FC_RDF_NONE)
             *id = next;
@@ -119,11 +132,13 @@ static enum fc_err read_properties(struct fc_turtle *r, fc_rdf_id subject)
     do {
         err = read_property(r, &property);
         do {
+            const unsigned line = next_line(r);
             r->property = property;
             if (err == FC_OK)
                 err = read_object(r, &object);
             if (err == FC_OK)
                 err = read_name(r);
+            r->reader->line = line;
             if (err == FC_OK)
                 err = fc_rdf_take_triple(r->reader, subject, property, object);
         } while (err == FC_OK && fc_turtle_take(&r->text, ',') &&
@@ -145,6 +160,7 @@ static enum fc_err read_properties(struct fc_turtle *r, fc_rdf_id subject)
 static enum fc_err read_triples(struct fc_turtle *r, bool *graph, fc_rdf_id *subject)
 {
     bool nested = false, empty = true, named = *graph;
+    const unsigned line = next_line(r);
     enum fc_err err;
     *graph = false;
     switch (fc_turtle_next(&r->text)) {
@@ -166,6 +182,8 @@ static enum fc_err read_triples(struct fc_turtle *r, bool *graph, fc_rdf_id *sub
     *graph = named && empty && next == '{';
     if (err != FC_OK || *graph || (nested && !empty && (next == '.' || next == '}')))
         return err;
+    if (line != next_line(r))
+        fc_rdf_take_start(r->reader, *subject, line);
     return read_properties(r, *subject);
 }
 

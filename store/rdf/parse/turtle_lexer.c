@@ -12,7 +12,7 @@
 void fc_turtle_start(struct fc_turtle_text *text, struct fc_span bytes)
 {
     text->begin = text->at = text->word = text->counted = bytes.data;
-    text->end = bytes.data + bytes.len;
+    text->end = bytes.len > 0 ? bytes.data + bytes.len : bytes.data;
     text->line = 1;
 }
 

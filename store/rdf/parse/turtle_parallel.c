@@ -19,6 +19,7 @@ struct block {
     const uint8_t *start, *limit; /* it ends with the last statement that starts before its limit */
     const uint8_t *end;           /* where it ended */
     struct fc_rdf *rdf;
+    struct fc_rdf_lines lines; /* counted from its start */
     uint64_t text_bytes;
     uint32_t nameless;
     bool fine;
@@ -66,6 +67,7 @@ static size_t read_block(void *ctx, void *tools, void *job)
     if (fc_rdf_create_part(ahead->reader.rdf, &block->rdf) != FC_OK)
         return 0;
     reader.rdf = block->rdf;
+    reader.lines = reader.lines ? &block->lines : NULL;
     reader.odds = &odds;
     reader.fault = &fault;
     fc_rdf_trust_text(block->rdf,
@@ -80,7 +82,8 @@ static size_t read_block(void *ctx, void *tools, void *job)
     if (err == FC_OK)
         err = read_statements(ahead, block, &r);
     (void)fc_rdf_named(block->rdf, &named);
-    block->fine = err == FC_OK && !reader.nameless && named == 0 && !fc_rdf_diagnostics_any(&odds);
+    block->fine = err == FC_OK && !block->lines.failed && !reader.nameless && named == 0 &&
+                  !fc_rdf_diagnostics_any(&odds);
     block->text_bytes = text_left - fc_rdf_text_left(block->rdf);
     fc_turtle_finish(&r);
     fc_rdf_diagnostics_finish(&odds);
@@ -159,13 +162,19 @@ enum fc_err fc_turtle_parallel_create(const struct fc_turtle *r,
     return err;
 }
 
+static void free_block(struct block *block)
+{
+    fc_rdf_destroy(block->rdf);
+    fc_rdf_lines_finish(&block->lines);
+}
+
 void fc_turtle_parallel_destroy(struct fc_turtle_parallel *ahead)
 {
     if (!ahead)
         return;
     fc_thread_pool_destroy(ahead->crew);
     for (size_t i = ahead->next; i < ahead->count; i++)
-        fc_rdf_destroy(ahead->blocks[i].rdf);
+        free_block(&ahead->blocks[i]);
     free(ahead->blocks);
     fc_turtle_finish(&ahead->as);
     free(ahead);
@@ -188,6 +197,18 @@ static enum fc_err take_term(struct fc_turtle *r, const struct fc_rdf *from, fc_
     return fc_rdf_take_blank(r->reader, fc_span_str(label), own);
 }
 
+static void take_lines(struct fc_turtle *r, const struct block *block, const fc_rdf_id *own)
+{
+    const unsigned before = fc_turtle_line(&r->text, block->start) - 1;
+    for (size_t i = 0; i < block->lines.count; i++) {
+        struct fc_rdf_triple triple = block->lines.items[i].triple;
+        triple.s = own[triple.s];
+        if (triple.p != FC_RDF_NONE)
+            triple = (struct fc_rdf_triple){triple.s, own[triple.p], own[triple.o]};
+        fc_rdf_lines_add(r->reader->lines, triple, before + block->lines.items[i].line);
+    }
+}
+
 static enum fc_err take_over(struct fc_turtle *r, const struct block *block)
 {
     size_t count;
@@ -200,6 +221,8 @@ static enum fc_err take_over(struct fc_turtle *r, const struct block *block)
         err = take_term(r, block->rdf, id, &own[id]);
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = fc_rdf_add_ids(r->reader->rdf, own[all[i].s], own[all[i].p], own[all[i].o]);
+    if (err == FC_OK && r->reader->lines)
+        take_lines(r, block, own);
     free(own);
     fc_rdf_bound_text(r->reader->rdf, left - block->text_bytes);
     r->nameless += block->nameless;
@@ -216,8 +239,7 @@ static struct block *next_block(struct fc_turtle_parallel *ahead)
 /* The main parser has passed this block, or will parse it itself. */
 static void drop_block(struct fc_turtle_parallel *ahead)
 {
-    struct block *block = fc_thread_pool_take(ahead->crew);
-    fc_rdf_destroy(block->rdf);
+    free_block(fc_thread_pool_take(ahead->crew));
     ahead->next++;
 }
 
@@ -230,7 +252,7 @@ enum fc_err fc_turtle_parallel_take(struct fc_turtle_parallel *ahead, struct fc_
         return FC_OK;
     for (; next_block(ahead) && next_block(ahead)->start < r->text.at; ahead->failed++)
         drop_block(ahead);
-    const struct block *block = next_block(ahead);
+    struct block *block = next_block(ahead);
     if (!block || block->start != r->text.at)
         return FC_OK;
     (void)fc_thread_pool_take(ahead->crew);
@@ -239,7 +261,7 @@ enum fc_err fc_turtle_parallel_take(struct fc_turtle_parallel *ahead, struct fc_
         err = take_over(r, block);
     ahead->taken += *taken;
     ahead->failed += !*taken;
-    fc_rdf_destroy(block->rdf);
+    free_block(block);
     ahead->next++;
     return err;
 }

@@ -208,6 +208,8 @@ static enum fc_err start_node(struct fc_xml_grammar *r, struct element *element,
             odd(r, name, "a node cannot have rdf:resource, rdf:datatype or rdf:parseType: ignored");
     if (err == FC_OK)
         err = name_node(r, &a, id);
+    if (err == FC_OK)
+        fc_rdf_take_start(r->reader, *id, r->line);
     if (err == FC_OK && !fc_xml_is_rdf(ns, local, "Description")) {
         err = full_name(r, ns, local, &class);
         if (err == FC_OK)
@@ -272,8 +274,10 @@ static enum fc_err start_typed(struct fc_xml_grammar *r, struct element *element
         return odd(r, "rdf:parseType", "can only be combined with rdf:ID");
     if (strcmp(a->parse_type, "Resource") == 0) {
         err = make_nameless(r, &node);
-        if (err == FC_OK)
+        if (err == FC_OK) {
+            fc_rdf_take_start(r->reader, node, r->line);
             err = say(r, element, node);
+        }
         element->place = NODE;
         element->subject = node;
     } else if (strcmp(a->parse_type, "Collection") == 0) {

@@ -46,5 +46,14 @@ bool fc_rdf_json_begins(struct fc_span text, size_t *len);
 /* RDF/XML of a sorted graph; what it cannot say is left out and told. FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf,
                                          struct fc_rdf_diagnostics *odds);
+/* RDF/XML in pieces: the declaration (unless it is part of another document), the start tag with
+ * its namespaces, any number of graphs, and the end tag. The functions append; FC_E_NOMEM. */
+#define FC_RDF_XML_DECLARATION "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+#define FC_RDF_XML_CLOSE       "</rdf:RDF>\n"
+FC_MUST_USE enum fc_err fc_rdf_xml_open(struct fc_buf *text);
+/* A sorted graph; `number` keeps its blank nodes apart from those of others. A character that XML
+ * does not allow becomes U+FFFD, and a property that has no XML name becomes a comment. */
+FC_MUST_USE enum fc_err fc_rdf_xml_nodes(const struct fc_rdf *rdf, uint32_t number,
+                                         struct fc_buf *text);
 
 #endif

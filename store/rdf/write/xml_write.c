@@ -11,27 +11,49 @@
 struct writing {
     const struct fc_rdf *rdf;
     struct fc_rdf_diagnostics *odds;
-    struct fc_buf text;
+    bool piece;        /* one of several graphs in a document: see fc_rdf_xml_nodes */
+    const char *label; /* of blank nodes, before their number */
+    struct fc_buf *text;
 };
 
 static void put(struct writing *w, const char *text)
 {
-    fc_buf_append(&w->text, text, strlen(text));
+    fc_buf_append(w->text, text, strlen(text));
+}
+
+/* The length of the character at `at` if XML does not allow it, else 0. */
+static size_t forbidden_at(struct fc_span text, size_t at)
+{
+    uint8_t c = text.data[at];
+    if (c < ' ')
+        return c != '\t' && c != '\n' && c != '\r';
+    bool non_character = c == 0xef && text.len - at > 2 && text.data[at + 1] == 0xbf &&
+                         text.data[at + 2] >= 0xbe; /* U+FFFE, U+FFFF */
+    return non_character ? 3 : 0;
 }
 
 static void put_escaped(struct writing *w, struct fc_span text)
 {
+    size_t from = 0;
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
-        char reference[8];
-        snprintf(reference, sizeof reference, "&#%u;", c);
-        if (c == '&')
-            put(w, "&amp;");
-        else if (c == '\r' || c == '<' || c == '>' || c == '"')
-            put(w, reference);
-        else
-            fc_buf_append(&w->text, &text.data[i], 1);
+        size_t forbidden = forbidden_at(text, i);
+        const char *instead = forbidden   ? "\xef\xbf\xbd"
+                              : c == '&'  ? "&amp;"
+                              : c == '\r' ? "&#13;"
+                              : c == '<'  ? "&#60;"
+                              : c == '>'  ? "&#62;"
+                              : c == '"'  ? "&#34;"
+                                          : NULL;
+        if (!instead)
+            continue;
+        fc_buf_append(w->text, text.data + from, i - from);
+        put(w, instead);
+        i += forbidden ? forbidden - 1 : 0;
+        from = i + 1;
     }
+    if (from < text.len)
+        fc_buf_append(w->text, text.data + from, text.len - from);
 }
 
 /* The suffix of an IRI that can be a local name; empty if there is none. */
@@ -64,26 +86,30 @@ static bool is_grammar(struct fc_span iri)
 static bool is_text(struct fc_span text)
 {
     for (size_t i = 0; i < text.len; i++)
-        if ((text.data[i] < ' ' && !strchr("\t\n\r", text.data[i])) ||
-            (text.data[i] == 0xef && text.len - i > 2 && text.data[i + 1] == 0xbf &&
-             text.data[i + 2] >= 0xbe)) /* U+FFFE, U+FFFF */
+        if (forbidden_at(text, i))
             return false;
     return true;
 }
 
 static void leave_out(struct writing *w, struct fc_span what, const char *why)
 {
-    (void)fc_rdf_diagnostics_add(w->odds, FC_RDF_DIAGNOSTIC_PLACE, what, fc_span_str(why));
+    if (!w->piece) {
+        (void)fc_rdf_diagnostics_add(w->odds, FC_RDF_DIAGNOSTIC_PLACE, what, fc_span_str(why));
+        return;
+    }
+    put(w, "    <!-- ");
+    put(w, why);
+    put(w, " -->\n");
 }
 
 /* ` rdf:about="https://..."`, or ` rdf:nodeID="b7"`. */
 static void put_reference(struct writing *w, fc_rdf_id id, const char *attribute)
 {
     struct fc_rdf_term term = fc_rdf_term(w->rdf, id);
-    char label[32];
+    char label[64];
     put(w, term.kind == FC_RDF_BLANK ? " rdf:nodeID=\"" : attribute);
     if (term.kind == FC_RDF_BLANK)
-        snprintf(label, sizeof label, "b%u", id);
+        snprintf(label, sizeof label, "%s%u", w->label, id);
     put_escaped(w, term.kind == FC_RDF_BLANK ? fc_span_str(label) : term.text);
     put(w, "\"");
 }
@@ -124,14 +150,14 @@ static void put_property(struct writing *w, const struct fc_rdf_triple *triple)
         leave_out(w, iri, "this property cannot be written in RDF/XML: skipped");
         return;
     }
-    if (!is_text(object.text)) {
+    if (!w->piece && !is_text(object.text)) {
         leave_out(w, object.text, "contains a character that XML does not allow: skipped");
         return;
     }
     put(w, "    <");
     put(w, prefix ? prefix : "ns");
     put(w, ":");
-    fc_buf_append(&w->text, local.data, local.len);
+    fc_buf_append(w->text, local.data, local.len);
     if (!prefix) {
         put(w, " xmlns:ns=\"");
         put_escaped(w, ns);
@@ -143,17 +169,28 @@ static void put_property(struct writing *w, const struct fc_rdf_triple *triple)
     put(w, "</");
     put(w, prefix ? prefix : "ns");
     put(w, ":");
-    fc_buf_append(&w->text, local.data, local.len);
+    fc_buf_append(w->text, local.data, local.len);
     put(w, ">\n");
 }
 
-enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf, struct fc_rdf_diagnostics *odds)
+/* Writes the statements of the subject at `at`, and returns where the next subject begins. */
+static size_t put_subject(struct writing *w, const struct fc_rdf_triple *all, size_t count,
+                          size_t at)
 {
-    struct writing w = {.rdf = rdf, .odds = odds};
-    size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
-    enum fc_err err = FC_OK;
-    put(&w, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<rdf:RDF");
+    fc_rdf_id subject = all[at].s;
+    put(w, "<rdf:Description");
+    put_reference(w, subject, " rdf:about=\"");
+    put(w, ">\n");
+    for (; at < count && all[at].s == subject; at++)
+        put_property(w, &all[at]);
+    put(w, "</rdf:Description>\n");
+    return at;
+}
+
+enum fc_err fc_rdf_xml_open(struct fc_buf *text)
+{
+    struct writing w = {.text = text};
+    put(&w, "<rdf:RDF");
     for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++) {
         put(&w, "\n    xmlns:");
         put(&w, prefix->prefix);
@@ -162,24 +199,45 @@ enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf, struct fc_rdf_
         put(&w, "\"");
     }
     put(&w, ">\n");
-    for (size_t i = 0; i <= count && err == FC_OK; i++) {
-        if (i > 0 && (i == count || all[i].s != all[i - 1].s))
-            put(&w, "</rdf:Description>\n");
-        if (i == count)
-            put(&w, "</rdf:RDF>\n");
-        err = fc_buf_check(&w.text);
-        if (err == FC_OK && fwrite(w.text.data, 1, w.text.len, out) != w.text.len)
-            err = FC_E_IO;
-        fc_buf_clear(&w.text);
-        if (i == count || err != FC_OK)
-            break;
-        if (i == 0 || all[i].s != all[i - 1].s) {
-            put(&w, "<rdf:Description");
-            put_reference(&w, all[i].s, " rdf:about=\"");
-            put(&w, ">\n");
-        }
-        put_property(&w, &all[i]);
+    return fc_buf_check(text);
+}
+
+enum fc_err fc_rdf_xml_nodes(const struct fc_rdf *rdf, uint32_t number, struct fc_buf *text)
+{
+    char label[16];
+    snprintf(label, sizeof label, "g%ub", number);
+    struct writing w = {.rdf = rdf, .piece = true, .label = label, .text = text};
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    for (size_t at = 0; at < count;)
+        at = put_subject(&w, all, count, at);
+    return fc_buf_check(text);
+}
+
+static enum fc_err flush(struct fc_buf *text, FILE *out)
+{
+    enum fc_err err = fc_buf_check(text);
+    if (err == FC_OK && fwrite(text->data, 1, text->len, out) != text->len)
+        err = FC_E_IO;
+    fc_buf_clear(text);
+    return err;
+}
+
+enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf, struct fc_rdf_diagnostics *odds)
+{
+    struct fc_buf text = {0};
+    struct writing w = {.rdf = rdf, .odds = odds, .label = "b", .text = &text};
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    put(&w, FC_RDF_XML_DECLARATION);
+    enum fc_err err = fc_rdf_xml_open(&text);
+    for (size_t at = 0; at < count && err == FC_OK;) {
+        at = put_subject(&w, all, count, at);
+        err = flush(&text, out);
     }
-    fc_buf_finish(&w.text);
+    put(&w, FC_RDF_XML_CLOSE);
+    if (err == FC_OK)
+        err = flush(&text, out);
+    fc_buf_finish(&text);
     return err;
 }

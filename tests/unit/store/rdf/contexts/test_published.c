@@ -10,11 +10,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/append.h"
 #include "store/json/jcs.h"
 #include "store/os/file.h"
 #include "store/rdf/contexts/published.h"
 #include "store/rdf/jsonld/jsonld.h"
 #include "tests/support/data.h"
+#include "tests/support/golden.h"
 
 #define TABLE FEDCAT_SOURCE_DIR "/store/rdf/contexts/published.table"
 
@@ -137,6 +139,62 @@ static void test_the_same_as_published(void **state)
     }
 }
 
+/* The repository and commit in the comment above a context. */
+static void put_origin(struct fc_buf *out, const char *context)
+{
+    char repository[100], commit[41], text[150];
+    const char *comment = context - 1;
+    while (comment[-1] != '\n') {
+        comment--;
+    }
+    assert_int_equal(sscanf(comment, "# %99s %40s", repository, commit), 2);
+    snprintf(text, sizeof text, "%s, %s", repository, commit);
+    fc_buf_text(out, text);
+}
+
+/* The docs list each URL as what the loader takes it for. */
+static void test_docs_list_the_table(void **state)
+{
+    (void)state;
+    struct fc_buf table = {0}, rows[2] = {{0}, {0}}, text = {0};
+    const char *difference = NULL;
+    assert_int_equal(fc_file_read(TABLE, 1 << 20, &table), FC_OK);
+    fc_buf_append(&table, "", 1);
+    char *body = strstr((char *)table.data, "\n\n");
+    assert_non_null(body);
+    *body = '\0';
+    for (char *line = strtok((char *)table.data, "\n"); line; line = strtok(NULL, "\n")) {
+        if (line[0] == '#') {
+            difference = line + 2;
+            continue;
+        }
+        const char *url = line + strspn(line, "0123456789 ~");
+        const bool exact = fc_context_published(fc_span_str(url), true, &text) == FC_OK;
+        if (strchr(url, '%')) {
+            continue; /* another spelling of the URL before it */
+        }
+        fc_buf_text(&rows[exact], "| `");
+        fc_buf_text(&rows[exact], url);
+        fc_buf_text(&rows[exact], "` | ");
+        if (exact) {
+            put_origin(&rows[exact], body + 2 + strtoul(line, NULL, 10));
+        } else {
+            fc_buf_text(&rows[exact], difference);
+        }
+        fc_buf_text(&rows[exact], " |\n");
+    }
+    static const char *const headings[] = {"| URL | what is built in |\n|---|---|\n",
+                                           "| URL | copied from |\n|---|---|\n"};
+    for (size_t i = 0; i < 2; i++) {
+        fc_buf_append(&rows[i], "", 1);
+        assert_true(
+            fc_golden_between("docs/contexts.md", headings[i], (char *)rows[i].data, "\n## "));
+        fc_buf_finish(&rows[i]);
+    }
+    fc_buf_finish(&text);
+    fc_buf_finish(&table);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -144,6 +202,7 @@ int main(void)
         cmocka_unit_test(test_terms_mean_what_they_should),
         cmocka_unit_test(test_near_ones_are_not_exact),
         cmocka_unit_test(test_the_same_as_published),
+        cmocka_unit_test(test_docs_list_the_table),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

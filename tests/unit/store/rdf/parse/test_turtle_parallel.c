@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/parse/lines.h"
 #include "store/rdf/parse/read.h"
 
 enum { BYTES = 36 * 1024 * 1024, EACH = 12 };
@@ -55,12 +56,14 @@ static struct fc_buf make_text(const char *middle)
     return text;
 }
 
-static struct fc_rdf *read_text(struct fc_span text, struct fc_rdf_diagnostics *odds)
+static struct fc_rdf *read_text(struct fc_span text, struct fc_rdf_diagnostics *odds,
+                                struct fc_rdf_lines *lines)
 {
+    const struct fc_rdf_from from = {.lines = lines};
     struct fc_rdf *rdf;
     struct fc_rdf_fault fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TURTLE, text, NULL, odds, &fault) != FC_OK)
+    if (fc_rdf_read_from(rdf, FC_RDF_TURTLE, text, &from, odds, &fault) != FC_OK)
         fail_msg("%u: %s", fault.line, fault.text);
     return rdf;
 }
@@ -88,10 +91,16 @@ static void says_the_same(void **state)
     for (size_t i = 0; i < 2; i++) {
         struct fc_buf text = make_text(middles[i]);
         struct fc_rdf_diagnostics odds = {0};
-        struct fc_rdf *one = read_text(fc_buf_span(&text), NULL);
-        struct fc_rdf *many = read_text(fc_buf_span(&text), &odds);
+        struct fc_rdf_lines alone = {0}, together = {0};
+        struct fc_rdf *one = read_text(fc_buf_span(&text), NULL, &alone);
+        struct fc_rdf *many = read_text(fc_buf_span(&text), &odds, &together);
         assert_false(fc_rdf_diagnostics_any(&odds));
         assert_same(one, many);
+        assert_true(alone.count > 0);
+        assert_int_equal(alone.count, together.count);
+        assert_memory_equal(alone.items, together.items, alone.count * sizeof *alone.items);
+        fc_rdf_lines_finish(&alone);
+        fc_rdf_lines_finish(&together);
         fc_rdf_diagnostics_finish(&odds);
         fc_rdf_destroy(one);
         fc_rdf_destroy(many);
@@ -111,7 +120,7 @@ static void tells_its_line(void **state)
     (void)state;
     for (const uint8_t *c = text.data; c < at; c++)
         line += *c == '\n';
-    struct fc_rdf *rdf = read_text(fc_buf_span(&text), &odds);
+    struct fc_rdf *rdf = read_text(fc_buf_span(&text), &odds, NULL);
     assert_int_equal(odds.kept[FC_RDF_DIAGNOSTIC_IRI][0].line, line);
     assert_int_equal(odds.kept[FC_RDF_DIAGNOSTIC_IRI][0].count, 1);
     assert_int_equal(odds.kept[FC_RDF_DIAGNOSTIC_IRI][1].count, 0);
