@@ -129,8 +129,8 @@ struct fc_node {
     struct fc_hash participant;
     uint32_t endpoint_count;
     struct fc_span endpoints[FC_ENDPOINTS_MAX];
-    struct fc_span region;
-    const struct fc_held *descriptor; /* NULL: known from the certificate */
+    struct fc_span region, release, privacy; /* store/record/node_tag.h */
+    const struct fc_held *descriptor;        /* NULL: known from the certificate */
 };
 /* Those of one participant that hold their place; 0 when it has none, or is not known. */
 size_t fc_ledger_participant_node_count(const struct fc_ledger *ledger, const struct fc_hash *id);

@@ -6,6 +6,7 @@
 #include "store/base/list.h"
 #include "store/base/sorted.h"
 #include "store/ledger/priv.h"
+#include "store/record/node_tag.h"
 
 /* -- places by key ----------------------------------------------------------------------------- */
 
@@ -305,7 +306,10 @@ static void describe_node(const struct claim *claim, struct fc_node *out)
         const struct fc_descriptor *descriptor = &claim->descriptor->fact->held.descriptor;
         out->endpoint_count = descriptor->endpoint_count;
         memcpy(out->endpoints, descriptor->endpoints, sizeof out->endpoints);
-        out->region = descriptor->region;
+        const struct fc_node_tag tag = fc_node_tag_read(descriptor->region);
+        out->region = tag.region;
+        out->release = tag.release;
+        out->privacy = tag.privacy;
         out->descriptor = &claim->descriptor->fact->held;
     } else {
         const struct fc_certificate *certificate =

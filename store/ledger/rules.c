@@ -50,6 +50,25 @@ struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct f
     return decide(party, key_hash, &at);
 }
 
+uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
+                                      const struct fc_hash *participant,
+                                      const struct fc_hash *key_hash,
+                                      const struct fc_hash *commitment)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    uint64_t last = 0;
+    for (size_t i = 0; party && i < party->takedowns.count; i++) {
+        const struct fc_takedown *takedown = takedown_at(party, i);
+        struct fc_rule rule;
+        if (fc_hash_eq(&takedown->key, key_hash) &&
+            !fc_hash_eq(&takedown->commitment, commitment) &&
+            fc_rule_read(takedown->reason, &rule) && rule.kind == FC_RULE_SECTION &&
+            rule.serial > last)
+            last = rule.serial;
+    }
+    return last;
+}
+
 const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span key,
                                       const struct fc_hash *key_hash)

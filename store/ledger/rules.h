@@ -14,6 +14,11 @@ struct fc_ruling {
 };
 struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct fc_hash *participant,
                                   const struct fc_hash *key_hash);
+/* The highest serial of a section rule, lapsed ones included, that names other data; or 0. */
+uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
+                                      const struct fc_hash *participant,
+                                      const struct fc_hash *key_hash,
+                                      const struct fc_hash *commitment);
 /* The block that covers an entry, by its own key or as a part; or NULL. */
 const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span key,

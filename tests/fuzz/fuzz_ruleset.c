@@ -1,0 +1,46 @@
+/* A rule set that decodes is written back byte for byte. One that loads can be described, and
+ * judges a document; one that does not says why. */
+#include <stdlib.h>
+
+#include "store/ruleset/judge.h"
+#include "store/ruleset/summary.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static void use(struct fc_ruleset *rules)
+{
+    const struct fc_judge_input input = {
+        .content = fc_span_str("{\"@context\": \"https://terms.example/v1\", \"@id\": \"urn:a\","
+                               "\"@type\": \"http://www.w3.org/ns/dcat#Dataset\", \"name\": 1}")};
+    struct fc_buf text = {0};
+    struct fc_judge *judge;
+    struct fc_judgement judgement;
+    fc_ruleset_change_text(NULL, rules, &text);
+    fc_buf_finish(&text);
+    if (fc_judge_create(rules, &judge) != FC_OK ||
+        fc_judge_document(judge, &input, &judgement) != FC_OK ||
+        (judgement.outcome == FC_JUDGED_CONFORMS && judgement.violations > 0))
+        abort();
+    fc_judge_destroy(judge);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    const struct fc_span input = fc_span(data, size);
+    struct fc_ruleset_files files;
+    struct fc_ruleset_fault fault;
+    struct fc_ruleset *rules;
+    struct fc_buf again = {0};
+    const bool decoded = fc_ruleset_decode(input, &files) == FC_OK;
+    if (decoded &&
+        (fc_ruleset_encode(&files, &again) != FC_OK || !fc_span_eq(fc_buf_span(&again), input)))
+        abort();
+    fc_ruleset_files_finish(&files);
+    fc_buf_finish(&again);
+    if (fc_ruleset_create(input, &rules, &fault) == FC_OK ? !decoded : !fault.text[0])
+        abort();
+    if (rules)
+        use(rules);
+    fc_ruleset_release(rules);
+    return 0;
+}
