@@ -104,5 +104,8 @@ struct fc_core_status {
     uint64_t changed_us;              /* when the replica last changed, on the monotonic clock */
 };
 void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out);
+/* The entries of the feeds that are still to be caught up, by their signed heads, at the peer that
+ * has the most. */
+uint64_t fc_core_entries_announced(const struct fc_core *core);
 
 #endif

@@ -4,6 +4,7 @@
 #include "net/exchange/witness.h"
 #include "net/session/cursor.h"
 #include "net/session/peer.h"
+#include "net/session/pending.h"
 #include "net/session/table.h"
 
 /* Peers with a link, then those being dialled. */
@@ -107,6 +108,30 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
         out->loading += core->loads[i].used;
     if (fc_replica_missing(core->config.replica, &out->contents_wanted) != FC_OK)
         out->contents_wanted = 0;
+}
+
+static uint64_t entries_announced(const struct fc_session *session)
+{
+    uint64_t entries = 0;
+    for (uint32_t i = 0; i < session->pending_count; i++) {
+        struct fc_record record;
+        struct fc_head head;
+        if (session->pending[i].wait == FC_WAIT_LOAD &&
+            fc_record_parse(session->pending[i].bytes, &record) == FC_OK &&
+            fc_head_parse(&record, &head) == FC_OK)
+            entries += head.entries < UINT32_MAX ? head.entries : UINT32_MAX;
+    }
+    return entries;
+}
+
+uint64_t fc_core_entries_announced(const struct fc_core *core)
+{
+    uint64_t most = 0;
+    for (uint32_t i = 0; i < core->session_count; i++) {
+        uint64_t entries = entries_announced(core->sessions[i]);
+        most = entries > most ? entries : most;
+    }
+    return most;
 }
 
 static bool is_said(const struct fc_doubt *doubt)

@@ -8,6 +8,8 @@
 #include "net/exchange/arrivals.h"
 #include "net/exchange/want.h"
 #include "net/session/peer.h"
+#include "store/replica/load_saved.h"
+#include "store/replica/load_together.h"
 
 enum { RESTARTS_MAX = 4 }; /* of a walk, when the feed moves on meanwhile */
 
@@ -93,10 +95,26 @@ static uint32_t widen(const struct fc_core *core, struct fc_catchup *load)
     return FC_CREDIT_BATCHES - FC_CREDIT;
 }
 
+/* One more block of credit while the window holds less than a second's worth. Credit is returned
+ * only after a commit, so a smaller window would leave a long link idle during slow commits. The
+ * bound by time keeps other messages from waiting long behind blocks on a slow link. */
+static uint32_t grow_window(const struct fc_core *core, struct fc_catchup *load)
+{
+    uint64_t window = FC_CREDIT_BATCHES + load->extra_credit + 1;
+    uint64_t block_us = (core->now_us - load->begun_us) / load->blocks_in;
+    if (!load->wide || load->blocks_in < FC_CREDIT_BATCHES || window > FC_WINDOW_BLOCKS ||
+        window * block_us > FC_SECOND_US ||
+        window * (load->bytes_in / load->blocks_in) > FC_WINDOW_BYTES)
+        return 0;
+    load->extra_credit++;
+    return 1;
+}
+
 /* Before a question for blocks; returns the credit that goes with it. */
 static uint32_t expect(struct fc_core *core, struct fc_catchup *load, bool whole, bool rest)
 {
     load->wide = false;
+    load->extra_credit = 0;
     load->stage = FC_STAGE_ASKED;
     load->id = core->next_id++;
     load->whole = whole;
@@ -400,6 +418,7 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
     if (!load || load->stage == FC_STAGE_WALK || load->stage == FC_STAGE_THROUGH)
         return;
     heard(core, session);
+    load->blocks_in++;
     load->bytes_in += block->items.len + block->frames.len;
     if (block->mode == FC_MODE_NONE) {
         struct fc_hash participant = load->participant;
@@ -413,6 +432,8 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
     load->sound = err == FC_OK && block->mode == FC_MODE_WHOLE && !block->done;
     if (fc_core_store_failed(core, err))
         return;
+    if (err == FC_OK && block->mode == FC_MODE_WHOLE && fc_paused_is_worthwhile(load))
+        fc_load_save(load->load, load->since);
     if (err != FC_OK && load->rest) {
         start_over(core, load);
     } else if (err == FC_E_BOUND && !load->whole) {
@@ -425,12 +446,13 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
     } else if (err != FC_OK) {
         fc_catchup_failed(core, load, fc_err_text(err));
     } else if (!block->done) {
-        struct fc_wire message = {.kind = FC_WIRE_MORE,
-                                  .more = {.id = load->id, .credit = 1 + widen(core, load)}};
+        uint32_t credit = 1 + grow_window(core, load);
+        credit += widen(core, load);
+        struct fc_wire message = {.kind = FC_WIRE_MORE, .more = {.id = load->id, .credit = credit}};
         fc_session_send(core, session, &message);
     } else if (take_head(core, load, block->head)) {
         load->stage = FC_STAGE_THROUGH;
-        load->deadline_us = core->now_us + (load->whole ? FC_THROUGH_US : 0);
+        load->deadline_us = core->now_us + (load->whole ? FC_THROUGH_US : FC_THROUGH_CHANGES_US);
         core->catchup_due = true; /* its place is free */
         if (!core->config.batches)
             finish(core, load);
@@ -456,9 +478,35 @@ static bool is_time(const struct fc_core *core)
     return over || !others || through >= FC_THROUGH_MAX || bytes >= FC_THROUGH_BYTES;
 }
 
+/* Applies the completed transfers of changes as one, if there are several and all are right. */
+static void finish_together(struct fc_core *core)
+{
+    struct fc_catchup *loads[FC_LOADS_MAX + FC_THROUGH_MAX];
+    struct fc_load_end ends[FC_LOADS_MAX + FC_THROUGH_MAX];
+    size_t count = 0;
+    for (uint32_t i = 0; i < core->load_count && count < sizeof ends / sizeof ends[0]; i++) {
+        struct fc_catchup *load = &core->loads[i];
+        if (!load->used || load->stage != FC_STAGE_THROUGH || load->whole ||
+            fc_record_parse(fc_buf_span(&load->head), &ends[count].head) != FC_OK)
+            continue;
+        ends[count].load = load->load;
+        loads[count++] = load;
+    }
+    enum fc_err err = count > 1 ? fc_load_finish_together(ends, count, core->wall_ms) : FC_E_AGAIN;
+    if (err == FC_E_AGAIN || fc_core_store_failed(core, err) || err != FC_OK)
+        return;
+    for (size_t i = 0; i < count; i++)
+        loads[i]->load = NULL;
+    for (size_t i = 0; i < count; i++)
+        if (loads[i]->used) /* telling peers of an earlier one may have closed its session */
+            finished(core, loads[i], &ends[i].head);
+}
+
 void fc_catchup_settle(struct fc_core *core)
 {
     bool due = is_time(core);
+    if (due)
+        finish_together(core);
     for (uint32_t i = 0; due && i < core->load_count && core->err == FC_OK; i++)
         if (core->loads[i].used && core->loads[i].stage == FC_STAGE_THROUGH)
             finish(core, &core->loads[i]);

@@ -8,12 +8,15 @@ enum {
     FC_LOADS_MAX = 8,       /* feeds being caught up at once */
     FC_CREDIT = 4,          /* blocks in flight for each */
     FC_CREDIT_BATCHES = 16, /* for one feed per peer, when many are applied in one transaction */
-    FC_BLOCK_US = 15 * FC_SECOND_US, /* timeout for a peer's next block */
+    FC_WINDOW_BLOCKS = 64,  /* that one feed's window can grow to on a fast link, */
+    FC_WINDOW_BYTES = 8 * 1024 * 1024, /* within this size */
+    FC_BLOCK_US = 15 * FC_SECOND_US,   /* timeout for a peer's next block */
     FC_LOADS_LOST_MAX = 3,
     FC_THROUGH_MAX = 24, /* When events are batched, completed feeds wait to be applied together: up
                             to this many feeds, bytes, or time */
     FC_THROUGH_BYTES = 8 * 1024 * 1024,
     FC_THROUGH_US = FC_SECOND_US / 4,
+    FC_THROUGH_CHANGES_US = FC_SECOND_US / 50, /* the time, for changes to a held feed */
     FC_SLOW_US =
         60 * FC_SECOND_US, /* after that a transfer must reach this many bytes per second */
     FC_SLOW_BYTES_PER_S = 32 * 1024,
@@ -21,6 +24,7 @@ enum {
     FC_SUSPECT_US = 600 * FC_SECOND_US, /* after a failed transfer, other peers are asked first */
     FC_PAUSED_BYTES_MIN = 1024 * 1024,  /* an interrupted full sync with less than this restarts */
     FC_PAUSED_S = 3600,                 /* how long a larger one is kept */
+    FC_PAUSED_WAIT_S = 10,              /* for a peer that can send its rest */
     FC_WALK_QUEUE_MAX = 65536,
     FC_BACKOFFS_MAX = 256,
     FC_BACKOFF_US = FC_SECOND_US,
@@ -50,6 +54,8 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
     bool sound;  /* the first pass of a full sync is in progress, with nothing rejected so far */
     fc_version since; /* of the head that the pass started under */
     uint32_t restarts;
+    uint32_t blocks_in;
+    uint32_t extra_credit; /* granted beyond FC_CREDIT_BATCHES */
     uint64_t items_bytes, frames_bytes, items_max, frames_max;
     uint64_t deadline_us;
     uint64_t begun_us, bytes_in;
@@ -81,10 +87,17 @@ struct fc_paused {
     struct fc_hash participant;
     struct fc_load *load;
     fc_version since;
-    uint64_t until_us;
+    uint64_t paused_us, until_us;
 };
+/* Whether enough has arrived to resume the transfer rather than repeat it. */
+bool fc_paused_is_worthwhile(const struct fc_catchup *load);
+/* Pauses the full syncs that were in progress when the node last stopped. */
+void fc_paused_restore(struct fc_core *core);
 /* Takes over `load->load` if it is worth keeping; the oldest paused sync is evicted. */
 void fc_paused_keep(struct fc_core *core, struct fc_catchup *load);
+/* From when this peer may be asked for a head: later if that would discard a paused sync. */
+uint64_t fc_paused_ask_at_us(const struct fc_core *core, const struct fc_session *session,
+                             const struct fc_pending *pending);
 /* Hands over the paused sync of its feed, if any. */
 void fc_paused_take(struct fc_core *core, struct fc_catchup *load);
 void fc_paused_expire(struct fc_core *core, uint64_t now_us); /* FC_NEVER: all */

@@ -2,6 +2,9 @@
 
 #include <stdlib.h>
 
+#include "net/session/pending.h"
+#include "store/replica/load_saved.h"
+
 /* Keeps them in arrival order. */
 static void take_out(struct fc_core *core, uint32_t place)
 {
@@ -17,23 +20,65 @@ static void drop_first(struct fc_core *core)
     core->tidy_due = true;
 }
 
-void fc_paused_keep(struct fc_core *core, struct fc_catchup *load)
+static bool has_list(struct fc_core *core)
 {
-    if (!load->sound || (!load->rest && load->bytes_in < FC_PAUSED_BYTES_MIN))
-        return;
     if (!core->paused)
         core->paused = calloc(FC_LOADS_MAX, sizeof *core->paused);
-    if (!core->paused)
+    return core->paused != NULL;
+}
+
+static void append(struct fc_core *core, const struct fc_hash *participant, struct fc_load *load,
+                   fc_version since)
+{
+    core->paused[core->paused_count++] =
+        (struct fc_paused){.participant = *participant,
+                           .load = load,
+                           .since = since,
+                           .paused_us = core->now_us,
+                           .until_us = core->now_us + (uint64_t)FC_PAUSED_S * FC_SECOND_US};
+}
+
+bool fc_paused_is_worthwhile(const struct fc_catchup *load)
+{
+    return load->rest || load->bytes_in >= FC_PAUSED_BYTES_MIN;
+}
+
+void fc_paused_keep(struct fc_core *core, struct fc_catchup *load)
+{
+    if (!load->sound || !fc_paused_is_worthwhile(load) || !has_list(core))
         return; /* it will be fetched again */
     if (core->paused_count == FC_LOADS_MAX)
         drop_first(core);
     fc_load_pause(load->load);
-    core->paused[core->paused_count++] =
-        (struct fc_paused){.participant = load->participant,
-                           .load = load->load,
-                           .since = load->since,
-                           .until_us = core->now_us + (uint64_t)FC_PAUSED_S * FC_SECOND_US};
+    append(core, &load->participant, load->load, load->since);
     load->load = NULL;
+}
+
+void fc_paused_restore(struct fc_core *core)
+{
+    struct fc_restored_load restored;
+    enum fc_err err = fc_load_take_restored(core->config.replica, &restored);
+    for (; err == FC_OK; err = fc_load_take_restored(core->config.replica, &restored)) {
+        if (core->paused_count < FC_LOADS_MAX && has_list(core)) {
+            append(core, &restored.participant, restored.load, restored.since);
+        } else {
+            fc_load_abort(restored.load);
+            core->tidy_due = true;
+        }
+    }
+    (void)fc_core_store_failed(core, err);
+}
+
+uint64_t fc_paused_ask_at_us(const struct fc_core *core, const struct fc_session *session,
+                             const struct fc_pending *pending)
+{
+    for (uint32_t i = 0; i < core->paused_count; i++) {
+        const struct fc_paused *paused = &core->paused[i];
+        if (fc_hash_eq(&paused->participant, &pending->participant) &&
+            (!session->serves_rest || pending->version < paused->since))
+            return paused->paused_us + (uint64_t)FC_PAUSED_WAIT_S * FC_SECOND_US;
+    }
+    return 0;
 }
 
 void fc_paused_take(struct fc_core *core, struct fc_catchup *load)

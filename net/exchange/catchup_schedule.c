@@ -46,6 +46,9 @@ static bool is_ripe(struct fc_core *core, const struct fc_session *session,
     uint64_t at_us = has_priority(session) ? 0 : fc_backoff_until_us(core, &pending->participant);
     if (at_us < pending->due_us)
         at_us = pending->due_us;
+    uint64_t discard_us = fc_paused_ask_at_us(core, session, pending);
+    if (at_us < discard_us)
+        at_us = discard_us;
     if (at_us > core->now_us)
         core->catchup_at_us = fc_earlier(core->catchup_at_us, at_us);
     return at_us <= core->now_us;
@@ -167,6 +170,7 @@ static struct fc_catchup *free_slot(struct fc_core *core)
 
 void fc_catchup_schedule(struct fc_core *core)
 {
+    fc_paused_restore(core);
     time_out(core);
     fc_paused_expire(core, core->now_us);
     if (!core->catchup_due && core->now_us < core->catchup_at_us)

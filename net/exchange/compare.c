@@ -25,6 +25,7 @@ struct fc_compare {
     struct fc_riblt_item *lacking;
     uint32_t count, done, asked;
     uint32_t found, ahead; /* in all: lacking here; held here and not there */
+    uint32_t shared;       /* of the listed items, those that are held here */
 };
 
 void fc_compare_drop(struct fc_session *session)
@@ -196,8 +197,12 @@ static void fetch(struct fc_core *core, struct fc_session *session,
     compare->count = fc_holding_lacking(&compare->own, compare->lacking, count, &here, &err);
     if (err != FC_OK)
         core->err = err;
+    compare->shared += compare->listing ? here : 0;
     if (!compare->listing)
         compare->ahead = here;
+    else
+        compare->ahead =
+            compare->own.count > compare->shared ? compare->own.count - compare->shared : 0;
     fc_riblt_finish(&compare->riblt);
     fc_holding_finish(&compare->own);
     if (err != FC_OK) {

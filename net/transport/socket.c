@@ -32,7 +32,7 @@
  *   before.
  * - A peer may choose the routing id it has at a ROUTER. Ours never do; messages of one that does
  *   are dropped.
- * - czmq is not linked: it installs signal handlers and keeps a context for the whole process.
+ * - czmq is not used here: it keeps one context, and so one ZAP handler, for the whole process.
  * - What is in flight when a connection resets is lost: progress rests on cursors and
  *   acknowledgements, never on "sent". */
 #include "net/transport/socket.h"

@@ -3,8 +3,10 @@
 #include <assert.h>
 #include <string.h>
 
-#include "store/changelog/internal.h"
+#include "store/changelog/duplicates.h"
 #include "store/record/part.h"
+#include "store/record/restricted.h"
+#include "store/replica/taken_down.h"
 
 enum {
     EXPIRE_MAX = 256,
@@ -37,7 +39,8 @@ static enum sight sight(const struct following *f, const struct fc_hash *partici
                         const struct fc_entry *entry)
 {
     if ((entry->status != FC_STATUS_ACTIVE && entry->status != FC_STATUS_DEPRECATED) ||
-        fc_replica_hidden(f->log.replica, participant, entry->version))
+        fc_replica_hidden(f->log.replica, participant, entry->version) ||
+        fc_restricted_is(entry->key))
         return GONE;
     return entry->state == FC_CONTENT_PRESENT   ? SHOWN
            : entry->state == FC_CONTENT_MISSING ? COMING
@@ -82,6 +85,8 @@ static enum fc_err tell_end(struct following *f, const struct fc_activity_last *
     if (before->shared)
         err = fc_replica_holders(f->log.replica, &before->activity.key_hash, find_heir, &heir);
     next.shared = next.activity.kind != FC_ACTIVITY_DELETE;
+    if (next.shared)
+        err = fc_duplicate_succeed(&f->log, &before->activity, &next.activity);
     return err == FC_OK || err == FC_E_AGAIN ? fc_activity_tell(&f->log, &next, before) : err;
 }
 
@@ -113,27 +118,66 @@ static enum fc_err await(const struct following *f, const struct fc_hash *partic
     return fc_kv_put(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span("", 0));
 }
 
-/* Parts are not logged: the entry that refers to a part changes with it. */
-static enum fc_err look_at_part(struct following *f, const struct fc_hash *participant,
-                                const struct fc_entry *part)
+/* Loads the current entry. FC_E_MISSING, FC_E_CORRUPT. */
+static enum fc_err find(struct following *f, const struct fc_hash *participant,
+                        const struct fc_hash *key_hash, struct fc_entry *entry)
 {
-    enum sight seen = sight(f, participant, part);
-    return seen == COMING || seen == WITHHELD ? await(f, participant, &part->key_hash) : FC_OK;
+    struct fc_replica_row row;
+    enum fc_err err = fc_replica_row_seen(f->log.replica, participant, &row);
+    fc_buf_clear(&f->hold);
+    return err == FC_OK ? fc_entry_get(txn(f), row.feed.generation, key_hash, &f->hold, entry)
+                        : err;
 }
 
-/* A part that arrived after its main entry was logged: log an update of the main entry. */
+/* A part has arrived or is withheld: logs an update of its main entry, if that is logged and shown.
+ * The part's spans are invalid afterwards. */
 static enum fc_err tell_whole(struct following *f, const struct fc_hash *participant,
                               const struct fc_entry *part)
 {
     struct fc_hash whole = fc_key_hash(fc_part_whole(part->key));
     struct fc_activity_last before, next;
-    enum fc_err err = fc_activity_last(txn(f), &whole, &f->told, &before);
+    struct fc_entry entry;
+    enum fc_err err = find(f, participant, &whole, &entry);
+    if (err == FC_OK && sight(f, participant, &entry) != SHOWN)
+        return FC_OK;
+    if (err == FC_OK)
+        err = fc_activity_last(txn(f), &whole, &f->told, &before);
     if (err != FC_OK || before.activity.kind == FC_ACTIVITY_DELETE ||
         !fc_hash_eq(&before.activity.participant, participant))
         return err == FC_E_MISSING || err == FC_E_CORRUPT ? FC_OK : err;
     next = before;
     next.activity.kind = FC_ACTIVITY_UPDATE;
     return fc_activity_tell(&f->log, &next, &before);
+}
+
+/* Parts are not logged: the entry that refers to a part changes with it. An awaited part's row has
+ * a value once its takedown is logged. */
+static enum fc_err look_at_part(struct following *f, const struct fc_hash *participant,
+                                const struct fc_entry *part)
+{
+    enum sight seen = sight(f, participant, part);
+    if (seen != WITHHELD)
+        return seen == COMING ? await(f, participant, &part->key_hash) : FC_OK;
+    struct fc_activity_key key = awaited_key(participant, &part->key_hash);
+    struct fc_span logged;
+    enum fc_err err = fc_kv_get(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key), &logged);
+    if (err == FC_OK ? logged.len > 0 : err != FC_E_MISSING)
+        return err;
+    err = fc_kv_put(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span_str("w"));
+    return err == FC_OK ? tell_whole(f, participant, part) : err;
+}
+
+/* For the tail: a change of an entry under a key that another participant's entry represents. */
+static enum fc_err look_at_duplicate(struct following *f, const struct fc_hash *participant,
+                                     const struct fc_entry *entry, enum sight seen,
+                                     const struct fc_activity_last *before)
+{
+    if (seen == COMING || fc_hash_eq(&before->activity.participant, participant))
+        return FC_OK;
+    if (seen == SHOWN && before->activity.kind == FC_ACTIVITY_DELETE)
+        return fc_duplicate_keep(&f->log, &before->activity);
+    return fc_duplicate_note(&f->log, &before->activity, participant, seen == SHOWN ? entry : NULL,
+                             before->shared && !entry);
 }
 
 /* Logs any change to a participant's entry; NULL: the entry does not exist. */
@@ -149,6 +193,9 @@ static enum fc_err look(struct following *f, const struct fc_hash *participant,
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_CORRUPT)
         return err;
     enum sight seen = entry ? sight(f, participant, entry) : GONE;
+    err = told ? look_at_duplicate(f, participant, entry, seen, &before) : FC_OK;
+    if (err != FC_OK)
+        return err;
     if (seen == SHOWN)
         return tell_shown(f, participant, entry, told ? &before : NULL);
     if (seen == COMING || seen == WITHHELD) {
@@ -159,17 +206,6 @@ static enum fc_err look(struct following *f, const struct fc_hash *participant,
     bool speaks = told && before.activity.kind != FC_ACTIVITY_DELETE &&
                   fc_hash_eq(&before.activity.participant, participant);
     return speaks ? tell_end(f, &before) : FC_OK;
-}
-
-/* Loads the current entry. FC_E_MISSING, FC_E_CORRUPT. */
-static enum fc_err find(struct following *f, const struct fc_hash *participant,
-                        const struct fc_hash *key_hash, struct fc_entry *entry)
-{
-    struct fc_replica_row row;
-    enum fc_err err = fc_replica_row_seen(f->log.replica, participant, &row);
-    fc_buf_clear(&f->hold);
-    return err == FC_OK ? fc_entry_get(txn(f), row.feed.generation, key_hash, &f->hold, entry)
-                        : err;
 }
 
 static enum fc_err look_up(struct following *f, const struct fc_hash *participant,
@@ -461,11 +497,31 @@ static enum fc_err next_row(const struct following *f, const struct fc_activity_
     return fc_kv_scan_end(&scan);
 }
 
-/* Scans all logged keys for entries that no longer exist. */
+static enum fc_err sweep_duplicates(struct following *f, const struct fc_hash *key_hash)
+{
+    struct fc_hash participant = {0};
+    enum fc_err err = FC_OK;
+    while (err == FC_OK) {
+        err = fc_duplicate_next_holder(txn(f), key_hash, &participant);
+        if (err == FC_OK)
+            err = look_up(f, &participant, key_hash);
+    }
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static enum fc_err sweep_part(void *ctx, const struct fc_hash *participant,
+                              const struct fc_entry *entry)
+{
+    return fc_part_is(entry->key) ? look_at_part(ctx, participant, entry) : FC_OK;
+}
+
+/* Scans all logged keys for entries that no longer exist. Parts have no logged keys, so the
+ * withheld ones come first. */
 static enum fc_err sweep(struct following *f)
 {
     struct fc_hash *at = &f->place->swept;
-    enum fc_err err = FC_OK;
+    enum fc_err err =
+        fc_hash_is_zero(at) ? fc_replica_taken_down(f->log.replica, sweep_part, f) : FC_OK;
     while (err == FC_OK && f->left > 0) {
         struct fc_activity_key after = fc_activity_key('k', fc_span(at->b, sizeof at->b)), next;
         struct fc_activity_last last;
@@ -484,6 +540,8 @@ static enum fc_err sweep(struct following *f)
             struct fc_hash participant = last.activity.participant;
             err = look_up(f, &participant, at);
         }
+        if (err == FC_OK)
+            err = sweep_duplicates(f, at);
         f->left -= f->left > 0 ? 1 : 0;
     }
     return err;
@@ -597,8 +655,12 @@ enum fc_err fc_activity_follow(struct fc_replica *replica, struct fc_activity_pl
     }
     if (err == FC_OK && !*more)
         err = look_for_awaited(&f);
+    if (err == FC_OK) /* at least as many as this batch has logged */
+        err = fc_activity_index(&f.log, (uint64_t)entries_max + AWAITED_MAX, more);
     if (err == FC_OK)
         err = fc_activity_expire(&f.log, EXPIRE_MAX);
+    if (err == FC_OK)
+        err = fc_duplicate_expire(&f.log, EXPIRE_MAX);
     if (err == FC_OK && swept)
         err = fc_activity_prune(&f.log);
     if (err == FC_OK)

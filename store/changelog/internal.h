@@ -5,6 +5,8 @@
  * 'A' 'f' participant -> logged state of a feed
  * 'A' 'k' H(key) -> last activity of a key
  * 'A' 't' time -> its key
+ * 'A' 's' participant time -> its key; the index by participant
+ * 'A' 'i' -> the time up to which that index is complete
  * 'A' 'd' time -> empty; marks a deletion, which expires
  * 'A' 'w' participant H(key) -> empty; marks an entry whose content is missing
  * 'A' 'v' time -> empty; start of a volume
@@ -21,6 +23,7 @@ struct fc_activity_key {
 };
 struct fc_activity_key fc_activity_key(char kind, struct fc_span rest);
 struct fc_activity_key fc_activity_time_key(char kind, uint64_t time);
+struct fc_activity_key fc_activity_feed_key(const struct fc_hash *participant, uint64_t time);
 static inline struct fc_span fc_activity_key_span(const struct fc_activity_key *key)
 {
     return fc_span(key->b, key->len);
@@ -58,6 +61,13 @@ struct fc_activity_last {
 /* `hold` backs its key. FC_E_MISSING, FC_E_CORRUPT. */
 FC_MUST_USE enum fc_err fc_activity_last(struct fc_txn *txn, const struct fc_hash *key_hash,
                                          struct fc_buf *hold, struct fc_activity_last *last);
+/* fc_activities within a transaction. */
+FC_MUST_USE enum fc_err fc_activities_in(struct fc_txn *txn, const struct fc_activity_range *range,
+                                         enum fc_err (*each)(void *ctx,
+                                                             const struct fc_activity *activity),
+                                         void *ctx);
+/* The timestamp for the next activity. */
+uint64_t fc_activity_next_us(const struct fc_activity_log *log);
 /* Logs an activity with a unique timestamp, replacing `before` (NULL: none). */
 FC_MUST_USE enum fc_err fc_activity_tell(struct fc_activity_log *log,
                                          const struct fc_activity_last *next,
@@ -66,6 +76,9 @@ FC_MUST_USE enum fc_err fc_activity_share(struct fc_activity_log *log,
                                           struct fc_activity_last *last);
 /* Expires at most `max` old deletions. */
 FC_MUST_USE enum fc_err fc_activity_expire(struct fc_activity_log *log, uint32_t max);
+/* Adds up to `max` activities to the index by participant. Sets *more if others remain, as in a log
+ * that an older release wrote. */
+FC_MUST_USE enum fc_err fc_activity_index(struct fc_activity_log *log, uint64_t max, bool *more);
 /* Makes the next activity start a new part and a new volume. */
 void fc_activity_break(struct fc_activity_log *log);
 /* Drops empty ranges. */

@@ -30,6 +30,14 @@ struct fc_activity_key fc_activity_time_key(char kind, uint64_t time)
     return fc_activity_key(kind, fc_span(bytes, sizeof bytes));
 }
 
+struct fc_activity_key fc_activity_feed_key(const struct fc_hash *participant, uint64_t time)
+{
+    uint8_t bytes[sizeof participant->b + 8];
+    memcpy(bytes, participant->b, sizeof participant->b);
+    fc_put_be64(bytes + sizeof participant->b, time);
+    return fc_activity_key('s', fc_span(bytes, sizeof bytes));
+}
+
 #define MARK(member, max) FC_MEMBER_OF(FC_MEMBER_UINT, struct fc_activity_mark, member, max)
 static const struct fc_member mark_members[] = {MARK(epoch, UINT64_MAX),
                                                 MARK(arrival, UINT64_MAX),
@@ -164,18 +172,25 @@ static enum fc_err make_room(struct fc_activity_log *log, uint64_t time_us)
 static enum fc_err leave(struct fc_activity_log *log, const struct fc_activity *activity)
 {
     enum fc_err err = del(log, fc_activity_time_key('t', activity->time_us));
+    if (err == FC_OK)
+        err = del(log, fc_activity_feed_key(&activity->participant, activity->time_us));
     if (err != FC_OK || activity->kind != FC_ACTIVITY_DELETE)
         return err;
     log->mark.deletions -= log->mark.deletions > 0 ? 1 : 0;
     return del(log, fc_activity_time_key('d', activity->time_us));
 }
 
+uint64_t fc_activity_next_us(const struct fc_activity_log *log)
+{
+    uint64_t least_us = log->mark.last_us + STEP_US;
+    return log->now_us > least_us ? log->now_us : least_us;
+}
+
 enum fc_err fc_activity_tell(struct fc_activity_log *log, const struct fc_activity_last *next,
                              const struct fc_activity_last *before)
 {
     struct fc_activity_last last = *next;
-    uint64_t least_us = log->mark.last_us + STEP_US;
-    last.activity.time_us = log->now_us > least_us ? log->now_us : least_us;
+    last.activity.time_us = fc_activity_next_us(log);
     enum fc_err err = before ? leave(log, &before->activity) : FC_OK;
     if (err == FC_OK)
         err = make_room(log, last.activity.time_us);
@@ -207,7 +222,10 @@ static enum fc_err forget(struct fc_activity_log *log, uint64_t time_us)
     enum fc_err err =
         fc_kv_get(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &value);
     if (err == FC_OK && value.len == sizeof activity.key_hash.b) {
+        struct fc_activity_last last;
         memcpy(activity.key_hash.b, value.data, value.len);
+        if (fc_activity_last(log->replica->txn, &activity.key_hash, &log->row, &last) == FC_OK)
+            activity.participant = last.activity.participant;
         err = del(log, fc_activity_key('k', fc_span(activity.key_hash.b, value.len)));
     }
     return err == FC_OK || err == FC_E_MISSING ? leave(log, &activity) : err;
@@ -252,10 +270,9 @@ enum fc_err fc_activity_deletions_kept(struct fc_replica *replica, uint64_t now_
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
-static enum fc_err read_activities(struct fc_txn *txn, const struct fc_activity_range *range,
-                                   enum fc_err (*each)(void *ctx,
-                                                       const struct fc_activity *activity),
-                                   void *ctx)
+enum fc_err fc_activities_in(struct fc_txn *txn, const struct fc_activity_range *range,
+                             enum fc_err (*each)(void *ctx, const struct fc_activity *activity),
+                             void *ctx)
 {
     struct fc_activity_key from = fc_activity_time_key('t', range->from_ms * 1000);
     struct fc_activity_last last;
@@ -284,7 +301,7 @@ enum fc_err fc_activities(struct fc_replica *replica, const struct fc_activity_r
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    err = read_activities(read.txn, range, each, ctx);
+    err = fc_activities_in(read.txn, range, each, ctx);
     fc_replica_read_end(&read);
     return err;
 }

@@ -276,6 +276,7 @@ enum fc_err fc_replica_put_content(struct fc_replica *replica, const struct fc_h
     if (err == FC_OK)
         err = fc_replica_content_check(replica, content, entry.size, &entry.commitment, &frame);
     if (err == FC_OK) {
+        replica->side_changes++;
         entry.state = FC_CONTENT_PRESENT;
         memcpy(entry.salt, content->salt, sizeof entry.salt);
         err = fc_replica_entry_put(replica, &next, &entry, frame, false);

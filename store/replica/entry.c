@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/record/part.h"
+#include "store/record/restricted.h"
 
 struct fc_missing_key fc_missing_key(uint32_t generation, const struct fc_hash *key_hash)
 {
@@ -299,6 +300,7 @@ enum fc_err fc_replica_entries_all(struct fc_replica *replica, const struct fc_h
 }
 
 struct showing {
+    bool with_restricted;
     enum fc_err (*each)(void *ctx, const struct fc_entry *entry);
     void *ctx;
 };
@@ -306,7 +308,9 @@ struct showing {
 static enum fc_err show_whole(void *ctx, const struct fc_entry *entry)
 {
     const struct showing *showing = ctx;
-    return fc_part_is(entry->key) ? FC_OK : showing->each(showing->ctx, entry);
+    if (fc_part_is(entry->key) || (!showing->with_restricted && fc_restricted_is(entry->key)))
+        return FC_OK;
+    return showing->each(showing->ctx, entry);
 }
 
 enum fc_err fc_replica_entries(struct fc_replica *replica, const struct fc_hash *participant,
@@ -314,7 +318,16 @@ enum fc_err fc_replica_entries(struct fc_replica *replica, const struct fc_hash 
                                enum fc_err (*each)(void *ctx, const struct fc_entry *entry),
                                void *ctx)
 {
-    struct showing showing = {each, ctx};
+    struct showing showing = {false, each, ctx};
+    return fc_replica_entries_all(replica, participant, after, show_whole, &showing);
+}
+
+enum fc_err fc_replica_entries_listed(struct fc_replica *replica, const struct fc_hash *participant,
+                                      const struct fc_hash *after,
+                                      enum fc_err (*each)(void *ctx, const struct fc_entry *entry),
+                                      void *ctx)
+{
+    struct showing showing = {true, each, ctx};
     return fc_replica_entries_all(replica, participant, after, show_whole, &showing);
 }
 

@@ -21,6 +21,12 @@ enum fc_err fc_replica_row_store(struct fc_replica *replica, const struct fc_rep
 static enum fc_err add_accepted(struct fc_replica *replica, struct fc_feed *feed)
 {
     struct fc_replica_read read;
+    struct fc_replica_row original;
+    if (replica->source) { /* a derived feed is as current as its source */
+        replica = replica->source;
+        if (fc_replica_row_get(replica, &feed->participant, &original) == FC_OK)
+            feed->time_ms = original.feed.time_ms;
+    }
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;

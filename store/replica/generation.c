@@ -123,3 +123,33 @@ enum fc_err fc_replica_generation_forget(struct fc_replica *replica, uint32_t ge
 {
     return mark_del(replica, mark_drop, generation);
 }
+
+enum fc_err fc_replica_generation_annotate(struct fc_replica *replica, uint32_t generation,
+                                           struct fc_span annotation)
+{
+    struct mark_key key = mark_key(mark_drop, generation);
+    if (annotation.len == 0)
+        return mark_put(replica, mark_drop, generation);
+    return fc_kv_put(replica->txn, FC_TABLE_META, fc_span(key.b, sizeof key.b), annotation);
+}
+
+enum fc_err fc_replica_generations_annotated(struct fc_replica *replica,
+                                             enum fc_err (*each)(struct fc_replica *replica,
+                                                                 uint32_t generation,
+                                                                 struct fc_span annotation))
+{
+    uint32_t generation = 0;
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && generation < UINT32_MAX) {
+        struct fc_span value;
+        uint32_t after = generation;
+        err = fc_replica_generation_dropped(replica, after, &generation);
+        if (err != FC_OK || generation <= after)
+            break;
+        struct mark_key key = mark_key(mark_drop, generation);
+        err = fc_kv_get(replica->txn, FC_TABLE_META, fc_span(key.b, sizeof key.b), &value);
+        if (err == FC_OK && value.len > 1) /* a plain mark is one zero byte */
+            err = each(replica, generation, value);
+    }
+    return err == FC_E_MISSING ? FC_OK : err;
+}

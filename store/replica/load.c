@@ -379,9 +379,9 @@ static enum fc_err settle_deletes(struct fc_load *load, struct fc_replica_row *r
                         : fc_replica_deletes_reset(load->replica, row, version);
 }
 
-static enum fc_err finish_marked(struct fc_load *load, struct fc_replica_row *row,
-                                 const struct fc_record *record, const struct fc_head *head,
-                                 uint64_t now_ms)
+enum fc_err fc_load_apply(struct fc_load *load, struct fc_replica_row *row,
+                          const struct fc_record *record, const struct fc_head *head,
+                          uint64_t now_ms)
 {
     struct fc_subtree root;
     bool keep_deletes =
@@ -433,7 +433,7 @@ enum fc_err fc_load_finish(struct fc_load *load, const struct fc_record *record,
     if (err != FC_OK)
         return err;
     fc_kv_undo_mark(replica->txn);
-    err = finish_marked(load, &row, record, &head, now_ms);
+    err = fc_load_apply(load, &row, record, &head, now_ms);
     if (err == FC_OK) {
         err = fc_replica_release(replica);
         if (err == FC_OK)

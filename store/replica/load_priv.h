@@ -19,6 +19,13 @@ struct fc_load_item {
     bool deleted;
 };
 
+/* Where a load continues after a restart (store/replica/load_saved.h). */
+struct fc_load_saved {
+    fc_version since;     /* 0: it is not saved */
+    struct fc_hash after; /* the last staged H(key) */
+    uint32_t starts;      /* of the node since that entry arrived */
+};
+
 struct fc_load {
     struct fc_replica *replica;
     struct fc_load *next;
@@ -29,6 +36,8 @@ struct fc_load {
     bool lost;                 /* that transaction was undone */
     struct fc_replica_row row; /* of the staged generation */
     struct fc_resume at;
+    struct fc_load_saved saved;
+    bool restored; /* from the store, and not taken by anyone yet */
     uint64_t entries_max, bytes_max;
     bool older_bounds;    /* of superseded certificates are in them */
     struct fc_span plain; /* the content of the item at hand */
@@ -53,6 +62,10 @@ FC_MUST_USE enum fc_err fc_load_gather(struct fc_load *load, const struct fc_ite
 FC_MUST_USE enum fc_err fc_load_commit(struct fc_replica *replica, struct fc_item *item,
                                        struct fc_span frame);
 void fc_load_forget_gathered(struct fc_load *load);
+/* Under an undo mark: applies what was gathered to `row`, checks the root and holds the head. */
+FC_MUST_USE enum fc_err fc_load_apply(struct fc_load *load, struct fc_replica_row *row,
+                                      const struct fc_record *record, const struct fc_head *head,
+                                      uint64_t now_ms);
 /* Indexes what all loads have staged, unless it is little. */
 FC_MUST_USE enum fc_err fc_load_index_all(struct fc_replica *replica);
 

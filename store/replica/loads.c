@@ -17,6 +17,8 @@ void fc_load_abort(struct fc_load *load)
     while (*link != load)
         link = &(*link)->next;
     *link = load->next;
+    if (load->saved.since != 0)
+        load->replica->saved_load_ended = true;
     fc_load_pause(load);
     free(load->items);
     fc_buf_finish(&load->bytes);
@@ -26,6 +28,8 @@ void fc_load_abort(struct fc_load *load)
 
 void fc_load_transaction_ended(struct fc_replica *replica, bool committed)
 {
+    if (committed)
+        replica->saved_load_ended = false;
     for (struct fc_load *load = replica->loads; load; load = load->next) {
         load->lost = load->lost || (load->touched && !committed);
         load->touched = false;

@@ -252,6 +252,31 @@ enum fc_err fc_replica_news_arrival(struct fc_replica *replica, const struct fc_
     return err;
 }
 
+enum fc_err fc_replica_news_steps(struct fc_replica *replica, const struct fc_hash *participant,
+                                  enum fc_err (*each)(void *ctx, fc_version version,
+                                                      const struct fc_news *step),
+                                  void *ctx)
+{
+    struct step_key from = step_key(participant, 0);
+    struct fc_replica_read read;
+    enum fc_err err = fc_replica_read_begin(replica, &read);
+    if (err != FC_OK)
+        return err;
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(read.txn, FC_TABLE_STEP, fc_span(from.b, sizeof from.b), 33);
+    while (fc_kv_scan_next(&scan)) {
+        struct fc_news step = {.index = fc_get_be64(scan.key.data + 33),
+                               .participant = *participant};
+        fc_version version;
+        scan.err = parse_step(scan.value, &step, &version);
+        if (scan.err == FC_OK)
+            scan.err = each(ctx, version, &step);
+    }
+    err = fc_kv_scan_end(&scan);
+    fc_replica_read_end(&read);
+    return err;
+}
+
 /* -- every head -------------------------------------------------------------------------------- */
 
 /* What stands in the arrival log: any record, and of each feed the last head. */

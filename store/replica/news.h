@@ -34,6 +34,11 @@ FC_MUST_USE enum fc_err fc_replica_news(struct fc_replica *replica,
 FC_MUST_USE enum fc_err fc_replica_news_arrival(struct fc_replica *replica,
                                                 const struct fc_hash *participant,
                                                 fc_version version, struct fc_news *out);
+/* The kept arrivals of one feed, oldest first: the head's version, and the arrival without an
+ * entry. A non-zero return stops and is returned. */
+FC_MUST_USE enum fc_err fc_replica_news_steps(
+    struct fc_replica *replica, const struct fc_hash *participant,
+    enum fc_err (*each)(void *ctx, fc_version version, const struct fc_news *step), void *ctx);
 
 /* Arrivals above `after` in order, as fc_replica_arrivals has them, and between them each earlier
  * head that is still kept, at the place where it came. `ops` with NULL data: no head, or they are

@@ -40,8 +40,11 @@ struct fc_replica {
     uint8_t seed[32];
     struct fc_hash federation;
     struct fc_ledger *ledger;
-    bool ledger_noted;      /* the store says which ledger it holds */
-    struct fc_codec *codec; /* made when first needed; unused beside `shared` */
+    bool derived;              /* `ledger` is borrowed from `source` (store/derived/derived.h) */
+    struct fc_replica *source; /* or NULL */
+    uint64_t side_changes;     /* counts changes of records and contents that came without a head */
+    bool ledger_noted;         /* the store says which ledger it holds */
+    struct fc_codec *codec;    /* made when first needed; unused beside `shared` */
     struct fc_replica_state state;
     bool row_known; /* the row that was asked for last */
     struct fc_replica_row last_row;
@@ -55,6 +58,7 @@ struct fc_replica {
     uint8_t rove[36]; /* generation and H(key) of the last content wanted */
     struct fc_removals removals;
     struct fc_load *loads;
+    bool saved_load_ended;               /* the store still has it: the next commit erases that */
     struct fc_readers *readers;          /* told of every commit; or NULL */
     struct fc_index *index;              /* or NULL */
     struct fc_index *second;             /* store/replica/indexes.h; or NULL */
@@ -113,6 +117,15 @@ FC_MUST_USE enum fc_err fc_replica_generation_dropped(struct fc_replica *replica
                                                       uint32_t *generation);
 FC_MUST_USE enum fc_err fc_replica_generation_forget(struct fc_replica *replica,
                                                      uint32_t generation);
+/* Sets the annotation of a dropped generation's mark; an empty one removes it. */
+FC_MUST_USE enum fc_err fc_replica_generation_annotate(struct fc_replica *replica,
+                                                       uint32_t generation,
+                                                       struct fc_span annotation);
+/* Calls `each`, which may write, for every dropped generation with an annotation. Needs an open
+ * transaction. */
+FC_MUST_USE enum fc_err fc_replica_generations_annotated(
+    struct fc_replica *replica, enum fc_err (*each)(struct fc_replica *replica, uint32_t generation,
+                                                    struct fc_span annotation));
 
 /* -- keys ------------------------------------------------------------------------------------- */
 

@@ -49,7 +49,7 @@ static void still_release(struct still *still)
 static struct still *still_create(const struct fc_ledger *ledger)
 {
     struct still *still = calloc(1, sizeof *still);
-    if (!still || fc_ledger_share(ledger, &still->ledger) != FC_OK) {
+    if (!still || (ledger && fc_ledger_share(ledger, &still->ledger) != FC_OK)) {
         free(still);
         return NULL;
     }
@@ -108,7 +108,7 @@ static enum fc_err offer(struct fc_readers *readers, uint64_t number, bool ledge
     if (still)
         still->refs++;
     else
-        still = still_create(replica->ledger);
+        still = still_create(replica->derived ? NULL : replica->ledger);
     if (!still) {
         free(view);
         return FC_E_NOMEM;
@@ -186,7 +186,8 @@ enum fc_err fc_reader_open(struct fc_readers *readers, struct fc_reader **out)
     reader->readers = readers;
     reader->replica.federation = readers->replica->federation;
     reader->replica.kv = readers->replica->kv; /* to be checked */
-    reader->replica.thesaurus = readers->replica->thesaurus;
+    reader->replica.thesaurus = readers->replica->derived ? NULL : readers->replica->thesaurus;
+    reader->replica.derived = readers->replica->derived;
     reader->replica.verifier = fc_verifier_plain();
     /* What an index keeps in memory beside the store is each reader's own. */
     if (readers->replica->index)
@@ -279,6 +280,7 @@ void fc_reader_end(struct fc_reader *reader)
     reader->view = NULL;
     reader->replica.txn = NULL;
     reader->replica.ledger = NULL;
+    reader->replica.source = NULL;
 }
 
 void fc_reader_cut(struct fc_reader *reader)

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/replica/load_saved.h"
+
 static const char key_format[] = "format";
 static const char key_federation[] = "federation";
 
@@ -57,6 +59,7 @@ static void ended(struct fc_replica *replica, bool committed)
     fc_indexes_enter(replica);
     fc_load_transaction_ended(replica, committed);
     if (committed) {
+        replica->side_changes += replica->ledger_changed || replica->local_changed;
         replica->state_changed = replica->ledger_changed = replica->local_changed = false;
         replica->index_forget = false;
         fc_indexes_committed(replica);
@@ -81,6 +84,8 @@ enum fc_err fc_replica_commit(struct fc_replica *replica)
 {
     assert(replica->txn);
     enum fc_err err = settle_index(replica);
+    if (err == FC_OK)
+        err = fc_load_write_saved(replica);
     if (err == FC_OK && replica->state_changed)
         err = fc_replica_state_write(replica);
     if (err == FC_OK)
@@ -145,10 +150,13 @@ static enum fc_err read_store(struct fc_replica *replica)
     fc_kv_abort(txn);
     if (err != FC_OK)
         return err;
-    replica->state_changed = replica->ledger_changed = true;
+    replica->state_changed = true;
+    replica->ledger_changed = !replica->derived;
     replica->index_forget = !replica->index;
     replica->local_changed = true;
     err = reload(replica);
+    if (err == FC_OK)
+        err = fc_load_restore_all(replica);
     return err == FC_OK ? fc_removals_load(replica) : err;
 }
 
@@ -191,7 +199,8 @@ enum fc_err fc_replica_open(const struct fc_replica_config *config, struct fc_re
     }
     replica->kv = config->kv;
     replica->shared = config->shared;
-    replica->alone = config->shared || !config->index;
+    replica->derived = config->derived;
+    replica->alone = config->shared || !config->index || config->derived;
     replica->verifier = config->verifier;
     replica->federation = config->federation;
     memcpy(replica->seed, config->seed, sizeof replica->seed);
@@ -221,7 +230,8 @@ void fc_replica_close(struct fc_replica *replica)
     fc_kv_abort(replica->txn);
     replica->txn = NULL;
     fc_load_forget_all(replica);
-    fc_ledger_destroy(replica->ledger);
+    if (!replica->derived)
+        fc_ledger_destroy(replica->ledger);
     fc_codec_destroy(replica->codec);
     fc_replica_guest_destroy(&replica->searches);
     fc_replica_guest_destroy(&replica->kept);

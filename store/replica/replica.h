@@ -26,6 +26,7 @@ struct fc_replica_config {
     bool create;               /* initialise an empty store for `federation` */
     struct fc_shared *shared;  /* borrowed; NULL: this replica stands alone */
     bool index;                /* keep a search index (store/index/postings/index.h) */
+    bool derived;              /* from another replica (store/derived/derived.h) */
 };
 /* FC_E_MISSING: the store is empty and create is not set. FC_E_FEDERATION, FC_E_VERSION,
  * FC_E_CORRUPT, FC_E_IO, FC_E_NOMEM. */
@@ -226,11 +227,16 @@ FC_MUST_USE enum fc_err fc_replica_entry(struct fc_replica *replica,
                                          const struct fc_hash *key_hash, struct fc_buf *hold,
                                          struct fc_entry *out);
 /* Entries of one feed in order of H(key), from `after` (exclusive, NULL: from the first), as people
- * see them: without parts of others (store/record/part.h). */
+ * see them: without parts of others (store/record/part.h), and without restricted offers, groups
+ * and reading keys (store/record/restricted.h). */
 FC_MUST_USE enum fc_err fc_replica_entries(
     struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *after,
     enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
-/* The same with parts. */
+/* The same with restricted offers, groups and reading keys, for lists that mark them. */
+FC_MUST_USE enum fc_err fc_replica_entries_listed(
+    struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *after,
+    enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
+/* The same with parts too. */
 FC_MUST_USE enum fc_err fc_replica_entries_all(
     struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *after,
     enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
@@ -350,7 +356,7 @@ FC_MUST_USE enum fc_err fc_replica_read_walk(struct fc_replica *replica,
  * held feed only in fc_load_finish, after the root was found right. Whole loads stage their rows
  * under a generation of their own over any number of transactions; changes and walks are gathered
  * in memory up to a bound (FC_E_BOUND beyond: load the feed whole instead). One load per feed.
- * Loads live until finish or abort, across transactions; a restart drops them. */
+ * Loads live until finish or abort, across transactions; see load_saved.h for restarts. */
 enum fc_load_mode { FC_LOAD_WHOLE, FC_LOAD_CHANGES, FC_LOAD_WALK };
 struct fc_load;
 /* [w] FC_E_AGAIN when the feed is being loaded already, FC_E_UNKNOWN without a certificate. */

@@ -4,6 +4,7 @@
 
 #include "store/index/postings/word_prefixes.h"
 #include "store/kv/lmdb/rewrite.h"
+#include "store/replica/load_saved.h"
 #include "store/replica/priv.h"
 
 enum {
@@ -185,6 +186,7 @@ enum fc_err fc_scrub_run(struct fc_replica *replica)
 {
     struct fc_scrub *scrub = NULL;
     enum fc_scrub_state state = FC_SCRUB_WORKING;
+    fc_load_drop_restored(replica); /* their rows may hold what was deleted since */
     enum fc_err err = fc_kv_check(replica->kv);
     if (err == FC_OK)
         err = fc_scrub_create(replica, &scrub);

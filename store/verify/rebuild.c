@@ -1,4 +1,6 @@
 /* The search index made again from the entries, a part at a time (store/index/postings/fill.h). */
+#include "store/verify/rebuild.h"
+
 #include <assert.h>
 
 #include "store/index/postings/fill.h"
@@ -6,8 +8,8 @@
 #include "store/replica/load_priv.h"
 
 enum {
-    ROWS_PER_ENTRY = 16,         /* of what is cleared: they go so much faster than entries come */
-    ENTRIES_MAX = FC_DOCS_CHUNK, /* with so many at once each row is written once */
+    ENTRIES_MAX = FC_DOCS_CHUNK,   /* with so many at once each row is written once */
+    TIMED_ENTRIES = 16384,         /* of a step that has time for more */
     ROOM_BYTES = 32 * 1024 * 1024, /* that a transaction may need, and for each entry */
     ROOM_BYTES_PER_ENTRY = 4096,
 };
@@ -38,43 +40,45 @@ static enum fc_err begin_filling(struct fc_replica *replica, struct fc_index *in
     return err;
 }
 
-static enum fc_err do_part(struct fc_replica *replica, uint32_t entries)
+static enum fc_err do_part(struct fc_replica *replica, struct fc_fill_step step)
 {
     struct fc_index *index = unfinished(replica);
     bool more = false;
     if (!index)
         return FC_OK;
     if (index->filling) {
-        enum fc_err err = fc_index_fill(index, entries);
+        enum fc_err err = fc_index_fill(index, &step);
         if (err == FC_OK && !index->filling && index->role == FC_INDEX_NEXT)
             fc_indexes_change_places(replica);
         return err;
     }
-    enum fc_err err = fc_index_clear(index, entries * ROWS_PER_ENTRY, &more);
+    enum fc_err err = fc_index_clear(index, &step, &more);
     if (err != FC_OK || more)
         return err;
     return index->role == FC_INDEX_RETIRED ? fc_indexes_end_second(replica)
                                            : begin_filling(replica, index);
 }
 
-static enum fc_err discard(struct fc_replica *replica, uint32_t entries)
+static enum fc_err discard(struct fc_replica *replica, struct fc_fill_step step)
 {
-    (void)entries;
+    (void)step;
     return fc_indexes_reset(replica, false);
 }
 
-static enum fc_err renew(struct fc_replica *replica, uint32_t entries)
+static enum fc_err renew(struct fc_replica *replica, struct fc_fill_step step)
 {
-    (void)entries;
+    (void)step;
     bool under_way = fc_replica_index_state(replica) != FC_INDEX_READY ||
                      fc_replica_index_renewal(replica) == FC_RENEWAL_FILLING;
     return under_way ? FC_OK : fc_indexes_begin_next(replica);
 }
 
-/* In a transaction of its own, with room for so many entries. */
-static enum fc_err transact(struct fc_replica *replica, uint32_t entries,
-                            enum fc_err (*work)(struct fc_replica *replica, uint32_t entries))
+/* In a transaction of its own, with room for the step's entries. */
+static enum fc_err transact(struct fc_replica *replica, struct fc_fill_step step,
+                            enum fc_err (*work)(struct fc_replica *replica,
+                                                struct fc_fill_step step))
 {
+    const uint32_t entries = step.entries;
     enum fc_err err = FC_E_MAP_FULL;
     assert(!replica->txn);
     if (!replica->index)
@@ -87,7 +91,7 @@ static enum fc_err transact(struct fc_replica *replica, uint32_t entries,
             err = fc_replica_begin(replica);
         if (err != FC_OK)
             return err;
-        err = work(replica, entries);
+        err = work(replica, step);
         if (err == FC_OK)
             err = fc_replica_commit(replica);
         else
@@ -96,22 +100,41 @@ static enum fc_err transact(struct fc_replica *replica, uint32_t entries,
     return err;
 }
 
+bool fc_replica_index_build_waits(const struct fc_replica *replica)
+{
+    const struct fc_index *index = unfinished(replica);
+    return index && fc_index_fill_waits(index);
+}
+
+static enum fc_err build(struct fc_replica *replica, struct fc_fill_step step)
+{
+    if (replica->index && (!unfinished(replica) || fc_replica_index_build_waits(replica)))
+        return FC_OK;
+    return transact(replica, step, do_part);
+}
+
 enum fc_err fc_replica_index_build(struct fc_replica *replica, uint32_t entries_max)
 {
     assert(entries_max > 0);
-    if (replica->index && !unfinished(replica))
-        return FC_OK;
-    return transact(replica, entries_max < ENTRIES_MAX ? entries_max : ENTRIES_MAX, do_part);
+    uint32_t entries = entries_max < ENTRIES_MAX ? entries_max : ENTRIES_MAX;
+    return build(replica, (struct fc_fill_step){.entries = entries});
+}
+
+enum fc_err fc_replica_index_build_while(struct fc_replica *replica, bool (*has_time)(void *ctx),
+                                         void *ctx)
+{
+    return build(replica,
+                 (struct fc_fill_step){.entries = TIMED_ENTRIES, .has_time = has_time, .ctx = ctx});
 }
 
 enum fc_err fc_replica_index_discard(struct fc_replica *replica)
 {
-    return transact(replica, 0, discard);
+    return transact(replica, (struct fc_fill_step){0}, discard);
 }
 
 enum fc_err fc_replica_index_renew(struct fc_replica *replica)
 {
-    return transact(replica, 0, renew);
+    return transact(replica, (struct fc_fill_step){0}, renew);
 }
 
 static enum fc_err progress_of(struct fc_replica *replica, const struct fc_index *index,

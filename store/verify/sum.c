@@ -6,8 +6,9 @@
 #include "store/base/quick_hash.h"
 #include "store/base/splitmix.h"
 #include "store/index/postings/facet_columns.h"
+#include "store/index/postings/tails.h"
+#include "store/index/postings/verdict_rows.h"
 #include "store/index/postings/word_prefixes.h"
-#include "store/record/part.h"
 #include "store/replica/priv.h"
 
 /* Facts are hashed with the entry they are of, not with its number, and added up: the order in
@@ -95,7 +96,7 @@ static enum fc_err expect_entry(struct expecting *expecting, const struct fc_ent
 {
     struct fc_analyser *analyser = expecting->replica->index->analyser;
     struct fc_span frame;
-    if (fc_part_is(entry->key))
+    if (!fc_index_takes(entry->key))
         return FC_OK;
     enum fc_err err = fc_entry_frame(expecting->txn, expecting->number, entry, &frame);
     if (err == FC_OK)
@@ -229,13 +230,16 @@ static enum fc_err each_pending(struct auditing *auditing, struct fc_span key, s
     return add_terms(auditing->sums, entry, value, &generation);
 }
 
-/* Adds a fact for each document of a row. */
+/* Adds a fact for each document of a row, and of its tail if that is not empty. */
 static enum fc_err add_row(struct auditing *auditing, uint32_t chunk, struct fc_span value,
-                           uint8_t tag, struct fc_span bytes, uint64_t *sum, uint64_t *count)
+                           struct fc_span tail, uint8_t tag, struct fc_span bytes, uint64_t *sum,
+                           uint64_t *count)
 {
     uint32_t list[1024], from = 0;
     struct fc_docs *docs = fc_docs_create();
     enum fc_err err = docs ? fc_docs_unpack(docs, chunk, value) : FC_E_NOMEM;
+    if (err == FC_OK && tail.len > 0)
+        err = fc_docs_unpack(docs, chunk, tail);
     for (size_t read = 1; read > 0 && err == FC_OK;) {
         read = fc_docs_up(docs, from, list, sizeof list / sizeof list[0]);
         for (size_t i = 0; i < read; i++) {
@@ -286,10 +290,23 @@ static enum fc_err each_term(struct auditing *auditing, struct fc_span key, stru
         return FC_E_CORRUPT;
     uint32_t chunk = chunk_at(key.data + 1);
     struct fc_span word = fc_span(key.data + 4, key.len - 4);
+    struct fc_span tail;
     enum fc_err err = check_places(auditing, chunk, key.data[3], word);
-    return err == FC_OK
-               ? add_row(auditing, chunk, value, key.data[3], word, &sums->terms, &sums->term_count)
-               : err;
+    if (err == FC_OK)
+        err = fc_tail_get(auditing->txn, key, value, &tail);
+    return err == FC_OK ? add_row(auditing, chunk, value, tail, key.data[3], word, &sums->terms,
+                                  &sums->term_count)
+                        : err;
+}
+
+/* Its documents count with those of its postings row, which must be one that may have a tail. */
+static enum fc_err each_tail(struct auditing *auditing, struct fc_span key, struct fc_span value)
+{
+    struct fc_index_key postings = fc_tail_postings_key(key);
+    enum fc_err err = fc_index_row_get(auditing->txn, &postings, &value);
+    if (err == FC_OK && !fc_tail_is_possible(fc_index_span(&postings), value))
+        return FC_E_CORRUPT;
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
 static enum fc_err each_word(struct auditing *auditing, struct fc_span key, struct fc_span value)
@@ -308,8 +325,9 @@ static enum fc_err each_facet(struct auditing *auditing, struct fc_span key, str
     struct fc_index_sums *sums = auditing->sums;
     if (key.len < 5)
         return FC_E_CORRUPT;
-    return add_row(auditing, chunk_at(key.data + 2), value, (uint8_t)(FC_TAG_FACET + key.data[1]),
-                   fc_span(key.data + 4, key.len - 4), &sums->facets, &sums->facet_count);
+    return add_row(auditing, chunk_at(key.data + 2), value, (struct fc_span){0},
+                   (uint8_t)(FC_TAG_FACET + key.data[1]), fc_span(key.data + 4, key.len - 4),
+                   &sums->facets, &sums->facet_count);
 }
 
 static enum fc_err each_set(struct auditing *auditing, struct fc_span key, struct fc_span value)
@@ -319,8 +337,8 @@ static enum fc_err each_set(struct auditing *auditing, struct fc_span key, struc
     if (key.len != 4)
         return FC_E_CORRUPT;
     uint8_t tag = key.data[1] == FC_SET_SEEN ? FC_INDEX_SET : FACT_CONTESTED;
-    enum fc_err err = add_row(auditing, chunk_at(key.data + 2), value, tag, (struct fc_span){0},
-                              &sums->places, &count);
+    enum fc_err err = add_row(auditing, chunk_at(key.data + 2), value, (struct fc_span){0}, tag,
+                              (struct fc_span){0}, &sums->places, &count);
     sums->documents += tag == FC_INDEX_SET ? count : 0;
     return err;
 }
@@ -397,7 +415,7 @@ static enum fc_err add_page_doc(struct auditing *auditing, uint32_t doc, struct 
     const uint8_t *codes =
         row.data + (size_t)FC_FACET_COLUMNS_DOC_BYTES * (doc % FC_FACET_COLUMNS_DOCS);
     enum fc_err err = fc_facet_columns_code(codes, FC_FACET_PARTICIPANT) > 0 ? FC_OK : FC_E_CORRUPT;
-    for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++) {
+    for (unsigned facet = 0; facet < FC_FACETS_INDEXED && err == FC_OK; facet++) {
         uint32_t code = fc_facet_columns_code(codes, facet);
         struct fc_span list;
         if (code > 0 && code < FC_FACET_COLUMNS_FAR) {
@@ -442,9 +460,13 @@ static enum fc_err each_merged(struct auditing *auditing, struct fc_span key, st
                         : FC_E_CORRUPT;
 }
 
+/* Also a document whose purge may have begun. */
 static bool is_gone(const void *ctx, uint32_t doc)
 {
-    return entry_at(ctx, doc) == 0;
+    const struct auditing *auditing = ctx;
+    const struct fc_index_key purged = fc_index_key_doc(FC_INDEX_PURGED, doc);
+    struct fc_span row;
+    return entry_at(auditing, doc) == 0 || fc_index_row_get(auditing->txn, &purged, &row) == FC_OK;
 }
 
 static enum fc_err audit(struct auditing *auditing)
@@ -459,13 +481,15 @@ static enum fc_err audit(struct auditing *auditing)
         {FC_INDEX_FACET, each_facet},     {FC_INDEX_SET, each_set},
         {FC_INDEX_NAME, each_name},       {FC_INDEX_WRITTEN_NAME, each_written},
         {FC_INDEX_DAYS, each_page},       {FC_INDEX_FACET_COLUMNS, each_columns},
-        {FC_INDEX_VALUE, each_value},
+        {FC_INDEX_VALUE, each_value},     {FC_INDEX_TAILS, each_tail},
     };
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < sizeof steps / sizeof steps[0] && err == FC_OK; i++)
         err = scan(auditing, fc_span(&steps[i].kind, 1), steps[i].each);
     if (err == FC_OK)
         err = fc_word_prefixes_check(auditing->txn, is_gone, auditing);
+    if (err == FC_OK)
+        err = fc_verdict_rows_check(auditing->txn);
     return err == FC_OK && auditing->words != 0 ? FC_E_CORRUPT : err;
 }
 

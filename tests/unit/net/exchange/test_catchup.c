@@ -289,6 +289,39 @@ static void one_load_of_a_peer_is_wide_at_a_time(void **state)
     fc_buf_finish(&head);
 }
 
+/* The credit beyond one per block that 100 blocks earn, arriving at this interval. */
+static uint64_t extra_credit(uint64_t interval_us)
+{
+    struct served served;
+    uint64_t extra = 0;
+    all.node.core->config.batches = true;
+    struct fc_wire feed = tell(FC_WIRE_FEED), more;
+    serve(&served);
+    struct fc_wire part = {
+        .kind = FC_WIRE_BLOCK,
+        .block = {.id = feed.feed.id, .mode = FC_MODE_WHOLE, .head = fc_buf_span(&served.head)}};
+    for (uint32_t i = 0; i < 100; i++) {
+        all.node.now_us += interval_us;
+        core_peers_hear(&all, 0, &part);
+        assert_true(core_node_sent(&all.node, FC_WIRE_MORE, &more));
+        extra += more.more.credit - 1;
+    }
+    served_finish(&served);
+    return extra;
+}
+
+static void the_window_grows_to_its_limit_on_a_fast_link(void **state)
+{
+    (void)state;
+    assert_int_equal(extra_credit(1000), FC_WINDOW_BLOCKS - FC_CREDIT_BATCHES);
+}
+
+static void the_window_holds_at_most_a_second_of_blocks(void **state)
+{
+    (void)state;
+    assert_int_equal(extra_credit(FC_SECOND_US / 20), 20 - FC_CREDIT_BATCHES);
+}
+
 enum fate {
     IGNORED, /* the load goes on */
     LEFT,    /* given up for now; the peer did no wrong */
@@ -512,6 +545,8 @@ int main(void)
         TEST(rows_that_were_lost_here_are_no_fault_of_the_peer),
         TEST(a_load_waits_while_its_peer_sends_another),
         TEST(one_load_of_a_peer_is_wide_at_a_time),
+        TEST(the_window_grows_to_its_limit_on_a_fast_link),
+        TEST(the_window_holds_at_most_a_second_of_blocks),
         cmocka_unit_test(each_block_meets_its_fate),
         cmocka_unit_test(each_part_of_a_walk_meets_its_fate),
         TEST(a_failed_feed_rests),

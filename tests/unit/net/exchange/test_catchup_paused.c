@@ -9,6 +9,8 @@
 #include <cmocka.h>
 
 #include "net/exchange/catchup.h"
+#include "store/kv/core/scan.h"
+#include "store/replica/load_saved.h"
 #include "tests/support/inside.h"
 #include "tests/support/rng.h"
 
@@ -211,6 +213,124 @@ static void it_is_not_kept_for_ever(void **state)
     end_well(scene, 2, 0);
 }
 
+static void restart(struct scene *scene)
+{
+    fc_world_crash(scene->world, BERLIN);
+    fc_world_start(scene->world, BERLIN);
+}
+
+static void isolate(struct scene *scene)
+{
+    fc_world_group(scene->world, BERLIN, 2);
+    fc_world_cut(scene->world, PARIS, BERLIN);
+}
+
+static enum fc_err feed_at_berlin(const struct scene *scene, struct fc_feed *feed)
+{
+    struct fc_hash paris = fc_world_participant(scene->world, PARIS);
+    return fc_replica_feed(fc_world_replica(scene->world, BERLIN), &paris, feed);
+}
+
+static void resumes_after_each_restart_and_shows_nothing_before(void **state)
+{
+    struct scene *scene = begin(state, false, false);
+    struct fc_feed feed;
+    for (uint32_t i = 0; i < 2; i++) {
+        restart(scene);
+        run_until(scene, (2 + i) * ENTRIES / 4);
+        assert_int_equal(feed_at_berlin(scene, &feed), FC_E_MISSING);
+    }
+    restart(scene);
+    scene->bytes = 0;
+    fc_world_heal(scene->world);
+    end_well(scene, 1, 3);
+    assert_in_range(scene->bytes, 1, (uint64_t)ENTRIES * LEN / 4);
+    assert_int_equal(rows(scene), ENTRIES);
+}
+
+static void resumes_a_changed_feed_from_another_peer_after_a_restart(void **state)
+{
+    struct scene *scene = begin(state, false, false);
+    char key[24];
+    fc_world_crash(scene->world, BERLIN);
+    publish(scene, ENTRIES - 20, 40);
+    for (uint32_t i = 0; i < 30; i++) {
+        (void)snprintf(key, sizeof key, "urn:%u", i);
+        assert_int_equal(fc_world_put(scene->world, PARIS, key, NULL), FC_OK);
+    }
+    fc_world_heal(scene->world);
+    converge(scene);
+    fc_world_crash(scene->world, PARIS);
+    fc_world_start(scene->world, BERLIN);
+    scene->bytes = 0;
+    end_well(scene, 1, 1);
+    assert_in_range(scene->bytes, 1, (uint64_t)ENTRIES * LEN * 7 / 10);
+    assert_int_equal(rows(scene), ENTRIES + 20 - 30);
+}
+
+static void a_peer_that_can_resume_is_preferred_after_a_restart(void **state)
+{
+    struct scene *scene = begin(state, true, false);
+    restart(scene);
+    fc_world_heal(scene->world);
+    end_well(scene, 1, 1);
+}
+
+static void a_takedown_reaches_rows_staged_before_a_restart(void **state)
+{
+    struct scene *scene = begin(state, false, false);
+    struct fc_kv_stat stat;
+    isolate(scene);
+    restart(scene);
+    fc_world_takedown(scene->world, PARIS, PARIS);
+    fc_world_heal(scene->world);
+    end_well(scene, 1, 1);
+    assert_int_equal(fc_kv_stat(fc_replica_kv(fc_world_replica(scene->world, BERLIN)), &stat),
+                     FC_OK);
+    assert_int_equal(stat.rows[FC_TABLE_CONTENT], ENTRIES - 1);
+}
+
+/* The root does not cover the stored contents, so it would not reveal the loss. */
+static void rows_that_an_older_release_began_to_purge_are_not_resumed(void **state)
+{
+    struct scene *scene = begin(state, false, false);
+    struct fc_txn *txn;
+    assert_int_equal(fc_kv_begin(fc_replica_kv(fc_world_replica(scene->world, BERLIN)), true, &txn),
+                     FC_OK);
+    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_CONTENT, (struct fc_span){0});
+    assert_true(fc_kv_scan_next(&scan));
+    fc_kv_scan_del(&scan);
+    assert_int_equal(fc_kv_scan_end(&scan), FC_OK);
+    assert_int_equal(fc_kv_commit(txn), FC_OK);
+    restart(scene);
+    fc_world_heal(scene->world);
+    end_well(scene, 2, 0);
+    assert_int_equal(rows(scene), ENTRIES);
+}
+
+static void a_restored_sync_expires(void **state)
+{
+    struct scene *scene = begin(state, false, false);
+    isolate(scene);
+    restart(scene);
+    fc_world_run(scene->world, (FC_PAUSED_S - 60) * (uint64_t)FC_SECOND_US);
+    assert_true(rows(scene) >= ENTRIES / 4);
+    fc_world_run(scene->world, 120 * (uint64_t)FC_SECOND_US);
+    assert_int_equal(rows(scene), 0);
+}
+
+static void restarts_do_not_keep_staged_rows_for_ever(void **state)
+{
+    struct scene *scene = begin(state, false, false);
+    isolate(scene);
+    for (uint32_t i = 0; i <= FC_LOAD_STARTS_MAX; i++) {
+        assert_true(rows(scene) >= ENTRIES / 4);
+        restart(scene);
+        fc_world_run(scene->world, 10 * (uint64_t)FC_SECOND_US);
+    }
+    assert_int_equal(rows(scene), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -222,6 +342,15 @@ int main(void)
                                   tear_down),
         cmocka_unit_test_teardown(another_incarnation_comes_whole, tear_down),
         cmocka_unit_test_teardown(it_is_not_kept_for_ever, tear_down),
+        cmocka_unit_test_teardown(resumes_after_each_restart_and_shows_nothing_before, tear_down),
+        cmocka_unit_test_teardown(resumes_a_changed_feed_from_another_peer_after_a_restart,
+                                  tear_down),
+        cmocka_unit_test_teardown(a_peer_that_can_resume_is_preferred_after_a_restart, tear_down),
+        cmocka_unit_test_teardown(a_takedown_reaches_rows_staged_before_a_restart, tear_down),
+        cmocka_unit_test_teardown(rows_that_an_older_release_began_to_purge_are_not_resumed,
+                                  tear_down),
+        cmocka_unit_test_teardown(a_restored_sync_expires, tear_down),
+        cmocka_unit_test_teardown(restarts_do_not_keep_staged_rows_for_ever, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -53,6 +54,28 @@ static void who_lacks_nothing_is_in_sync(void **state)
     fc_core_get_status(all.node.core, &status);
     assert_int_equal(status.audit.lacking, 0);
     assert_int_equal(status.audit.count, 1);
+}
+
+/* Commands wait for this count to reach zero before they say that a peer has a record. */
+static void a_list_shows_what_the_peer_lacks(void **state)
+{
+    for (uint32_t omitted = 0; omitted < 2; omitted++) {
+        struct fc_holding own = {0};
+        struct fc_core_status status;
+        struct fc_wire answer = sketch();
+        begin(state);
+        assert_int_equal(fc_holding_make(all.node.core->config.replica, &asked.compare.key, &own),
+                         FC_OK);
+        assert_true(own.count > 1);
+        qsort(own.items, own.count, sizeof *own.items, fc_holding_compare);
+        with_items(&answer, own.items, own.count - omitted);
+        core_peers_hear(&all, 0, &answer);
+        fc_core_get_status(all.node.core, &status);
+        assert_int_equal(status.audit.count, 1);
+        assert_int_equal(status.audit.ahead, omitted);
+        fc_holding_finish(&own);
+        peers_teardown(state);
+    }
 }
 
 static void the_log_may_have_begun_anew(void **state)
@@ -225,6 +248,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(who_lacks_nothing_is_in_sync),
+        cmocka_unit_test(a_list_shows_what_the_peer_lacks),
         TEST(the_log_may_have_begun_anew),
         cmocka_unit_test(items_ascend),
         TEST(lists_come_to_an_end),

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "store/changelog/follow.h"
+#include "store/changelog/internal.h"
+#include "store/changelog/selection.h"
 
 enum { LINES_MAX = 1024 };
 static const uint64_t start_us = 1700000000ull * 1000000;
@@ -257,6 +259,67 @@ static void test_one_key_of_two(void **state)
     EXPECT(&test->a, "-urn:one");
 }
 
+/* Also checks the count, which would include index rows that were left behind. */
+static void expect_of(struct fc_test_node *node, const struct fc_test_party *party, size_t count,
+                      const char *last)
+{
+    const struct fc_activity_selection selection = {0, UINT64_MAX, &party->id};
+    struct log *log = calloc(1, sizeof *log);
+    uint64_t counted;
+    assert_non_null(log);
+    assert_ok(fc_activity_select(node->replica, &selection, note, log));
+    assert_ok(fc_activity_count(node->replica, &selection, UINT64_MAX, &counted));
+    assert_int_equal(log->count, count);
+    assert_int_equal(counted, count);
+    if (last)
+        assert_string_equal(log->lines[count - 1].text, last);
+    free(log);
+}
+
+static void test_by_participant(void **state)
+{
+    struct fc_test_case *test = *state;
+    struct fc_activity_place place = {0};
+    fc_test_admit(&test->a, &test->fed, &test->other);
+    fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
+    fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":1}");
+    follow(&test->a, &place, start_us);
+    fc_test_publish_one(&test->a, &test->other, "urn:one", "{\"a\":2}");
+    follow(&test->a, &place, start_us + 1000);
+    expect_of(&test->a, &test->acme, 2, NULL);
+    expect_of(&test->a, &test->other, 0, NULL);
+    erase(&test->a, &test->acme, "urn:one");
+    erase(&test->a, &test->acme, "urn:two");
+    follow(&test->a, &place, start_us + 2000);
+    expect_of(&test->a, &test->acme, 1, "-urn:two");
+    expect_of(&test->a, &test->other, 1, "~urn:one");
+    follow(&test->a, &place, start_us + 366ull * 24 * 3600 * 1000000);
+    expect_of(&test->a, &test->acme, 0, NULL);
+}
+
+static void test_log_without_index_gets_one(void **state)
+{
+    struct fc_test_case *test = *state;
+    struct fc_activity_place place = {0};
+    const struct fc_activity_selection selection = {0, UINT64_MAX, &test->acme.id};
+    uint64_t count;
+    put_many(&test->a, &test->acme, 600, "{\"a\":1}");
+    follow_in(&test->a, &place, start_us, 1000);
+    assert_ok(fc_replica_begin(test->a.replica));
+    for (const char *kind = "is"; *kind; kind++) {
+        struct fc_activity_key prefix = fc_activity_key(*kind, (struct fc_span){0});
+        struct fc_kv_scan scan =
+            fc_kv_scan(test->a.replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&prefix));
+        while (fc_kv_scan_next(&scan))
+            fc_kv_scan_del(&scan);
+        assert_ok(fc_kv_scan_end(&scan));
+    }
+    assert_ok(fc_replica_commit(test->a.replica));
+    assert_int_equal(fc_activity_count(test->a.replica, &selection, 1000, &count), FC_E_GAP);
+    follow(&test->a, &place, start_us + 1000);
+    expect_of(&test->a, &test->acme, 600, NULL);
+}
+
 /* A feed that was caught up with leaves no trace of what went, and what stayed does not move. */
 static void catch_up(struct fc_test_case *test, enum fc_load_mode mode)
 {
@@ -355,6 +418,25 @@ static void test_parts_of_a_whole(void **state)
     pass_content(test, "urn:one#fedcat-part-1");
     follow(&test->b, &other, start_us);
     EXPECT(&test->b, "~urn:one");
+    /* A part's takedown is logged once, also after the daily scan, and so is its return. */
+    const uint64_t day_us = 25ull * 3600 * 1000000;
+    const struct fc_hash part = fc_key_hash(fc_span_str("urn:one#fedcat-part-1"));
+    for (uint64_t step = 0; step < 2; step++) {
+        const uint64_t now_us = start_us + (2 * step + 1) * day_us;
+        assert_ok(fc_replica_begin(test->b.replica));
+        assert_ok(fc_replica_takedown_local(test->b.replica, &test->acme.id, &part,
+                                            fc_span_str("law"), step == 0));
+        assert_ok(fc_replica_commit(test->b.replica));
+        if (step == 1)
+            pass_content(test, "urn:one#fedcat-part-1");
+        follow(&test->b, &other, now_us);
+        follow(&test->b, &other, now_us + day_us);
+        EXPECT(&test->b, "~urn:one");
+        struct log *log = read_log(&test->b);
+        const uint64_t logged_us = log->lines[0].time_us;
+        free(log);
+        assert_in_range(logged_us, now_us, now_us + day_us - 1);
+    }
     erase(&test->a, &test->acme, "urn:one#fedcat-part-1");
     follow(&test->a, &place, start_us);
     EXPECT(&test->a, "+urn:one");
@@ -409,6 +491,8 @@ int main(void)
         BOTH(test_parts_by_time),
         BOTH(test_deletions_end),
         BOTH(test_one_key_of_two),
+        BOTH(test_by_participant),
+        BOTH(test_log_without_index_gets_one),
         BOTH(test_caught_up_whole),
         BOTH(test_caught_up_by_changes),
         BOTH(test_caught_up_by_a_walk),
