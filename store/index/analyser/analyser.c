@@ -8,6 +8,7 @@
 #include "store/document/text.h"
 #include "store/index/analyser/analyser.h"
 #include "store/index/analyser/filter_terms.h"
+#include "store/index/analyser/identifier_terms.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/index/thesaurus/language.h"
 
@@ -541,6 +542,7 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
     enum fc_err err = plain.data ? fc_document_index_cached(&analyser->names, plain, &document,
                                                             add_text, &context)
                                  : FC_E_JSON;
+    fc_identifier_terms_add(&analyser->terms, entry->key, plain, err == FC_OK ? &document : NULL);
     if (err == FC_OK) {
         add_unsaid(analyser);
         add_languages(analyser);

@@ -51,7 +51,13 @@
     X(PROVIDER, "provider", "", "the full IRI or name, or words as above")                         \
     X(PARTICIPANT, "participant", "",                                                              \
       "an ID, a prefix of at least eight digits, or words of the legal name")                      \
-    FC_FACET_DESCRIPTION_TABLE(X)
+    FC_FACET_DESCRIPTION_TABLE(X)                                                                  \
+    X(CONFORMS, "conforms", "",                                                                    \
+      "the verdict under the [federation's rules](validation.md#verdicts): `yes`, `no`, "          \
+      "`no_rule`, `unchecked` or `pending`")                                                       \
+    X(RESTRICTED, "restricted", "",                                                                \
+      "`yes` for the [restricted offers](restricted.md) that you are signed in to read, `no` for " \
+      "public entries")
 
 /* Filters that are not counted. */
 #define FC_FILTER_DATE_TABLE(X)                                                                    \

@@ -220,6 +220,14 @@ static void add_named_provider(struct fc_analyser *analyser, const struct fc_doc
                    fc_facet_shorten(fc_span_str(document->provider), shortened));
 }
 
+static void add_keywords(struct fc_analyser *analyser, struct fc_desc_texts keywords)
+{
+    char shortened[FC_INDEX_VALUE_BYTES];
+    for (uint32_t i = 0; i < keywords.count; i++)
+        add_filter(analyser, FC_FILTER_KEYWORD,
+                   fc_facet_shorten(fc_span_str(keywords.items[i].text), shortened));
+}
+
 void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document *document)
 {
     const struct fc_description *about = &document->about;
@@ -228,6 +236,7 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
     add_summarised(analyser, FC_FACET_THEME, document->themes, document->theme_count);
     add_summarised(analyser, FC_FACET_LABEL, document->labels, document->label_count);
     add_named_provider(analyser, document);
+    add_keywords(analyser, about->keywords);
     add_languages(analyser, document);
     add_coded(analyser, FC_FACET_LICENSE, about->licenses, about->language);
     add_open(analyser, about);

@@ -12,6 +12,9 @@ enum fc_filter_term {
     FC_FILTER_CURRENCY,          /* of the price: three capitals, or nothing if none is given */
     FC_FILTER_NAMED_PROVIDER,    /* the IRI of a provider whose name the document gives too */
     FC_FILTER_GAP,               /* between two periods: its first and last day, 32 bits each */
+    FC_FILTER_KEYWORD,           /* a whole keyword, as it is written */
+    FC_FILTER_ISSUER,            /* the hash of a credential's issuer */
+    FC_FILTER_GAIA_X,            /* no value: the document is in the Loire or Tagus format */
 };
 struct fc_filter_item {
     size_t len;

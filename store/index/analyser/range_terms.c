@@ -6,20 +6,6 @@
 #include "store/base/date.h"
 #include "store/index/analyser/filter_values.h"
 
-static void add_item(struct fc_buf *terms, uint8_t tag, const uint8_t *bytes, size_t len)
-{
-    const uint8_t head[2] = {tag, (uint8_t)len};
-    fc_buf_append(terms, head, sizeof head);
-    fc_buf_append(terms, bytes, len);
-}
-
-static void add_number(struct fc_buf *terms, enum fc_column column, uint32_t value)
-{
-    uint8_t bytes[5] = {(uint8_t)column};
-    fc_put_be32(bytes + 1, value);
-    add_item(terms, FC_TAG_NUMBER, bytes, sizeof bytes);
-}
-
 struct days { /* + FC_DAY_ZERO, both included */
     uint32_t first, last;
 };
@@ -46,7 +32,7 @@ static void add_dates(struct fc_buf *terms, const struct fc_description *about)
     struct fc_date date;
     struct days days;
     if (read_date(about->issued, &date, &days))
-        add_number(terms, FC_COLUMN_ISSUED, days.first);
+        fc_terms_add_number(terms, FC_COLUMN_ISSUED, days.first);
     if (!read_date(about->modified, &date, &days))
         return;
     int64_t seconds = ((int64_t)days.first - FC_DAY_ZERO) * 86400;
@@ -56,8 +42,8 @@ static void add_dates(struct fc_buf *terms, const struct fc_description *about)
         seconds -= date.zone == '+' ? zone : date.zone == '-' ? -zone : 0;
     }
     seconds = seconds < 1 ? 1 : seconds > UINT32_MAX - 1 ? UINT32_MAX - 1 : seconds;
-    add_number(terms, FC_COLUMN_MODIFIED, days.first);
-    add_number(terms, FC_COLUMN_MODIFIED_AT, (uint32_t)seconds);
+    fc_terms_add_number(terms, FC_COLUMN_MODIFIED, days.first);
+    fc_terms_add_number(terms, FC_COLUMN_MODIFIED_AT, (uint32_t)seconds);
 }
 
 static bool read_period(const struct fc_desc_period *period, struct days *out)
@@ -94,13 +80,13 @@ static void add_periods(struct fc_buf *terms, const struct fc_description *about
         if (i > 0 && list[i].first > last + 1) {
             fc_put_be32(gap + 1, last + 1);
             fc_put_be32(gap + 5, list[i].first - 1);
-            add_item(terms, FC_TAG_FILTER, gap, sizeof gap);
+            fc_terms_add_item(terms, FC_TAG_FILTER, gap, sizeof gap);
         }
         last = list[i].last > last ? list[i].last : last;
     }
     if (count > 0) {
-        add_number(terms, FC_COLUMN_START, list[0].first);
-        add_number(terms, FC_COLUMN_END, last);
+        fc_terms_add_number(terms, FC_COLUMN_START, list[0].first);
+        fc_terms_add_number(terms, FC_COLUMN_END, last);
     }
     if (list != &one)
         free(list);
@@ -108,11 +94,12 @@ static void add_periods(struct fc_buf *terms, const struct fc_description *about
 
 static void add_bbox(struct fc_buf *terms, const struct fc_bbox *box)
 {
-    add_number(terms, FC_COLUMN_WEST, fc_column_of_degrees(box->west));
-    add_number(terms, FC_COLUMN_SOUTH, fc_column_of_degrees(box->south));
-    add_number(terms, FC_COLUMN_EAST,
-               fc_column_of_degrees(box->east) + (box->west > box->east ? FC_COLUMN_TURN : 0));
-    add_number(terms, FC_COLUMN_NORTH, fc_column_of_degrees(box->north));
+    fc_terms_add_number(terms, FC_COLUMN_WEST, fc_column_of_degrees(box->west));
+    fc_terms_add_number(terms, FC_COLUMN_SOUTH, fc_column_of_degrees(box->south));
+    fc_terms_add_number(terms, FC_COLUMN_EAST,
+                        fc_column_of_degrees(box->east) +
+                            (box->west > box->east ? FC_COLUMN_TURN : 0));
+    fc_terms_add_number(terms, FC_COLUMN_NORTH, fc_column_of_degrees(box->north));
 }
 
 bool fc_range_price(const struct fc_description *about, double *amount)
@@ -134,9 +121,9 @@ static void add_price(struct fc_buf *terms, const struct fc_description *about)
     for (size_t i = 1; i < item.len; i++)
         if (item.bytes[i] >= 'a' && item.bytes[i] <= 'z')
             item.bytes[i] &= (uint8_t)~0x20;
-    add_number(terms, FC_COLUMN_PRICE, fc_column_of_price(amount));
+    fc_terms_add_number(terms, FC_COLUMN_PRICE, fc_column_of_price(amount));
     if (amount > 0)
-        add_item(terms, FC_TAG_FILTER, item.bytes, item.len);
+        fc_terms_add_item(terms, FC_TAG_FILTER, item.bytes, item.len);
 }
 
 void fc_range_terms_add(struct fc_buf *terms, const struct fc_description *about)

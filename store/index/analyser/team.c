@@ -10,9 +10,11 @@ enum {
     BATCH_ENTRIES = 32,
     BATCH_BYTES_MAX = 256 * 1024, /* of rows and contents; a larger entry is alone in its batch */
     BATCHES = 256,                /* in the ring: so many are ahead of the caller */
-    BATCHES_FIRST = 24,           /* ahead of the caller at first */
-    BATCHES_PER_STEP = 8,         /* submitted for each further one that may be ahead */
-    BATCHES_ALONE = 4,            /* submitted before the first worker starts */
+    DEEP_FACTOR = 4, /* a deep team has so many times more, and fills them so much faster */
+    AHEAD_BYTES = 64 * 1024 * 1024, /* of rows and contents in the ring, about */
+    BATCHES_FIRST = 24,             /* ahead of the caller at first */
+    BATCHES_PER_STEP = 8,           /* submitted for each further one that may be ahead */
+    BATCHES_ALONE = 4,              /* submitted before the first worker starts */
 };
 
 struct job {
@@ -32,16 +34,19 @@ struct batch {
 
 /* A ring of batches: they are filled at `filling` and read at `taking`. Both only grow. */
 struct fc_team {
-    struct batch ring[BATCHES];
     uint64_t taking, filling;
+    uint64_t provided; /* batches from `filling` up to here have used buffers */
+    size_t bytes;      /* of all batches */
+    uint32_t size, per_step;
     struct fc_analyser *own;
     bool own_in_use;
     struct fc_thread_pool *pool;
+    struct batch ring[];
 };
 
 static struct batch *batch_at(struct fc_team *team, uint64_t number)
 {
-    return &team->ring[number % BATCHES];
+    return &team->ring[number % team->size];
 }
 
 /* -- working ----------------------------------------------------------------------------------- */
@@ -98,9 +103,9 @@ static void destroy_analyser(void *ctx, void *analyser)
 
 /* -- made and unmade --------------------------------------------------------------------------- */
 
-struct fc_team *fc_team_create(uint32_t threads, struct fc_analyser *own)
+static struct fc_team *create(uint32_t threads, struct fc_analyser *own, uint32_t depth)
 {
-    struct fc_team *team = calloc(1, sizeof *team);
+    struct fc_team *team = calloc(1, sizeof *team + sizeof(struct batch) * BATCHES * depth);
     if (!team)
         return NULL;
     const struct fc_thread_pool_plan plan = {.ctx = team,
@@ -110,10 +115,22 @@ struct fc_team *fc_team_create(uint32_t threads, struct fc_analyser *own)
                                              .put_away = destroy_analyser,
                                              .work = analyse_batch};
     team->own = own;
+    team->size = BATCHES * depth;
+    team->per_step = BATCHES_PER_STEP / depth;
     if (fc_thread_pool_create(&plan, &team->pool) == FC_OK)
         return team;
     free(team);
     return NULL;
+}
+
+struct fc_team *fc_team_create(uint32_t threads, struct fc_analyser *own)
+{
+    return create(threads, own, 1);
+}
+
+struct fc_team *fc_team_create_deep(struct fc_analyser *own)
+{
+    return create(0, own, DEEP_FACTOR);
 }
 
 void fc_team_destroy(struct fc_team *team)
@@ -121,7 +138,7 @@ void fc_team_destroy(struct fc_team *team)
     if (!team)
         return;
     fc_thread_pool_destroy(team->pool);
-    for (size_t i = 0; i < BATCHES; i++) {
+    for (size_t i = 0; i < team->size && (i <= team->filling || i < team->provided); i++) {
         fc_buf_finish(&team->ring[i].in);
         fc_buf_finish(&team->ring[i].out);
     }
@@ -143,7 +160,8 @@ static void hand_in(struct fc_team *team)
 bool fc_team_full(const struct fc_team *team)
 {
     uint64_t ahead = team->filling - team->taking;
-    return ahead >= BATCHES - 1 || ahead >= BATCHES_FIRST + team->filling / BATCHES_PER_STEP;
+    return ahead >= team->size - 1 || ahead >= BATCHES_FIRST + team->filling / team->per_step ||
+           (ahead > 1 && team->bytes >= AHEAD_BYTES);
 }
 
 enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry)
@@ -151,7 +169,7 @@ enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry)
     struct batch *batch = batch_at(team, team->filling);
     size_t bytes =
         entry->row.len + (entry->size > entry->frame.len ? entry->size : entry->frame.len);
-    assert(team->filling - team->taking < BATCHES);
+    assert(team->filling - team->taking < team->size);
     if (batch->count > 0 && batch->bytes + bytes > (size_t)BATCH_BYTES_MAX) {
         hand_in(team);
         return fc_team_put(team, entry);
@@ -170,25 +188,30 @@ enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry)
         return FC_E_NOMEM;
     job->frame_len = batch->in.len - job->frame;
     batch->bytes += bytes;
+    team->bytes += bytes;
     if (++batch->count == BATCH_ENTRIES)
         hand_in(team);
     return FC_OK;
 }
 
+/* Its buffers go to the next batch that has none, so that only the lead takes memory. */
 static void reuse(struct fc_team *team)
 {
     struct batch *batch = batch_at(team, team->taking++);
-    fc_buf_clear(&batch->in);
-    fc_buf_clear(&batch->out);
+    struct fc_buf in = batch->in, out = batch->out;
+    fc_buf_clear(&in);
+    fc_buf_clear(&out);
+    team->bytes -= batch->bytes;
+    batch->in = batch->out = (struct fc_buf){0};
     batch->count = batch->taken = 0;
     batch->bytes = 0;
     batch->done = false;
-    struct batch *next = batch_at(team, team->filling);
-    if (next->count == 0 && !next->in.data && !next->out.data) { /* it takes over the memory */
-        next->in = batch->in;
-        next->out = batch->out;
-        batch->in = batch->out = (struct fc_buf){0};
-    }
+    if (team->provided <= team->filling)
+        team->provided = team->filling + (batch_at(team, team->filling)->in.data != NULL);
+    struct batch *next = batch_at(team, team->provided++);
+    assert(!next->in.data && !next->out.data);
+    next->in = in;
+    next->out = out;
 }
 
 enum fc_err fc_team_take(struct fc_team *team, struct fc_team_terms *terms)

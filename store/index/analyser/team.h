@@ -9,6 +9,9 @@ struct fc_team;
 /* `threads` at most, the caller's among them; 0: one for each online core. `own` is the caller's
  * and outlives the team. NULL without memory. */
 struct fc_team *fc_team_create(uint32_t threads, struct fc_analyser *own);
+/* The same for all cores, with room for half a chunk of small entries: enough to keep the workers
+ * busy while the caller writes a chunk's words. */
+struct fc_team *fc_team_create_deep(struct fc_analyser *own);
 void fc_team_destroy(struct fc_team *team); /* NULL is fine; what is within is lost */
 
 struct fc_team_entry {

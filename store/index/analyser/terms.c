@@ -24,6 +24,20 @@ enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out)
     return FC_OK;
 }
 
+void fc_terms_add_item(struct fc_buf *terms, uint8_t tag, const uint8_t *bytes, size_t len)
+{
+    const uint8_t head[2] = {tag, (uint8_t)len};
+    fc_buf_append(terms, head, sizeof head);
+    fc_buf_append(terms, bytes, len);
+}
+
+void fc_terms_add_number(struct fc_buf *terms, enum fc_column column, uint32_t value)
+{
+    uint8_t bytes[5] = {(uint8_t)column};
+    fc_put_be32(bytes + 1, value);
+    fc_terms_add_item(terms, FC_TAG_NUMBER, bytes, sizeof bytes);
+}
+
 void fc_terms_number(struct fc_span bytes, uint32_t values[FC_COLUMNS])
 {
     if (bytes.len == 5 && bytes.data[0] < FC_COLUMNS)

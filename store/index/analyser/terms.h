@@ -11,7 +11,11 @@ enum fc_facet {
     FC_FACET_TABLE(FC_FACET_ENUM)
 #undef FC_FACET_ENUM
 };
-enum { FC_FACETS = FC_FACET_PRICE + 1, FC_FACETS_ALL = (1 << FC_FACETS) - 1 };
+enum {
+    FC_FACETS_INDEXED = FC_FACET_CONFORMS, /* those whose values are terms of a document */
+    FC_FACETS = FC_FACET_RESTRICTED + 1,
+    FC_FACETS_ALL = (1 << FC_FACETS) - 1,
+};
 
 enum {
     FC_INDEX_TERMS_MAX = 32768, /* per document; the rest is not indexed */
@@ -22,7 +26,7 @@ enum {
 };
 #define FC_DAY_ZERO 0x40000000
 
-/* Columns: a number for each document, for ranges and sorting. 0: not specified. */
+/* Columns: a number for each document, for ranges, sorting and look-up. 0: not specified. */
 enum fc_column {
     FC_COLUMN_FROM, /* days + FC_DAY_ZERO, as are the next five */
     FC_COLUMN_UNTIL,
@@ -35,9 +39,11 @@ enum fc_column {
     FC_COLUMN_SOUTH,
     FC_COLUMN_EAST, /* a full turn more if the box crosses the antimeridian */
     FC_COLUMN_NORTH,
-    FC_COLUMN_PRICE, /* fc_column_of_price */
+    FC_COLUMN_PRICE,   /* fc_column_of_price */
+    FC_COLUMN_SHA256,  /* fc_column_of_sha256 */
+    FC_COLUMN_SUBJECT, /* fc_column_of_subject */
 };
-enum { FC_COLUMNS = FC_COLUMN_PRICE + 1 };
+enum { FC_COLUMNS = FC_COLUMN_SUBJECT + 1 };
 
 /* Encoded terms: a header and items (tag, length, bytes); tags 0..FC_TIERS-1 are words. */
 enum {
@@ -49,7 +55,7 @@ enum {
     FC_TAG_NUMBER = 0x33, /* a column and its value, 32 bits */
     FC_TERMS_HEAD = 21,
 };
-_Static_assert(FC_TAG_FACET + FC_FACETS <= FC_TAG_FILTER, "every facet has a tag");
+_Static_assert(FC_TAG_FACET + FC_FACETS_INDEXED <= FC_TAG_FILTER, "every facet has a tag");
 struct fc_terms {
     uint32_t generation;
     fc_version version;
@@ -60,6 +66,9 @@ struct fc_terms {
 FC_MUST_USE enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out);
 void fc_terms_head(uint8_t out[FC_TERMS_HEAD], const struct fc_terms *terms);
 void fc_terms_columns(const struct fc_terms *terms, uint32_t values[FC_COLUMNS]);
+/* These append an item. */
+void fc_terms_add_item(struct fc_buf *terms, uint8_t tag, const uint8_t *bytes, size_t len);
+void fc_terms_add_number(struct fc_buf *terms, enum fc_column column, uint32_t value);
 /* Sets the value that an FC_TAG_NUMBER item has. */
 void fc_terms_number(struct fc_span bytes, uint32_t values[FC_COLUMNS]);
 /* False at the end. */

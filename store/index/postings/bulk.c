@@ -10,7 +10,6 @@
 #include "store/index/postings/merge_priv.h"
 #include "store/index/postings/postings.h"
 #include "store/index/postings/word_prefixes.h"
-#include "store/record/part.h"
 
 struct fc_bulk {
     struct fc_merge merge; /* all but the terms of texts */
@@ -18,6 +17,8 @@ struct fc_bulk {
     struct fc_team *team;
     struct fc_postings postings;
     struct fc_doc_pages pages;
+    struct fc_read_ahead *ahead; /* these two in a rebuild; else NULL */
+    struct fc_held_names *names;
     uint32_t chunk; /* of the documents in it + 1; 0: there is none */
 };
 
@@ -51,9 +52,19 @@ void fc_bulk_destroy(struct fc_bulk *bulk)
     free(bulk);
 }
 
-static enum fc_err keep_words(struct fc_bulk *bulk, uint32_t doc, struct fc_span words)
+void fc_bulk_for_rebuild(struct fc_bulk *bulk, struct fc_read_ahead *ahead,
+                         struct fc_held_names *names)
 {
-    return fc_lexicon_add(bulk->lexicon, (uint16_t)(doc % FC_DOCS_CHUNK), words);
+    bulk->ahead = ahead;
+    bulk->names = names;
+    bulk->merge.skips_names = true;
+}
+
+static enum fc_err hold_back(struct fc_bulk *bulk, uint32_t doc, struct fc_span words,
+                             struct fc_span terms)
+{
+    enum fc_err err = fc_lexicon_add(bulk->lexicon, (uint16_t)(doc % FC_DOCS_CHUNK), words);
+    return err == FC_OK && bulk->names ? fc_held_names_add(bulk->names, doc, terms) : err;
 }
 
 static enum fc_err keep(struct fc_bulk *bulk, const struct fc_team_terms *entry)
@@ -61,7 +72,7 @@ static enum fc_err keep(struct fc_bulk *bulk, const struct fc_team_terms *entry)
     struct fc_index *index = bulk->merge.index;
     if (entry->goes)
         return fc_index_purge_later(index, entry->doc, entry->terms);
-    enum fc_err err = keep_words(bulk, entry->doc, entry->words);
+    enum fc_err err = hold_back(bulk, entry->doc, entry->words, entry->terms);
     if (err == FC_OK)
         err = fc_doc_pages_add(&bulk->pages, index, entry->generation, entry->doc, &entry->key_hash,
                                entry->terms);
@@ -101,16 +112,18 @@ enum fc_err fc_bulk_put(struct fc_bulk *bulk, struct fc_team_entry entry)
     return err == FC_OK ? keep_terms(bulk, false) : err;
 }
 
-/* What was worked out before, while the load came. */
+/* Uses the result of read-ahead or pre-analysis, if there is one. */
 static enum fc_err keep_known(struct fc_bulk *bulk, uint32_t generation,
                               const struct fc_hash *key_hash, struct fc_span row, bool *known)
 {
     struct fc_index *index = bulk->merge.index;
     struct fc_team_terms terms;
     *known = false;
-    enum fc_err err =
-        index->early ? fc_preanalysis_take(index->early, generation, key_hash, row, &terms, known)
-                     : FC_OK;
+    enum fc_err err = FC_OK;
+    if (bulk->ahead)
+        err = fc_read_ahead_take(bulk->ahead, generation, key_hash, row, &terms, known);
+    else if (index->early)
+        err = fc_preanalysis_take(index->early, generation, key_hash, row, &terms, known);
     if (err != FC_OK || !*known)
         return err;
     err = keep_terms(bulk, true); /* in their order */
@@ -126,7 +139,7 @@ static enum fc_err add_one(struct fc_bulk *bulk, uint32_t generation,
     struct fc_team_entry given = {.generation = generation, .key_hash = *key_hash, .row = row};
     struct fc_entry entry;
     bool known;
-    if (fc_entry_parse(key_hash, row, &entry) != FC_OK || fc_part_is(entry.key))
+    if (fc_entry_parse(key_hash, row, &entry) != FC_OK || !fc_index_takes(entry.key))
         return FC_OK; /* of a row that is damaged fc_replica_verify tells */
     enum fc_err err = keep_known(bulk, generation, key_hash, row, &known);
     if (err != FC_OK || known)
@@ -213,10 +226,10 @@ enum fc_err fc_bulk_write_documents(struct fc_bulk *bulk)
     return err;
 }
 
-enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk)
+enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk, struct fc_stemmer *stemmer)
 {
     bulk->postings.chunk = bulk->chunk - 1;
-    return fc_postings_begin(&bulk->postings);
+    return fc_postings_begin(&bulk->postings, stemmer);
 }
 
 enum fc_err fc_bulk_words_write(struct fc_bulk *bulk, uint32_t words_max, bool *more)
@@ -253,7 +266,9 @@ static enum fc_err recall(struct fc_bulk *bulk, uint32_t doc, const struct fc_in
         err = fc_entry_frame(index->txn, row->generation, &entry, &frame);
     if (err == FC_OK)
         err = fc_analyse_apart(index->analyser, row->generation, &entry, frame);
-    return err == FC_OK ? keep_words(bulk, doc, fc_buf_span(&index->analyser->words)) : err;
+    return err == FC_OK ? hold_back(bulk, doc, fc_buf_span(&index->analyser->words),
+                                    fc_buf_span(&index->analyser->terms))
+                        : err;
 }
 
 enum fc_err fc_bulk_recall(struct fc_bulk *bulk, uint32_t *doc, uint32_t end, uint32_t max)

@@ -2,8 +2,8 @@
 #ifndef FC_STORE_INDEX_POSTINGS_BULK_H
 #define FC_STORE_INDEX_POSTINGS_BULK_H
 
-#include "store/index/analyser/team.h"
-#include "store/index/postings/priv.h"
+#include "store/index/analyser/read_ahead.h"
+#include "store/index/postings/held_names.h"
 
 struct fc_bulk;
 FC_MUST_USE enum fc_err fc_bulk_create(struct fc_index *index, struct fc_bulk **bulk);
@@ -17,13 +17,17 @@ FC_MUST_USE enum fc_err fc_bulk_add(struct fc_bulk *bulk, uint32_t generation, u
 FC_MUST_USE enum fc_err fc_bulk_put(struct fc_bulk *bulk, struct fc_team_entry entry);
 FC_MUST_USE enum fc_err fc_bulk_write(struct fc_bulk *bulk);
 
-/* A full sync can also be written over many transactions without rewriting the same rows in each:
- * everything but the words immediately, and the words in batches once the buffer is full. */
+/* A rebuild is written over many transactions without rewriting the same rows in each: words and
+ * names in batches once the buffer is full, everything else immediately. It takes results from
+ * `ahead` and leaves the names in `names`; both outlive `bulk`. */
+void fc_bulk_for_rebuild(struct fc_bulk *bulk, struct fc_read_ahead *ahead,
+                         struct fc_held_names *names);
 bool fc_bulk_full(const struct fc_bulk *bulk);
 FC_MUST_USE enum fc_err fc_bulk_write_documents(struct fc_bulk *bulk);
-FC_MUST_USE enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk);
+/* Sorts the words. It does not use the index, so it may run on another thread. */
+FC_MUST_USE enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk, struct fc_stemmer *stemmer);
 FC_MUST_USE enum fc_err fc_bulk_words_write(struct fc_bulk *bulk, uint32_t words_max, bool *more);
-/* Collects again the words of up to `max` documents from `*doc` to `end`. */
+/* Collects again the words and names of up to `max` documents from `*doc` to `end`. */
 FC_MUST_USE enum fc_err fc_bulk_recall(struct fc_bulk *bulk, uint32_t *doc, uint32_t end,
                                        uint32_t max);
 

@@ -8,7 +8,8 @@
 #include "store/index/postings/merge_priv.h"
 
 enum { UNIT = 8, SCALES = 20 };
-_Static_assert(FC_FACET_COLUMNS_DOCS *FC_FACETS <= FC_FACET_COLUMNS_FAR, "every list has a place");
+_Static_assert(FC_FACET_COLUMNS_DOCS *FC_FACETS_INDEXED <= FC_FACET_COLUMNS_FAR,
+               "every list has a place");
 
 static size_t unit_of(const uint8_t *row)
 {
@@ -64,7 +65,7 @@ enum fc_err fc_facet_columns_clear(struct fc_buf *page, unsigned scale)
 enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place, unsigned facet,
                                  const uint32_t *numbers, size_t count)
 {
-    assert(place < FC_FACET_COLUMNS_DOCS && facet < FC_FACETS);
+    assert(place < FC_FACET_COLUMNS_DOCS && facet < FC_FACETS_INDEXED);
     if (count == 0 || (count == 1 && numbers[0] < FC_FACET_COLUMNS_FAR)) {
         set_code(page, place, facet, count ? numbers[0] : 0);
         return FC_OK;
@@ -112,7 +113,7 @@ static enum fc_err keep(struct fc_buf *page, struct fc_span old, const bool *cha
         if (changed[place])
             continue;
         memcpy(page->data + at, old.data + at, FC_FACET_COLUMNS_DOC_BYTES);
-        for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++) {
+        for (unsigned facet = 0; facet < FC_FACETS_INDEXED && err == FC_OK; facet++) {
             uint32_t code = fc_facet_columns_code(old.data + at, facet);
             struct fc_span list;
             if (code < FC_FACET_COLUMNS_FAR)
@@ -125,21 +126,22 @@ static enum fc_err keep(struct fc_buf *page, struct fc_span old, const bool *cha
     return err;
 }
 
-/* The facet that an item is a counted value of; FC_FACETS: none. */
+/* The facet that an item is a counted value of; FC_FACETS_INDEXED: none. */
 static unsigned facet_of(const struct fc_merge_target *target)
 {
     if (target->tag == FC_TAG_PROVIDER)
         return FC_FACET_PROVIDER;
-    bool counted =
-        target->tag >= FC_TAG_FACET && target->tag < FC_TAG_FACET + FC_FACETS && target->number > 0;
-    return counted ? (unsigned)(target->tag - FC_TAG_FACET) : FC_FACETS;
+    bool counted = target->tag >= FC_TAG_FACET && target->tag < FC_TAG_FACET + FC_FACETS_INDEXED &&
+                   target->number > 0;
+    return counted ? (unsigned)(target->tag - FC_TAG_FACET) : FC_FACETS_INDEXED;
 }
 
 /* Groups the document's numbers by facet, with a counting sort. */
 static enum fc_err set_doc(const struct fc_merge *merge, const struct fc_merge_doc *doc,
                            struct fc_buf *page, struct numbers *numbers)
 {
-    uint32_t place = doc->doc % FC_FACET_COLUMNS_DOCS, counts[FC_FACETS] = {0}, ends[FC_FACETS];
+    uint32_t place = doc->doc % FC_FACET_COLUMNS_DOCS, counts[FC_FACETS_INDEXED] = {0},
+             ends[FC_FACETS_INDEXED];
     uint32_t count = 0;
     if (!fc_reserve(numbers->items, numbers->cap, (size_t)2 * doc->count + 1, 256) ||
         !numbers->items)
@@ -147,19 +149,19 @@ static enum fc_err set_doc(const struct fc_merge *merge, const struct fc_merge_d
     uint32_t *counted = numbers->items + doc->count;
     for (uint32_t i = doc->first; i < doc->first + doc->count; i++) {
         unsigned facet = facet_of(&merge->targets[merge->items[i]]);
-        if (facet == FC_FACETS)
+        if (facet == FC_FACETS_INDEXED)
             continue;
         counts[facet]++;
         counted[count++] = merge->items[i];
     }
-    for (uint32_t facet = 0, at = 0; facet < FC_FACETS; at += counts[facet++])
+    for (uint32_t facet = 0, at = 0; facet < FC_FACETS_INDEXED; at += counts[facet++])
         ends[facet] = at;
     for (uint32_t i = 0; i < count; i++) {
         const struct fc_merge_target *target = &merge->targets[counted[i]];
         numbers->items[ends[facet_of(target)]++] = target->number;
     }
     enum fc_err err = fc_facet_columns_set(page, place, FC_FACET_PARTICIPANT, &doc->generation, 1);
-    for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++)
+    for (unsigned facet = 0; facet < FC_FACETS_INDEXED && err == FC_OK; facet++)
         if (counts[facet] > 0)
             err = fc_facet_columns_set(page, place, facet,
                                        numbers->items + ends[facet] - counts[facet], counts[facet]);

@@ -4,11 +4,32 @@
  * So entries may be added, changed and deleted between batches, and no final step is needed. */
 #include "store/index/postings/fill.h"
 
+#include <pthread.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 
 #include "store/index/postings/bulk.h"
 #include "store/index/postings/merge_priv.h"
 #include "store/index/postings/word_prefixes.h"
+
+enum { SLICE_ENTRIES = 64 };
+/* How many of these take about as long as one entry. */
+enum { CLEARED_PER_ENTRY = 16, WORDS_PER_ENTRY = 16, NAMES_PER_ENTRY = 4 };
+
+/* How many entries' worth of work to do next; 0: the step is over. */
+static uint32_t next_slice(struct fc_fill_step *step)
+{
+    uint32_t slice = step->entries;
+    if (step->has_time && slice > SLICE_ENTRIES)
+        slice = SLICE_ENTRIES;
+    if (step->has_time && step->begun && !step->has_time(step->ctx))
+        slice = 0;
+    step->begun = true;
+    step->entries -= slice;
+    return slice;
+}
+
+/* -- clearing ---------------------------------------------------------------------------------- */
 
 /* An index that will be queried has the table to itself. */
 static bool owns_table(const struct fc_index *index)
@@ -25,14 +46,8 @@ static bool is_anothers(const struct fc_index *index, struct fc_span key)
 /* Clearing the whole table is much faster than deleting rows, but cannot be done in short steps. */
 enum { LONG_STEP_ROWS = 1024 * 1024 };
 
-enum fc_err fc_index_clear(struct fc_index *index, uint32_t rows_max, bool *more)
+static enum fc_err clear_rows(struct fc_index *index, uint32_t rows_max, bool *more)
 {
-    /* So that no version mistakes the remaining rows for an index. */
-    index->stale = index->changed = true;
-    if (rows_max >= LONG_STEP_ROWS && owns_table(index)) {
-        *more = false;
-        return fc_kv_clear(index->txn, FC_TABLE_INDEX); /* the commit writes row INFO again */
-    }
     struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, (struct fc_span){0});
     uint32_t left = rows_max;
     for (; left > 0 && fc_kv_scan_next(&scan) && !is_anothers(index, scan.key); left--)
@@ -41,6 +56,22 @@ enum fc_err fc_index_clear(struct fc_index *index, uint32_t rows_max, bool *more
     *more = left == 0;
     return fc_kv_scan_end(&scan);
 }
+
+enum fc_err fc_index_clear(struct fc_index *index, struct fc_fill_step *step, bool *more)
+{
+    /* So that no version mistakes the remaining rows for an index. */
+    index->stale = index->changed = true;
+    *more =
+        step->has_time || step->entries * CLEARED_PER_ENTRY < LONG_STEP_ROWS || !owns_table(index);
+    if (!*more)
+        return fc_kv_clear(index->txn, FC_TABLE_INDEX); /* the commit writes row INFO again */
+    enum fc_err err = FC_OK;
+    for (uint32_t slice; err == FC_OK && *more && (slice = next_slice(step)) > 0;)
+        err = clear_rows(index, slice * CLEARED_PER_ENTRY, more);
+    return err;
+}
+
+/* -- feeds ------------------------------------------------------------------------------------- */
 
 enum fc_err fc_index_fill_begin(struct fc_index *index, uint64_t epoch)
 {
@@ -67,50 +98,55 @@ enum fc_err fc_index_fill_load(struct fc_index *index, uint32_t generation,
     return fc_index_generation_new(index, generation, participant);
 }
 
-/* The next unfinished generation; FC_E_MISSING: all are done. */
-static enum fc_err next_filling(struct fc_index *index)
+/* The first unfinished generation from `*generation` on; FC_E_MISSING: all are done. */
+static enum fc_err next_filling(struct fc_index *index, uint32_t *generation,
+                                struct fc_index_generation *row)
 {
-    struct fc_index_key from = fc_index_key_doc(FC_INDEX_GENERATION, index->filled_below);
+    struct fc_index_key from = fc_index_key_doc(FC_INDEX_GENERATION, *generation);
     struct fc_kv_scan scan = fc_kv_scan_from(index->txn, FC_TABLE_INDEX, fc_index_span(&from), 1);
-    struct fc_index_generation row = {.filling = false};
-    while (!row.filling && fc_kv_scan_next(&scan)) {
-        index->filled_below = fc_get_be32(scan.key.data + 1);
-        scan.err = fc_index_generation_parse(scan.value, &row);
+    row->filling = false;
+    while (!row->filling && fc_kv_scan_next(&scan)) {
+        *generation = fc_get_be32(scan.key.data + 1);
+        scan.err = fc_index_generation_parse(scan.value, row);
     }
     enum fc_err err = fc_kv_scan_end(&scan);
-    return err == FC_OK && !row.filling ? FC_E_MISSING : err;
+    return err == FC_OK && !row->filling ? FC_E_MISSING : err;
 }
 
-static enum fc_err add_feeds(struct fc_index *index, struct fc_bulk *bulk, uint32_t left)
-{
-    enum fc_err err = FC_OK;
-    for (bool done = true; err == FC_OK && done && left > 0;) {
-        uint32_t added;
-        err = next_filling(index);
-        if (err == FC_OK)
-            err = fc_bulk_add(bulk, index->filled_below, left, &added, &done);
-        if (err == FC_OK)
-            left -= added;
-    }
-    return err;
-}
+/* -- the rebuild's state in memory ------------------------------------------------------------- */
 
-/* -- buffered words ---------------------------------------------------------------------------- */
-
-/* Postings buffered across batches and written when a chunk of documents is full; otherwise each
- * batch would rewrite most word rows. After a restart they are recomputed from the documents
- * between held_from and held_to. */
+/* Words and names are buffered across batches and written once for a chunk of documents; otherwise
+ * each batch would rewrite most of their pages. After a restart they are recomputed from the
+ * documents between held_from and held_to, and written again. */
 struct filler {
     struct fc_bulk *bulk;
+    struct fc_read_ahead *ahead;
+    struct fc_held_names names;
+    struct fc_word_prefixes_writer prefixes;
     uint32_t has_below; /* of the buffered documents */
-    enum { GATHERING, CLOSING, WRITING } doing;
+    enum { GATHERING, SORTING, WORDS, NAMES, PREFIXES } doing;
+    bool timed; /* an event loop drives it, and must not wait for the sorting */
+    /* While `in_thread`, `bulk`, `names` and `sort_err` belong to `thread`. */
+    bool in_thread;
+    pthread_t thread;
+    atomic_bool sorted;
+    enum fc_err sort_err;
 };
-enum { WORDS_PER_ENTRY = 16 }; /* writing about this many takes as long as collecting one entry */
+
+static void join(struct filler *filler)
+{
+    if (filler->in_thread)
+        pthread_join(filler->thread, NULL);
+    filler->in_thread = false;
+}
 
 static void filler_destroy(void *data)
 {
     struct filler *filler = data;
+    join(filler);
     fc_bulk_destroy(filler->bulk);
+    fc_read_ahead_destroy(filler->ahead);
+    fc_held_names_finish(&filler->names);
     free(filler);
 }
 
@@ -120,15 +156,92 @@ static enum fc_err take_filler(struct fc_index *index, struct filler **out)
     if (*out)
         return FC_OK;
     struct filler *filler = calloc(1, sizeof *filler);
-    enum fc_err err = filler ? fc_bulk_create(index, &filler->bulk) : FC_E_NOMEM;
+    if (!filler)
+        return FC_E_NOMEM;
+    filler->ahead = fc_read_ahead_create(index->analyser, fc_index_takes);
+    enum fc_err err = filler->ahead ? fc_bulk_create(index, &filler->bulk) : FC_E_NOMEM;
     if (err != FC_OK) {
-        free(filler);
+        filler_destroy(filler);
         return err;
     }
+    fc_bulk_for_rebuild(filler->bulk, filler->ahead, &filler->names);
     filler->has_below = index->held_from;
     index->filler = *out = filler;
     index->filler_destroy = filler_destroy;
     return FC_OK;
+}
+
+/* -- sorting ----------------------------------------------------------------------------------- */
+
+static void *sort(void *data)
+{
+    struct filler *filler = data;
+    struct fc_stemmer *stemmer = NULL;
+    fc_held_names_sort(&filler->names);
+    filler->sort_err = fc_stemmer_create(&stemmer);
+    if (filler->sort_err == FC_OK)
+        filler->sort_err = fc_bulk_words_begin(filler->bulk, stemmer);
+    fc_stemmer_destroy(stemmer);
+    atomic_store(&filler->sorted, true);
+    return NULL;
+}
+
+static void begin_sorting(struct filler *filler)
+{
+    filler->doing = SORTING;
+    atomic_store(&filler->sorted, false);
+    filler->in_thread = filler->timed && pthread_create(&filler->thread, NULL, sort, filler) == 0;
+}
+
+static enum fc_err end_sorting(struct filler *filler)
+{
+    if (filler->in_thread)
+        join(filler);
+    else
+        sort(filler);
+    filler->doing = WORDS;
+    return filler->sort_err;
+}
+
+bool fc_index_fill_waits(const struct fc_index *index)
+{
+    struct filler *filler = index->filler;
+    return filler && filler->in_thread && !atomic_load(&filler->sorted);
+}
+
+/* -- gathering --------------------------------------------------------------------------------- */
+
+static enum fc_err read_ahead(struct fc_index *index, struct fc_read_ahead *ahead)
+{
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && !fc_read_ahead_full(ahead)) {
+        struct fc_index_generation row;
+        uint32_t generation = fc_read_ahead_generation(ahead);
+        generation = generation > index->filled_below ? generation : index->filled_below;
+        err = next_filling(index, &generation, &row);
+        if (err == FC_OK)
+            err = fc_read_ahead_read(ahead, index->txn, generation, &row.upto);
+    }
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* FC_E_MISSING: no entries are left. */
+static enum fc_err add_entries(struct fc_index *index, struct filler *filler, uint32_t left)
+{
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && left > 0 && !fc_bulk_full(filler->bulk)) {
+        struct fc_index_generation row;
+        uint32_t added = 0;
+        bool done;
+        err = next_filling(index, &index->filled_below, &row);
+        if (err == FC_OK)
+            err = read_ahead(index, filler->ahead);
+        if (err == FC_OK)
+            err = fc_bulk_add(filler->bulk, index->filled_below,
+                              left < SLICE_ENTRIES ? left : SLICE_ENTRIES, &added, &done);
+        left -= added;
+    }
+    return err;
 }
 
 static enum fc_err finish(struct fc_index *index, uint32_t rows)
@@ -142,10 +255,19 @@ static enum fc_err finish(struct fc_index *index, uint32_t rows)
     return FC_OK;
 }
 
-static enum fc_err gather(struct fc_index *index, struct filler *filler, uint32_t entries_max)
+/* Sorting on the caller's thread is the longest step, so fewer documents are held then. */
+static bool holds_enough(const struct fc_index *index, const struct filler *filler)
 {
-    uint32_t first = index->next_doc;
-    enum fc_err err = add_feeds(index, filler->bulk, entries_max);
+    uint32_t held_max = index->held_max * (filler->timed ? FC_DOCS_CHUNK / FC_INDEX_HELD_MAX : 1);
+    return fc_bulk_full(filler->bulk) || index->held_to - index->held_from >= held_max;
+}
+
+static enum fc_err gather(struct fc_index *index, struct filler *filler, struct fc_fill_step *step)
+{
+    uint32_t first = index->next_doc, slice = 0;
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && !fc_bulk_full(filler->bulk) && (slice = next_slice(step)) > 0)
+        err = add_entries(index, filler, slice);
     bool through = err == FC_E_MISSING;
     if (err == FC_OK || through)
         err = fc_bulk_write_documents(filler->bulk);
@@ -155,49 +277,81 @@ static enum fc_err gather(struct fc_index *index, struct filler *filler, uint32_
         index->held_from = index->held_from < index->held_to ? index->held_from : first;
         index->held_to = filler->has_below = index->next_doc;
     }
-    bool full = fc_bulk_full(filler->bulk) || index->held_to - index->held_from >= index->held_max;
-    if (index->held_from < index->held_to)
-        filler->doing = through || full ? CLOSING : GATHERING;
-    else if (through)
-        err = finish(index, entries_max);
+    if (index->held_from < index->held_to) {
+        if (through || holds_enough(index, filler))
+            begin_sorting(filler);
+        return FC_OK;
+    }
+    for (; through && err == FC_OK && index->filling && slice > 0; slice = next_slice(step))
+        err = finish(index, slice);
     return err;
 }
 
-static enum fc_err write_words(struct fc_index *index, struct filler *filler, uint32_t words_max)
+/* -- writing what is held ---------------------------------------------------------------------- */
+
+/* Pending documents are merged first: later they would make a publish rewrite the prefixes. */
+static enum fc_err begin_prefixes(struct fc_index *index, struct filler *filler)
 {
-    uint32_t chunk = index->held_from >> FC_DOCS_CHUNK_BITS;
-    bool more;
-    enum fc_err err = fc_bulk_words_write(filler->bulk, words_max, &more);
-    if (err != FC_OK || more)
-        return err;
-    index->held_from = index->held_to = 0;
-    filler->doing = GATHERING;
-    return fc_word_prefixes_settle(index, chunk);
+    enum fc_err err = fc_index_merge(index, true);
+    filler->doing = PREFIXES;
+    return err == FC_OK ? fc_word_prefixes_begin(index, index->held_from >> FC_DOCS_CHUNK_BITS,
+                                                 &filler->prefixes)
+                        : err;
 }
 
-static enum fc_err do_part(struct fc_index *index, struct filler *filler, uint32_t entries_max)
+static enum fc_err write_words(struct filler *filler, uint32_t entries, bool *more)
 {
-    if (filler->has_below < index->held_to)
-        return fc_bulk_recall(filler->bulk, &filler->has_below, index->held_to, entries_max);
-    switch (filler->doing) {
-    case GATHERING:
-        return gather(index, filler, entries_max);
-    case CLOSING:
-        filler->doing = WRITING;
-        return fc_bulk_words_begin(filler->bulk);
-    case WRITING:
-        return write_words(index, filler, entries_max * WORDS_PER_ENTRY);
+    enum fc_err err = fc_bulk_words_write(filler->bulk, entries * WORDS_PER_ENTRY, more);
+    filler->doing = *more ? WORDS : NAMES;
+    return err;
+}
+
+static enum fc_err write_slice(struct fc_index *index, struct filler *filler, uint32_t entries)
+{
+    bool more = true;
+    if (filler->doing == WORDS)
+        return write_words(filler, entries, &more);
+    if (filler->doing == NAMES) {
+        enum fc_err err =
+            fc_held_names_write(&filler->names, index, entries * NAMES_PER_ENTRY, &more);
+        return err == FC_OK && !more ? begin_prefixes(index, filler) : err;
     }
-    return FC_OK;
+    enum fc_err err =
+        fc_word_prefixes_write_some(index, &filler->prefixes, entries * WORDS_PER_ENTRY, &more);
+    if (err == FC_OK && !more) {
+        index->held_from = index->held_to = 0;
+        filler->doing = GATHERING;
+    }
+    return err;
 }
 
-enum fc_err fc_index_fill(struct fc_index *index, uint32_t entries_max)
+static enum fc_err do_step(struct fc_index *index, struct filler *filler, struct fc_fill_step *step)
+{
+    enum fc_err err = FC_OK;
+    uint32_t slice;
+    if (filler->has_below < index->held_to) {
+        while (err == FC_OK && filler->has_below < index->held_to && (slice = next_slice(step)) > 0)
+            err = fc_bulk_recall(filler->bulk, &filler->has_below, index->held_to, slice);
+        return err;
+    }
+    if (filler->doing == GATHERING)
+        return gather(index, filler, step);
+    if (filler->doing == SORTING)
+        err = end_sorting(filler);
+    while (err == FC_OK && filler->doing != GATHERING && (slice = next_slice(step)) > 0)
+        err = write_slice(index, filler, slice);
+    return err;
+}
+
+enum fc_err fc_index_fill(struct fc_index *index, struct fc_fill_step *step)
 {
     struct filler *filler;
     enum fc_err err = take_filler(index, &filler);
     index->changed = index->filler_ahead = true;
-    if (err == FC_OK)
-        err = do_part(index, filler, entries_max);
+    if (err == FC_OK) {
+        filler->timed |= step->has_time != NULL;
+        err = do_step(index, filler, step);
+    }
     if (err != FC_OK || !index->filling)
         fc_index_drop_filler(index);
     return err;

@@ -5,7 +5,7 @@
 
 #include "store/index/analyser/preanalysis.h"
 #include "store/index/postings/bulk.h"
-#include "store/record/part.h"
+#include "store/index/postings/verdict_rows.h"
 
 enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
                                     const struct fc_hash *participant)
@@ -113,7 +113,7 @@ static enum fc_err change(struct fc_index *index, uint32_t generation,
 enum fc_err fc_index_look_ahead(struct fc_index *index, uint32_t generation,
                                 const struct fc_entry *entry, struct fc_span plain)
 {
-    if (fc_index_idle(index) || fc_part_is(entry->key))
+    if (fc_index_idle(index) || !fc_index_takes(entry->key))
         return FC_OK;
     if (!index->early)
         index->early = fc_preanalysis_create(index->analyser);
@@ -331,8 +331,10 @@ enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation
         (*left)--;
     }
     fc_buf_finish(&hold);
+    if (err != FC_E_MISSING)
+        return err;
+    struct fc_index_key violations = fc_verdict_key_violation(generation, NULL);
+    err = fc_verdict_rows_delete(index, fc_index_span(&violations), left);
     /* PURGED rows may still refer to the generation; they need not be checked. */
-    if (err == FC_E_MISSING)
-        err = delete_generation(index, generation);
-    return err;
+    return err == FC_OK && *left > 0 ? delete_generation(index, generation) : err;
 }

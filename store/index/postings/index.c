@@ -6,15 +6,20 @@
 #include "store/index/postings/changes.h"
 #include "store/index/postings/doc_pages.h"
 #include "store/index/postings/facet_columns.h"
+#include "store/index/postings/purge_steps.h"
+#include "store/index/postings/tails.h"
+#include "store/index/postings/verdict_rows.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/rdf/contexts/snapshot.h"
 #include "store/record/part.h"
+#include "store/record/restricted.h"
 
 static uint32_t fingerprint(struct fc_stemmer *stemmer)
 {
     const uint32_t parts[] = {FC_INDEX_LAYOUT,
-                              FC_FACETS,
+                              FC_FACETS_INDEXED,
+                              FC_TAIL_AFTER_BYTES,
                               (uint32_t)fc_codes_version(),
                               (uint32_t)(fc_codes_version() >> 32),
                               fc_concepts_sum(),
@@ -37,6 +42,7 @@ enum fc_err fc_index_create(struct fc_index **out)
     index->word_prefixes_after = FC_WORD_PREFIXES_AFTER;
     index->held_max = FC_INDEX_HELD_MAX;
     index->changes_min = FC_INDEX_CHANGES_MIN;
+    index->purge_step_bytes = FC_PURGE_STEP_BYTES;
     index->purges_max = FC_INDEX_PURGES_MAX;
     enum fc_err err = fc_analyser_create(&index->analyser);
     if (err != FC_OK) {
@@ -58,6 +64,7 @@ void fc_index_destroy(struct fc_index *index)
     if (!index)
         return;
     fc_index_drop_filler(index);
+    fc_purge_forget(index);
     fc_changes_destroy(index->changes);
     fc_preanalysis_destroy(index->early);
     fc_analyser_destroy(index->analyser);
@@ -91,6 +98,7 @@ enum fc_err fc_index_reset(struct fc_index *index, uint64_t epoch, bool complete
     index->next_doc = index->pending = index->staged = index->purges = index->languages = 0;
     index->filled_below = index->held_from = index->held_to = 0;
     fc_index_drop_filler(index);
+    fc_purge_forget(index);
     index->stale = !complete;
     index->filling = false;
     index->changed = true;
@@ -174,7 +182,7 @@ static enum fc_err take_out(struct fc_index *index, uint32_t generation, const s
         return err;
     bool merged = err == FC_E_MISSING;
     if (index->changes)
-        return fc_changes_remove(index->changes, old, doc, merged);
+        return fc_changes_remove(index->changes, generation, old, doc, merged);
     err = merged ? purge(index, generation, doc, old) : FC_OK;
     if (err == FC_OK)
         err = fc_doc_pages_remove(&pages, index, doc);
@@ -185,6 +193,10 @@ enum fc_err fc_index_remove(struct fc_index *index, uint32_t generation, const s
 {
     struct fc_index_key by_entry = fc_index_key_entry(generation, &old->key_hash);
     bool had = false;
+    if (fc_restricted_is(old->key))
+        return FC_OK;
+    if (!fc_index_idle(index) && fc_part_is(old->key))
+        return fc_verdict_rows_forget(index, generation, old->key);
     enum fc_err err = fc_index_idle(index) ? FC_OK : take_out(index, generation, old, &had);
     return err == FC_OK && had ? fc_index_row_del(index, &by_entry) : err;
 }
@@ -251,8 +263,10 @@ enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const stru
                          const struct fc_entry *entry, struct fc_index_content content)
 {
     bool had;
-    if (fc_index_idle(index) || fc_part_is(entry->key))
+    if (fc_index_idle(index) || fc_restricted_is(entry->key))
         return FC_OK;
+    if (fc_part_is(entry->key))
+        return fc_verdict_rows_forget(index, generation, entry->key);
     if (content.keeps && !content.frame.data)
         return touch(index, generation, old, entry);
     if (entry->state != FC_CONTENT_PRESENT)
@@ -260,7 +274,7 @@ enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const stru
     enum fc_err err = FC_OK;
     if (index->changes) { /* the next document's row ENTRY takes the place of this one's */
         err = old ? take_out(index, generation, old, &had) : FC_OK;
-        return err == FC_OK ? fc_changes_add(index->changes, entry, &content) : err;
+        return err == FC_OK ? fc_changes_add(index->changes, generation, entry, &content) : err;
     }
     err = old ? fc_index_remove(index, generation, old) : FC_OK;
     return err == FC_OK ? add_document(index, generation, entry, content.frame) : err;
@@ -271,12 +285,12 @@ enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const stru
 enum fc_err fc_index_changes_begin(struct fc_index *index, uint32_t generation, size_t count)
 {
     struct fc_index_generation row;
-    if (fc_index_idle(index) || index->filling || count < index->changes_min)
+    if (fc_index_idle(index) || index->filling || (!index->changes && count < index->changes_min))
         return FC_OK;
     enum fc_err err = fc_index_generation_get(index->txn, generation, &row);
     if (err != FC_OK || row.state != FC_GENERATION_HELD)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-    return fc_changes_create(index, generation, &index->changes);
+    return index->changes ? FC_OK : fc_changes_create(index, &index->changes);
 }
 
 enum fc_err fc_index_changes_write(struct fc_index *index)

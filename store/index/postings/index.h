@@ -16,9 +16,11 @@
 #include "store/kv/core/kv.h"
 #include "store/ledger/ledger.h"
 #include "store/record/entry.h"
+#include "store/record/part.h"
+#include "store/record/restricted.h"
 
 enum {
-    FC_INDEX_LAYOUT = 17,       /* and extraction; see fc_index_version */
+    FC_INDEX_LAYOUT = 20,       /* and extraction; see fc_index_version */
     FC_INDEX_PENDING_MAX = 256, /* rows that searches read before they are merged */
     FC_INDEX_CHANGES_MIN = FC_INDEX_PENDING_MAX + 1, /* that are written together */
     FC_INDEX_PURGES_MAX = 128 * 1024, /* deleted documents, before commits take them out */
@@ -35,6 +37,13 @@ void fc_index_destroy(struct fc_index *index); /* NULL is fine */
  * collation is stored, and bitmaps are stored in Roaring's portable format, so neither counts. */
 uint32_t fc_index_version(const struct fc_index *index);
 
+/* Whether an entry with this key has a document in the index. Parts, restricted offers, groups and
+ * reading keys have none. */
+static inline bool fc_index_takes(struct fc_span key)
+{
+    return !fc_part_is(key) && !fc_restricted_is(key);
+}
+
 /* The transaction that it writes in from here on; NULL: none is open. */
 void fc_index_enter(struct fc_index *index, struct fc_txn *txn);
 
@@ -50,10 +59,10 @@ FC_MUST_USE enum fc_err fc_index_put(struct fc_index *index, uint32_t generation
                                      struct fc_index_content content);
 FC_MUST_USE enum fc_err fc_index_remove(struct fc_index *index, uint32_t generation,
                                         const struct fc_entry *old);
-/* So many entries of a generation are about to be put or removed, each of them once, and nothing
- * else is told until the end. If they are many they are gathered (store/index/postings/changes.h):
- * then they are not all in the index before they are written, and are to be forgotten when what was
- * written meanwhile is taken back. */
+/* Starts a batch of puts and removals in one generation. Each entry changes once, and the index
+ * gets no other updates until the batch ends. A large batch is buffered
+ * (store/index/postings/changes.h): it is incomplete in the index until it is written, and must be
+ * discarded on a rollback. A batch begun for another generation before the end joins this one. */
 FC_MUST_USE enum fc_err fc_index_changes_begin(struct fc_index *index, uint32_t generation,
                                                size_t count);
 FC_MUST_USE enum fc_err fc_index_changes_write(struct fc_index *index);
@@ -83,8 +92,8 @@ FC_MUST_USE enum fc_err fc_index_settle(struct fc_index *index, uint32_t generat
 
 /* [w] Merges what has waited long enough; everything with `all`. */
 FC_MUST_USE enum fc_err fc_index_merge(struct fc_index *index, bool all);
-/* [w] Merges all that searches read one by one, and takes `rows_max` deleted documents out.
- * `*more`: some of those are left. */
+/* [w] Merges all that searches read one by one, and does one step of purging a batch of at
+ * most `rows_max` deleted documents. `*more`: work is left. */
 FC_MUST_USE enum fc_err fc_index_tidy(struct fc_index *index, uint32_t rows_max, bool *more);
 /* [w] The same of rows of generations that are not held yet. */
 FC_MUST_USE enum fc_err fc_index_merge_staged(struct fc_index *index);

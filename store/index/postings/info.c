@@ -73,6 +73,7 @@ static void take_row(struct fc_index *index, bool other_side, struct fc_span row
     unsigned wholeness = row.data[STANDING_AT] & ((1u << ROLE_SHIFT) - 1);
     if (index->filler_ahead || index->other_side != other_side)
         fc_index_drop_filler(index);
+    fc_purge_forget(index);
     index->other_side = other_side;
     index->role = (enum fc_index_role)role_of(row);
     index->changed = false;

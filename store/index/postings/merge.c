@@ -6,11 +6,14 @@
 #include "store/base/wide.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/merge_priv.h"
+#include "store/index/postings/purge_rows.h"
+#include "store/index/postings/tails.h"
 #include "store/index/postings/word_prefixes.h"
 
 enum {
     ITEMS_MAX = 16 * 1024 * 1024, /* in one pass, about */
     SLICE_ROWS = 4,               /* of what waits, that a commit merges at least */
+    ROW_COST_BYTES = 1024,        /* a changed row's share of the pages around it, about */
     AHEAD = 12,                   /* items, that memory is fetched before it is used */
 };
 
@@ -151,6 +154,8 @@ static enum fc_err note_items(struct fc_merge *merge, struct fc_span items,
             fc_terms_number(bytes, merged->columns);
         if (tag == FC_TAG_WRITTEN_NAME || tag == FC_TAG_NUMBER)
             continue; /* the document has it */
+        if (tag == FC_TAG_NAME && merge->skips_names)
+            continue;
         if (tag == FC_TAG_NAME)
             *next_key(merge) = fc_index_key_name(bytes, merged->doc);
         else if (tag == FC_TAG_PROVIDER)
@@ -201,13 +206,17 @@ bool fc_merge_full(const struct fc_merge *merge)
            merge->item_count >= ITEMS_MAX;
 }
 
-static enum fc_err gather(struct fc_merge *merge, uint8_t kind)
+enum fc_err fc_merge_gather(struct fc_merge *merge, uint8_t kind)
 {
     struct fc_index_key from = fc_index_key_doc(kind, 0);
     struct fc_kv_scan scan =
         fc_kv_scan_from(merge->index->txn, FC_TABLE_INDEX, fc_index_span(&from), 1);
-    while (!fc_merge_full(merge) && fc_kv_scan_next(&scan))
-        scan.err = fc_merge_note_row(merge, fc_get_be32(scan.key.data + 1), scan.value, kind);
+    while (!fc_merge_full(merge) && fc_kv_scan_next(&scan)) {
+        struct fc_span row = scan.value;
+        scan.err = kind == FC_INDEX_PURGED ? fc_purge_row_terms(merge->index, &row) : FC_OK;
+        if (scan.err == FC_OK)
+            scan.err = fc_merge_note_row(merge, fc_get_be32(scan.key.data + 1), row, kind);
+    }
     enum fc_err err = fc_kv_scan_end(&scan);
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -273,29 +282,26 @@ static enum fc_err write_docs(struct fc_merge *merge, struct fc_merge_target *ta
                               uint32_t start)
 {
     struct fc_index *index = merge->index;
-    struct fc_buf *value = &index->value;
     struct fc_span key = key_of(merge, target), row = {0};
     const uint8_t *chunk = key.data + (target->tag < FC_TIERS ? 1 : 2);
     enum fc_err err = fc_kv_get(index->txn, FC_TABLE_INDEX, key, &row);
     bool had = err == FC_OK;
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
-    fc_buf_clear(value);
-    err = fc_docs_patch((uint32_t)chunk[0] << 8 | chunk[1], had ? row : (struct fc_span){0},
-                        merge->list + start, target->out - start, merge->list + target->out,
-                        target->in - target->out, value);
-    if (err != FC_OK)
-        return err;
-    if (value->len > 0)
-        err = fc_kv_put(index->txn, FC_TABLE_INDEX, key, fc_buf_span(value));
-    else if (had)
-        err = fc_kv_del(index->txn, FC_TABLE_INDEX, key);
-    if (err == FC_OK && target->tag < FC_TIERS && had != (value->len > 0) &&
+    merge->cost_bytes += had ? row.len : 0;
+    const struct fc_docs_change change = {.chunk = (uint32_t)chunk[0] << 8 | chunk[1],
+                                          .out = merge->list + start,
+                                          .out_count = target->out - start,
+                                          .in = merge->list + target->out,
+                                          .in_count = target->in - target->out};
+    bool has;
+    err = fc_tail_patch(index, key, had ? row : (struct fc_span){0}, &change, &has);
+    if (err == FC_OK && target->tag < FC_TIERS && had != has &&
         fc_term_is_word(fc_span(key.data + WORD_AT, 1)))
         err = count_word(index, key, !had);
     if (err == FC_OK && target->tag >= FC_TAG_FACET && target->tag != FC_TAG_FILTER)
-        err = fc_value_note(index, key.data[1], fc_span(key.data + 4, key.len - 4), had,
-                            value->len > 0, &target->number);
+        err = fc_value_note(index, key.data[1], fc_span(key.data + 4, key.len - 4), had, has,
+                            &target->number);
     return err;
 }
 
@@ -367,7 +373,7 @@ static enum fc_err write_target(struct fc_merge *merge, struct fc_merge_target *
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-struct order {
+struct fc_merge_order {
     uint64_t head[3]; /* the key's first bytes, to compare at once */
     uint32_t target;
 };
@@ -375,7 +381,7 @@ struct order {
 static int compare(const void *a, const void *b, void *ctx)
 {
     const struct fc_merge *merge = ctx;
-    const struct order *left = a, *right = b;
+    const struct fc_merge_order *left = a, *right = b;
     for (unsigned i = 0; i < 3; i++)
         if (left->head[i] != right->head[i])
             return left->head[i] < right->head[i] ? -1 : 1;
@@ -383,33 +389,68 @@ static int compare(const void *a, const void *b, void *ctx)
                        key_of(merge, &merge->targets[right->target]));
 }
 
-static enum fc_err write_targets(struct fc_merge *merge)
+enum fc_err fc_merge_sort(struct fc_merge *merge)
 {
-    struct order *order = fc_wide_alloc((merge->count + 1) * sizeof *order);
-    uint32_t *starts = fc_wide_alloc((merge->count + 1) * sizeof *starts);
-    enum fc_err err = order && starts ? FC_OK : FC_E_NOMEM;
-    for (uint32_t i = 0; i < merge->count && err == FC_OK; i++) {
+    enum fc_err err = scatter(merge);
+    if (err != FC_OK)
+        return err;
+    merge->order = fc_wide_alloc((merge->count + 1) * sizeof *merge->order);
+    merge->starts = fc_wide_alloc((merge->count + 1) * sizeof *merge->starts);
+    if (!merge->order || !merge->starts)
+        return FC_E_NOMEM;
+    for (uint32_t i = 0; i < merge->count; i++) {
         struct fc_span key = key_of(merge, &merge->targets[i]);
         uint8_t head[24] = {0};
         memcpy(head, key.data, key.len < sizeof head ? key.len : sizeof head);
-        order[i] =
-            (struct order){{fc_get_be64(head), fc_get_be64(head + 8), fc_get_be64(head + 16)}, i};
-        starts[i] = i == 0 ? 0 : merge->targets[i - 1].in;
+        merge->order[i] = (struct fc_merge_order){
+            {fc_get_be64(head), fc_get_be64(head + 8), fc_get_be64(head + 16)}, i};
+        merge->starts[i] = i == 0 ? 0 : merge->targets[i - 1].in;
     }
-    if (err == FC_OK)
-        qsort_r(order, merge->count, sizeof *order, compare, merge);
-    for (uint32_t i = 0; i < merge->count && err == FC_OK; i++) {
-        if (i + 2 * AHEAD < merge->count) {
-            const struct fc_merge_target *next = &merge->targets[order[i + AHEAD].target];
-            __builtin_prefetch(&merge->targets[order[i + 2 * AHEAD].target]);
-            __builtin_prefetch(&starts[order[i + 2 * AHEAD].target]);
-            __builtin_prefetch(merge->keys.data + next->key);
-            __builtin_prefetch(&merge->list[next->out]);
-        }
-        err = write_target(merge, &merge->targets[order[i].target], starts[order[i].target]);
+    qsort_r(merge->order, merge->count, sizeof *merge->order, compare, merge);
+    return FC_OK;
+}
+
+/* The target at this place in key order. */
+static enum fc_err write_at(struct fc_merge *merge, uint32_t at)
+{
+    const struct fc_merge_order *order = merge->order;
+    if (at + 2 * AHEAD < merge->count) {
+        const struct fc_merge_target *next = &merge->targets[order[at + AHEAD].target];
+        __builtin_prefetch(&merge->targets[order[at + 2 * AHEAD].target]);
+        __builtin_prefetch(&merge->starts[order[at + 2 * AHEAD].target]);
+        __builtin_prefetch(merge->keys.data + next->key);
+        __builtin_prefetch(&merge->list[next->out]);
     }
-    free(order);
-    free(starts);
+    return write_target(merge, &merge->targets[order[at].target], merge->starts[order[at].target]);
+}
+
+/* Unlike providers and facet values, which other rows count or refer to. */
+static bool is_term_at(const struct fc_merge *merge, uint32_t at)
+{
+    uint8_t tag = merge->targets[merge->order[at].target].tag;
+    return tag < FC_TIERS || tag == FC_TAG_NAME || tag == FC_TAG_FILTER;
+}
+
+enum fc_err fc_merge_write_terms(struct fc_merge *merge, uint64_t bytes_max, uint64_t *bytes)
+{
+    enum fc_err err = FC_OK;
+    for (; merge->terms_below < merge->count && *bytes < bytes_max && err == FC_OK;
+         merge->terms_below++) {
+        if (!is_term_at(merge, merge->terms_below))
+            continue;
+        merge->cost_bytes = ROW_COST_BYTES;
+        err = write_at(merge, merge->terms_below);
+        *bytes += merge->cost_bytes;
+    }
+    return err;
+}
+
+static enum fc_err write_targets(struct fc_merge *merge)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t at = 0; at < merge->count && err == FC_OK; at++)
+        if (at >= merge->terms_below || !is_term_at(merge, at))
+            err = write_at(merge, at);
     return err;
 }
 
@@ -560,8 +601,11 @@ static enum fc_err delete_rows(struct fc_merge *merge)
 void fc_merge_forget(struct fc_merge *merge)
 {
     free(merge->list);
-    merge->list = NULL;
-    merge->count = merge->batch_count = 0;
+    free(merge->order);
+    free(merge->starts);
+    merge->list = merge->starts = NULL;
+    merge->order = NULL;
+    merge->count = merge->batch_count = merge->terms_below = 0;
     merge->generation_known = false;
     fc_buf_clear(&merge->keys);
     merge->item_count = 0;
@@ -574,19 +618,33 @@ void fc_merge_finish(struct fc_merge *merge)
     free(merge->targets);
     fc_hash_table_finish(&merge->table);
     free(merge->list);
+    free(merge->order);
+    free(merge->starts);
     free(merge->items);
     fc_buf_finish(&merge->keys);
     fc_buf_finish(&merge->docs);
 }
 
-enum fc_err fc_merge_write_all(struct fc_merge *merge)
+void fc_purge_forget(struct fc_index *index)
 {
-    enum fc_err err = scatter(merge);
-    if (err == FC_OK)
-        err = write_targets(merge);
+    if (index->purging)
+        fc_merge_finish(index->purging);
+    free(index->purging);
+    index->purging = NULL;
+}
+
+enum fc_err fc_merge_write_rest(struct fc_merge *merge)
+{
+    enum fc_err err = write_targets(merge);
     if (err == FC_OK)
         err = delete_rows(merge);
     return err == FC_OK ? write_documents(merge) : err;
+}
+
+enum fc_err fc_merge_write_all(struct fc_merge *merge)
+{
+    enum fc_err err = fc_merge_sort(merge);
+    return err == FC_OK ? fc_merge_write_rest(merge) : err;
 }
 
 /* Of chunks that documents were merged into, and of the last that is full. */
@@ -612,12 +670,14 @@ static enum fc_err run_passes(struct fc_index *index, const enum fc_index_row ki
     enum fc_err err = merge ? FC_OK : FC_E_NOMEM;
     bool more = true;
     index->changed = true;
+    if (kinds[0] == FC_INDEX_PURGED)
+        fc_purge_forget(index);
     while (err == FC_OK && more) {
         fc_merge_forget(merge);
         merge->index = index;
         merge->rows_max = rows ? rows : FC_MERGE_ROWS_MAX;
         for (size_t i = 0; i < 2 && kinds[i] && err == FC_OK; i++)
-            err = gather(merge, (uint8_t)kinds[i]);
+            err = fc_merge_gather(merge, (uint8_t)kinds[i]);
         more = rows == 0 && fc_merge_full(merge);
         if (err == FC_OK)
             err = fc_merge_write_all(merge);
@@ -641,15 +701,20 @@ enum fc_err fc_index_merge_staged(struct fc_index *index)
     return any ? run_passes(index, (enum fc_index_row[2]){FC_INDEX_STAGED}, 0) : err;
 }
 
+enum fc_err fc_index_has_purged(struct fc_index *index, bool *any)
+{
+    const uint8_t kind = FC_INDEX_PURGED;
+    struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, fc_span(&kind, 1));
+    *any = fc_kv_scan_next(&scan);
+    return fc_kv_scan_end(&scan);
+}
+
 /* While the index is filling these wait: what they are to be taken from may still be written. */
 enum fc_err fc_index_merge_purged(struct fc_index *index, uint32_t rows, bool *more)
 {
-    const uint8_t kind = FC_INDEX_PURGED;
     enum fc_err err = run_passes(index, (enum fc_index_row[2]){FC_INDEX_PURGED}, rows);
-    struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, fc_span(&kind, 1));
-    *more = err == FC_OK && fc_kv_scan_next(&scan);
-    enum fc_err scanned = fc_kv_scan_end(&scan);
-    return err == FC_OK ? scanned : err;
+    *more = false;
+    return err == FC_OK ? fc_index_has_purged(index, more) : err;
 }
 
 /* As many rows as have come since, and never many at once unless many came at once: a writer that
@@ -666,6 +731,15 @@ static enum fc_err merge_over(struct fc_index *index, enum fc_index_row kind, ui
     return run_passes(index, kinds, over > SLICE_ROWS ? over : SLICE_ROWS);
 }
 
+enum fc_err fc_index_merge_pending(struct fc_index *index)
+{
+    enum fc_err err =
+        index->pending > 0 ? run_passes(index, (enum fc_index_row[2]){FC_INDEX_PENDING}, 0) : FC_OK;
+    if (err == FC_OK)
+        index->pending = 0;
+    return err;
+}
+
 enum fc_err fc_index_merge(struct fc_index *index, bool all)
 {
     enum fc_err err = FC_OK;
@@ -676,30 +750,11 @@ enum fc_err fc_index_merge(struct fc_index *index, bool all)
         if (err == FC_OK && !index->filling)
             err = merge_over(index, FC_INDEX_PURGED, index->purges, index->purges_max);
     } else if (index->filling) {
-        if (index->pending > 0)
-            err = run_passes(index, (enum fc_index_row[2]){FC_INDEX_PENDING}, 0);
-        if (err == FC_OK)
-            index->pending = 0;
+        err = fc_index_merge_pending(index);
     } else if (index->pending + index->purges > 0) {
         err = run_passes(index, (enum fc_index_row[2]){FC_INDEX_PURGED, FC_INDEX_PENDING}, 0);
         if (err == FC_OK)
             index->pending = index->purges = 0;
     }
-    return err;
-}
-
-enum fc_err fc_index_tidy(struct fc_index *index, uint32_t rows_max, bool *more)
-{
-    *more = false;
-    if (fc_index_idle(index) || index->filling || index->purges <= rows_max)
-        return fc_index_merge(index, true);
-    enum fc_err err =
-        index->pending > 0 ? run_passes(index, (enum fc_index_row[2]){FC_INDEX_PENDING}, 0) : FC_OK;
-    if (err != FC_OK)
-        return err;
-    index->pending = 0;
-    err = fc_index_merge_purged(index, rows_max, more);
-    if (err == FC_OK && !*more)
-        index->purges = 0;
     return err;
 }

@@ -33,7 +33,8 @@ struct fc_merge_lookup {
 };
 struct fc_merge {
     struct fc_index *index;
-    size_t rows_max; /* of one pass */
+    size_t rows_max;  /* of one pass */
+    bool skips_names; /* the caller writes the rows NAME */
     struct fc_merge_target *targets;
     uint32_t count, cap;
     struct fc_hash_table table; /* hash of a key and tag -> index in `targets` */
@@ -42,20 +43,34 @@ struct fc_merge {
     uint32_t item_count, item_cap;
     struct fc_merge_lookup batch[FC_MERGE_BATCH];
     uint32_t batch_count;
-    uint32_t *list;      /* documents by target, those that go before */
-    uint32_t generation; /* the one read last */
+    uint32_t *list;               /* documents by target, those that go before */
+    uint32_t *starts;             /* where each target's documents begin in `list` */
+    struct fc_merge_order *order; /* the targets by key */
+    uint32_t terms_below;         /* in `order`: what fc_merge_write_terms has written */
+    uint64_t cost_bytes;          /* of the row that it is writing */
+    uint32_t generation;          /* the one read last */
     bool generation_known;
     struct fc_index_generation row;
 };
 
 /* [w] Takes deleted documents out, `rows` of them. `*more`: some are left. */
 FC_MUST_USE enum fc_err fc_index_merge_purged(struct fc_index *index, uint32_t rows, bool *more);
+FC_MUST_USE enum fc_err fc_index_merge_pending(struct fc_index *index); /* [w] all of them */
+FC_MUST_USE enum fc_err fc_index_has_purged(struct fc_index *index, bool *any);
 
+/* Notes rows of one kind until the merge is full. */
+FC_MUST_USE enum fc_err fc_merge_gather(struct fc_merge *merge, uint8_t kind);
 /* What a row says. */
 FC_MUST_USE enum fc_err fc_merge_note_row(struct fc_merge *merge, uint32_t doc, struct fc_span row,
                                           uint8_t kind);
 bool fc_merge_full(const struct fc_merge *merge);
 FC_MUST_USE enum fc_err fc_merge_write_all(struct fc_merge *merge);
+/* The same in parts: sort, write terms any number of times, then write the rest. Writing terms adds
+ * an estimate to `*bytes`, and stops at `bytes_max` or when none are left. */
+FC_MUST_USE enum fc_err fc_merge_sort(struct fc_merge *merge);
+FC_MUST_USE enum fc_err fc_merge_write_terms(struct fc_merge *merge, uint64_t bytes_max,
+                                             uint64_t *bytes);
+FC_MUST_USE enum fc_err fc_merge_write_rest(struct fc_merge *merge);
 /* `docs` by number. */
 FC_MUST_USE enum fc_err fc_merge_write_facet_columns(struct fc_merge *merge,
                                                      const struct fc_merge_doc *docs, size_t count);

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/index/postings/tails.h"
+
 /* -- rows -------------------------------------------------------------------------------------- */
 
 /* Whether the first key from `from` on is of that kind. */
@@ -36,21 +38,23 @@ static enum fc_err extend_row(struct fc_postings *postings, const struct fc_inde
                               const struct fc_lexicon_row *row, bool *had)
 {
     struct fc_index *index = postings->index;
-    struct fc_buf *value = &index->value;
     struct fc_span old = {0};
     enum fc_err err = fc_index_row_get(index->txn, key, &old);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
     *had = err == FC_OK;
+    if (!*had)
+        return append_row(postings, key, row);
     fc_buf_clear(&postings->hold);
     uint32_t *docs = (uint32_t *)(void *)fc_buf_extend(&postings->hold, row->count * sizeof *docs);
     if (!docs)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < row->count; i++)
         docs[i] = postings->chunk << FC_DOCS_CHUNK_BITS | row->docs[i];
-    fc_buf_clear(value);
-    err = fc_docs_patch(postings->chunk, old, NULL, 0, docs, row->count, value);
-    return err == FC_OK ? fc_index_row_put(index, key, fc_buf_span(value)) : err;
+    const struct fc_docs_change change = {
+        .chunk = postings->chunk, .in = docs, .in_count = row->count};
+    bool remains;
+    return fc_tail_patch(index, fc_index_span(key), old, &change, &remains);
 }
 
 /* `made`: a byte each, set for new rows. */
@@ -166,11 +170,10 @@ enum fc_err fc_postings_write(struct fc_postings *postings)
 
 /* -- in batches -------------------------------------------------------------------------------- */
 
-enum fc_err fc_postings_begin(struct fc_postings *postings)
+enum fc_err fc_postings_begin(struct fc_postings *postings, struct fc_stemmer *stemmer)
 {
     uint32_t rows;
-    enum fc_err err =
-        fc_lexicon_close(postings->lexicon, postings->index->analyser->stemmer, &rows);
+    enum fc_err err = fc_lexicon_close(postings->lexicon, stemmer, &rows);
     for (unsigned i = 0; i < FC_TIERS; i++)
         postings->at[i] = fc_lexicon_tier(postings->lexicon, i);
     return err;

@@ -17,8 +17,8 @@ struct fc_postings {
 FC_MUST_USE enum fc_err fc_postings_write(struct fc_postings *postings);
 
 /* The same over several transactions. Each word is written with all its rows and its dictionary
- * entry, so restarting is idempotent. */
-FC_MUST_USE enum fc_err fc_postings_begin(struct fc_postings *postings);
+ * entry, so restarting is idempotent. The first call sorts, and does not use the index. */
+FC_MUST_USE enum fc_err fc_postings_begin(struct fc_postings *postings, struct fc_stemmer *stemmer);
 /* [w] `*more`: words are left. */
 FC_MUST_USE enum fc_err fc_postings_write_some(struct fc_postings *postings, uint32_t words_max,
                                                bool *more);

@@ -27,10 +27,13 @@ enum fc_index_row {
     FC_INDEX_VALUE = 'Y', /* facet, value -> its number, how many rows FACET have it; of bitmaps */
     FC_INDEX_VALUE_NUMBER = 'Z',    /* facet, number -> the value */
     FC_INDEX_PREFIXES = 'H',        /* see store/index/postings/word_prefixes.h */
+    FC_INDEX_VERDICTS = 'J',        /* see store/index/postings/verdict_rows.h */
+    FC_INDEX_ARRIVED = 'M',         /* see store/search/views/arrival.c */
     FC_INDEX_PROVIDER_NUMBER = 'V', /* number -> a provider */
     FC_INDEX_PROVIDER = 'U',     /* hash of a provider -> its number, how many documents have it */
     FC_INDEX_NAME = 'N',         /* folded name, document -> nothing */
     FC_INDEX_WRITTEN_NAME = 'W', /* document -> its name, where the folded one is less */
+    FC_INDEX_TAILS = 'R',        /* see store/index/postings/tails.h */
     FC_INDEX_WORDS = 'o',    /* term -> how many rows POSTINGS have it, and where: the dictionary */
     FC_INDEX_POSTINGS = 'p', /* chunk, tier, term -> documents; these two last: loads append */
 };
@@ -85,6 +88,7 @@ struct fc_index {
     uint32_t pending, purges; /* rows PENDING, PURGED, or more */
     uint32_t staged;          /* rows STAGED and entries not indexed yet, about */
     uint32_t languages;       /* a bit for those of fc_stem that documents' words are stemmed in */
+    uint64_t part_changes;    /* counts changes to parts of entries; not stored */
     /* While it is filling: */
     uint32_t filled_below;       /* generations below are through: where to look on */
     uint32_t held_from, held_to; /* documents whose words are still to be written; of one chunk */
@@ -99,6 +103,8 @@ struct fc_index {
     uint32_t purges_max;  /* FC_INDEX_PURGES_MAX; the same */
     uint32_t held_max;    /* of them: FC_INDEX_HELD_MAX; less, for tests */
     uint32_t word_prefixes_after; /* FC_WORD_PREFIXES_AFTER; less, for tests */
+    uint32_t purge_step_bytes;    /* FC_PURGE_STEP_BYTES; less, for tests */
+    struct fc_merge *purging;     /* see store/index/postings/purge_steps.h; or NULL */
     struct fc_buf value;
 };
 static inline void fc_index_drop_filler(struct fc_index *index)
@@ -108,6 +114,8 @@ static inline void fc_index_drop_filler(struct fc_index *index)
     index->filler = NULL;
     index->filler_ahead = false;
 }
+/* Forgets `purging`, when its rows may no longer be as it left them. */
+void fc_purge_forget(struct fc_index *index);
 /* A transaction of the store as this index sees it; `side` lasts as long as that is used. */
 static inline struct fc_txn *fc_index_view(const struct fc_index *index, struct fc_txn *txn,
                                            struct fc_kv_prefix_view *side)

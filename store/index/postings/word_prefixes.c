@@ -2,10 +2,13 @@
 
 #include <string.h>
 
+#include "store/index/postings/tails.h"
+
 enum {
     STATE_BYTES = 5,           /* whether there are any; how many documents came since */
     TERM_AT = 4,               /* in keys of postings and of prefixes: past kind, chunk, tier */
     WRITE_BYTES = 1024 * 1024, /* that wait to be written */
+    ROWS_PER_PREFIX = 8,       /* writing a prefix takes about as long as reading so many rows */
 };
 
 /* -- keys -------------------------------------------------------------------------------------- */
@@ -86,12 +89,14 @@ enum fc_err fc_word_prefixes_note(struct fc_index *index, uint32_t chunk, uint32
 
 /* Words of one tier of a chunk that begin alike, one such group after another. */
 struct groups {
+    struct fc_txn *txn;
     struct fc_kv_cursor *cursor;
     struct fc_index_key from;
     struct fc_span key, value; /* the next word */
     enum fc_err err;
     uint8_t prefix[FC_WORD_PREFIX_BYTES];
     size_t prefix_len;
+    uint64_t rows;            /* read so far */
     struct fc_docs_bits bits; /* documents of the group */
 };
 
@@ -110,6 +115,15 @@ static void begin_groups(struct groups *groups, uint32_t chunk, uint8_t tier, st
         groups->err = fc_kv_next(groups->cursor, &groups->key, &groups->value);
 }
 
+static enum fc_err add_word(struct groups *groups)
+{
+    struct fc_span tail;
+    enum fc_err err = fc_tail_get(groups->txn, groups->key, groups->value, &tail);
+    if (err == FC_OK && tail.len > 0)
+        err = fc_docs_bits_add(&groups->bits, tail);
+    return err == FC_OK ? fc_docs_bits_add(&groups->bits, groups->value) : err;
+}
+
 static bool next_group(struct groups *groups)
 {
     if (!is_within(groups))
@@ -123,7 +137,8 @@ static bool next_group(struct groups *groups)
     while (is_within(groups) &&
            fc_span_eq(prefix_of(fc_span(groups->key.data + TERM_AT, groups->key.len - TERM_AT)),
                       prefix)) {
-        groups->err = fc_docs_bits_add(&groups->bits, groups->value);
+        groups->rows++;
+        groups->err = add_word(groups);
         if (groups->err == FC_OK)
             groups->err = fc_kv_next(groups->cursor, &groups->key, &groups->value);
     }
@@ -168,30 +183,58 @@ static enum fc_err put_rows(struct fc_index *index, uint32_t chunk, uint8_t tier
     return err;
 }
 
-static enum fc_err write_tier(struct fc_index *index, uint32_t chunk, uint8_t tier,
-                              struct fc_buf *rows)
+/* Continues the writer's tier until `*left` rows or the buffer are used up. */
+static enum fc_err write_groups(struct fc_index *index, struct fc_word_prefixes_writer *writer,
+                                uint32_t *left, struct fc_buf *rows)
 {
-    struct groups groups = {0};
+    const uint8_t tier = writer->tier;
+    struct groups groups = {.txn = index->txn};
     enum fc_err err = fc_kv_cursor_open(index->txn, FC_TABLE_INDEX, &groups.cursor);
     if (err != FC_OK)
         return err;
-    begin_groups(&groups, chunk, tier, (struct fc_span){0});
-    while (err == FC_OK && next_group(&groups)) {
-        err = keep_row(&groups, rows);
-        if (err == FC_OK && rows->len > WRITE_BYTES) {
-            /* The cursor stands at the next group's first word, which a write may move. */
-            struct fc_index_key next = {.len = groups.err == FC_OK ? groups.key.len : 0};
-            memcpy(next.b, groups.key.data, next.len);
-            err = put_rows(index, chunk, tier, rows);
-            if (err == FC_OK && next.len > 0)
-                groups.err =
-                    fc_kv_seek(groups.cursor, fc_index_span(&next), &groups.key, &groups.value);
-        }
+    if (writer->next.len == 0) {
+        begin_groups(&groups, writer->chunk, tier, (struct fc_span){0});
+    } else {
+        groups.from = fc_index_key_item(tier, writer->chunk, (struct fc_span){0});
+        groups.err =
+            fc_kv_seek(groups.cursor, fc_index_span(&writer->next), &groups.key, &groups.value);
     }
+    while (err == FC_OK && groups.rows < *left && rows->len <= WRITE_BYTES && next_group(&groups)) {
+        err = keep_row(&groups, rows);
+        groups.rows += ROWS_PER_PREFIX;
+    }
+    *left -= groups.rows < *left ? (uint32_t)groups.rows : *left;
+    writer->next.len = is_within(&groups) ? groups.key.len : 0;
+    if (writer->next.len > 0)
+        memcpy(writer->next.b, groups.key.data, groups.key.len);
+    else
+        writer->tier++;
     if (err == FC_OK)
         err = end_groups(&groups);
     fc_kv_cursor_close(groups.cursor);
-    return err == FC_OK ? put_rows(index, chunk, tier, rows) : err;
+    return err == FC_OK ? put_rows(index, writer->chunk, tier, rows) : err;
+}
+
+enum fc_err fc_word_prefixes_write_some(struct fc_index *index,
+                                        struct fc_word_prefixes_writer *writer, uint32_t rows_max,
+                                        bool *more)
+{
+    struct fc_buf rows = {0};
+    struct state state;
+    *more = writer->tier < FC_TIERS;
+    if (!*more)
+        return FC_OK;
+    enum fc_err err = get_state(index->txn, writer->chunk, &state);
+    while (err == FC_OK && writer->tier < FC_TIERS && rows_max > 0)
+        err = write_groups(index, writer, &rows_max, &rows);
+    fc_buf_finish(&rows);
+    if (err != FC_OK)
+        return err;
+    /* The rows count as incomplete until the end, and also then if more documents were merged. */
+    *more = writer->tier < FC_TIERS;
+    state.written = true;
+    state.since -= *more ? 0 : writer->covered;
+    return put_state(index, writer->chunk, &state);
 }
 
 static enum fc_err delete_all(struct fc_index *index, uint32_t chunk)
@@ -205,13 +248,11 @@ static enum fc_err delete_all(struct fc_index *index, uint32_t chunk)
 
 static enum fc_err write_chunk(struct fc_index *index, uint32_t chunk)
 {
-    const struct state state = {.written = true};
-    struct fc_buf rows = {0};
-    enum fc_err err = delete_all(index, chunk);
-    for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
-        err = write_tier(index, chunk, tier, &rows);
-    fc_buf_finish(&rows);
-    return err == FC_OK ? put_state(index, chunk, &state) : err;
+    struct fc_word_prefixes_writer writer = {.chunk = chunk};
+    enum fc_err err = delete_all(index, chunk); /* the state too */
+    for (bool more = true; err == FC_OK && more;)
+        err = fc_word_prefixes_write_some(index, &writer, UINT32_MAX, &more);
+    return err;
 }
 
 enum fc_err fc_word_prefixes_refresh(struct fc_index *index, uint32_t chunk)
@@ -242,26 +283,35 @@ static enum fc_err first_waiting(struct fc_index *index, uint64_t *first)
     return err;
 }
 
-enum fc_err fc_word_prefixes_settle(struct fc_index *index, uint32_t chunk)
+enum fc_err fc_word_prefixes_begin(struct fc_index *index, uint32_t chunk,
+                                   struct fc_word_prefixes_writer *writer)
 {
     struct state state;
-    uint64_t first;
-    if (index->held_from < index->held_to && chunk == index->held_from >> FC_DOCS_CHUNK_BITS)
-        return FC_OK; /* words are still to come */
+    uint64_t first = 0;
     enum fc_err err = get_state(index->txn, chunk, &state);
+    *writer = (struct fc_word_prefixes_writer){.chunk = chunk, .tier = FC_TIERS};
     if (err != FC_OK || state.since == 0)
         return err;
-    if (state.since >= index->word_prefixes_after)
-        return write_chunk(index, chunk);
-    err = first_waiting(index, &first);
+    bool many = state.since >= index->word_prefixes_after;
+    err = many ? FC_OK : first_waiting(index, &first);
     bool is_full = first >> FC_DOCS_CHUNK_BITS > chunk;
-    return err == FC_OK && is_full ? write_chunk(index, chunk) : err;
+    if (err == FC_OK && (many || is_full))
+        *writer = (struct fc_word_prefixes_writer){.chunk = chunk, .covered = state.since};
+    return err;
+}
+
+enum fc_err fc_word_prefixes_settle(struct fc_index *index, uint32_t chunk)
+{
+    struct fc_word_prefixes_writer writer;
+    if (index->held_from < index->held_to && chunk == index->held_from >> FC_DOCS_CHUNK_BITS)
+        return FC_OK; /* words are still to come */
+    enum fc_err err = fc_word_prefixes_begin(index, chunk, &writer);
+    return err == FC_OK && writer.tier < FC_TIERS ? write_chunk(index, chunk) : err;
 }
 
 /* -- checking ---------------------------------------------------------------------------------- */
 
 struct checking {
-    struct fc_txn *txn;
     struct groups groups;
     bool (*gone)(const void *ctx, uint32_t doc);
     const void *ctx;
@@ -346,7 +396,7 @@ static enum fc_err check_chunk(struct checking *checking, struct fc_kv_cursor *c
 enum fc_err fc_word_prefixes_check(struct fc_txn *txn, bool (*gone)(const void *ctx, uint32_t doc),
                                    const void *ctx)
 {
-    struct checking checking = {.txn = txn, .gone = gone, .ctx = ctx};
+    struct checking checking = {.groups.txn = txn, .gone = gone, .ctx = ctx};
     static const uint8_t from = FC_INDEX_PREFIXES;
     struct fc_kv_cursor *cursor = NULL;
     struct fc_span key, value;

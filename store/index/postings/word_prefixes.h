@@ -27,6 +27,19 @@ FC_MUST_USE enum fc_err fc_word_prefixes_note(struct fc_index *index, uint32_t c
                                               uint32_t docs);
 /* [w] Writes a chunk's prefixes if that is now worthwhile. */
 FC_MUST_USE enum fc_err fc_word_prefixes_settle(struct fc_index *index, uint32_t chunk);
+/* The same over several transactions, during which no word of the chunk may be purged. */
+struct fc_word_prefixes_writer {
+    uint32_t chunk;
+    uint32_t covered;         /* documents that were merged when it began */
+    uint8_t tier;             /* FC_TIERS: finished, or not worthwhile */
+    struct fc_index_key next; /* the tier's next postings row; empty: its first */
+};
+FC_MUST_USE enum fc_err fc_word_prefixes_begin(struct fc_index *index, uint32_t chunk,
+                                               struct fc_word_prefixes_writer *writer);
+/* [w] Reads about `rows_max` postings rows. `*more`: some are left. */
+FC_MUST_USE enum fc_err fc_word_prefixes_write_some(struct fc_index *index,
+                                                    struct fc_word_prefixes_writer *writer,
+                                                    uint32_t rows_max, bool *more);
 /* [w] Writes them again, if the chunk has any, without the documents and words that were purged.
  * Not while the index is filling. */
 FC_MUST_USE enum fc_err fc_word_prefixes_refresh(struct fc_index *index, uint32_t chunk);

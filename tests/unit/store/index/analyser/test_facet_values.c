@@ -34,7 +34,7 @@ static void known_values_are_the_same(void **state)
     assert_non_null(values);
     for (unsigned round = 0; round < 4 * FC_FACET_VALUES; round++)
         for (size_t i = 0; i < sizeof said / sizeof said[0]; i++)
-            for (int facet = 0; facet < FC_FACETS; facet++) {
+            for (int facet = 0; facet < FC_FACETS_INDEXED; facet++) {
                 char text[160], known[FC_INDEX_VALUE_BYTES], value[FC_INDEX_VALUE_BYTES];
                 /* Others come between, and take the places. */
                 snprintf(text, sizeof text, round % 2 ? "%s" : "%s %u", said[i], round);

@@ -34,13 +34,14 @@ static void test_full(void **state)
     struct fc_buf page = {0};
     enum fc_err err = fc_facet_columns_clear(&page, 0);
     (void)state;
-    for (uint32_t i = 0; i < FC_FACET_COLUMNS_DOCS * FC_FACETS && err == FC_OK; i++)
-        err = fc_facet_columns_set(&page, i / FC_FACETS, i % FC_FACETS, numbers, VALUES);
+    for (uint32_t i = 0; i < FC_FACET_COLUMNS_DOCS * FC_FACETS_INDEXED && err == FC_OK; i++)
+        err = fc_facet_columns_set(&page, i / FC_FACETS_INDEXED, i % FC_FACETS_INDEXED, numbers,
+                                   VALUES);
     assert_int_equal(err, FC_E_BOUND);
     assert_int_equal(fc_facet_columns_clear(&page, 5), FC_OK);
     for (uint32_t pass = 0; pass < 2; pass++)
         for (uint32_t place = 0; place < FC_FACET_COLUMNS_DOCS; place++)
-            for (unsigned facet = 0; facet < FC_FACETS; facet++) {
+            for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
                 size_t count = facet != FC_FACET_STATE ? VALUES : 1;
                 for (size_t i = 0; i < count; i++)
                     numbers[i] = UINT32_MAX - place - facet - (uint32_t)i;

@@ -2,15 +2,18 @@
  * histories on two nodes, each looked at through the index and by reading every document. */
 #include "tests/support/replica_case.h"
 
+#include <sched.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "store/index/postings/tails.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/replica/priv.h"
 #include "store/replica/reader.h"
 #include "store/search/read/by_name.h"
 #include "store/search/run/query.h"
+#include "store/verify/rebuild.h"
 #include "store/verify/sum.h"
 #include "tests/support/rng.h"
 
@@ -605,15 +608,31 @@ static void test_random_histories(void **state)
 
 /* -- made again, while all else goes on -------------------------------------------------------- */
 
+static bool has_time_by_chance(void *rng)
+{
+    return test_rng_below(rng, 3) == 0;
+}
+
+/* As the daemon does it. */
+static enum fc_err build_timed(struct pair *pair, struct fc_replica *replica)
+{
+    return fc_replica_index_build_while(replica, has_time_by_chance, &pair->rng);
+}
+
 /* A part of it, or a disk that is full in the middle of one. */
 static void build_some(struct pair *pair, struct fc_test_node *node)
 {
     bool full = test_rng_below(&pair->rng, 4) == 0;
     struct fc_index *made = node->replica->second ? node->replica->second : node->replica->index;
     made->held_max = 1 + test_rng_below(&pair->rng, 20);
+    while (fc_replica_index_build_waits(node->replica))
+        sched_yield(); /* so that a history does not depend on timing */
     if (full)
         fc_kv_fault_arm(node->fault, test_rng_below(&pair->rng, 60), FC_E_FULL);
-    enum fc_err err = fc_replica_index_build(node->replica, 1 + test_rng_below(&pair->rng, 6));
+    enum fc_err err =
+        test_rng_below(&pair->rng, 8) == 0
+            ? build_timed(pair, node->replica)
+            : fc_replica_index_build(node->replica, 1 + test_rng_below(&pair->rng, 6));
     assert_true(err == FC_OK || (full && err == FC_E_FULL));
     fc_kv_fault_disarm(node->fault);
 }
@@ -1011,6 +1030,86 @@ static unsigned rows_of(struct pair *pair, uint8_t kind)
     return count;
 }
 
+/* Puts or deletes documents that all have the same words, and merges them. */
+static void change_alike(struct pair *pair, unsigned from, unsigned to, bool deletes)
+{
+    static const char content[] =
+        "{\"id\":\"urn:x\",\"type\":\"gx:ServiceOffering\",\"name\":\"N\","
+        "\"description\":\"This is the place for storing the archives of the town and of the "
+        "county\"}";
+    struct fc_test_batch batch = {.now_ms = 0};
+    char(*keys)[64] = calloc(to, sizeof *keys);
+    assert_non_null(keys);
+    for (unsigned i = from; i < to; i++) {
+        snprintf(keys[i], sizeof keys[i], "urn:x:%u", i);
+        if (deletes)
+            fc_test_batch_delete(&batch, keys[i]);
+        else
+            fc_test_batch_put(&batch, keys[i], content);
+    }
+    assert_ok(fc_test_publish(&pair->a, &pair->parties[0], &batch, NULL));
+    fc_test_batch_finish(&batch);
+    free(keys);
+    merge(&pair->a);
+}
+
+/* By a word, by its stem, and by a long and a short prefix. */
+static void check_alike(struct pair *pair, unsigned documents, bool has_tails)
+{
+    static const char *const asked[] = {"storing", "archived", "archi", "sto"};
+    static const enum fc_query_match matches[] = {FC_QUERY_EXACT, FC_QUERY_WORD, FC_QUERY_PREFIX,
+                                                  FC_QUERY_PREFIX};
+    assert_int_equal(rows_of(pair, FC_INDEX_TAILS) > 0, has_tails);
+    for (unsigned i = 0; i < 4; i++) {
+        struct fc_query query;
+        struct fc_query_result *result = NULL;
+        fc_query_init(&query);
+        assert_ok(fc_query_clause(&query, false));
+        assert_ok(fc_query_term(&query, FC_QUERY_ANY, matches[i], fc_span_str(asked[i])));
+        assert_ok(fc_query_run(pair->a.replica, &query, &result));
+        if (result->total != documents)
+            fail_msg("%s: %u of %u documents", asked[i], (unsigned)result->total, documents);
+        fc_query_result_destroy(result);
+    }
+    check_sums(pair, documents);
+}
+
+static void test_tails(void **state)
+{
+    enum { LARGE = FC_TAIL_AFTER_BYTES, FULL = FC_TAIL_BYTES / 2 };
+    struct pair *pair = *state;
+    start(pair, 5);
+    struct fc_index *index = pair->a.replica->index;
+    index->word_prefixes_after = 1;
+    change_alike(pair, 0, LARGE, false);
+    check_alike(pair, LARGE, false);
+    change_alike(pair, LARGE, LARGE + 5, false); /* through pending rows */
+    check_alike(pair, LARGE + 5, true);
+    index->changes_min = 2;
+    change_alike(pair, LARGE + 5, LARGE + 10, false); /* as a batch */
+    check_alike(pair, LARGE + 10, true);
+    change_alike(pair, LARGE + 9, LARGE + 10, true); /* a purge merges the tails */
+    check_alike(pair, LARGE + 9, false);
+    stop(pair);
+
+    start(pair, 5);
+    change_alike(pair, 0, LARGE, false);
+    change_alike(pair, LARGE, LARGE + 5, false);
+    change_alike(pair, LARGE + 5, LARGE + 5 + FULL, false); /* too many for a tail */
+    check_alike(pair, LARGE + 5 + FULL, false);
+    stop(pair);
+
+    start(pair, 5);
+    change_alike(pair, 0, LARGE, false);
+    change_alike(pair, LARGE, LARGE + 5, false);
+    tidy(&pair->a);
+    check_alike(pair, LARGE + 5, true);
+    pair->a.replica->index->next_doc = FC_DOCS_CHUNK; /* as if the chunk were full */
+    tidy(&pair->a);
+    check_alike(pair, LARGE + 5, false);
+    stop(pair);
+}
+
 /* Pages of documents and numbers of values go with the last that they are of. */
 static void test_emptied(void **state)
 {
@@ -1102,6 +1201,8 @@ int main(void)
         ON(test_readers_search, " (lmdb)", 1),
         ON(test_slices, " (memory)", 0),
         ON(test_slices, " (lmdb)", 1),
+        ON(test_tails, " (memory)", 0),
+        ON(test_tails, " (lmdb)", 1),
         ON(test_long_texts, " (lmdb)", 1),
         ON(test_damaged_words, " (memory)", 0),
         ON(test_damaged_words, " (lmdb)", 1),

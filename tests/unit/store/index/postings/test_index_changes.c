@@ -124,6 +124,41 @@ static void changes_are_found_at_once_and_purged_later(void **state)
     }
 }
 
+static void abort_tidying(struct feed *feed)
+{
+    bool more;
+    assert_ok(fc_replica_begin(feed->node.replica));
+    assert_ok(fc_replica_tidy(feed->node.replica, ENTRIES, &more));
+    fc_replica_abort(feed->node.replica);
+}
+
+/* Between its steps come an abort, more changes, and a commit that purges the same documents. */
+static void a_purge_in_steps_keeps_the_index_sound(void **state)
+{
+    struct feed *feed = *state;
+    struct fc_index *index = feed->node.replica->index;
+    unsigned steps = 0;
+    index->word_prefixes_after = ENTRIES / 2;
+    index->purge_step_bytes = 128 * 1024;
+    assert_ok(publish(feed, "granite", false, FC_OK));
+    assert_ok(publish(feed, "basalt", false, FC_OK));
+    while (tidy(feed, ENTRIES)) {
+        check(feed, ENTRIES);
+        if (++steps == 2)
+            abort_tidying(feed);
+        if (steps == 5)
+            assert_ok(publish(feed, "gneiss", false, FC_OK));
+        if (steps == 30) {
+            index->purges_max = ENTRIES / 2;
+            assert_ok(publish(feed, "marble", false, FC_OK));
+        }
+    }
+    assert_true(steps > 30);
+    assert_int_equal(index->purges, 0);
+    assert_int_equal(found(feed, "marble"), ENTRIES);
+    check(feed, ENTRIES);
+}
+
 static void commits_keep_what_waits_within_its_bound(void **state)
 {
     struct feed *feed = *state;
@@ -173,6 +208,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(changes_are_found_at_once_and_purged_later, set_up,
                                         tear_down),
+        cmocka_unit_test_setup_teardown(a_purge_in_steps_keeps_the_index_sound, set_up, tear_down),
         cmocka_unit_test_setup_teardown(commits_keep_what_waits_within_its_bound, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(a_delta_that_is_not_signed_leaves_nothing, set_up,

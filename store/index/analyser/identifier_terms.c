@@ -1,0 +1,41 @@
+#include "store/index/analyser/identifier_terms.h"
+
+#include <string.h>
+
+uint32_t fc_column_of_sha256(const struct fc_hash *sha256)
+{
+    uint32_t value = fc_get_be32(sha256->b);
+    return value ? value : 1;
+}
+
+uint32_t fc_column_of_subject(struct fc_span subject)
+{
+    const struct fc_hash hash = fc_hash("fedcat.subject.1", subject);
+    return fc_column_of_sha256(&hash);
+}
+
+struct fc_filter_item fc_issuer_item(struct fc_span issuer)
+{
+    const struct fc_hash hash = fc_hash("fedcat.issuer.1", issuer);
+    return fc_filter_item(FC_FILTER_ISSUER, fc_span(hash.b, 16));
+}
+
+void fc_identifier_terms_add(struct fc_buf *terms, struct fc_span key, struct fc_span content,
+                             const struct fc_document *document)
+{
+    if (content.data) {
+        const struct fc_hash sha256 = fc_sha256(content);
+        fc_terms_add_number(terms, FC_COLUMN_SHA256, fc_column_of_sha256(&sha256));
+    }
+    const struct fc_span subject =
+        fc_span_str(document && document->subject ? document->subject : "");
+    if (subject.len > 0 && !fc_span_eq(subject, key))
+        fc_terms_add_number(terms, FC_COLUMN_SUBJECT, fc_column_of_subject(subject));
+    const char *format = document && document->format ? document->format : "";
+    if (strcmp(format, "loire") == 0 || strcmp(format, "tagus") == 0)
+        fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_GAIA_X}, 1);
+    if (document && document->issuer) {
+        const struct fc_filter_item item = fc_issuer_item(fc_span_str(document->issuer));
+        fc_terms_add_item(terms, FC_TAG_FILTER, item.bytes, item.len);
+    }
+}

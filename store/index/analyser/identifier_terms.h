@@ -1,0 +1,21 @@
+/* Index terms for an entry's secondary identifiers: the SHA-256 of its content, its subject where
+ * that is not its key, and its issuer. The first two are unique to most entries, so they are stored
+ * as 32-bit hashes in columns, which cost no row per document. */
+#ifndef FC_STORE_INDEX_ANALYSER_IDENTIFIER_TERMS_H
+#define FC_STORE_INDEX_ANALYSER_IDENTIFIER_TERMS_H
+
+#include "store/description/document.h"
+#include "store/index/analyser/filter_values.h"
+
+/* Column values; never 0. */
+uint32_t fc_column_of_sha256(const struct fc_hash *sha256);
+uint32_t fc_column_of_subject(struct fc_span subject);
+/* An FC_TAG_FILTER item. */
+struct fc_filter_item fc_issuer_item(struct fc_span issuer);
+
+/* Appends the items. `content` with NULL data: there is none. `document` is NULL if the content
+ * cannot be parsed. */
+void fc_identifier_terms_add(struct fc_buf *terms, struct fc_span key, struct fc_span content,
+                             const struct fc_document *document);
+
+#endif

@@ -1,0 +1,59 @@
+#include "store/index/postings/held_names.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct name_key {
+    uint8_t b[1 + FC_INDEX_NAME_BYTES + 1 + 4]; /* fc_index_key_name, padded with zeros */
+    uint8_t len;
+};
+
+void fc_held_names_finish(struct fc_held_names *names)
+{
+    fc_buf_finish(&names->keys);
+}
+
+enum fc_err fc_held_names_add(struct fc_held_names *names, uint32_t doc, struct fc_span terms)
+{
+    struct fc_span items = fc_span(terms.data + FC_TERMS_HEAD, terms.len - FC_TERMS_HEAD), bytes;
+    uint8_t tag;
+    while (fc_terms_next(&items, &tag, &bytes)) {
+        if (tag != FC_TAG_NAME || bytes.len > FC_INDEX_NAME_BYTES)
+            continue;
+        struct fc_index_key key = fc_index_key_name(bytes, doc);
+        struct name_key held = {.len = (uint8_t)key.len};
+        memcpy(held.b, key.b, key.len);
+        fc_buf_append(&names->keys, &held, sizeof held);
+    }
+    return fc_buf_check(&names->keys);
+}
+
+static int compare(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct name_key));
+}
+
+void fc_held_names_sort(struct fc_held_names *names)
+{
+    size_t count = names->keys.len / sizeof(struct name_key);
+    if (count > 1)
+        qsort(names->keys.data, count, sizeof(struct name_key), compare);
+}
+
+enum fc_err fc_held_names_write(struct fc_held_names *names, struct fc_index *index,
+                                uint32_t rows_max, bool *more)
+{
+    const struct name_key *keys = (const struct name_key *)names->keys.data;
+    size_t count = names->keys.len / sizeof *keys;
+    enum fc_err err = FC_OK;
+    for (; err == FC_OK && names->written < count && rows_max > 0; rows_max--) {
+        const struct name_key *key = &keys[names->written++];
+        err = fc_kv_put(index->txn, FC_TABLE_INDEX, fc_span(key->b, key->len), fc_span("", 0));
+    }
+    *more = names->written < count;
+    if (!*more) {
+        fc_buf_clear(&names->keys);
+        names->written = 0;
+    }
+    return err;
+}

@@ -1,0 +1,61 @@
+#include "store/index/postings/purge_steps.h"
+
+#include <stdlib.h>
+
+#include "store/index/postings/merge_priv.h"
+#include "store/index/postings/tails.h"
+
+enum { BYTES_PER_ITEM = 8 }; /* gathering a document's term takes as long as writing these */
+
+static enum fc_err begin_batch(struct fc_index *index, uint32_t docs_max, uint64_t *spent)
+{
+    struct fc_merge *merge = calloc(1, sizeof *merge);
+    if (!merge)
+        return FC_E_NOMEM;
+    index->purging = merge;
+    merge->index = index;
+    merge->rows_max = docs_max;
+    enum fc_err err = fc_merge_gather(merge, FC_INDEX_PURGED);
+    *spent += (uint64_t)merge->item_count * BYTES_PER_ITEM;
+    return err == FC_OK ? fc_merge_sort(merge) : err;
+}
+
+static enum fc_err end_batch(struct fc_index *index, bool *more)
+{
+    enum fc_err err = fc_merge_write_rest(index->purging);
+    fc_purge_forget(index);
+    if (err == FC_OK)
+        err = fc_index_has_purged(index, more);
+    if (err == FC_OK && !*more)
+        index->purges = 0;
+    return err;
+}
+
+/* Continues the batch, or starts one of at most `docs_max` documents. */
+static enum fc_err purge_step(struct fc_index *index, uint32_t docs_max, bool *more)
+{
+    uint64_t spent = 0;
+    *more = true;
+    index->changed = true; /* so that an abort reopens the index, which forgets the batch */
+    enum fc_err err = index->purging ? FC_OK : begin_batch(index, docs_max, &spent);
+    if (err == FC_OK)
+        err = fc_merge_write_terms(index->purging, index->purge_step_bytes, &spent);
+    if (err == FC_OK && spent < index->purge_step_bytes)
+        return end_batch(index, more);
+    if (err != FC_OK)
+        fc_purge_forget(index);
+    return err;
+}
+
+enum fc_err fc_index_tidy(struct fc_index *index, uint32_t rows_max, bool *more)
+{
+    *more = false;
+    if (fc_index_idle(index))
+        return FC_OK;
+    enum fc_err err = fc_index_merge_pending(index);
+    if (err != FC_OK || index->filling)
+        return err;
+    if (index->purges > 0)
+        err = purge_step(index, rows_max, more);
+    return err == FC_OK && !*more ? fc_tails_merge_old(index, more) : err;
+}

@@ -1,0 +1,50 @@
+/* Tail rows: a word's newest documents, kept apart from its postings row.
+ *
+ * A few hundred documents contain most of a chunk's common words, so adding them would rewrite
+ * nearly all of its postings, tens of megabytes. Instead, small additions to a large row go to a
+ * TAILS row. These lie close together, and each is merged into its postings row when it is full or
+ * a document is purged from the word.
+ *
+ * A word's documents are the union of both rows. A tail exists only beside a large postings row, so
+ * the dictionary and scans for words need not know of tails. */
+#ifndef FC_STORE_INDEX_POSTINGS_TAILS_H
+#define FC_STORE_INDEX_POSTINGS_TAILS_H
+
+#include "store/index/postings/priv.h"
+
+enum {
+    FC_TAIL_AFTER_BYTES = 128, /* the size from which a postings row may have a tail */
+    FC_TAIL_BYTES = 384,       /* of a full one */
+};
+
+/* Whether this row of the index may have a tail. */
+static inline bool fc_tail_is_possible(struct fc_span key, struct fc_span row)
+{
+    return row.len >= FC_TAIL_AFTER_BYTES && key.data[0] == FC_INDEX_POSTINGS && key.len > 4 &&
+           fc_term_is_word(fc_span(key.data + 4, 1));
+}
+/* From a postings row's key, or a prefix of one, and back. */
+struct fc_index_key fc_tail_key(struct fc_span postings_key);
+struct fc_index_key fc_tail_postings_key(struct fc_span tail_key);
+
+/* The tail of a row; empty: it has none. */
+FC_MUST_USE enum fc_err fc_tail_get(struct fc_txn *txn, struct fc_span key, struct fc_span row,
+                                    struct fc_span *tail);
+/* The first chunk that has tails; UINT32_MAX: none has. */
+FC_MUST_USE enum fc_err fc_tails_first_chunk(struct fc_txn *txn, uint32_t *chunk);
+
+struct fc_docs_change { /* in one chunk */
+    uint32_t chunk;
+    const uint32_t *out, *in; /* removed first, then added */
+    size_t out_count, in_count;
+};
+/* [w] Changes a row of documents, or its tail. `row` is its stored value, empty if there is none.
+ * `*remains`: the row exists afterwards. */
+FC_MUST_USE enum fc_err fc_tail_patch(struct fc_index *index, struct fc_span key,
+                                      struct fc_span row, const struct fc_docs_change *change,
+                                      bool *remains);
+/* [w] Merges some tails of full chunks, so that searches need not look for any there. `*more`: some
+ * are left. */
+FC_MUST_USE enum fc_err fc_tails_merge_old(struct fc_index *index, bool *more);
+
+#endif

@@ -1,0 +1,94 @@
+#include "store/index/postings/verdict_rows.h"
+
+#include <string.h>
+
+#include "store/record/part.h"
+
+enum { CHUNK_BYTES = 2, SET_BYTES = 3, VIOLATION_BYTES = 6 + FC_VIOLATION_ID_BYTES };
+
+struct fc_index_key fc_verdict_key_stamp(void)
+{
+    return (struct fc_index_key){2, {FC_INDEX_VERDICTS, FC_VERDICT_ROW_STAMP}};
+}
+
+struct fc_index_key fc_verdict_key_set(unsigned verdict)
+{
+    return (struct fc_index_key){SET_BYTES,
+                                 {FC_INDEX_VERDICTS, FC_VERDICT_ROW_SET, (uint8_t)verdict}};
+}
+
+struct fc_index_key fc_verdict_key_violation(uint32_t generation, const uint8_t *id)
+{
+    struct fc_index_key key = {6, {FC_INDEX_VERDICTS, FC_VERDICT_ROW_VIOLATION}};
+    fc_put_be32(key.b + 2, generation);
+    if (id) {
+        memcpy(key.b + key.len, id, FC_VIOLATION_ID_BYTES);
+        key.len = VIOLATION_BYTES;
+    }
+    return key;
+}
+
+struct fc_index_key fc_verdict_key_chunk(struct fc_index_key prefix, uint32_t chunk)
+{
+    prefix.b[prefix.len++] = (uint8_t)(chunk >> 8);
+    prefix.b[prefix.len++] = (uint8_t)chunk;
+    return prefix;
+}
+
+enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
+                                   struct fc_span part_key)
+{
+    struct fc_hash whole = fc_key_hash(fc_part_whole(part_key));
+    uint32_t doc = 0;
+    index->part_changes++;
+    enum fc_err err = fc_index_doc_find(index->txn, generation, &whole, &doc);
+    for (unsigned set = 1; set <= FC_VERDICT_SETS && err == FC_OK; set++) {
+        struct fc_index_key key =
+            fc_verdict_key_chunk(fc_verdict_key_set(set), doc >> FC_DOCS_CHUNK_BITS);
+        err = fc_index_docs_patch(index, &key, &doc, 1, false);
+    }
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_verdict_rows_delete(struct fc_index *index, struct fc_span prefix, uint32_t *left)
+{
+    struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, prefix);
+    while (*left > 0 && fc_kv_scan_next(&scan)) {
+        fc_kv_scan_del(&scan);
+        (*left)--;
+    }
+    return fc_kv_scan_end(&scan);
+}
+
+/* `judged` collects the documents of the sets. */
+static enum fc_err check_row(struct fc_span key, struct fc_span value, struct fc_docs *judged)
+{
+    if (key.len == 2 && key.data[1] == FC_VERDICT_ROW_STAMP)
+        return value.len == sizeof(struct fc_hash) ? FC_OK : FC_E_CORRUPT;
+    bool is_set = key.len == SET_BYTES + CHUNK_BYTES && key.data[1] == FC_VERDICT_ROW_SET;
+    if (!is_set &&
+        (key.len != VIOLATION_BYTES + CHUNK_BYTES || key.data[1] != FC_VERDICT_ROW_VIOLATION))
+        return FC_E_CORRUPT;
+    uint32_t chunk = (uint32_t)key.data[key.len - 2] << 8 | key.data[key.len - 1];
+    struct fc_docs *docs = fc_docs_create();
+    enum fc_err err = docs ? fc_docs_unpack(docs, chunk, value) : FC_E_NOMEM;
+    if (err == FC_OK && is_set) {
+        err = fc_docs_count_and(judged, docs) == 0 ? FC_OK : FC_E_CORRUPT;
+        fc_docs_or(judged, docs);
+    }
+    fc_docs_destroy(docs);
+    return err;
+}
+
+enum fc_err fc_verdict_rows_check(struct fc_txn *txn)
+{
+    static const uint8_t kind = FC_INDEX_VERDICTS;
+    struct fc_docs *judged = fc_docs_create();
+    if (!judged)
+        return FC_E_NOMEM;
+    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_INDEX, fc_span(&kind, 1));
+    while (fc_kv_scan_next(&scan))
+        scan.err = check_row(scan.key, scan.value, judged);
+    fc_docs_destroy(judged);
+    return fc_kv_scan_end(&scan);
+}

@@ -1,0 +1,34 @@
+/* The index rows that hold verdicts (store/verdict), as sets of documents. A document's content
+ * never changes, so an update needs no invalidation: its new document is in no set. The index only
+ * removes from these rows.
+ *
+ * 'J' 0 -> the stamp of the rules and the program that the other rows were made with
+ * 'J' 1 verdict chunk -> documents
+ * 'J' 2 generation, kind of violation, chunk -> documents */
+#ifndef FC_STORE_INDEX_POSTINGS_VERDICT_ROWS_H
+#define FC_STORE_INDEX_POSTINGS_VERDICT_ROWS_H
+
+#include "store/index/postings/priv.h"
+
+enum fc_verdict_row { FC_VERDICT_ROW_STAMP, FC_VERDICT_ROW_SET, FC_VERDICT_ROW_VIOLATION };
+enum {
+    FC_VERDICT_SETS = 5, /* numbered from 1 */
+    FC_VIOLATION_ID_BYTES = 16,
+};
+
+/* Key prefixes; fc_verdict_key_chunk completes the last two. `id` may be NULL. */
+struct fc_index_key fc_verdict_key_stamp(void);
+struct fc_index_key fc_verdict_key_set(unsigned verdict);
+struct fc_index_key fc_verdict_key_violation(uint32_t generation, const uint8_t *id);
+struct fc_index_key fc_verdict_key_chunk(struct fc_index_key prefix, uint32_t chunk);
+
+/* [w] A part (store/record/part.h) changes, so the verdict on its main entry no longer holds. */
+FC_MUST_USE enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
+                                               struct fc_span part_key);
+/* [w] Deletes rows with this prefix in key order, while *left > 0, and counts them off. */
+FC_MUST_USE enum fc_err fc_verdict_rows_delete(struct fc_index *index, struct fc_span prefix,
+                                               uint32_t *left);
+/* FC_E_CORRUPT: a row is malformed, or a document has two verdicts. */
+FC_MUST_USE enum fc_err fc_verdict_rows_check(struct fc_txn *txn);
+
+#endif
