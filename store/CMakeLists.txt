@@ -11,7 +11,7 @@ set(dictionary ${CMAKE_CURRENT_SOURCE_DIR}/base/dictionary_1.zdict)
 set_source_files_properties(base/dictionary.c PROPERTIES OBJECT_DEPENDS ${dictionary}
                             COMPILE_DEFINITIONS FC_DICTIONARY_1="${dictionary}")
 target_link_libraries(fc_base PUBLIC fc_options Threads::Threads
-                      PRIVATE PkgConfig::SODIUM fc_msgpack PkgConfig::ZSTD)
+                      PRIVATE PkgConfig::SODIUM PkgConfig::CRYPTO fc_msgpack PkgConfig::ZSTD)
 
 add_folders(fc_config config)
 target_link_libraries(fc_config PUBLIC fc_base PRIVATE PkgConfig::YAML)
@@ -30,7 +30,7 @@ file(GLOB readers CONFIGURE_DEPENDS json/*.c rdf/graph/*.c rdf/jsonld/*.c rdf/pa
 set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 
 add_folders(fc_store kv/core record text document codes vocabulary description ledger proof memo
-            index replica rules changelog verify)
+            index replica derived rules changelog verdict verify shacl validation ruleset)
 target_link_libraries(fc_store PUBLIC fc_rdf
                       PRIVATE PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring ${STEMMER})
 

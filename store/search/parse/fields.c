@@ -11,6 +11,7 @@
 #include "store/text/iso639.h"
 #include "store/text/value_name.h"
 #include "store/text/words.h"
+#include "store/verdict/verdict.h"
 
 #define FIELD_NAME(id, name, ...)         [FC_QUERY_##id] = name,
 #define FIELD_OTHER(id, name, other, ...) {other, FC_QUERY_##id},
@@ -108,8 +109,8 @@ static bool find_word(const char *const pairs[], struct fc_span value, struct fc
 
 static bool filter_value(enum fc_query_field field, struct fc_span value, struct fc_span *known)
 {
-    static const char *const open[] = {"yes",   "yes", "true",   "yes",    "no", "no",
-                                       "false", "no",  "partly", "partly", NULL};
+    static const char *const open[] = {"yes",    "yes",    "true", "yes", "no", "no", "false", "no",
+                                       "partly", "partly", "1",    "yes", "0",  "no", NULL};
     static const char *const price[] = {"free", "free", "paid", "paid", NULL};
     static const char *const other[] = {"other", "other", NULL}, *const license[] = {"open", "open",
                                                                                      NULL};
@@ -117,6 +118,13 @@ static bool filter_value(enum fc_query_field field, struct fc_span value, struct
     struct fc_bbox box;
     int32_t low, high;
     *known = value;
+    if (field == FC_QUERY_CONFORMS) {
+        const char *name = fc_verdict_name(fc_verdict_find(value));
+        *known = name ? fc_span_str(name) : value;
+        return name != NULL;
+    }
+    if (field == FC_QUERY_RESTRICTED)
+        return find_word(open, value, known) && !same(value, "partly");
     if (field == FC_QUERY_OPEN)
         return find_word(open, value, known);
     if (field == FC_QUERY_PRICE)
@@ -177,6 +185,8 @@ static const struct {
         ONE_OF("geospatial, environment, meteorological, statistics, companies, mobility, other"),
     [FC_QUERY_PRICE] = {"free, paid, <9.99EUR, 10..50CHF",
                         "free, paid, or a range in one currency such as <9.99EUR or 10..50CHF"},
+    [FC_QUERY_CONFORMS] = ONE_OF("yes, no, no_rule, unchecked, pending"),
+    [FC_QUERY_RESTRICTED] = ONE_OF("yes, no"),
     [FC_QUERY_MODIFIED] = DATES,
     [FC_QUERY_ISSUED] = DATES,
     [FC_QUERY_TIME] = DATES,
@@ -306,6 +316,14 @@ static enum fc_err add(struct fc_query *query, const struct fc_query_term *term)
     query->terms[query->term_count++] = *term;
     query->clauses[query->clause_count - 1].count++;
     return FC_OK;
+}
+
+bool fc_query_has_field(const struct fc_query *query, enum fc_query_field field)
+{
+    for (uint16_t i = 0; i < query->term_count; i++)
+        if (query->terms[i].field == field)
+            return true;
+    return false;
 }
 
 bool fc_query_has_word(struct fc_span value)

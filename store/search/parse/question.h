@@ -24,6 +24,7 @@ enum {
     FC_QUERY_SNIPPET_BYTES = 240, /* approximate; at most twice that */
     FC_QUERY_ALSO_MAX = 64,
     FC_QUERY_DECLINED_MAX = 32,
+    FC_QUERY_VIEWS_MAX = 8, /* private views in one search */
 };
 
 /* The field that a term is searched in. ANY is name, keyword, provider and description together. */
@@ -44,8 +45,10 @@ enum fc_query_field {
     /* EQUAL, with a value as it is typed; dates also take RANGE, and a place takes WORD. */
     FC_FACET_DESCRIPTION_TABLE(FC_QUERY_ENUM) FC_FILTER_TABLE(FC_QUERY_ENUM)
 #undef FC_QUERY_ENUM
+        FC_QUERY_CONFORMS, /* a verdict (store/verdict/verdict.h) */
+    FC_QUERY_RESTRICTED,   /* yes: from a private view; no: public */
 };
-enum { FC_QUERY_FIELDS = FC_QUERY_BBOX + 1 };
+enum { FC_QUERY_FIELDS = FC_QUERY_RESTRICTED + 1 };
 const char *fc_query_field_name(enum fc_query_field field); /* its name in queries; "" for ANY */
 /* FC_E_MISSING when there is no such field. */
 FC_MUST_USE enum fc_err fc_query_field_find(struct fc_span name, enum fc_query_field *field);
@@ -168,6 +171,7 @@ void fc_query_demand(struct fc_query *query);
 enum fc_query_match fc_query_match_of(enum fc_query_field field, struct fc_span value);
 /* The same for a value that was typed rather than chosen: a place is also found by its words. */
 enum fc_query_match fc_query_typed_match(enum fc_query_field field, struct fc_span value);
+bool fc_query_has_field(const struct fc_query *query, enum fc_query_field field); /* in any term */
 /* Whether a value contains anything searchable. */
 bool fc_query_has_word(struct fc_span value);
 FC_MUST_USE enum fc_err fc_query_range(struct fc_query *query, enum fc_query_field field,

@@ -49,6 +49,7 @@ static const struct {
                        "licenta|licentie|licenza|licenzja|lisenssi|litsents|lizenz|лиценз|"},
     {FC_QUERY_PRICE, "|ar|cena|cijena|hind|hinta|kaina|praghas|precio|preco|preis|pret|prezz|"
                      "prezzo|price|prijs|pris|prix|τιμη|цена|"},
+    {FC_QUERY_RESTRICTED, "|korlatozott|rajoitettu|restricted|srianta|"},
 };
 
 /* `state.*` there. */

@@ -5,11 +5,14 @@
 
 #include "store/base/text.h"
 #include "store/search/read/name_order.h"
+#include "store/search/read/parts.h"
 
 enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc, struct fc_name_cursor *cursor)
 {
     struct fc_span name;
-    enum fc_err err = fc_run_written_name(run, doc, &name);
+    uint32_t own = doc;
+    run = fc_run_locate(run, &own);
+    enum fc_err err = fc_run_written_name(run, own, &name);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     *cursor = (struct fc_name_cursor){.given = true, .doc = doc};
@@ -19,21 +22,26 @@ enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc, struct fc_name_
     return FC_OK;
 }
 
-/* The number of documents before the paging cursor's document; if that was deleted, the name saved
- * in the cursor is used. */
+enum fc_err fc_run_cursor_name(struct fc_run *run, uint32_t doc,
+                               const struct fc_name_cursor *cursor, struct fc_span *name)
+{
+    *name = cursor->whole;
+    enum fc_err err = cursor->has_whole ? FC_OK : fc_run_written_name(run, doc, name);
+    if (err == FC_E_MISSING)
+        *name = fc_span(cursor->name, cursor->len);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* The number of documents before the paging cursor, which in ascending order include its own. */
 static enum fc_err find_place(struct fc_run *run, const struct fc_collation *collation,
                               const struct fc_name_cursor *cursor, const uint32_t *docs,
                               size_t count, size_t *before)
 {
     struct fc_span name;
-    enum fc_err err = fc_run_written_name(run, cursor->doc, &name);
-    if (err == FC_E_MISSING) {
-        name = fc_span(cursor->name, cursor->len);
-        err = FC_OK;
-    }
-    return err == FC_OK
-               ? fc_run_place_by_name(run, collation, docs, count, name, cursor->doc, before)
-               : err;
+    uint32_t bound = cursor->doc + (run->query->sort == FC_QUERY_NAME_UP);
+    enum fc_err err = fc_run_cursor_name(run, cursor->doc, cursor, &name);
+    return err == FC_OK ? fc_run_place_by_name(run, collation, docs, count, name, bound, before)
+                        : err;
 }
 
 static uint32_t take(const struct fc_run *run, const struct fc_name_cursor *cursor,
@@ -48,17 +56,23 @@ static uint32_t take(const struct fc_run *run, const struct fc_name_cursor *curs
         return taken;
     }
     for (size_t i = cursor->given ? before : 0; i < count && taken < wanted; i++)
-        if (fc_docs_has(run->found, docs[i]) && !(cursor->given && docs[i] == cursor->doc))
+        if (fc_docs_has(run->found, docs[i]))
             list[taken++] = (struct fc_ranked){0, docs[i]};
     return taken;
+}
+
+bool fc_run_sorts_folded(const struct fc_run *run)
+{
+    const struct fc_query_memory *memory = fc_run_public(run)->memory;
+    return fc_docs_count(run->joint->found) > memory->names_read_max &&
+           fc_docs_count(run->joint->seen) > memory->names_kept_max;
 }
 
 enum fc_err fc_run_by_name(struct fc_run *run, const struct fc_name_cursor *cursor, uint32_t wanted,
                            struct fc_ranked *list, uint32_t *count)
 {
-    const struct fc_query_memory *memory = run->memory;
-    bool few = fc_docs_count(run->found) <= memory->names_read_max;
-    if (!few && fc_docs_count(run->seen) > memory->names_kept_max)
+    bool few = fc_docs_count(run->found) <= run->memory->names_read_max;
+    if (fc_run_sorts_folded(run))
         return fc_run_by_folded_name(run, cursor, wanted, list, count);
     struct fc_collation *collation;
     uint32_t *read = NULL;

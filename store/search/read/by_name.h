@@ -16,8 +16,19 @@ struct fc_name_cursor { /* a page starts after this position */
     uint32_t doc;
     size_t len; /* its name as written, possibly truncated: the document may be deleted */
     uint8_t name[FC_CURSOR_NAME_BYTES];
+    bool has_whole;       /* the name was looked up, and `doc` only places it among equal names */
+    struct fc_span whole; /* borrowed */
 };
 
+struct fc_name_walks;                                    /* the cached index order */
+void fc_name_walks_destroy(struct fc_name_walks *walks); /* NULL is fine */
+
+/* Whether the search is sorted in index order; the same for all its parts. */
+bool fc_run_sorts_folded(const struct fc_run *run);
+/* The name of the cursor's document `doc`, borrowed; if that was deleted, the one in the cursor. */
+FC_MUST_USE enum fc_err fc_run_cursor_name(struct fc_run *run, uint32_t doc,
+                                           const struct fc_name_cursor *cursor,
+                                           struct fc_span *name);
 /* Up to `wanted` documents after the paging cursor. */
 FC_MUST_USE enum fc_err fc_run_by_name(struct fc_run *run, const struct fc_name_cursor *cursor,
                                        uint32_t wanted, struct fc_ranked *list, uint32_t *count);

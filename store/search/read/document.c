@@ -1,18 +1,24 @@
 /* Reading the documents of hits, through the hit cache. */
 #include <string.h>
 
-#include "store/search/read/run.h"
+#include "store/base/simd.h"
+#include "store/search/read/parts.h"
 
 /* -- reading from the store -------------------------------------------------------------------- */
 
 struct wanted {
     struct fc_run *run;
-    const uint32_t *docs;
+    const uint32_t *docs; /* of the run that was asked; those of other parts are skipped */
+    const struct fc_run *asked;
 };
 
 static struct fc_span page_key(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX])
 {
-    struct fc_index_key key = fc_index_key_page(((const struct wanted *)ctx)->docs[index]);
+    const struct wanted *wanted = ctx;
+    uint32_t doc = wanted->docs[index];
+    if (fc_run_locate(wanted->asked, &doc) != wanted->run)
+        return (struct fc_span){0};
+    struct fc_index_key key = fc_index_key_page(doc);
     return fc_span(memcpy(room, key.b, key.len), key.len);
 }
 
@@ -20,7 +26,9 @@ static struct fc_span entry_key(const void *ctx, size_t index, uint8_t room[FC_K
 {
     const struct wanted *wanted = ctx;
     struct fc_index_doc place;
-    if (fc_run_doc(wanted->run, wanted->docs[index], &place) != FC_OK)
+    uint32_t doc = wanted->docs[index];
+    if (fc_run_locate(wanted->asked, &doc) != wanted->run ||
+        fc_run_doc(wanted->run, doc, &place) != FC_OK)
         return (struct fc_span){0}; /* the error is reported when it is read */
     struct fc_entry_key key = fc_entry_key(place.generation, &place.key_hash);
     return fc_span(memcpy(room, key.b, sizeof key.b), sizeof key.b);
@@ -28,13 +36,15 @@ static struct fc_span entry_key(const void *ctx, size_t index, uint8_t room[FC_K
 
 void fc_run_prefetch_docs(struct fc_run *run, const uint32_t *docs, size_t count, bool contents)
 {
-    const struct wanted wanted = {run, docs};
-    const struct fc_kv_keys pages = {count, &wanted, page_key};
-    const struct fc_kv_keys entries = {count, &wanted, entry_key};
-    fc_kv_prefetch(run->txn, FC_TABLE_INDEX, &pages);
-    fc_kv_prefetch(run->txn, FC_TABLE_ENTRY, &entries);
-    if (contents)
-        fc_kv_prefetch(run->txn, FC_TABLE_CONTENT, &entries);
+    for (uint32_t i = 0; i < run->part_count; i++) {
+        const struct wanted wanted = {run->parts[i], docs, run};
+        const struct fc_kv_keys pages = {count, &wanted, page_key};
+        const struct fc_kv_keys entries = {count, &wanted, entry_key};
+        fc_kv_prefetch(wanted.run->txn, FC_TABLE_INDEX, &pages);
+        fc_kv_prefetch(wanted.run->txn, FC_TABLE_ENTRY, &entries);
+        if (contents)
+            fc_kv_prefetch(wanted.run->txn, FC_TABLE_CONTENT, &entries);
+    }
 }
 
 enum fc_err fc_run_entry(struct fc_run *run, const struct fc_index_doc *place,
@@ -70,6 +80,7 @@ enum fc_err fc_run_content(struct fc_run *run, uint32_t doc, struct fc_buf *plai
 {
     struct fc_index_doc place;
     struct fc_entry entry;
+    run = fc_run_locate(run, &doc);
     enum fc_err err = fc_run_doc(run, doc, &place);
     if (err == FC_OK)
         err = fc_run_entry(run, &place, &entry);
@@ -104,6 +115,7 @@ static enum fc_err hit_at(struct fc_run *run, uint32_t doc, struct fc_buf *plain
     struct fc_index_doc place;
     struct fc_entry entry;
     *cached = NULL;
+    run = fc_run_locate(run, &doc);
     enum fc_err err = fc_run_doc(run, doc, &place);
     if (err == FC_OK)
         err = fc_run_entry(run, &place, &entry);
@@ -129,8 +141,13 @@ static bool turns(struct fc_span text, size_t at)
 static size_t plain_line(struct fc_span text, size_t max)
 {
     size_t len = 0;
-    uint8_t last = ' ';
-    for (max = text.len < max ? text.len : max; len < max; last = text.data[len++])
+    max = text.len < max ? text.len : max;
+    for (; len + 16 < max && text.data[0] != ' '; len += 16) {
+        const fc_simd bytes = fc_simd_at(text.data + len), next = fc_simd_at(text.data + len + 1);
+        if (fc_simd_first((fc_simd)((bytes - ' ' >= 0x7f - ' ') | ((bytes | next) == ' '))) < 16)
+            break;
+    }
+    for (uint8_t last = len > 0 ? text.data[len - 1] : ' '; len < max; last = text.data[len++])
         if (((uint8_t)(text.data[len] - ' ') >= 0x7f - ' ') | ((text.data[len] | last) == ' '))
             break;
     while (len > 0 && text.data[--len] != ' ') {

@@ -4,6 +4,7 @@
 
 #include "store/description/document.h"
 #include "store/search/read/names.h"
+#include "store/search/read/parts.h"
 #include "store/text/domain.h"
 
 enum { SOURCES_MAX = 8 }; /* examined for each document */
@@ -61,6 +62,7 @@ static enum fc_err read_holding(struct fc_run *run, uint32_t doc, struct fc_buf 
     struct fc_entry entry;
     const struct fc_cached_hit *cached = NULL;
     *holding = (struct holding){.twin.doc = doc};
+    run = fc_run_locate(run, &doc);
     enum fc_err err = fc_run_doc(run, doc, &place);
     if (err == FC_OK)
         err = fc_index_generation_get(run->txn, place.generation, &of);
@@ -69,7 +71,8 @@ static enum fc_err read_holding(struct fc_run *run, uint32_t doc, struct fc_buf 
     if (err == FC_OK) {
         holding->twin.origin = (struct fc_query_origin){.participant = of.participant,
                                                         .key_hash = place.key_hash,
-                                                        .key = fc_run_keep(run, entry.key)};
+                                                        .key = fc_run_keep(run, entry.key),
+                                                        .view = run->view};
         err = fc_run_cached_hit(run, &place, &entry, plain, &cached);
     }
     *holds = err == FC_OK && cached;
@@ -168,7 +171,8 @@ static enum fc_err list_namesakes(struct fc_run *run, uint32_t doc,
     struct fc_index_doc place;
     struct fc_docs *docs = fc_docs_create();
     char name[FC_INDEX_NAME_BYTES];
-    enum fc_err err = docs ? fc_run_doc(run, doc, &place) : FC_E_NOMEM;
+    struct fc_run *part = fc_run_locate(run, &doc);
+    enum fc_err err = docs ? fc_run_doc(part, doc, &place) : FC_E_NOMEM;
     size_t len = err == FC_OK ? place.name.len : 0;
     *count = 0;
     if (len > 0 && len <= sizeof name) {

@@ -10,7 +10,7 @@
 #include "store/document/text.h"
 #include "store/search/read/card.h"
 
-enum { SETS = 2048, WAYS = 4 }; /* where a hit may stand: one of four places */
+enum { SETS = 4096, WAYS = 4 }; /* where a hit may stand: one of four places */
 
 /* A hit is one block: its head, its texts, and their bytes. */
 struct kept {
@@ -21,6 +21,9 @@ struct kept {
 };
 struct fc_hit_cache {
     struct kept *places[SETS][WAYS];
+    struct label { /* of a place, so that a lookup touches no other hit */
+        uint16_t tag, bytes;
+    } labels[SETS][WAYS];
     size_t bytes;
     uint32_t clock, hand; /* the set where room is made next */
     struct kept *large;   /* read last, and not to be kept */
@@ -60,17 +63,38 @@ size_t fc_hit_cache_bytes(const struct fc_hit_cache *cache)
     return cache->bytes;
 }
 
-static struct kept **set_of(struct fc_hit_cache *cache, const struct fc_hash *commitment)
+_Static_assert(FC_CACHED_HIT_BYTES_MAX <= UINT16_MAX, "a label holds a hit's size");
+
+static size_t set_of(const struct fc_hash *commitment)
 {
-    return cache->places[fc_get_be32(commitment->b) % SETS];
+    return fc_get_be32(commitment->b) % SETS;
+}
+
+static uint16_t tag_of(const struct fc_hash *commitment)
+{
+    return (uint16_t)fc_get_be32(commitment->b + 4);
+}
+
+void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *commitment)
+{
+    enum { LINE_BYTES = 64, AHEAD_BYTES = 1536 };
+    const struct label *labels = cache->labels[set_of(commitment)];
+    for (size_t k = 0; k < WAYS; k++) {
+        const uint8_t *kept = (const uint8_t *)cache->places[set_of(commitment)][k];
+        size_t bytes = kept && labels[k].tag == tag_of(commitment) ? labels[k].bytes : 0;
+        for (size_t at = 0; at < bytes && at < AHEAD_BYTES; at += LINE_BYTES)
+            __builtin_prefetch(kept + at);
+    }
 }
 
 const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
                                               const struct fc_hash *commitment)
 {
-    struct kept **set = set_of(cache, commitment);
+    struct kept **set = cache->places[set_of(commitment)];
+    const struct label *labels = cache->labels[set_of(commitment)];
     for (size_t k = 0; k < WAYS; k++)
-        if (set[k] && fc_hash_eq(&set[k]->commitment, commitment)) {
+        if (labels[k].tag == tag_of(commitment) && set[k] &&
+            fc_hash_eq(&set[k]->commitment, commitment)) {
             set[k]->used = ++cache->clock;
             return &set[k]->cached;
         }
@@ -232,7 +256,10 @@ static void keep(struct fc_hit_cache *cache, struct kept *kept)
     }
     cache->bytes += kept->bytes;
     kept->used = ++cache->clock;
-    struct kept **place = oldest(set_of(cache, &kept->commitment), cache->clock);
+    size_t set = set_of(&kept->commitment);
+    struct kept **place = oldest(cache->places[set], cache->clock);
+    cache->labels[set][place - cache->places[set]] =
+        (struct label){tag_of(&kept->commitment), (uint16_t)kept->bytes};
     drop(cache, place);
     make_room(cache); /* before it stands anywhere: it is not the one that goes */
     *place = kept;

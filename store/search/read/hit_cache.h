@@ -7,7 +7,7 @@
 #include "store/description/document.h"
 
 enum {
-    FC_HIT_CACHE_BYTES_MAX = 8 * 1024 * 1024,
+    FC_HIT_CACHE_BYTES_MAX = 16 * 1024 * 1024,
     FC_CACHED_HIT_BYTES_MAX = 32 * 1024, /* a larger document is read each time */
 };
 
@@ -35,6 +35,7 @@ void fc_hit_cache_destroy(struct fc_hit_cache *cache); /* NULL is fine */
 /* Borrowed until the next call; NULL: not cached. */
 const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
                                               const struct fc_hash *commitment);
+void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *commitment);
 /* Parses and caches a document; an unreadable one gives empty fields. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache,
                                           const struct fc_hash *commitment, struct fc_span plain,

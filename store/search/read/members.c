@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/base/sorted.h"
+#include "store/search/read/parts.h"
 
 struct fc_members {
     uint64_t number;   /* of the commit they were compared with last; 0: of that run alone */
@@ -138,7 +139,7 @@ enum fc_err fc_run_member_words(struct fc_run *run, struct fc_span prefix,
 {
     const struct fc_members *members;
     *count = 0;
-    enum fc_err err = get(run, &members);
+    enum fc_err err = get(fc_run_public(run), &members);
     if (err != FC_OK)
         return err;
     uint32_t low =
@@ -150,8 +151,9 @@ enum fc_err fc_run_member_words(struct fc_run *run, struct fc_span prefix,
     return FC_OK;
 }
 
-enum fc_err fc_run_member_docs(struct fc_run *run, uint32_t participant, struct fc_docs *docs)
+static enum fc_err member_docs(struct fc_run *run, const void *ctx, struct fc_docs *docs)
 {
+    uint32_t participant = *(const uint32_t *)ctx;
     struct fc_participant who;
     struct fc_feed feed;
     struct fc_docs *theirs = NULL;
@@ -175,6 +177,11 @@ enum fc_err fc_run_member_docs(struct fc_run *run, uint32_t participant, struct 
     }
     fc_docs_destroy(theirs);
     return err;
+}
+
+enum fc_err fc_run_member_docs(struct fc_run *run, uint32_t participant, struct fc_docs *docs)
+{
+    return fc_run_gather(run, member_docs, &participant, docs);
 }
 
 enum fc_err fc_run_member_name(struct fc_run *run, uint32_t generation, struct fc_span *name)

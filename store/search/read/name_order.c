@@ -14,6 +14,7 @@ struct fc_name_orders {
     uint64_t epoch, number; /* of the index and of the last commit seen; 0: valid for one search */
     uint32_t clock;
     struct order list[FC_NAME_ORDERS_MAX];
+    struct fc_key_columns keys;
 };
 
 static void drop(struct order *order)
@@ -27,6 +28,8 @@ void fc_name_orders_destroy(struct fc_name_orders *orders)
 {
     for (size_t i = 0; orders && i < FC_NAME_ORDERS_MAX; i++)
         drop(&orders->list[i]);
+    if (orders)
+        fc_key_columns_finish(&orders->keys);
     free(orders);
 }
 
@@ -42,9 +45,22 @@ static enum fc_err enter(struct fc_run *run, struct fc_name_orders **out)
     bool same = orders->epoch == run->index->epoch && orders->number > 0 && run->number > 0;
     for (size_t i = 0; !same && i < FC_NAME_ORDERS_MAX; i++)
         drop(&orders->list[i]);
+    if (!same)
+        fc_key_columns_finish(&orders->keys);
     orders->epoch = run->index->epoch;
     orders->number = run->number;
     return FC_OK;
+}
+
+enum fc_err fc_run_key_columns(struct fc_run *run, struct fc_key_columns **columns)
+{
+    struct fc_name_orders *orders;
+    enum fc_err err = enter(run, &orders);
+    if (err == FC_OK) {
+        *columns = &orders->keys;
+        fc_key_columns_trim(*columns, run->seen);
+    }
+    return err;
 }
 
 static struct order *find(struct fc_name_orders *orders, const char *name)

@@ -3,6 +3,7 @@
 #ifndef FC_STORE_SEARCH_READ_NAME_ORDER_H
 #define FC_STORE_SEARCH_READ_NAME_ORDER_H
 
+#include "store/search/read/key_columns.h"
 #include "store/search/read/names.h"
 
 enum {
@@ -17,5 +18,8 @@ void fc_name_orders_destroy(struct fc_name_orders *orders); /* NULL is fine */
 /* The visible documents, borrowed until the next call. */
 FC_MUST_USE enum fc_err fc_run_name_order(struct fc_run *run, const struct fc_collation *collation,
                                           const uint32_t **docs, size_t *count);
+
+/* The sort keys of the other orders, which stay valid just as long. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_run_key_columns(struct fc_run *run, struct fc_key_columns **columns);
 
 #endif

@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "store/search/read/parts.h"
+
 enum fc_err fc_run_written_name(struct fc_run *run, uint32_t doc, struct fc_span *name)
 {
     struct fc_index_doc row;
@@ -101,14 +103,26 @@ enum fc_err fc_run_place_by_name(struct fc_run *run, const struct fc_collation *
     return err;
 }
 
+struct beginning {
+    struct fc_span name;
+    uint32_t max;
+};
+
 /* The index has the first bytes of names, in order. */
-enum fc_err fc_run_begin_so(struct fc_run *run, struct fc_span name, uint32_t max,
-                            struct fc_docs *docs)
+static enum fc_err begin_so(struct fc_run *run, const void *ctx, struct fc_docs *docs)
 {
+    struct fc_span name = ((const struct beginning *)ctx)->name;
+    uint32_t max = ((const struct beginning *)ctx)->max;
     struct fc_index_key from = fc_index_key_name(name, 0);
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(from.b, from.len - 4));
     for (uint32_t i = 0; i < max && fc_kv_scan_next(&scan) && scan.key.len == from.len; i++)
         fc_docs_add(docs, fc_get_be32(scan.key.data + scan.key.len - 4));
     fc_run_pending(run, FC_TAG_NAME, name, false, docs);
     return fc_kv_scan_end(&scan);
+}
+
+enum fc_err fc_run_begin_so(struct fc_run *run, struct fc_span name, uint32_t max,
+                            struct fc_docs *docs)
+{
+    return fc_run_gather(run, begin_so, &(struct beginning){name, max}, docs);
 }

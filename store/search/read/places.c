@@ -6,6 +6,7 @@
 #include "store/base/list.h"
 #include "store/base/quick_hash.h"
 #include "store/base/sorted.h"
+#include "store/search/read/parts.h"
 
 /* Identifiers that were looked for: what a page and its facets ask, they ask again. */
 enum { ASKED = 4096 };
@@ -15,7 +16,8 @@ struct asked {
 };
 
 struct fc_places {
-    uint64_t number; /* of the commit; 0: of this run alone */
+    uint64_t number;        /* of the commit; 0: of this run alone */
+    uint64_t public_number; /* the same for the public replica */
     struct fc_provider_place *list;
     uint32_t count, cap;
     uint32_t entries; /* of them, the others are certificates */
@@ -168,7 +170,33 @@ static int compare_places(const void *a, const void *b)
     return left->doc > right->doc ? -1 : left->doc < right->doc;
 }
 
-static enum fc_err make_list(struct fc_run *run, struct fc_places *places)
+/* Adds the public replica's entries to a view's list, each with the view's generation of its feed.
+ */
+static enum fc_err add_public(struct fc_run *run, const struct fc_places *public,
+                              struct fc_places *places)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < public->count && err == FC_OK; i++) {
+        struct fc_provider_place place = public->list[i];
+        struct fc_index_generation of;
+        struct fc_replica_row row;
+        if (place.certified)
+            continue;
+        err = fc_index_generation_get(fc_run_public(run)->txn, place.generation, &of);
+        if (err != FC_OK)
+            return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+        err = fc_replica_row_get(run->replica, &of.participant, &row);
+        place.generation = err == FC_OK ? row.feed.generation : 0; /* no feed has that */
+        place.is_public = true;
+        place.name = NULL;
+        if (err == FC_OK || err == FC_E_MISSING)
+            err = add(places, &place);
+    }
+    return err;
+}
+
+static enum fc_err make_list(struct fc_run *run, const struct fc_places *public,
+                             struct fc_places *places)
 {
     struct fc_kv_cursor *cursor = NULL;
     enum fc_err err = fc_kv_cursor_open(run->txn, FC_TABLE_INDEX, &cursor);
@@ -178,6 +206,8 @@ static enum fc_err make_list(struct fc_run *run, struct fc_places *places)
         fc_kv_cursor_close(cursor);
     if (err == FC_OK)
         err = add_pending(run, places);
+    if (err == FC_OK && public)
+        err = add_public(run, public, places);
     places->entries = places->count;
     if (err == FC_OK)
         err = add_certificates(run, places);
@@ -186,31 +216,48 @@ static enum fc_err make_list(struct fc_run *run, struct fc_places *places)
     return err;
 }
 
-static enum fc_err get(struct fc_run *run, struct fc_places **out)
+/* `public`: the public replica's list, if `run` reads a view. */
+static enum fc_err get_with(struct fc_run *run, const struct fc_places *public,
+                            struct fc_places **out)
 {
     struct fc_query_memory *memory = run->memory;
+    uint64_t public_number = fc_run_public(run)->number;
     *out = memory->places;
     if (run->has_places ||
-        (memory->places && run->number > 0 && memory->places->number == run->number))
+        (memory->places && run->number > 0 && memory->places->number == run->number &&
+         public_number > 0 && memory->places->public_number == public_number))
         return FC_OK;
     struct fc_places *places = calloc(1, sizeof *places);
-    enum fc_err err = places ? make_list(run, places) : FC_E_NOMEM;
+    enum fc_err err = places ? make_list(run, public, places) : FC_E_NOMEM;
     if (err != FC_OK) {
         fc_places_destroy(places);
         return err;
     }
     places->number = run->number;
+    places->public_number = public_number;
     fc_places_destroy(memory->places);
     *out = memory->places = places;
     run->has_places = true;
     return FC_OK;
 }
 
+static enum fc_err get(struct fc_run *run, struct fc_places **out)
+{
+    struct fc_places *public = NULL;
+    enum fc_err err = run->view > 0 ? get_with(fc_run_public(run), NULL, &public) : FC_OK;
+    *out = NULL;
+    return err == FC_OK ? get_with(run, public, out) : err;
+}
+
 enum fc_err fc_run_has_places(struct fc_run *run, bool *any)
 {
-    struct fc_places *places;
-    enum fc_err err = get(run, &places);
-    *any = err == FC_OK && places->entries > 0;
+    enum fc_err err = FC_OK;
+    *any = false;
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK && !*any; i++) {
+        struct fc_places *places;
+        err = get(run->parts[i], &places);
+        *any = err == FC_OK && places->entries > 0;
+    }
     return err;
 }
 
@@ -333,7 +380,7 @@ enum fc_err fc_run_place_name(struct fc_run *run, const struct fc_provider_place
         *name = fc_run_keep(run, who.certificate->certificate.name);
         err = run->err;
     } else {
-        err = fc_run_name(run, place->doc, name);
+        err = fc_run_name(place->is_public ? fc_run_public(run) : run, place->doc, name);
     }
     /* of the list that was just asked for: it is this index's own */
     struct fc_provider_place *kept =
@@ -396,19 +443,26 @@ static enum fc_err add_provided(struct fc_run *run, const struct fc_places *plac
     return err;
 }
 
-enum fc_err fc_run_places_named(struct fc_run *run, const struct fc_docs *named,
-                                struct fc_docs *docs)
+static enum fc_err named_docs(struct fc_run *run, const void *named, struct fc_docs *docs)
 {
     struct fc_places *places;
     enum fc_err err = get(run, &places);
-    for (uint32_t i = 0; err == FC_OK && i < places->count; i++)
-        if (!places->list[i].certified && fc_docs_has(named, places->list[i].doc))
-            err = add_provided(run, places, &places->list[i], docs);
+    for (uint32_t i = 0; err == FC_OK && i < places->count; i++) {
+        const struct fc_provider_place *place = &places->list[i];
+        uint32_t doc = place->is_public ? place->doc : fc_part_joint_doc(run, place->doc);
+        if (!place->certified && fc_docs_has(named, doc))
+            err = add_provided(run, places, place, docs);
+    }
     return err;
 }
 
-enum fc_err fc_run_places_certified(struct fc_run *run, const struct fc_docs *members,
-                                    struct fc_docs *docs)
+enum fc_err fc_run_places_named(struct fc_run *run, const struct fc_docs *named,
+                                struct fc_docs *docs)
+{
+    return fc_run_gather(run, named_docs, named, docs);
+}
+
+static enum fc_err certified_docs(struct fc_run *run, const void *members, struct fc_docs *docs)
 {
     struct fc_places *places;
     enum fc_err err = get(run, &places);
@@ -416,6 +470,12 @@ enum fc_err fc_run_places_certified(struct fc_run *run, const struct fc_docs *me
         if (places->list[i].certified && fc_docs_has(members, places->list[i].generation))
             err = add_provided(run, places, &places->list[i], docs);
     return err;
+}
+
+enum fc_err fc_run_places_certified(struct fc_run *run, const struct fc_docs *members,
+                                    struct fc_docs *docs)
+{
+    return fc_run_gather(run, certified_docs, members, docs);
 }
 
 /* -- countries --------------------------------------------------------------------------------- */

@@ -9,7 +9,9 @@
  * unless they contradict one another.
  *
  * A document without a country of its own is where its provider is by this rule, and else where
- * the participant that published it is by its certificate. */
+ * the participant that published it is by its certificate.
+ *
+ * A private view also knows the providers of the public replica, but not the reverse. */
 #ifndef FC_STORE_SEARCH_READ_PLACES_H
 #define FC_STORE_SEARCH_READ_PLACES_H
 
@@ -21,6 +23,7 @@ struct fc_provider_place {
     uint8_t id[FC_PLACE_ID_BYTES]; /* of the identifier, as of fc_index_equal_term */
     bool certified;                /* by a certificate: `generation` is its participant's place in
                                       the ledger, and there is no document */
+    bool is_public;                /* in a view's list: `doc` is the public replica's */
     char country[4];               /* "": not said */
     uint32_t doc, generation;      /* of the provider's entry */
     uint64_t said;                 /* a hash of its name and country: those that agree are equal */

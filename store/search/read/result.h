@@ -5,6 +5,7 @@
 #include "store/description/document.h"
 #include "store/replica/replica.h"
 #include "store/search/parse/question.h"
+#include "store/verdict/verdict.h"
 
 struct fc_query_mark { /* what matched, in a text of the hit */
     uint16_t at, len;
@@ -50,15 +51,18 @@ enum { FC_QUERY_OTHERS_MAX = 31 };
 struct fc_query_origin { /* an entry, and who published it */
     struct fc_hash participant, key_hash;
     struct fc_span key, member;
+    uint32_t view; /* as in a hit */
 };
 struct fc_query_hit {
     struct fc_hash participant, key_hash;
     struct fc_span member; /* the participant's legal name */
     struct fc_span key;
+    uint32_t view; /* 0: a public entry; n: a restricted offer from the nth view of the search */
     fc_version version;
     enum fc_status status;
     enum fc_content_state content;
     bool contested;
+    enum fc_verdict verdict;
     uint64_t time_ms;     /* signed by the participant: the feed is current as of then */
     uint64_t accepted_ms; /* this node's clock when it received that */
     uint32_t score;       /* comparable within one result */
@@ -103,6 +107,9 @@ struct fc_query_result {
     uint64_t
         truncated;     /* of those, with more words than are indexed; 0 for a query without words */
     uint64_t as_of_ms; /* the oldest signed time among the hits' feeds; 0 without hits */
+    bool by_verdict;   /* the query filters by `conforms` */
+    bool has_rules;    /* the federation has validation rules */
+    uint64_t pending_verdicts; /* with both: entries not judged yet, which may be missing here */
     struct fc_query_hit *hits;
     uint32_t hit_count;
     struct fc_query_facet facets[FC_FACETS];

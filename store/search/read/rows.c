@@ -2,6 +2,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/index/postings/tails.h"
+#include "store/search/read/parts.h"
 #include "store/search/read/unmerged.h"
 
 enum fc_err fc_run_get(struct fc_run *run, const struct fc_index_key *key, struct fc_span *row)
@@ -46,16 +48,42 @@ void fc_run_pending(struct fc_run *run, uint8_t tag, struct fc_span item, bool p
     }
 }
 
+/* Mostly only the last chunk has tail rows, if any has. */
+static enum fc_err may_have_tails(struct fc_run *run, uint32_t chunk, bool *may)
+{
+    enum fc_err err = run->knows_tails ? FC_OK : fc_tails_first_chunk(run->txn, &run->first_tailed);
+    run->knows_tails = err == FC_OK;
+    *may = run->knows_tails && chunk >= run->first_tailed;
+    return err;
+}
+
+/* An item's row and its tail, as far as they exist. */
+static enum fc_err get_item(struct fc_run *run, uint8_t tag, uint32_t chunk, struct fc_span item,
+                            struct fc_span rows[2], size_t *count)
+{
+    struct fc_index_key key = fc_index_key_item(tag, chunk, item);
+    bool may = false;
+    enum fc_err err = fc_run_get(run, &key, &rows[0]);
+    *count = err == FC_OK;
+    if (err == FC_OK && fc_tail_is_possible(fc_index_span(&key), rows[0]))
+        err = may_have_tails(run, chunk, &may);
+    if (may) {
+        err = fc_tail_get(run->txn, fc_index_span(&key), rows[0], &rows[1]);
+        *count += rows[1].len > 0;
+    }
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
 /* An item's postings in one chunk; nothing if it has no row. */
 enum fc_err fc_run_item_chunk(struct fc_run *run, uint8_t tag, uint32_t chunk, struct fc_span item,
                               struct fc_docs *docs)
 {
-    struct fc_index_key key = fc_index_key_item(tag, chunk, item);
-    struct fc_span row;
-    enum fc_err err = fc_run_get(run, &key, &row);
-    if (err == FC_OK)
-        err = fc_docs_unpack(docs, chunk, row);
-    return err == FC_E_MISSING ? FC_OK : err;
+    struct fc_span rows[2];
+    size_t count;
+    enum fc_err err = get_item(run, tag, chunk, item, rows, &count);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = fc_docs_unpack(docs, chunk, rows[i]);
+    return err;
 }
 
 struct item {
@@ -79,8 +107,10 @@ void fc_run_prefetch_item(struct fc_run *run, uint8_t tag, struct fc_span item, 
     fc_kv_prefetch(run->txn, FC_TABLE_INDEX, &(struct fc_kv_keys){run->chunks, &wanted, item_key});
 }
 
-enum fc_err fc_run_item(struct fc_run *run, uint8_t tag, struct fc_span item, struct fc_docs *docs)
+static enum fc_err item_docs(struct fc_run *run, const void *ctx, struct fc_docs *docs)
 {
+    uint8_t tag = ((const struct item *)ctx)->tag;
+    struct fc_span item = ((const struct item *)ctx)->bytes;
     enum fc_err err = FC_OK;
     fc_run_prefetch_item(run, tag, item, UINT64_MAX);
     for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
@@ -89,21 +119,41 @@ enum fc_err fc_run_item(struct fc_run *run, uint8_t tag, struct fc_span item, st
     return err;
 }
 
-/* All rows of one chunk with this key prefix. */
-enum fc_err fc_run_prefix_chunk(struct fc_run *run, uint32_t chunk, struct fc_index_key from,
-                                struct fc_docs *docs)
+enum fc_err fc_run_item(struct fc_run *run, uint8_t tag, struct fc_span item, struct fc_docs *docs)
+{
+    return fc_run_gather(run, item_docs, &(struct item){tag, item, UINT64_MAX}, docs);
+}
+
+/* `*large`: one of the rows may have a tail. */
+static enum fc_err add_rows(struct fc_run *run, uint32_t chunk, const struct fc_index_key *from,
+                            struct fc_docs *docs, bool *large)
 {
     struct fc_docs_bits bits;
     size_t rows = 0;
-    struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(&from));
+    struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(from));
     for (; fc_kv_scan_next(&scan); rows++) { /* often there is only one */
         if (rows == 1)
             memset(&bits, 0, sizeof bits);
+        *large = *large || fc_tail_is_possible(scan.key, scan.value);
         scan.err = rows == 0 ? fc_docs_unpack(docs, chunk, scan.value)
                              : fc_docs_bits_add(&bits, scan.value);
     }
     enum fc_err err = fc_kv_scan_end(&scan);
     return err == FC_OK && rows > 1 ? fc_docs_take(docs, chunk, &bits) : err;
+}
+
+/* All rows of one chunk with this key prefix. */
+enum fc_err fc_run_prefix_chunk(struct fc_run *run, uint32_t chunk, struct fc_index_key from,
+                                struct fc_docs *docs)
+{
+    bool large = false, may = false;
+    enum fc_err err = add_rows(run, chunk, &from, docs, &large);
+    if (err == FC_OK && large)
+        err = may_have_tails(run, chunk, &may);
+    if (!may)
+        return err;
+    from = fc_tail_key(fc_index_span(&from));
+    return add_rows(run, chunk, &from, docs, &large);
 }
 
 enum fc_err fc_run_generation(struct fc_run *run, uint32_t generation, struct fc_docs *docs)
@@ -195,20 +245,19 @@ static enum fc_err spoken_bits(struct fc_run *run, int language, const struct fc
 enum fc_err fc_run_spoken_chunk(struct fc_run *run, uint8_t tier, uint32_t chunk,
                                 struct fc_span term, uint32_t languages, struct fc_docs *docs)
 {
-    struct fc_index_key key = fc_index_key_item(tier, chunk, term);
     const struct fc_docs_bits *sets[FC_STEM_LANGUAGES];
-    struct fc_span row;
-    size_t count = 0;
+    struct fc_span rows[2];
+    size_t count = 0, row_count;
     for (; languages; languages &= languages - 1) {
         enum fc_err err = spoken_bits(run, __builtin_ctz(languages), &sets[count]);
         if (err != FC_OK)
             return err;
         sets[count++] += chunk;
     }
-    enum fc_err err = fc_run_get(run, &key, &row);
-    if (err == FC_OK)
-        err = fc_docs_unpack_within(docs, chunk, row, sets, count);
-    return err == FC_E_MISSING ? FC_OK : err;
+    enum fc_err err = get_item(run, tier, chunk, term, rows, &row_count);
+    for (size_t i = 0; i < row_count && err == FC_OK; i++)
+        err = fc_docs_unpack_within(docs, chunk, rows[i], sets, count);
+    return err;
 }
 
 enum fc_err fc_run_spoken_pending(struct fc_run *run, uint8_t tier, struct fc_span term,

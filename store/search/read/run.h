@@ -4,10 +4,14 @@
 
 #include "store/index/postings/priv.h"
 #include "store/replica/priv.h"
+#include "store/search/cache/entry_cache.h"
+#include "store/search/cache/word_cache.h"
 #include "store/search/parse/expansion.h"
+#include "store/search/parse/firsts.h"
 #include "store/search/read/concept_cache.h"
 #include "store/search/read/hit_cache.h"
 #include "store/search/read/result.h"
+#include "store/verdict/sets.h"
 
 enum {
     FC_UNITS_MAX = 8,              /* words that affect ranking; others only have to match */
@@ -22,16 +26,20 @@ enum {
 /* Caches kept with the replica between searches; each is NULL until first used. */
 struct fc_query_memory {
     struct fc_hit_cache *cache;
+    struct fc_entry_cache *entries;
+    struct fc_word_cache *words;
     struct fc_places *places;
     struct fc_values *values;
     struct fc_members *members;
     struct fc_concept_cache *concepts;
     struct fc_name_orders *orders;
+    struct fc_name_walks *walks;
     struct fc_unmerged_items *unmerged;
     struct fc_spellings *spellings;
     uint32_t names_read_max,
         names_kept_max; /* as in store/search/read/by_name.h; smaller in tests */
     struct fc_spoken *spoken;
+    struct fc_copies *copies;
     uint64_t truncated, truncated_number; /* as in the result, and the commit it was counted in */
 };
 
@@ -58,6 +66,13 @@ struct fc_form {
     bool prefix;
     char text[FC_WORD_BYTES_MAX];
 };
+/* A word of a hit's text that was compared with the forms. */
+struct fc_tried_word {
+    uint64_t text[2]; /* padded with zeros */
+    int language;
+    bool matches;
+};
+enum { FC_TRIED_WORDS = 128 };
 /* Where a form comes from, to explain hits. */
 struct fc_origin {
     struct fc_span expansion; /* valid during the search */
@@ -80,6 +95,16 @@ struct fc_phrase {
     bool negated;
 };
 struct fc_run {
+    /* See store/search/read/parts.h. */
+    struct fc_run *joint; /* the run that this one is a part of; or itself */
+    struct fc_run *parts[1 + FC_QUERY_VIEWS_MAX]; /* the public one first; or only itself */
+    uint32_t part_count;
+    uint32_t view;          /* its place among the parts */
+    struct fc_docs *shown;  /* a part's share of the joint run's `seen` */
+    struct fc_docs *copies; /* its documents that an earlier view has too; NULL: none */
+    uint32_t languages;     /* that any part has texts in */
+    uint64_t epoch;         /* of all parts' indexes */
+    struct fc_replica_read read;
     struct fc_replica *replica;
     struct fc_index *index;
     struct fc_query_memory *memory;
@@ -89,7 +114,10 @@ struct fc_run {
     struct fc_kv_prefix_view side;
     struct fc_kv_cursor *cursor; /* on the index: consecutive lookups are often close together */
     uint32_t chunks;             /* that there are */
+    uint32_t first_tailed;       /* the first chunk with tail rows, if `knows_tails` */
+    bool knows_tails;
     struct fc_docs *seen, *found;
+    struct fc_verdict_sets verdicts;
     struct fc_docs *base; /* matches without the search box words; NULL: there are no such words */
     struct fc_docs *needs[FC_EXPANSION_WORDS_MAX]; /* the matches of each of those words */
     uint32_t need_count;
@@ -98,6 +126,7 @@ struct fc_run {
     struct fc_docs *open;              /* matches without facet selections; NULL: same as `found` */
     struct fc_docs *chosen[FC_FACETS]; /* matches of the facet selections; NULL: none */
     uint32_t counting;                 /* facets, at the moment */
+    uint32_t facet_docs_loaded;        /* into the facet cache, by this search */
     struct fc_unmerged *pending;
     uint32_t pending_count;
     struct fc_unmerged_items *unmerged; /* see store/search/read/unmerged.h */
@@ -108,7 +137,8 @@ struct fc_run {
     uint32_t word_languages; /* in which the next word is stemmed; 0: all */
     struct fc_run_property properties[FC_QUERY_FILTERS];
     uint32_t property_count;
-    bool firsts[256]; /* first bytes of the forms, in both cases */
+    struct fc_firsts firsts; /* of the forms */
+    struct fc_tried_word tried[FC_TRIED_WORDS];
     struct fc_phrase phrases[FC_QUERY_TERMS_MAX];
     uint32_t phrase_count;
     struct fc_query_result *result;
@@ -126,6 +156,9 @@ struct fc_run {
 struct fc_ranked { /* a document of the page, in its order */
     uint32_t score, doc;
 };
+/* Of the functions below, a joint run can use those for the result, fc_run_item,
+ * fc_run_prefetch_docs, fc_run_is_named and fc_run_content. The others need a part. */
+
 /* A row of the index. FC_E_MISSING. */
 FC_MUST_USE enum fc_err fc_run_get(struct fc_run *run, const struct fc_index_key *key,
                                    struct fc_span *row);

@@ -125,7 +125,7 @@ void fc_unmerged_find(const struct fc_run *run, const struct fc_unmerged_items *
         fc_docs_add(docs, run->pending[items->list[i].row].doc);
 }
 
-bool fc_run_waits(struct fc_run *run, struct fc_span word)
+static bool waits_in(struct fc_run *run, struct fc_span word)
 {
     const struct fc_unmerged_items *items = run->pending_count > 0 ? fc_run_unmerged(run) : NULL;
     bool waits = false;
@@ -133,5 +133,13 @@ bool fc_run_waits(struct fc_run *run, struct fc_span word)
         uint32_t hash, first = first_of(items, tier, word, &hash);
         waits = next_of(run, items, first, tier, word) != NONE;
     }
+    return waits;
+}
+
+bool fc_run_waits(struct fc_run *run, struct fc_span word)
+{
+    bool waits = false;
+    for (uint32_t i = 0; i < run->part_count && !waits; i++)
+        waits = waits_in(run->parts[i], word);
     return waits;
 }

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/search/read/facet_cache.h"
+
 struct kept {
     uint8_t *text; /* NULL: not kept */
     uint32_t len;
@@ -11,17 +13,25 @@ struct fc_values {
     uint64_t number; /* of the commit */
     struct kept *lists[FC_FACETS];
     uint32_t caps[FC_FACETS];
+    struct fc_facet_cache *by_doc; /* outlasts the commit */
 };
 
-void fc_values_destroy(struct fc_values *values)
+static void forget_texts(struct fc_values *values)
 {
-    if (!values)
-        return;
     for (unsigned facet = 0; facet < FC_FACETS; facet++) {
         for (uint32_t i = 0; i < values->caps[facet]; i++)
             free(values->lists[facet][i].text);
         free(values->lists[facet]);
     }
+    *values = (struct fc_values){.by_doc = values->by_doc};
+}
+
+void fc_values_destroy(struct fc_values *values)
+{
+    if (!values)
+        return;
+    forget_texts(values);
+    fc_facet_cache_destroy(values->by_doc);
     free(values);
 }
 
@@ -41,11 +51,21 @@ static struct fc_values *of_commit(struct fc_run *run)
     struct fc_query_memory *memory = run->memory;
     if (memory->values && memory->values->number == run->number)
         return memory->values;
-    fc_values_destroy(memory->values);
-    memory->values = calloc(1, sizeof *memory->values);
+    if (memory->values)
+        forget_texts(memory->values);
+    else
+        memory->values = calloc(1, sizeof *memory->values);
     if (memory->values)
         memory->values->number = run->number;
     return memory->values;
+}
+
+struct fc_facet_cache *fc_run_facet_cache(struct fc_run *run)
+{
+    struct fc_values *values = run->memory->values ? run->memory->values : of_commit(run);
+    if (values && !values->by_doc)
+        values->by_doc = fc_facet_cache_create();
+    return values ? values->by_doc : NULL;
 }
 
 static bool reach(struct fc_values *values, unsigned facet, uint32_t number)

@@ -4,6 +4,8 @@
 
 #include "store/search/read/duplicates.h"
 #include "store/search/run/priv.h"
+#include "store/search/views/arrival.h"
+#include "store/search/views/joint_page.h"
 
 struct joining {
     struct fc_run *run;
@@ -23,10 +25,13 @@ static bool is_answer(const struct joining *joining, bool partial, uint32_t doc)
 }
 
 /* Equal names have nearly equal scores; on a tie the newest is first. */
-static bool stands_before(const struct fc_run *run, uint32_t a, uint32_t b)
+static bool stands_before(struct fc_run *run, uint32_t a, uint32_t b)
 {
-    bool up = run->query->sort == FC_QUERY_OLDEST || run->query->sort == FC_QUERY_NAME_UP;
-    return up ? a < b : a > b;
+    uint64_t first = 0, second = 0;
+    enum fc_err err = fc_run_arrival(run, a, &first);
+    err = err == FC_OK ? fc_run_arrival(run, b, &second) : err;
+    run->err = run->err == FC_OK ? err : run->err;
+    return fc_sort_ascends(run->query->sort) ? first < second : first > second;
 }
 
 static enum fc_err name_others(struct fc_run *run, uint32_t shown, const struct fc_duplicate *twins,

@@ -109,27 +109,55 @@ static void tell_words(struct fc_run *run, uint16_t concept, const struct fc_spa
     }
 }
 
-static enum fc_err add_docs(struct fc_docs **to, const struct fc_docs *docs)
+/* Adds the words of `more` that `words` lacks. Both are in the order of their numbers. */
+static enum fc_err join_words(struct fc_buf *words, struct fc_span more)
 {
-    if (*to)
-        fc_docs_or(*to, docs);
-    else if (docs)
-        *to = fc_docs_copy(docs);
-    return docs && !*to ? FC_E_NOMEM : FC_OK;
+    struct fc_buf joined = {0};
+    struct fc_span had = fc_buf_span(words);
+    while (had.len > 0 || more.len > 0) {
+        bool same = had.len > 0 && more.len > 0 && had.data[0] == more.data[0];
+        struct fc_span *next =
+            more.len == 0 || (had.len > 0 && had.data[0] <= more.data[0]) ? &had : &more;
+        size_t len = 2u + next->data[1];
+        if (!same)
+            fc_buf_append(&joined, next->data, len);
+        *next = fc_span(next->data + len, next->len - len);
+    }
+    fc_buf_finish(words);
+    *words = joined;
+    return fc_buf_check(words);
+}
+
+/* Adds a concept's documents to a unit: with `typed` as synonyms, and otherwise as related. */
+static enum fc_err add_concept(struct fc_run *run, uint16_t concept, enum fc_concept_side side,
+                               const struct fc_span *typed, struct fc_unit *unit)
+{
+    struct fc_buf words = {0};
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
+        struct fc_concept_docs own = {0};
+        const struct fc_concept_docs *docs;
+        err = docs_of(run->parts[i], concept, side, &own, &docs);
+        for (unsigned tier = 0; tier < (typed ? FC_TIERS : FC_TIER_DETAIL) && err == FC_OK;
+             tier++) {
+            unsigned related = tier == FC_TIER_NAME ? FC_PLACE_NEAR : FC_PLACE_FAR;
+            err = fc_part_lift(run->parts[i], docs->tiers[tier],
+                               &unit->tiers[typed ? FC_TIERS + tier : related]);
+        }
+        if (err == FC_OK && fc_run_is_joint(run))
+            err = join_words(&words, fc_buf_span(&docs->words));
+        if (err == FC_OK && i + 1 == run->part_count)
+            tell_words(run, concept, typed, fc_buf_span(i > 0 ? &words : &docs->words));
+        fc_concept_docs_finish(&own);
+    }
+    fc_buf_finish(&words);
+    return err;
 }
 
 enum fc_err fc_run_concept(struct fc_run *run, uint16_t concept, struct fc_span typed,
                            struct fc_unit *unit)
 {
-    struct fc_concept_docs own = {0};
-    const struct fc_concept_docs *docs;
-    enum fc_err err = docs_of(run, concept, FC_CONCEPT_ITSELF, &own, &docs);
-    for (unsigned tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
-        err = add_docs(&unit->tiers[FC_TIERS + tier], docs->tiers[tier]);
-    if (err == FC_OK)
-        tell_words(run, concept, &typed, fc_buf_span(&docs->words));
-    fc_concept_docs_finish(&own);
-    return err;
+    return add_concept(run, concept, FC_CONCEPT_ITSELF, &typed, unit);
 }
 
 enum fc_err fc_run_synonym(struct fc_run *run, const struct fc_concept_word *word,
@@ -153,7 +181,7 @@ enum fc_err fc_run_broader(struct fc_run *run, uint16_t concept, uint16_t broade
                            struct fc_span typed, struct fc_unit *unit)
 {
     struct fc_concept_word word;
-    uint32_t missing = run->index->languages;
+    uint32_t missing = run->languages;
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; fc_concept_word(concept, i, &word); i++)
         missing &= ~(1u << word.language);
@@ -168,17 +196,7 @@ enum fc_err fc_run_broader(struct fc_run *run, uint16_t concept, uint16_t broade
 static enum fc_err add_related(struct fc_run *run, uint16_t concept, enum fc_concept_side side,
                                struct fc_unit *unit)
 {
-    struct fc_concept_docs own = {0};
-    const struct fc_concept_docs *docs;
-    enum fc_err err = docs_of(run, concept, side, &own, &docs);
-    for (unsigned tier = 0; tier < FC_TIER_DETAIL && err == FC_OK; tier++) {
-        unsigned place = tier == FC_TIER_NAME ? FC_PLACE_NEAR : FC_PLACE_FAR;
-        err = add_docs(&unit->tiers[place], docs->tiers[tier]);
-    }
-    if (err == FC_OK)
-        tell_words(run, concept, NULL, fc_buf_span(&docs->words));
-    fc_concept_docs_finish(&own);
-    return err;
+    return add_concept(run, concept, side, NULL, unit);
 }
 
 /* Whether another word of the query means a related concept, or is related to it too. One word of a

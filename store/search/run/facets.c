@@ -2,30 +2,18 @@
 #include <string.h>
 
 #include "store/base/hash_table.h"
-#include "store/base/list.h"
-#include "store/base/quick_hash.h"
 #include "store/description/document.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/index/postings/facet_columns.h"
+#include "store/search/read/facet_cache.h"
 #include "store/search/read/places.h"
 #include "store/search/read/spellings.h"
+#include "store/search/read/tally.h"
 #include "store/search/read/values.h"
 #include "store/search/run/priv.h"
+#include "store/search/run/verdicts.h"
 #include "store/text/theme.h"
 
-/* Values seen while counting. Those that columns count come first, each once; a table, which grows
- * and is made when it is asked, finds what comes otherwise. */
-struct counted {
-    uint64_t count;
-    uint32_t number; /* of a provider or a generation; else 0, once its text is known */
-    struct fc_span text;
-};
-struct tally {
-    struct counted *list;
-    uint32_t count, last;
-    size_t cap;
-    struct fc_hash_table table; /* indexes the first table.count values of the list */
-};
 enum {
     VALUES_READ_MAX = 4096, /* of one facet and chunk: a feed that makes values up without end slows
                                nobody's search down */
@@ -33,80 +21,29 @@ enum {
     DENSE_MIN = 8192,       /* documents of a chunk that bitmaps count sooner than columns */
 };
 
-static uint32_t hash_of(const struct counted *value)
-{
-    return (uint32_t)fc_quick_hash(value->number, value->text);
-}
-
-static bool equal(const struct counted *a, const struct counted *b)
-{
-    return a->number == b->number && fc_span_eq(a->text, b->text);
-}
-
-static enum fc_err tally_append(struct tally *tally, struct counted value)
-{
-    if (!fc_list_room(tally->list, tally->count, tally->cap))
-        return FC_E_NOMEM;
-    tally->list[tally->count++] = value;
-    return FC_OK;
-}
-
-static enum fc_err tally_add(struct tally *tally, const struct counted *value, uint64_t count)
-{
-    if (tally->count > 0 && equal(&tally->list[tally->last], value)) {
-        tally->list[tally->last].count += count;
-        return FC_OK;
-    }
-    if (fc_hash_table_reserve(&tally->table, tally->count - tally->table.count) != FC_OK)
-        return FC_E_NOMEM;
-    for (uint32_t i = tally->table.count; i < tally->count; i++)
-        fc_hash_table_add(&tally->table, hash_of(&tally->list[i]), i);
-    struct fc_hash_probe probe = fc_hash_table_probe(&tally->table, hash_of(value));
-    while (fc_hash_probe_next(&probe)) {
-        if (equal(&tally->list[probe.value], value)) {
-            tally->last = probe.value;
-            tally->list[tally->last].count += count;
-            return FC_OK;
-        }
-    }
-    enum fc_err err = tally_append(tally, (struct counted){count, value->number, value->text});
-    if (err == FC_OK)
-        tally->last = tally->count - 1;
-    return err;
-}
-
-static enum fc_err tally_text(struct tally *tally, struct fc_span text, uint64_t count)
-{
-    const struct counted value = {.text = text};
-    return count > 0 ? tally_add(tally, &value, count) : FC_OK;
-}
-
-static void tally_finish(struct tally *tally)
-{
-    free(tally->list);
-    fc_hash_table_finish(&tally->table);
-}
-
 /* -- values in columns ------------------------------------------------------------------------- */
 
 struct columns {
     struct fc_run *run;
-    struct tally *tallies;
+    struct fc_tally *tallies;
     uint32_t *counts[FC_FACETS], caps[FC_FACETS]; /* by number */
     uint32_t page;
-    uint32_t unmapped;    /* facets that are counted from columns even in dense chunks */
-    struct fc_span ahead; /* of the page; empty: none is read yet */
-    struct fc_span row;   /* of what is being counted */
+    uint32_t unmapped;      /* facets that are counted from columns even in dense chunks */
+    uint32_t unbounded;     /* those with so many values that dense chunks count only the first */
+    struct fc_docs *cached; /* the chunks that were counted from the cache */
+    struct fc_span ahead;   /* of the page; empty: none is read yet */
+    struct fc_span row;     /* of what is being counted */
 };
 
-static enum fc_err count_number(struct columns *columns, unsigned facet, uint32_t number)
+static enum fc_err count_number(void *ctx, unsigned facet, uint32_t number, uint32_t count)
 {
+    struct columns *columns = ctx;
     uint32_t cap = columns->caps[facet] ? columns->caps[facet] : 256;
-    const struct counted value = {.number = number};
+    const struct fc_counted value = {.number = number};
     if (number == 0)
         return FC_E_CORRUPT;
     if (number >= FC_FACET_COLUMNS_FAR)
-        return tally_add(&columns->tallies[facet], &value, 1);
+        return fc_tally_add(&columns->tallies[facet], &value, count);
     while (cap <= number)
         cap *= 2;
     if (cap > columns->caps[facet]) {
@@ -117,7 +54,7 @@ static enum fc_err count_number(struct columns *columns, unsigned facet, uint32_
         columns->counts[facet] = counts;
         columns->caps[facet] = cap;
     }
-    columns->counts[facet][number]++;
+    columns->counts[facet][number] += count;
     return FC_OK;
 }
 
@@ -125,10 +62,10 @@ static enum fc_err count_code(struct columns *columns, unsigned facet, uint32_t 
 {
     struct fc_span list;
     if (code < FC_FACET_COLUMNS_FAR)
-        return count_number(columns, facet, code);
+        return count_number(columns, facet, code, 1);
     enum fc_err err = fc_facet_columns_list(columns->row, code, &list);
     for (size_t i = 0; err == FC_OK && i < list.len / 4; i++)
-        err = count_number(columns, facet, fc_facet_columns_number(list, i));
+        err = count_number(columns, facet, fc_facet_columns_number(list, i), 1);
     return err;
 }
 
@@ -214,12 +151,12 @@ static enum fc_err count_columns(struct columns *columns, const struct fc_docs *
 /* Lists what was counted by number; those found in tails alone, which are greater, are there. */
 static enum fc_err list_counts(struct columns *columns, unsigned facet)
 {
-    struct tally *tally = &columns->tallies[facet];
+    struct fc_tally *tally = &columns->tallies[facet];
     enum fc_err err = FC_OK;
     for (uint32_t number = 1; number < columns->caps[facet] && err == FC_OK; number++) {
         uint32_t count = columns->counts[facet][number];
         if (count > 0)
-            err = tally_append(tally, (struct counted){.number = number, .count = count});
+            err = fc_tally_append(tally, (struct fc_counted){.number = number, .count = count});
     }
     return err;
 }
@@ -247,11 +184,11 @@ static enum fc_err go_to_value(struct fc_kv_cursor *cursor, unsigned facet, uint
 /* A facet's values by their texts. */
 static enum fc_err read_values(struct columns *columns, unsigned facet)
 {
-    struct tally *tally = &columns->tallies[facet];
+    struct fc_tally *tally = &columns->tallies[facet];
     enum fc_err err = FC_OK;
     uint32_t before = 0;
     for (uint32_t i = 0; i < tally->count && err == FC_OK; i++) {
-        struct counted *value = &tally->list[i];
+        struct fc_counted *value = &tally->list[i];
         if (facet == FC_FACET_STATE) {
             const char *name = fc_status_name((enum fc_status)value->number);
             err = name ? FC_OK : FC_E_CORRUPT;
@@ -283,8 +220,43 @@ static enum fc_err find_unmapped(struct columns *columns)
             err = fc_value_last_number(columns->run->txn, facet, &last);
         if (!in_bitmaps(facet) || (last > VALUES_READ_MAX && last < FC_VALUES_NUMBERS_MAX))
             columns->unmapped |= 1u << facet;
+        else if (last > VALUES_READ_MAX)
+            columns->unbounded |= 1u << facet;
     }
     return err;
+}
+
+/* States change, so the cache does not have them. */
+static enum fc_err count_states(struct columns *columns, const struct fc_docs *docs, uint32_t chunk)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t state = FC_STATUS_ACTIVE; state <= FC_STATUS_REVOKED && err == FC_OK; state++) {
+        struct fc_span name = fc_span_str(fc_status_name((enum fc_status)state));
+        struct fc_docs *having = fc_docs_create();
+        err = having ? fc_run_item_chunk(columns->run, FC_TAG_FACET + FC_FACET_STATE, chunk, name,
+                                         having)
+                     : FC_E_NOMEM;
+        if (err == FC_OK)
+            err = count_number(columns, FC_FACET_STATE, state,
+                               (uint32_t)fc_docs_count_and(having, docs));
+        fc_docs_destroy(having);
+    }
+    return err;
+}
+
+/* FC_E_MISSING: the cache does not serve this chunk. */
+static enum fc_err count_cached(struct columns *columns, const struct fc_docs *docs, uint32_t chunk,
+                                uint32_t which)
+{
+    const struct fc_facet_counter counter = {which & ~(1u << FC_FACET_STATE), count_number,
+                                             columns};
+    struct fc_facet_cache *cache = fc_run_facet_cache(columns->run);
+    enum fc_err err =
+        cache ? fc_facet_cache_count(cache, columns->run, docs, chunk, &counter) : FC_E_NOMEM;
+    if (err != FC_OK)
+        return err;
+    fc_docs_add(columns->cached, chunk);
+    return which & 1u << FC_FACET_STATE ? count_states(columns, docs, chunk) : FC_OK;
 }
 
 /* Counts `docs`, all merged, but for what is left to bitmaps. */
@@ -297,7 +269,9 @@ static enum fc_err count_documents(struct columns *columns, const struct fc_docs
         if (chunk == UINT32_MAX)
             break;
         bool dense = fc_docs_count_chunk(docs, chunk) > DENSE_MIN;
-        err = count_columns(columns, docs, chunk, dense ? wanted & columns->unmapped : wanted);
+        err = count_cached(columns, docs, chunk, dense ? wanted & ~columns->unbounded : wanted);
+        if (err == FC_E_MISSING)
+            err = count_columns(columns, docs, chunk, dense ? wanted & columns->unmapped : wanted);
     }
     for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++) {
         err = list_counts(columns, facet);
@@ -310,18 +284,18 @@ static enum fc_err count_documents(struct columns *columns, const struct fc_docs
 /* -- values in bitmaps ------------------------------------------------------------------------- */
 
 /* A text that does not outlast the next row. */
-static enum fc_err tally_key(struct fc_run *run, struct tally *tally, struct fc_span text,
+static enum fc_err tally_key(struct fc_run *run, struct fc_tally *tally, struct fc_span text,
                              uint64_t count)
 {
     uint32_t before = tally->count;
-    enum fc_err err = tally_text(tally, text, count);
+    enum fc_err err = fc_tally_text(tally, text, count);
     if (err == FC_OK && tally->count > before)
         tally->list[before].text = fc_run_keep(run, text);
     return err == FC_OK ? run->err : err;
 }
 
 static enum fc_err count_chunk(struct fc_run *run, enum fc_facet facet, uint32_t chunk,
-                               const struct fc_docs_bits *bits, struct tally *tally)
+                               const struct fc_docs_bits *bits, struct fc_tally *tally)
 {
     struct fc_index_key from =
         fc_index_key_item((uint8_t)(FC_TAG_FACET + facet), chunk, (struct fc_span){0});
@@ -336,7 +310,7 @@ static enum fc_err count_chunk(struct fc_run *run, enum fc_facet facet, uint32_t
     return fc_kv_scan_end(&scan);
 }
 
-static enum fc_err count_pending(struct fc_run *run, enum fc_facet facet, struct tally *tally)
+static enum fc_err count_pending(struct fc_run *run, enum fc_facet facet, struct fc_tally *tally)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->pending_count && err == FC_OK; i++) {
@@ -347,17 +321,17 @@ static enum fc_err count_pending(struct fc_run *run, enum fc_facet facet, struct
             continue;
         if (facet == FC_FACET_STATE) {
             const char *name = fc_status_name(pending->terms.status);
-            err = tally_text(tally, fc_span_str(name ? name : ""), name != NULL);
+            err = fc_tally_text(tally, fc_span_str(name ? name : ""), name != NULL);
         }
         while (err == FC_OK && fc_terms_next(&items, &tag, &bytes))
             if (tag == FC_TAG_FACET + facet)
-                err = tally_text(tally, bytes, 1);
+                err = fc_tally_text(tally, bytes, 1);
     }
     return err;
 }
 
 /* What is contested is so beside its status. */
-static enum fc_err count_contested(struct fc_run *run, struct tally *tally)
+static enum fc_err count_contested(struct fc_run *run, struct fc_tally *tally)
 {
     const uint8_t prefix[2] = {FC_INDEX_SET, FC_SET_CONTESTED};
     struct fc_docs *docs = fc_docs_create();
@@ -367,7 +341,7 @@ static enum fc_err count_contested(struct fc_run *run, struct tally *tally)
         if (run->pending[i].contested)
             fc_docs_add(docs, run->pending[i].doc);
     if (err == FC_OK)
-        err = tally_text(tally, fc_span_str("contested"), fc_docs_count_and(docs, run->found));
+        err = fc_tally_text(tally, fc_span_str("contested"), fc_docs_count_and(docs, run->found));
     fc_docs_destroy(docs);
     return err;
 }
@@ -381,11 +355,14 @@ static enum fc_err count_dense(struct columns *columns, const struct fc_docs *do
         chunk = fc_docs_chunk(docs, chunk);
         if (chunk == UINT32_MAX)
             break;
-        if (fc_docs_count_chunk(docs, chunk) <= DENSE_MIN)
+        uint32_t left = fc_docs_has(columns->cached, chunk)
+                            ? columns->unbounded
+                            : columns->run->counting & ~columns->unmapped;
+        if (left == 0 || fc_docs_count_chunk(docs, chunk) <= DENSE_MIN)
             continue;
         fc_docs_open(docs, chunk, &bits);
         for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++)
-            if (columns->run->counting & ~columns->unmapped & 1u << facet)
+            if (left & 1u << facet)
                 err = count_chunk(columns->run, (enum fc_facet)facet, chunk, &bits,
                                   &columns->tallies[facet]);
     }
@@ -393,14 +370,14 @@ static enum fc_err count_dense(struct columns *columns, const struct fc_docs *do
 }
 
 /* Beside what documents say themselves. */
-static enum fc_err count_located(struct fc_run *run, struct tally *tally)
+static enum fc_err count_located(struct fc_run *run, struct fc_tally *tally)
 {
     const struct fc_located *list;
     uint32_t count;
     enum fc_err err = fc_run_located(run, &list, &count);
     for (uint32_t i = 0; i < count && err == FC_OK; i++)
-        err = tally_text(tally, fc_span_str(list[i].country),
-                         fc_docs_count_and(list[i].docs, run->found));
+        err = fc_tally_text(tally, fc_span_str(list[i].country),
+                            fc_docs_count_and(list[i].docs, run->found));
     return err;
 }
 
@@ -446,22 +423,22 @@ static enum fc_err pending_provider(struct fc_run *run, uint32_t place, uint32_t
     return FC_OK;
 }
 
-static enum fc_err count_numbers(struct fc_run *run, enum fc_facet facet, struct tally *tally)
+static enum fc_err count_numbers(struct fc_run *run, enum fc_facet facet, struct fc_tally *tally)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->pending_count && err == FC_OK; i++) {
-        struct counted value = {.number = run->pending[i].terms.generation};
+        struct fc_counted value = {.number = run->pending[i].terms.generation};
         if (!fc_docs_has(run->found, run->pending[i].doc))
             continue;
         if (facet == FC_FACET_PROVIDER)
             err = pending_provider(run, i, &value.number);
         if (err == FC_OK && value.number > 0)
-            err = tally_add(tally, &value, 1);
+            err = fc_tally_add(tally, &value, 1);
     }
     return err;
 }
 
-static enum fc_err count_waiting(struct fc_run *run, enum fc_facet facet, struct tally *tally)
+static enum fc_err count_waiting(struct fc_run *run, enum fc_facet facet, struct fc_tally *tally)
 {
     if (!in_bitmaps(facet))
         return count_numbers(run, facet, tally);
@@ -472,37 +449,6 @@ static enum fc_err count_waiting(struct fc_run *run, enum fc_facet facet, struct
 }
 
 /* -- the answer -------------------------------------------------------------------------------- */
-
-static int compare_counted(const void *a, const void *b)
-{
-    const struct counted *left = a, *right = b;
-    if (left->count != right->count)
-        return left->count > right->count ? -1 : 1;
-    if (left->number != right->number)
-        return left->number < right->number ? -1 : 1;
-    return fc_span_cmp(left->text, right->text);
-}
-
-/* Brings the first `max` of a list to its front, in order. */
-static void select_first(struct counted *list, uint32_t count, uint32_t max)
-{
-    enum { INSERT_MAX = 32 };
-    if (max > INSERT_MAX) {
-        qsort(list, count, sizeof *list, compare_counted);
-        return;
-    }
-    for (uint32_t i = 1; i < count; i++) {
-        uint32_t at = i < max ? i : max - 1;
-        struct counted value = list[i];
-        if (i >= max && compare_counted(&list[at], &value) < 0)
-            continue;
-        if (i >= max)
-            list[i] = list[at];
-        for (; at > 0 && compare_counted(&value, &list[at - 1]) < 0; at--)
-            list[at] = list[at - 1];
-        list[at] = value;
-    }
-}
 
 /* An identifier stands in the documents; a name, perhaps, in the provider's own, else beside it. */
 static enum fc_err name_by_entry(struct fc_run *run, struct fc_query_value *out)
@@ -519,44 +465,60 @@ static enum fc_err name_by_entry(struct fc_run *run, struct fc_query_value *out)
     return err;
 }
 
-static enum fc_err name_provider(struct fc_run *run, uint32_t number, struct fc_query_value *out)
+static enum fc_err provider_text(struct fc_run *run, uint32_t number, struct fc_span *text)
 {
     struct fc_index_key key = fc_index_key_doc(FC_INDEX_PROVIDER_NUMBER, number);
-    struct fc_span row = {0}, items;
     enum fc_err err = FC_OK;
     uint8_t tag;
-    if (fc_run_value_text(run, FC_FACET_PROVIDER, number, &row)) {
+    if (fc_run_value_text(run, FC_FACET_PROVIDER, number, text)) {
         /* it is known */
     } else if (number >= WAITING_NUMBER) {
-        items = run->pending[number - WAITING_NUMBER].terms.items;
-        while (fc_terms_next(&items, &tag, &row))
+        struct fc_span items = run->pending[number - WAITING_NUMBER].terms.items;
+        while (fc_terms_next(&items, &tag, text))
             if (tag == FC_TAG_PROVIDER)
                 break;
     } else {
-        err = fc_kv_get(run->txn, FC_TABLE_INDEX, fc_index_span(&key), &row);
+        err = fc_kv_get(run->txn, FC_TABLE_INDEX, fc_index_span(&key), text);
         if (err == FC_OK)
-            fc_run_keep_value(run, FC_FACET_PROVIDER, number, row);
+            fc_run_keep_value(run, FC_FACET_PROVIDER, number, *text);
     }
-    if (err != FC_OK)
-        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-    out->value = out->name = fc_run_keep(run, row);
-    return name_by_entry(run, out);
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-static enum fc_err name_participant(struct fc_run *run, uint32_t generation,
-                                    struct fc_query_value *out)
+/* The bytes of its id. */
+static enum fc_err participant_text(struct fc_run *run, uint32_t generation, struct fc_span *text)
 {
     struct fc_index_generation row;
-    struct fc_participant who;
-    char id[65];
     enum fc_err err = fc_index_generation_get(run->txn, generation, &row);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-    fc_hex(row.participant.b, sizeof row.participant.b, id);
+    *text = fc_run_keep(run, fc_span(row.participant.b, sizeof row.participant.b));
+    return run->err;
+}
+
+/* Replaces the number of a provider or participant, which only its part knows, with a text. */
+static enum fc_err resolve(struct fc_run *part, enum fc_facet facet, struct fc_counted *value)
+{
+    enum { RANKS = 1 << 24 }; /* for each part */
+    uint32_t number = value->number;
+    if (number == 0)
+        return FC_OK;
+    value->number = 0;
+    value->rank = (part->view * RANKS + (number < RANKS ? number : RANKS - 1)) & 0xfffffffu;
+    return facet == FC_FACET_PROVIDER ? provider_text(part, number, &value->text)
+                                      : participant_text(part, number, &value->text);
+}
+
+static void name_participant(struct fc_run *run, struct fc_span text, struct fc_query_value *out)
+{
+    struct fc_hash participant;
+    struct fc_participant who;
+    char id[65];
+    memcpy(participant.b, text.data, sizeof participant.b);
+    fc_hex(participant.b, sizeof participant.b, id);
     out->value = out->name = fc_run_keep(run, fc_span(id, 64));
-    if (fc_ledger_participant(run->replica->ledger, &row.participant, &who) == FC_OK)
+    if (fc_ledger_participant(run->replica->ledger, &participant, &who) == FC_OK)
         out->name = fc_run_keep(run, who.certificate->certificate.name);
-    return FC_OK;
 }
 
 /* Of themes and labels the index has no more than is counted. */
@@ -564,18 +526,22 @@ static enum fc_err name_text(struct fc_run *run, enum fc_facet facet, struct fc_
                              struct fc_query_value *out)
 {
     const char *theme = facet == FC_FACET_THEME ? fc_theme_english(text) : NULL;
-    const struct fc_code *code = facet >= FC_FACET_LICENSE ? fc_facet_code(facet, text) : NULL;
+    const struct fc_code *code = facet >= FC_FACET_LICENSE && (unsigned)facet < FC_FACETS_INDEXED
+                                     ? fc_facet_code(facet, text)
+                                     : NULL;
     out->value = out->name = fc_run_keep(run, text);
     if (code)
         out->name = fc_span_str(code->name);
     else if (theme)
         out->name = fc_span_str(theme);
+    else if (facet == FC_FACET_PROVIDER)
+        return name_by_entry(run, out);
     else if (facet == FC_FACET_THEME || facet == FC_FACET_LABEL)
         return fc_run_spelled(run, facet, out->value, &out->name);
     return FC_OK;
 }
 
-static enum fc_err answer(struct fc_run *run, enum fc_facet facet, struct tally *tally)
+static enum fc_err answer(struct fc_run *run, enum fc_facet facet, struct fc_tally *tally)
 {
     struct fc_query_facet *out = &run->result->facets[run->result->facet_count++];
     uint32_t max = run->query->facet_values ? run->query->facet_values : 20;
@@ -584,21 +550,21 @@ static enum fc_err answer(struct fc_run *run, enum fc_facet facet, struct tally 
     if (tally->count == 0)
         return FC_OK;
     uint32_t listed = tally->count < max ? tally->count : max;
-    select_first(tally->list, tally->count, max);
+    fc_tally_select(tally, max);
     out->values = fc_run_take(run, listed * sizeof *out->values);
     if (!out->values)
         return FC_E_NOMEM;
     out->value_count = listed;
     out->others = tally->count - listed;
     for (uint32_t i = 0; i < listed && err == FC_OK; i++) {
-        const struct counted *value = &tally->list[i];
+        struct fc_counted *value = &tally->list[i];
+        struct fc_run *part = run->parts[value->part];
         out->values[i] = (struct fc_query_value){.count = value->count};
-        if (facet == FC_FACET_PROVIDER)
-            err = name_provider(run, value->number, &out->values[i]);
-        else if (facet == FC_FACET_PARTICIPANT)
-            err = name_participant(run, value->number, &out->values[i]);
-        else
-            err = name_text(run, facet, value->text, &out->values[i]);
+        err = resolve(part, facet, value);
+        if (err == FC_OK && facet == FC_FACET_PARTICIPANT)
+            name_participant(part, value->text, &out->values[i]);
+        else if (err == FC_OK)
+            err = name_text(part, facet, value->text, &out->values[i]);
     }
     return err;
 }
@@ -614,27 +580,112 @@ static const struct fc_docs *merged_of(struct fc_run *run, struct fc_docs **made
     return run->pending_count > 0 ? *made : run->found;
 }
 
-/* Of what is found, the facets at hand. */
-static enum fc_err count_facets(struct fc_run *run)
+/* Counts a part's share of what is found. */
+static enum fc_err count_part(struct fc_run *part, struct fc_tally tallies[FC_FACETS])
 {
-    struct tally tallies[FC_FACETS] = {0};
-    struct columns columns = {.run = run, .tallies = tallies};
+    struct columns columns = {.run = part, .tallies = tallies};
     struct fc_docs *made = NULL;
-    const struct fc_docs *docs = merged_of(run, &made);
-    enum fc_err err = docs ? count_documents(&columns, docs) : FC_E_NOMEM;
+    part->counting = part->joint->counting;
+    enum fc_err err = fc_part_share_found(part);
+    if (err != FC_OK)
+        return err;
+    const struct fc_docs *docs = merged_of(part, &made);
+    columns.cached = fc_docs_create();
+    err = docs && columns.cached ? count_documents(&columns, docs) : FC_E_NOMEM;
     if (err == FC_OK)
         err = count_dense(&columns, docs);
     for (unsigned facet = 0; facet < FC_FACETS; facet++) {
-        if (err == FC_OK && run->counting & 1u << facet) {
-            err = count_waiting(run, (enum fc_facet)facet, &tallies[facet]);
-            if (err == FC_OK)
-                err = answer(run, (enum fc_facet)facet, &tallies[facet]);
-        }
-        tally_finish(&tallies[facet]);
+        if (err == FC_OK && part->counting & 1u << facet)
+            err = count_waiting(part, (enum fc_facet)facet, &tallies[facet]);
         free(columns.counts[facet]);
     }
+    fc_docs_destroy(columns.cached);
     fc_docs_destroy(made);
     return err;
+}
+
+/* Adds a view's counts to those of the earlier parts. */
+static enum fc_err add_counts(struct fc_run *part, enum fc_facet facet, struct fc_tally *more,
+                              struct fc_tally *tally)
+{
+    enum fc_err err = FC_OK;
+    if (more->count == 0)
+        return FC_OK;
+    for (uint32_t i = 0; i < tally->count && err == FC_OK; i++)
+        err = resolve(fc_run_public(part), facet, &tally->list[i]);
+    fc_hash_table_clear(&tally->table); /* the hashes have changed */
+    for (uint32_t i = 0; i < more->count && err == FC_OK; i++) {
+        struct fc_counted *value = &more->list[i];
+        value->part = part->view & 0xfu;
+        err = resolve(part, facet, value);
+        if (err == FC_OK)
+            err = fc_tally_add(tally, value, value->count);
+    }
+    return err;
+}
+
+/* Of what is found, the facets at hand. */
+static enum fc_err count_facets(struct fc_run *run)
+{
+    struct fc_tally tallies[FC_FACETS] = {0};
+    enum fc_err err = count_part(run->parts[0], tallies);
+    for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
+        struct fc_tally more[FC_FACETS] = {0};
+        err = count_part(run->parts[i], more);
+        for (unsigned facet = 0; facet < FC_FACETS; facet++) {
+            if (err == FC_OK)
+                err =
+                    add_counts(run->parts[i], (enum fc_facet)facet, &more[facet], &tallies[facet]);
+            fc_tally_finish(&more[facet]);
+        }
+    }
+    for (unsigned facet = 0; facet < FC_FACETS; facet++) {
+        if (err == FC_OK && run->counting & 1u << facet)
+            err = answer(run, (enum fc_facet)facet, &tallies[facet]);
+        fc_tally_finish(&tallies[facet]);
+    }
+    return err;
+}
+
+/* Without rules the facet is left out. */
+static enum fc_err count_verdicts(struct fc_run *run)
+{
+    struct fc_tally tally = {0};
+    uint64_t counts[FC_VERDICTS];
+    if (!run->result->has_rules)
+        return FC_OK;
+    enum fc_err err = fc_run_verdict_counts(run, counts);
+    for (enum fc_verdict one = FC_VERDICT_YES; one <= FC_VERDICT_PENDING && err == FC_OK; one++)
+        err = fc_tally_text(&tally, fc_span_str(fc_verdict_name(one)), counts[one]);
+    if (err == FC_OK)
+        err = answer(run, FC_FACET_CONFORMS, &tally);
+    fc_tally_finish(&tally);
+    return err;
+}
+
+/* Without views the facet is left out. */
+static enum fc_err count_restricted(struct fc_run *run)
+{
+    struct fc_tally tally = {0};
+    if (!fc_run_is_joint(run))
+        return FC_OK;
+    uint64_t public = fc_docs_count_and(run->found, fc_run_public(run)->seen);
+    enum fc_err err = fc_tally_text(&tally, fc_span_str("no"), public);
+    if (err == FC_OK)
+        err = fc_tally_text(&tally, fc_span_str("yes"), fc_docs_count(run->found) - public);
+    if (err == FC_OK)
+        err = answer(run, FC_FACET_RESTRICTED, &tally);
+    fc_tally_finish(&tally);
+    return err;
+}
+
+static enum fc_err count_wanted(struct fc_run *run, uint32_t wanted)
+{
+    run->counting = wanted & ((1u << FC_FACETS_INDEXED) - 1);
+    enum fc_err err = run->counting ? count_facets(run) : FC_OK;
+    if (err == FC_OK && wanted & 1u << FC_FACET_CONFORMS)
+        err = count_verdicts(run);
+    return err == FC_OK && wanted & 1u << FC_FACET_RESTRICTED ? count_restricted(run) : err;
 }
 
 /* A facet that values were chosen from, of what all else finds. */
@@ -647,8 +698,7 @@ static enum fc_err count_openly(struct fc_run *run, enum fc_facet facet)
         if (other != facet && run->chosen[other])
             fc_docs_and(wider, run->chosen[other]);
     run->found = wider;
-    run->counting = 1u << facet;
-    enum fc_err err = count_facets(run);
+    enum fc_err err = count_wanted(run, 1u << facet);
     run->found = found;
     fc_docs_destroy(wider);
     return err;
@@ -663,13 +713,10 @@ static int compare_facets(const void *a, const void *b)
 enum fc_err fc_run_facets(struct fc_run *run)
 {
     uint32_t openly = 0;
-    enum fc_err err = FC_OK;
     for (unsigned facet = 0; facet < FC_FACETS; facet++)
         if (run->chosen[facet])
             openly |= run->query->facets & 1u << facet;
-    run->counting = run->query->facets & ~openly;
-    if (run->counting)
-        err = count_facets(run);
+    enum fc_err err = count_wanted(run, run->query->facets & ~openly);
     for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++)
         if (openly & 1u << facet)
             err = count_openly(run, (enum fc_facet)facet);

@@ -1,11 +1,13 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/base/quick_hash.h"
 #include "store/description/document.h"
 #include "store/document/stem.h"
 #include "store/search/read/members.h"
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"
+#include "store/search/run/verdicts.h"
 
 /* -- words that match -------------------------------------------------------------------------- */
 
@@ -21,10 +23,8 @@ static bool is_form(const struct fc_run *run, const char *text, size_t len)
 }
 
 /* A word as it stands matches by itself or by its stem. */
-static bool matches(const struct fc_run *run, int language, const struct fc_word *word)
+static bool is_match(const struct fc_run *run, int language, const struct fc_word *word)
 {
-    if (fc_stem_keeps_first(language) && !run->firsts[(uint8_t)word->text[0]])
-        return false;
     if (is_form(run, word->text, word->len))
         return true;
     struct fc_span stem =
@@ -32,12 +32,31 @@ static bool matches(const struct fc_run *run, int language, const struct fc_word
     return is_form(run, (const char *)stem.data, stem.len);
 }
 
+/* The same few words recur in the hits of a page, so each is stemmed and compared once. */
+static bool matches(struct fc_run *run, int language, const struct fc_word *word)
+{
+    const fc_simd lanes = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15};
+    uint64_t text[2];
+    if (!run->firsts.has[(uint8_t)word->text[0]] && fc_stem_keeps_first(language))
+        return false;
+    if (word->len > sizeof text)
+        return is_match(run, language, word);
+    const fc_simd padded = fc_simd_at(word->text) & (fc_simd)(lanes < (uint8_t)word->len);
+    memcpy(text, &padded, sizeof text);
+    uint64_t hash = fc_quick_hash_fold(text[0] + 31 * text[1], 0x9e3779b97f4a7c15u);
+    struct fc_tried_word *tried = &run->tried[(hash + (uint64_t)language) % FC_TRIED_WORDS];
+    if (tried->text[0] != text[0] || tried->text[1] != text[1] || tried->language != language)
+        *tried =
+            (struct fc_tried_word){{text[0], text[1]}, language, is_match(run, language, word)};
+    return tried->matches;
+}
+
 /* The next word that matches. */
-static bool next_match(const struct fc_run *run, int language, struct fc_word_reader *reader,
+static bool next_match(struct fc_run *run, int language, struct fc_word_reader *reader,
                        struct fc_word *word)
 {
     for (;;) {
-        fc_skip_words(run->firsts, language, reader);
+        fc_skip_words(&run->firsts, language, reader);
         if (!fc_word_next(reader, word))
             return false;
         if (matches(run, language, word))
@@ -214,6 +233,7 @@ static enum fc_err find_own_word(struct fc_run *run, const struct fc_provider_pl
         hit->provider_participant = who.id;
         return FC_OK;
     }
+    run = place->is_public ? fc_run_public(run) : run;
     enum fc_err err = fc_run_doc(run, place->doc, &row);
     if (err == FC_OK)
         err = fc_index_generation_get(run->txn, row.generation, &of);
@@ -244,8 +264,8 @@ static enum fc_err name_provider(struct fc_run *run, uint32_t generation, struct
 
 struct page { /* hits of one feed often follow one another: what it is, is read once */
     struct fc_buf plain;
+    struct fc_run *part; /* that has the feed; NULL: none is known */
     uint32_t generation;
-    bool known;
     struct fc_index_generation of;
     struct fc_feed feed;
     struct fc_participant who;
@@ -279,16 +299,18 @@ static enum fc_err find_provider(struct fc_run *run, const struct page *page,
 
 static enum fc_err know_feed(struct fc_run *run, struct page *page, uint32_t generation)
 {
-    if (page->known && page->generation == generation)
+    if (page->part && page->part == run && page->generation == generation)
         return FC_OK;
     enum fc_err err = fc_index_generation_get(run->txn, generation, &page->of);
     if (err == FC_OK)
+        err = fc_replica_feed(fc_run_public(run)->replica, &page->of.participant, &page->feed);
+    if (err == FC_E_MISSING && run->view > 0) /* the view has yet to drop the feed */
         err = fc_replica_feed(run->replica, &page->of.participant, &page->feed);
     page->is_member =
         err == FC_OK &&
         fc_ledger_participant(run->replica->ledger, &page->of.participant, &page->who) == FC_OK;
     page->generation = generation;
-    page->known = err == FC_OK;
+    page->part = err == FC_OK ? run : NULL;
     return err;
 }
 
@@ -298,42 +320,75 @@ static enum fc_err tell(struct fc_run *run, const struct fc_index_doc *place,
                         struct fc_query_hit *hit)
 {
     const struct fc_cached_hit *cached;
-    enum fc_err err = fc_run_cached_hit(run, place, entry, &page->plain, &cached);
+    enum fc_err err = fc_run_cached_hit(page->part, place, entry, &page->plain, &cached);
     if (err != FC_OK || !cached)
         return err;
     describe(run, cached, hit);
     bool named = cached->provider_name.data != NULL;
     struct fc_span provider =
         cached->provider.data ? fc_run_keep(run, cached->provider) : (struct fc_span){0};
-    err = find_provider(run, page, provider, named, hit);
+    err = find_provider(page->part, page, provider, named, hit);
     if (err == FC_OK && hit->country.len == 0 && hit->kind.len > 0)
-        err = find_country(run, page, provider, hit);
+        err = find_country(page->part, page, provider, hit);
     /* Looking up the provider may have evicted it from the cache. */
     if (err == FC_OK && provider.len > 0 && !named)
-        err = fc_run_cached_hit(run, place, entry, &page->plain, &cached);
+        err = fc_run_cached_hit(page->part, place, entry, &page->plain, &cached);
     if (err == FC_OK && cached)
         fc_run_reasons(run, cached, doc, hit);
     return err == FC_OK ? run->err : err;
 }
 
-static enum fc_err fill_hit(struct fc_run *run, const struct fc_ranked *ranked, struct fc_span row,
-                            struct fc_query_hit *hit, struct page *page)
-{
+/* Where a hit's entry is. */
+struct source {
+    struct fc_span row; /* with its document's record; empty: `place` and `entry` are set */
     struct fc_index_doc place;
-    struct fc_entry entry;
-    enum fc_err err = fc_index_doc_parse(row, ranked->doc, &place);
+    struct fc_entry entry; /* its key is owned by the result */
+};
+
+/* NULL: the part has none. Only public entries are kept, and only those of a finished commit. */
+static struct fc_entry_cache *entry_cache(struct fc_run *part)
+{
+    if (part->number == 0 || part->replica->derived)
+        return NULL;
+    if (!part->memory->entries)
+        part->memory->entries = fc_entry_cache_create();
+    return part->memory->entries;
+}
+
+static enum fc_err read_source(struct fc_run *run, struct fc_run *part, uint32_t doc,
+                               struct source *source)
+{
+    struct fc_entry_cache *cache = entry_cache(part);
+    enum fc_err err = fc_index_doc_parse(source->row, doc, &source->place);
     if (err == FC_OK)
-        err = know_feed(run, page, place.generation);
+        err = fc_run_entry(part, &source->place, &source->entry);
+    if (err != FC_OK)
+        return err;
+    if (cache)
+        fc_entry_cache_keep(cache, part->number, doc, source->place.generation, &source->entry);
+    source->entry.key = fc_run_keep(run, source->entry.key);
+    return FC_OK;
+}
+
+static enum fc_err fill_hit(struct fc_run *run, const struct fc_ranked *ranked,
+                            struct source *source, struct fc_query_hit *hit, struct page *page)
+{
+    const struct fc_index_doc *place = &source->place;
+    const struct fc_entry *entry = &source->entry;
+    uint32_t doc = ranked->doc;
+    struct fc_run *part = fc_run_locate(run, &doc);
+    enum fc_err err = source->row.len > 0 ? read_source(run, part, doc, source) : FC_OK;
     if (err == FC_OK)
-        err = fc_run_entry(run, &place, &entry);
+        err = know_feed(part, page, place->generation);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     *hit = (struct fc_query_hit){.participant = page->of.participant,
-                                 .key_hash = place.key_hash,
-                                 .key = fc_run_keep(run, entry.key),
-                                 .version = entry.version,
-                                 .status = entry.status,
-                                 .content = entry.state,
+                                 .key_hash = place->key_hash,
+                                 .key = entry->key,
+                                 .view = part->view,
+                                 .version = entry->version,
+                                 .status = entry->status,
+                                 .content = entry->state,
                                  .contested = page->of.contested,
                                  .time_ms = page->feed.time_ms,
                                  .accepted_ms = page->feed.accepted_ms,
@@ -344,20 +399,39 @@ static enum fc_err fill_hit(struct fc_run *run, const struct fc_ranked *ranked, 
         hit->member = fc_run_keep(run, page->who.certificate->certificate.name);
     if (run->result->as_of_ms == 0 || hit->time_ms < run->result->as_of_ms)
         run->result->as_of_ms = hit->time_ms;
-    return run->query->snippets ? tell(run, &place, &entry, ranked->doc, page, hit) : FC_OK;
+    err = fc_run_verdict_of(run, ranked->doc, &hit->verdict);
+    return err == FC_OK && run->query->snippets ? tell(run, place, entry, ranked->doc, page, hit)
+                                                : err;
+}
+
+static enum fc_err find_source(struct fc_run *run, uint32_t doc, struct source *source)
+{
+    struct fc_run *part = fc_run_locate(run, &doc);
+    const struct fc_entry_cache *cache = entry_cache(part);
+    source->row = (struct fc_span){0};
+    if (cache && fc_entry_cache_find(cache, part->number, doc, &source->place, &source->entry)) {
+        source->entry.key = fc_run_keep(run, source->entry.key);
+        if (part->memory->cache && run->query->snippets)
+            fc_hit_cache_prefetch(part->memory->cache, &source->entry.commitment);
+        return FC_OK;
+    }
+    enum fc_err err = fc_run_row(part, doc, &source->row);
+    if (err == FC_OK)
+        fc_index_doc_prefetch(source->row, doc);
+    return err == FC_E_MISSING || (err == FC_OK && source->row.len == 0) ? FC_E_CORRUPT : err;
 }
 
 /* Documents stand far apart: all are on their way before the first is waited for. */
-static enum fc_err find_rows(struct fc_run *run, const struct fc_ranked *ranked, uint32_t count,
-                             struct fc_span *rows)
+static enum fc_err find_sources(struct fc_run *run, const struct fc_ranked *ranked, uint32_t count,
+                                struct source *sources)
 {
+    const struct fc_entry_cache *cache = entry_cache(fc_run_public(run));
     enum fc_err err = FC_OK;
-    for (uint32_t i = 0; i < count && err == FC_OK; i++) {
-        err = fc_run_row(run, ranked[i].doc, &rows[i]);
-        if (err == FC_OK)
-            fc_index_doc_prefetch(rows[i], ranked[i].doc);
-    }
-    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    for (uint32_t i = 0; cache && i < count; i++)
+        fc_entry_cache_prefetch(cache, ranked[i].doc);
+    for (uint32_t i = 0; i < count && err == FC_OK; i++)
+        err = find_source(run, ranked[i].doc, &sources[i]);
+    return err;
 }
 
 enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t count)
@@ -366,9 +440,9 @@ enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t c
     if (count == 0)
         return FC_OK;
     struct fc_query_hit *hits = fc_run_take(run, count * sizeof *hits);
-    struct fc_span *rows = fc_run_take(run, count * sizeof *rows);
+    struct source *sources = fc_run_take(run, count * sizeof *sources);
     uint32_t *docs = fc_run_take(run, count * sizeof *docs);
-    if (!hits || !rows || !docs)
+    if (!hits || !sources || !docs)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < count; i++)
         docs[i] = ranked[i].doc;
@@ -378,9 +452,9 @@ enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t c
                           ? fc_run_together(run, ranked, &count, hits)
                           : FC_OK;
     if (err == FC_OK)
-        err = find_rows(run, ranked, count, rows);
+        err = find_sources(run, ranked, count, sources);
     for (uint32_t i = 0; i < count && err == FC_OK; i++)
-        err = fill_hit(run, &ranked[i], rows[i], &hits[i], &page);
+        err = fill_hit(run, &ranked[i], &sources[i], &hits[i], &page);
     for (uint32_t i = run->whole; i < count && err == FC_OK; i++)
         hits[i].partial = true;
     if (run->query->sort == FC_QUERY_BEST && run->unit_count > 0 && run->query->snippets)

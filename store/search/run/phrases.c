@@ -73,7 +73,8 @@ static enum fc_err check_phrases(struct fc_run *run, uint32_t doc, struct fc_buf
                                  bool *stays)
 {
     struct fc_document document;
-    enum fc_err err = fc_run_content(run, doc, plain);
+    struct fc_run *part = fc_run_locate(run, &doc);
+    enum fc_err err = fc_run_content(part, doc, plain);
     *stays = true;
     for (uint32_t i = 0; i < run->phrase_count && err == FC_OK && *stays; i++) {
         const struct fc_query_term *term = &run->query->terms[run->phrases[i].term];
@@ -81,7 +82,7 @@ static enum fc_err check_phrases(struct fc_run *run, uint32_t doc, struct fc_buf
         if (plain->len > 0) {
             err = fc_document_index(fc_buf_span(plain), &document, look_for, &looking);
             if (err == FC_OK) {
-                err = look_in_provider(run, doc, &document, &looking);
+                err = look_in_provider(part, doc, &document, &looking);
                 fc_document_finish(&document);
             }
             if (err != FC_E_NOMEM)

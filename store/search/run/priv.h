@@ -3,7 +3,7 @@
 #define FC_STORE_SEARCH_RUN_PRIV_H
 
 #include "store/search/parse/fields.h"
-#include "store/search/read/run.h"
+#include "store/search/read/parts.h"
 #include "store/search/run/query.h"
 #include "store/search/thesaurus/match.h"
 
@@ -69,9 +69,6 @@ uint32_t fc_run_keep_fillers(const struct fc_run *run, struct fc_ranked *page, u
 /* Sets the hit's reasons; its name and provider must be set. */
 void fc_run_reasons(struct fc_run *run, const struct fc_cached_hit *cached, uint32_t doc,
                     struct fc_query_hit *hit);
-/* Skips the next words as long as their first letter rules out a match. */
-void fc_skip_words(const bool firsts[256], int language, struct fc_word_reader *reader);
-void fc_firsts_add(bool firsts[256], uint8_t first); /* in both cases */
 /* Starts the group of forms (struct fc_origin) of the next query word. */
 static inline void fc_run_next_group(struct fc_run *run)
 {
@@ -94,6 +91,8 @@ FC_MUST_USE enum fc_err fc_run_cut(struct fc_run *run, struct fc_span word, size
 /* Where a word is: FC_OK with no rows where it is nowhere. */
 FC_MUST_USE enum fc_err fc_run_word_places(struct fc_run *run, struct fc_span word,
                                            struct fc_word_places *places);
+/* Adds where another part has the word; `chunks` then serves for both. */
+void fc_word_places_join(struct fc_word_places *places, const struct fc_word_places *more);
 /* A word that may stand in a hit's text, to be marked there. */
 void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix);
 /* The places by falling weight (ranking.c): a word counts only in the best place that has it. */

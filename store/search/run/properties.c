@@ -25,8 +25,9 @@ static const struct {
     {"Parquet", FC_QUERY_FORMAT, "PARQUET"},
 };
 
-static enum fc_err labelled_docs(struct fc_run *run, struct fc_docs *docs)
+static enum fc_err labelled_docs(struct fc_run *run, const void *ctx, struct fc_docs *docs)
 {
+    (void)ctx;
     const uint8_t tag = FC_TAG_FACET + FC_FACET_LABEL;
     const struct fc_span any = fc_span_str("");
     enum fc_err err = FC_OK;
@@ -48,8 +49,8 @@ static enum fc_err add_value(struct fc_run *run, struct fc_span typed, enum fc_q
     if (!docs) {
         return FC_E_NOMEM;
     }
-    enum fc_err err =
-        value[0] ? fc_run_facet(run, field, fc_span_str(value), docs) : labelled_docs(run, docs);
+    enum fc_err err = value[0] ? fc_run_facet(run, field, fc_span_str(value), docs)
+                               : fc_run_gather(run, labelled_docs, NULL, docs);
     fc_docs_or(*matches, docs);
     if (run->property_count < FC_QUERY_FILTERS && fc_docs_count(docs) > 0) {
         run->properties[run->property_count++] = (struct fc_run_property){

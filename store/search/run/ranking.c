@@ -5,6 +5,7 @@
 #include "store/search/run/columns.h"
 #include "store/search/run/partial.h"
 #include "store/search/run/priv.h"
+#include "store/search/views/joint_page.h"
 
 /* How much a word counts by where it stands: that a document has it at all counts most, so that
  * those with more of the words come first; then the place, then whether it is the word itself. */
@@ -23,14 +24,8 @@ static const uint32_t place_weights[FC_PLACES] = {
     [FC_PLACE_FAR] = 7,
 };
 
-/* Where a page begins: behind what was shown last. The words' weights travel along, so that what
- * has not changed keeps its score, and its place, while the catalogue changes. */
-struct cursor {
-    bool given;
-    uint32_t score, doc;
-    uint32_t weights[FC_UNITS_MAX];
-    struct fc_name_cursor name; /* instead of all that, in a search by name */
-};
+/* A cursor has the position where a page starts. The words' weights travel along, so that what has
+ * not changed keeps its score, and its place, while the catalogue changes. */
 enum { CURSOR_HEAD = 26, CURSOR_BYTES_MAX = CURSOR_HEAD + FC_CURSOR_NAME_BYTES };
 _Static_assert(CURSOR_HEAD + 2 * FC_UNITS_MAX <= CURSOR_BYTES_MAX, "weights fit");
 _Static_assert(2 * CURSOR_BYTES_MAX <= FC_QUERY_CURSOR_BYTES_MAX, "a cursor fits");
@@ -66,7 +61,7 @@ static bool by_name(enum fc_query_sort sort)
     return sort == FC_QUERY_NAME_UP || sort == FC_QUERY_NAME_DOWN;
 }
 
-static enum fc_err write_cursor(const struct fc_run *run, const struct cursor *cursor,
+static enum fc_err write_cursor(const struct fc_run *run, const struct fc_page_start *cursor,
                                 struct fc_buf *out)
 {
     uint8_t bytes[CURSOR_BYTES_MAX];
@@ -74,7 +69,7 @@ static enum fc_err write_cursor(const struct fc_run *run, const struct cursor *c
     size_t len = CURSOR_HEAD;
     bytes[0] = 1;
     bytes[1] = (uint8_t)(by_name(run->query->sort) ? cursor->name.len : run->unit_count);
-    fc_put_be64(bytes + 2, run->index->epoch);
+    fc_put_be64(bytes + 2, run->epoch);
     fc_put_be64(bytes + 10, identify(run->query));
     fc_put_be32(bytes + 18, cursor->score);
     fc_put_be32(bytes + 22, cursor->doc);
@@ -91,12 +86,12 @@ static enum fc_err write_cursor(const struct fc_run *run, const struct cursor *c
     return fc_buf_check(out);
 }
 
-static enum fc_err read_cursor(struct fc_run *run, struct cursor *cursor)
+static enum fc_err read_cursor(struct fc_run *run, struct fc_page_start *cursor)
 {
     uint8_t bytes[CURSOR_BYTES_MAX];
     char text[2 * CURSOR_BYTES_MAX + 1];
     size_t len = run->query->cursor.len / 2;
-    *cursor = (struct cursor){.score = UINT32_MAX, .doc = UINT32_MAX};
+    *cursor = (struct fc_page_start){.score = UINT32_MAX, .doc = UINT32_MAX};
     if (run->query->cursor.len == 0)
         return FC_OK;
     if (len > sizeof bytes || len < CURSOR_HEAD || run->query->cursor.len % 2 != 0)
@@ -106,13 +101,14 @@ static enum fc_err read_cursor(struct fc_run *run, struct cursor *cursor)
     size_t tail = len - CURSOR_HEAD;
     if (fc_unhex(text, bytes, len) != FC_OK || bytes[0] != 1)
         return FC_E_FORMAT;
-    if (fc_get_be64(bytes + 2) != run->index->epoch ||
-        fc_get_be64(bytes + 10) != identify(run->query) ||
+    if (fc_get_be64(bytes + 2) != run->epoch || fc_get_be64(bytes + 10) != identify(run->query) ||
         tail != (by_name(run->query->sort) ? bytes[1] : 2u * run->unit_count))
         return FC_E_STALE;
     cursor->given = true;
     cursor->score = fc_get_be32(bytes + 18);
     cursor->doc = fc_get_be32(bytes + 22);
+    if (fc_run_part_of(run, cursor->doc) >= run->part_count)
+        return FC_E_FORMAT;
     if (by_name(run->query->sort)) {
         cursor->name = (struct fc_name_cursor){.given = true, .doc = cursor->doc, .len = tail};
         memcpy(cursor->name.name, bytes + CURSOR_HEAD, tail);
@@ -128,7 +124,7 @@ static enum fc_err read_cursor(struct fc_run *run, struct cursor *cursor)
 
 struct ranking {
     struct fc_run *run;
-    const struct cursor *cursor;
+    const struct fc_page_start *cursor;
     struct fc_ranked *list; /* the best so far, and up to as many again */
     uint32_t count, wanted;
     uint32_t least;                  /* what a document must have to come in */
@@ -215,9 +211,17 @@ struct scoring {
 };
 
 static enum fc_err score_tier(struct scoring *scoring, const struct fc_run *run, uint32_t unit,
-                              unsigned tier)
+                              unsigned order)
 {
+    unsigned tier = fc_places_by_weight[order];
     uint32_t weight = run->units[unit].weight * place_weights[tier];
+    if (fc_docs_count(run->units[unit].tiers[tier]) == 0)
+        return FC_OK;
+    if (is_last_place(run, &run->units[unit], order)) { /* usually the largest */
+        for (size_t i = 0; i < scoring->count; i++)
+            scoring->scores[i] += scoring->units[i] <= unit ? weight : 0;
+        return FC_OK;
+    }
     struct fc_docs *both = fc_docs_and_of(run->found, run->units[unit].tiers[tier]);
     if (!both)
         return FC_E_NOMEM;
@@ -235,8 +239,8 @@ static enum fc_err score_tier(struct scoring *scoring, const struct fc_run *run,
 }
 
 /* The best `wanted` behind the cursor, in no order; as many again fit the list. */
-static uint32_t choose(const struct scoring *scoring, const struct cursor *cursor, uint32_t wanted,
-                       struct fc_ranked *list)
+static uint32_t choose(const struct scoring *scoring, const struct fc_page_start *cursor,
+                       uint32_t wanted, struct fc_ranked *list)
 {
     uint32_t count = 0, least = 0;
     for (size_t i = scoring->count; i-- > 0;) { /* the newest of a score come first */
@@ -255,8 +259,8 @@ static uint32_t choose(const struct scoring *scoring, const struct cursor *curso
     return count;
 }
 
-static enum fc_err page_scored(struct fc_run *run, const struct cursor *cursor, uint32_t wanted,
-                               struct fc_ranked *list, uint32_t *count)
+static enum fc_err page_scored(struct fc_run *run, const struct fc_page_start *cursor,
+                               uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     struct scoring scoring; /* of which the most is not used: not cleared */
     enum fc_err err = FC_OK;
@@ -265,8 +269,7 @@ static enum fc_err page_scored(struct fc_run *run, const struct cursor *cursor, 
     memset(scoring.units, 0, scoring.count * sizeof *scoring.units);
     for (uint32_t unit = 0; unit < run->unit_count && err == FC_OK; unit++)
         for (unsigned order = 0; order < FC_PLACES && err == FC_OK; order++)
-            if (run->units[unit].tiers[fc_places_by_weight[order]])
-                err = score_tier(&scoring, run, unit, fc_places_by_weight[order]);
+            err = score_tier(&scoring, run, unit, order);
     if (err == FC_OK) {
         uint32_t chosen = choose(&scoring, cursor, wanted, list);
         qsort(list, chosen, sizeof *list, compare_ranked);
@@ -275,8 +278,8 @@ static enum fc_err page_scored(struct fc_run *run, const struct cursor *cursor, 
     return err;
 }
 
-static enum fc_err page_best(struct fc_run *run, const struct cursor *cursor, uint32_t wanted,
-                             struct fc_ranked *list, uint32_t *count)
+static enum fc_err page_best(struct fc_run *run, const struct fc_page_start *cursor,
+                             uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     if (fc_docs_count(run->found) <= SCORED_MAX)
         return page_scored(run, cursor, wanted, list, count);
@@ -302,8 +305,8 @@ static enum fc_err page_best(struct fc_run *run, const struct cursor *cursor, ui
 
 /* -- by arrival -------------------------------------------------------------------------------- */
 
-static enum fc_err page_arrival(struct fc_run *run, const struct cursor *cursor, uint32_t wanted,
-                                struct fc_ranked *list, uint32_t *count)
+static enum fc_err page_arrival(struct fc_run *run, const struct fc_page_start *cursor,
+                                uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     uint32_t *docs = malloc(wanted * sizeof *docs);
     if (!docs)
@@ -320,8 +323,8 @@ static enum fc_err page_arrival(struct fc_run *run, const struct cursor *cursor,
 
 /* -- the page ---------------------------------------------------------------------------------- */
 
-static enum fc_err find_page(struct fc_run *run, const struct cursor *cursor, uint32_t wanted,
-                             struct fc_ranked *list, uint32_t *count)
+static enum fc_err find_page(struct fc_run *run, const struct fc_page_start *cursor,
+                             uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     switch (run->query->sort) {
     case FC_QUERY_BEST:
@@ -343,7 +346,7 @@ static enum fc_err find_page(struct fc_run *run, const struct cursor *cursor, ui
 static enum fc_err next_cursor(struct fc_run *run, const struct fc_ranked *last,
                                struct fc_buf *next)
 {
-    struct cursor cursor = {.score = last->score, .doc = last->doc};
+    struct fc_page_start cursor = {.score = last->score, .doc = last->doc};
     enum fc_err err =
         by_name(run->query->sort) ? fc_run_name_cursor(run, last->doc, &cursor.name) : FC_OK;
     return err == FC_OK ? write_cursor(run, &cursor, next) : err;
@@ -355,14 +358,15 @@ static enum fc_err take_best(struct fc_run *run, const struct fc_docs *level,
                              const struct fc_docs *among, struct fc_docs *left, uint32_t wanted,
                              struct fc_ranked *list, uint32_t *count)
 {
-    const struct cursor first = {.score = UINT32_MAX, .doc = UINT32_MAX};
+    const struct fc_page_start first = {.score = UINT32_MAX, .doc = UINT32_MAX};
     uint32_t more = 0;
     if (*count == wanted)
         return FC_OK;
     if (!(run->found = fc_docs_and_of(level, among)))
         return FC_E_NOMEM;
     fc_docs_and(run->found, left);
-    enum fc_err err = page_best(run, &first, wanted - *count, list + *count, &more);
+    enum fc_err err =
+        fc_run_joint_page(run, page_best, &first, wanted - *count, list + *count, &more);
     *count += more;
     fc_docs_minus(left, run->found);
     fc_docs_destroy(run->found);
@@ -402,7 +406,7 @@ enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *c
                         struct fc_buf *next)
 {
     uint32_t limit = run->query->limit, offset = run->query->offset, wanted = limit + offset + 1;
-    struct cursor cursor;
+    struct fc_page_start cursor;
     *count = 0;
     *page = NULL;
     enum fc_err err = read_cursor(run, &cursor);
@@ -411,7 +415,7 @@ enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *c
     *page = calloc(2 * (size_t)wanted, sizeof **page);
     if (!*page)
         return FC_E_NOMEM;
-    err = find_page(run, &cursor, wanted, *page, count);
+    err = fc_run_joint_page(run, find_page, &cursor, wanted, *page, count);
     if (err == FC_OK && *count == wanted) {
         *count = wanted - 1;
         err = next_cursor(run, &(*page)[*count - 1], next);

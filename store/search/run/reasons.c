@@ -12,7 +12,7 @@ struct search {
     bool apart;   /* accept the first word of a phrase without the others */
     bool inside;  /* look inside compounds and run-together words */
     struct fc_query_reason *reason;
-    bool firsts[256]; /* first bytes of the forms that are looked for */
+    struct fc_firsts firsts; /* of the forms that are looked for */
 };
 
 static bool is_form(const struct fc_run *run, uint32_t i, int language, const struct fc_word *word)
@@ -77,7 +77,7 @@ static void find_firsts(struct search *search)
     const struct fc_run *run = search->run;
     for (uint32_t i = 0; i < run->form_count; i++) {
         if (is_wanted(search, &run->origins[i])) {
-            fc_firsts_add(search->firsts, (uint8_t)run->forms[i].text[0]);
+            fc_firsts_add(&search->firsts, (uint8_t)run->forms[i].text[0]);
         }
     }
 }
@@ -89,7 +89,7 @@ static bool find_in_text(const struct search *search, struct fc_span text, int l
     struct fc_word word;
     for (;;) {
         if (!search->inside) {
-            fc_skip_words(search->firsts, language, &reader);
+            fc_skip_words(&search->firsts, language, &reader);
         }
         if (!fc_word_next(&reader, &word)) {
             return false;

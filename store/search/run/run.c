@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/base/reserve.h"
+#include "store/derived/derived.h"
 #include "store/search/read/by_name.h"
 #include "store/search/read/members.h"
 #include "store/search/read/name_order.h"
@@ -12,7 +13,11 @@
 #include "store/search/read/values.h"
 #include "store/search/run/loose.h"
 #include "store/search/run/priv.h"
+#include "store/search/run/restricted_keys.h"
+#include "store/search/run/subset.h"
+#include "store/search/run/verdicts.h"
 #include "store/search/thesaurus/slot.h"
+#include "store/search/views/copies.h"
 
 static enum fc_err add_pending(struct fc_run *run, uint32_t doc, struct fc_span row)
 {
@@ -166,9 +171,9 @@ static enum fc_err apply_instead(struct fc_run *run, const struct fc_query_claus
     return err;
 }
 
-static enum fc_err find(struct fc_run *run)
+static enum fc_err find(struct fc_run *run, const struct fc_docs *within)
 {
-    run->found = fc_docs_copy(run->seen);
+    run->found = within ? fc_docs_and_of(run->seen, within) : fc_docs_copy(run->seen);
     enum fc_err err = run->found ? FC_OK : FC_E_NOMEM;
     bool typed = false;
     for (uint16_t i = 0; i < run->query->clause_count && err == FC_OK; i++) {
@@ -185,6 +190,8 @@ static enum fc_err find(struct fc_run *run)
     for (uint16_t i = 0; i < run->query->clause_count && err == FC_OK; i++)
         if (run->query->clauses[i].chosen)
             err = apply_choice(run, &run->query->clauses[i]);
+    if (err == FC_OK && within && run->widened)
+        fc_docs_and(run->found, within);
     return err == FC_OK && run->phrase_count > 0 ? fc_run_phrases(run) : err;
 }
 
@@ -209,10 +216,11 @@ static enum fc_err check(const struct fc_query *query)
 {
     if (query->limit > FC_QUERY_LIMIT_MAX || query->offset > FC_QUERY_OFFSET_MAX ||
         query->facet_values > FC_QUERY_FACET_VALUES_MAX ||
-        query->cursor.len > FC_QUERY_CURSOR_BYTES_MAX ||
         query->text_len > FC_QUERY_TEXT_BYTES_MAX || query->term_count > FC_QUERY_TERMS_MAX ||
         query->clause_count > FC_QUERY_CLAUSES_MAX)
         return FC_E_BOUND;
+    if (query->cursor.len > FC_QUERY_CURSOR_BYTES_MAX)
+        return FC_E_FORMAT;
     if ((query->facets & ~(uint32_t)FC_FACETS_ALL) || (query->offset > 0 && query->cursor.len > 0))
         return FC_E_ARG;
     for (uint16_t i = 0; i < query->term_count; i++)
@@ -237,28 +245,29 @@ static enum fc_err count_truncated(struct fc_run *run)
     static const uint8_t term[2] = {FC_TERM_LANGUAGE, FC_TERM_TRUNCATED};
     struct fc_query_memory *memory = run->memory;
     if (run->number != 0 && memory->truncated_number == run->number) {
-        run->result->truncated = memory->truncated;
+        run->result->truncated += memory->truncated;
         return FC_OK;
     }
     struct fc_docs *docs = fc_docs_create();
     enum fc_err err =
         docs ? fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), docs) : FC_E_NOMEM;
-    run->result->truncated = memory->truncated = fc_docs_count_and(docs, run->seen);
+    memory->truncated = fc_docs_count_and(docs, run->seen);
+    run->result->truncated += memory->truncated;
     memory->truncated_number = err == FC_OK ? run->number : 0;
     fc_docs_destroy(docs);
     return err;
 }
 
-static enum fc_err answer(struct fc_run *run)
+static enum fc_err answer(struct fc_run *run, const struct fc_docs *within)
 {
     struct fc_ranked *page = NULL;
     struct fc_buf next = {0};
     uint32_t count = 0;
-    enum fc_err err = fc_kv_cursor_open(run->txn, FC_TABLE_INDEX, &run->cursor);
+    enum fc_err err = fc_run_is_joint(run) ? fc_run_join_seen(run) : FC_OK;
     if (err == FC_OK)
-        err = read_seen(run);
+        err = fc_run_verdicts_open(fc_run_public(run));
     if (err == FC_OK)
-        err = find(run);
+        err = find(run, within);
     if (err == FC_OK)
         err = fc_run_drop_loose(run);
     if (err == FC_OK) {
@@ -270,14 +279,18 @@ static enum fc_err answer(struct fc_run *run)
         err = fc_run_hits(run, page, count);
     if (err == FC_OK)
         err = fc_run_suggest(run);
-    if (err == FC_OK && run->unit_count > 0)
-        err = count_truncated(run);
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK && run->unit_count > 0; i++)
+        err = count_truncated(run->parts[i]);
     if (err == FC_OK && run->query->facets)
         err = fc_run_facets(run);
     if (err == FC_OK)
         run->result->next = fc_run_keep(run, fc_buf_span(&next));
+    if (err == FC_OK)
+        err = fc_run_restricted_keys(fc_run_public(run));
     free(page);
     fc_buf_finish(&next);
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++)
+        err = run->parts[i]->err;
     return err == FC_OK ? run->err : err;
 }
 
@@ -291,6 +304,8 @@ static void finish(struct fc_run *run)
         fc_docs_destroy(run->properties[i].docs);
     fc_docs_destroy(run->base);
     fc_docs_destroy(run->seen);
+    fc_docs_destroy(run->shown);
+    fc_docs_destroy(run->copies);
     fc_docs_destroy(run->found);
     fc_docs_destroy(run->open);
     fc_docs_destroy(run->nobodys);
@@ -300,6 +315,8 @@ static void finish(struct fc_run *run)
         fc_kv_cursor_close(run->cursor);
     free(run->pending);
     fc_unmerged_items_destroy(run->unmerged);
+    if (run->txn)
+        fc_replica_read_end(&run->read);
     free(run);
 }
 
@@ -307,14 +324,18 @@ static void memory_destroy(void *kept)
 {
     struct fc_query_memory *memory = kept;
     fc_hit_cache_destroy(memory->cache);
+    fc_entry_cache_destroy(memory->entries);
+    fc_word_cache_destroy(memory->words);
     fc_places_destroy(memory->places);
     fc_values_destroy(memory->values);
     fc_members_destroy(memory->members);
     fc_concept_cache_destroy(memory->concepts);
     fc_name_orders_destroy(memory->orders);
+    fc_name_walks_destroy(memory->walks);
     fc_unmerged_items_destroy(memory->unmerged);
     fc_spellings_destroy(memory->spellings);
     fc_spoken_destroy(memory->spoken);
+    fc_copies_destroy(memory->copies);
     free(memory);
 }
 
@@ -339,42 +360,163 @@ static bool has_typed_words(const struct fc_query *query)
     return false;
 }
 
-enum fc_err fc_query_run(struct fc_replica *replica, const struct fc_query *query,
-                         struct fc_query_result **result)
+/* A run that reads nothing yet. NULL: out of memory. */
+static struct fc_run *create(struct fc_replica *replica, const struct fc_query *query,
+                             struct fc_query_result *result)
 {
-    struct fc_replica_read read;
-    *result = NULL;
-    enum fc_err err = check(query);
-    if (err == FC_OK && fc_replica_index_state(replica) != FC_INDEX_READY)
-        err = FC_E_MISSING;
+    struct fc_run *run = malloc(sizeof *run);
+    if (!run)
+        return NULL;
+    memset(run, 0, offsetof(struct fc_run, forms));
+    run->joint = run->parts[0] = run;
+    run->part_count = 1;
+    run->replica = replica;
+    run->query = query;
+    run->result = result;
+    return run;
+}
+
+static enum fc_err begin_reading(struct fc_run *run)
+{
+    struct fc_replica *replica = run->replica;
+    if (fc_replica_index_state(replica) != FC_INDEX_READY)
+        return FC_E_MISSING;
+    run->memory = memory_of(replica);
+    enum fc_err err = run->memory ? fc_replica_read_begin(replica, &run->read) : FC_E_NOMEM;
     if (err != FC_OK)
         return err;
-    struct fc_run *run = malloc(sizeof *run);
-    struct fc_query_result *found = fc_run_result();
-    struct fc_query_memory *memory = memory_of(replica);
-    err = run && found && memory ? fc_replica_read_begin(replica, &read) : FC_E_NOMEM;
-    if (err != FC_OK) {
-        free(run);
-        fc_query_result_destroy(found);
-        return err;
-    }
-    memset(run, 0, offsetof(struct fc_run, forms));
-    run->replica = replica;
     run->index = replica->index;
-    run->memory = memory;
-    run->query = query;
-    run->txn = fc_index_view(replica->index, read.txn, &run->side);
-    run->number = read.own || replica->at_commit ? fc_kv_txn_number(read.txn) : 0;
-    run->chunks = (replica->index->next_doc >> FC_DOCS_CHUNK_BITS) + 1;
-    run->result = found;
-    run->thesaurus = has_typed_words(query) ? fc_thesaurus_slot_acquire(replica->thesaurus) : NULL;
-    err = answer(run);
-    fc_thesaurus_slot_release(replica->thesaurus, run->thesaurus);
+    run->txn = fc_index_view(run->index, run->read.txn, &run->side);
+    run->number = run->read.own || replica->at_commit ? fc_kv_txn_number(run->read.txn) : 0;
+    run->chunks = (run->index->next_doc >> FC_DOCS_CHUNK_BITS) + 1;
+    run->languages = run->index->languages;
+    run->epoch = run->index->epoch;
+    err = fc_kv_cursor_open(run->txn, FC_TABLE_INDEX, &run->cursor);
+    return err == FC_OK ? read_seen(run) : err;
+}
+
+static enum fc_err add_part(struct fc_run *run, struct fc_replica *replica)
+{
+    struct fc_run *part = create(replica, run->query, run->result);
+    if (!part)
+        return FC_E_NOMEM;
+    part->joint = run;
+    part->view = run->part_count;
+    run->parts[run->part_count++] = part;
+    enum fc_err err = begin_reading(part);
+    if (err != FC_OK)
+        return err;
+    run->languages |= part->languages;
+    run->epoch = (run->epoch + 1) * 0x9e3779b97f4a7c15u + part->epoch;
+    run->index = part->index; /* for its stemmer: the public one must not see opened text */
+    return part->index->next_doc < (part->view ? FC_PART_VIEW_DOCS : FC_PART_PUBLIC_DOCS) - 1
+               ? FC_OK
+               : FC_E_BOUND;
+}
+
+static enum fc_err add_parts(struct fc_run *run, struct fc_replica *const *views, size_t count)
+{
+    run->part_count = 0;
+    enum fc_err err = add_part(run, run->replica);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        if (!views[i]->derived)
+            return FC_E_ARG;
+        fc_derived_attach(views[i], run->replica);
+        err = add_part(run, views[i]);
+    }
+    return err;
+}
+
+static enum fc_err run_query(struct fc_replica *replica, struct fc_replica *const *views,
+                             size_t view_count, const struct fc_query *query,
+                             const struct fc_docs *within, struct fc_docs **matches,
+                             struct fc_query_result **result)
+{
+    *result = NULL;
+    enum fc_err err = view_count > FC_QUERY_VIEWS_MAX ? FC_E_BOUND : check(query);
+    if (err != FC_OK)
+        return err;
+    struct fc_query_result *found = fc_run_result();
+    struct fc_run *run = found ? create(replica, query, found) : NULL;
+    if (!run) {
+        fc_query_result_destroy(found);
+        return FC_E_NOMEM;
+    }
+    err = view_count > 0 ? add_parts(run, views, view_count) : begin_reading(run);
+    if (err == FC_OK) {
+        run->thesaurus =
+            has_typed_words(query) ? fc_thesaurus_slot_acquire(replica->thesaurus) : NULL;
+        err = answer(run, within);
+        fc_thesaurus_slot_release(replica->thesaurus, run->thesaurus);
+    }
+    if (err == FC_OK && matches) {
+        *matches = run->found;
+        run->found = NULL;
+    }
+    for (uint32_t i = 0; view_count > 0 && i < run->part_count; i++)
+        finish(run->parts[i]);
     finish(run);
-    fc_replica_read_end(&read);
     if (err != FC_OK)
         fc_query_result_destroy(found);
     else
         *result = found;
     return err;
+}
+
+enum fc_err fc_query_run_with(struct fc_replica *replica, struct fc_replica *const *views,
+                              size_t view_count, const struct fc_query *query,
+                              struct fc_query_result **result)
+{
+    return run_query(replica, views, view_count, query, NULL, NULL, result);
+}
+
+enum fc_err fc_query_run_within(struct fc_replica *replica, const struct fc_query *query,
+                                const struct fc_docs *within, struct fc_docs **found,
+                                struct fc_query_result **result)
+{
+    return run_query(replica, NULL, 0, query, within, found, result);
+}
+
+enum fc_err fc_query_run(struct fc_replica *replica, const struct fc_query *query,
+                         struct fc_query_result **result)
+{
+    return fc_query_run_with(replica, NULL, 0, query, result);
+}
+
+enum fc_err fc_query_matches_open(struct fc_replica *replica, const struct fc_query *query,
+                                  struct fc_query_matches *matches)
+{
+    *matches = (struct fc_query_matches){0};
+    enum fc_err err = check(query);
+    if (err != FC_OK)
+        return err;
+    struct fc_query_result *result = fc_run_result();
+    struct fc_run *run = matches->run = result ? create(replica, query, result) : NULL;
+    if (!run) {
+        fc_query_result_destroy(result);
+        return FC_E_NOMEM;
+    }
+    err = begin_reading(run);
+    if (err == FC_OK)
+        err = fc_run_verdicts_open(run);
+    if (err == FC_OK)
+        err = find(run, NULL);
+    err = err == FC_OK ? run->err : err;
+    if (err != FC_OK) {
+        fc_query_matches_close(matches);
+        return err;
+    }
+    matches->count = fc_docs_count(run->found);
+    matches->epoch = run->epoch;
+    return FC_OK;
+}
+
+void fc_query_matches_close(struct fc_query_matches *matches)
+{
+    if (matches->run) {
+        struct fc_query_result *result = matches->run->result;
+        finish(matches->run);
+        fc_query_result_destroy(result);
+    }
+    *matches = (struct fc_query_matches){0};
 }

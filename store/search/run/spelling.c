@@ -22,6 +22,7 @@ struct respelling {
     char *out;
     size_t len;
     uint32_t best;
+    bool in_order; /* on a tie, the first word in the dictionary wins */
 };
 
 /* One edit easily turns a short word into another, and names are short: "Kiel" is not "Kiez", nor
@@ -40,7 +41,10 @@ static void weigh(struct respelling *r, struct fc_span word, uint32_t rows)
 {
     struct fc_known_word known = fc_known_word(word);
     uint32_t weight = 2 * rows + (known.languages ? 1000 : 0);
-    if (known.small || weight <= r->best || !may_be_meant(r, word, rows, known.languages))
+    bool earlier =
+        r->in_order && weight == r->best && fc_span_cmp(word, fc_span(r->out, r->len)) < 0;
+    if (known.small || (weight <= r->best && !earlier) ||
+        !may_be_meant(r, word, rows, known.languages))
         return;
     memcpy(r->out, word.data, word.len);
     r->len = word.len;
@@ -68,14 +72,14 @@ static size_t shared_bytes(struct fc_span a, struct fc_span b)
 }
 
 /* Uses the indexed words on either side of its sort position. */
-static enum fc_err find_begun(struct respelling *r)
+static enum fc_err find_begun(struct respelling *r, struct fc_kv_cursor *cursor)
 {
     struct fc_index_key key = fc_index_key_word(r->word);
     struct fc_span at = fc_index_span(&key), found, row;
-    size_t head = at.len - r->word.len, most = head;
+    size_t head = at.len - r->word.len, most = head + r->begun;
     for (int side = 0; side < 2; side++) {
-        enum fc_err err = side ? fc_kv_seek_before(r->run->cursor, at, &found, &row)
-                               : fc_kv_seek(r->run->cursor, at, &found, &row);
+        enum fc_err err = side ? fc_kv_seek_before(cursor, at, &found, &row)
+                               : fc_kv_seek(cursor, at, &found, &row);
         if (err != FC_OK && err != FC_E_MISSING)
             return err;
         size_t shared = err == FC_OK ? shared_bytes(at, found) : 0;
@@ -213,9 +217,25 @@ static struct fc_index_key behind(struct fc_span known, size_t len)
     return key;
 }
 
+/* A word that one part has at `places`. That part's cursor stays where it is. */
+static enum fc_err weigh_known(struct respelling *r, const struct fc_run *part, struct fc_span word,
+                               struct fc_word_places places)
+{
+    for (uint32_t i = 0; i < r->run->part_count; i++) {
+        struct fc_word_places more = {0};
+        struct fc_run *other = r->run->parts[i];
+        enum fc_err err = other == part ? FC_OK : fc_run_word_places(other, word, &more);
+        if (err != FC_OK)
+            return err;
+        fc_word_places_join(&places, &more);
+    }
+    weigh(r, word, places.rows);
+    return FC_OK;
+}
+
 /* Finds indexed words two edits away, assuming that the first letter is right. Hopeless prefixes
  * are skipped: many words are numbers and hashes. */
-static enum fc_err try_dictionary(struct respelling *r)
+static enum fc_err try_dictionary(struct respelling *r, const struct fc_run *part)
 {
     enum { STEPS = 4 }; /* stepping over this many is no slower than a seek */
     struct fc_index_key from = fc_index_key_word(fc_span(r->word.data, 1));
@@ -224,7 +244,7 @@ static enum fc_err try_dictionary(struct respelling *r)
     size_t steps = 0;
     for (size_t j = 0; j <= r->word.len; j++)
         closeness.rows[0][j] = (uint8_t)j;
-    enum fc_err err = fc_kv_seek(r->run->cursor, fc_index_span(&from), &key, &row);
+    enum fc_err err = fc_kv_seek(part->cursor, fc_index_span(&from), &key, &row);
     while (err == FC_OK && fc_span_begins(key, fc_span(from.b, 2))) {
         struct fc_word_places places;
         struct fc_span known = fc_span(key.data + 1, key.len - 1);
@@ -233,14 +253,14 @@ static enum fc_err try_dictionary(struct respelling *r)
         if (close)
             err = fc_word_places_parse(row, &places);
         if (close && err == FC_OK)
-            weigh(r, known, places.rows);
+            err = weigh_known(r, part, known, places);
         steps = away > 0 ? steps + 1 : 0;
         if (err == FC_OK && steps > STEPS) {
             struct fc_index_key next = behind(known, away);
-            err = fc_kv_seek(r->run->cursor, fc_index_span(&next), &key, &row);
+            err = fc_kv_seek(part->cursor, fc_index_span(&next), &key, &row);
             steps = 0;
         } else if (err == FC_OK) {
-            err = fc_kv_next(r->run->cursor, &key, &row);
+            err = fc_kv_next(part->cursor, &key, &row);
         }
     }
     return err == FC_E_MISSING ? FC_OK : err;
@@ -253,11 +273,14 @@ enum fc_err fc_run_respelled(struct fc_run *run, struct fc_span word, uint32_t l
     *len = 0;
     if (word.len < SHORTEST || word.len > FC_WORD_BYTES_MAX)
         return FC_OK;
-    enum fc_err err = find_begun(&respelling);
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++)
+        err = find_begun(&respelling, run->parts[i]->cursor);
     if (err == FC_OK)
         err = try_edits(&respelling);
-    if (err == FC_OK && respelling.len == 0 && word.len >= LONG && !has_digit(word))
-        err = try_dictionary(&respelling);
+    respelling.in_order = respelling.len == 0 && word.len >= LONG && !has_digit(word);
+    for (uint32_t i = 0; respelling.in_order && i < run->part_count && err == FC_OK; i++)
+        err = try_dictionary(&respelling, run->parts[i]);
     *len = respelling.len;
     return err;
 }

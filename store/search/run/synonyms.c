@@ -268,11 +268,10 @@ static enum fc_err phrase_docs(struct fc_run *run, int language,
     return err;
 }
 
-enum fc_err fc_run_synonym_docs(struct fc_run *run, const struct fc_concept_word *word,
+static enum fc_err synonym_docs(struct fc_run *run, const struct fc_concept_word *word,
                                 struct fc_phrase_stems *terms, struct fc_docs *tiers[FC_TIERS])
 {
     const struct fc_docs *spoken = NULL;
-    terms->len = 0;
     enum fc_err err = fc_run_spoken(run, word->language, &spoken);
     if (err != FC_OK || fc_docs_count(spoken) == 0) {
         return err;
@@ -291,11 +290,38 @@ enum fc_err fc_run_synonym_docs(struct fc_run *run, const struct fc_concept_word
     return err;
 }
 
+enum fc_err fc_run_synonym_docs(struct fc_run *run, const struct fc_concept_word *word,
+                                struct fc_phrase_stems *terms, struct fc_docs *tiers[FC_TIERS])
+{
+    terms->len = 0;
+    enum fc_err err = synonym_docs(run->parts[0], word, terms, tiers);
+    for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
+        struct fc_docs *own[FC_TIERS] = {0};
+        err = synonym_docs(run->parts[i], word, terms, own);
+        err = err == FC_OK ? fc_part_lift_all(run->parts[i], own, tiers, FC_TIERS) : err;
+        fc_tiers_finish(own);
+    }
+    return err;
+}
+
+static enum fc_err compound_docs(struct fc_run *run, struct fc_span stem,
+                                 struct fc_docs *tiers[FC_TIERS])
+{
+    enum fc_err err = part_docs(run->parts[0], stem, tiers);
+    for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
+        struct fc_docs *own[FC_TIERS] = {0};
+        err = part_docs(run->parts[i], stem, own);
+        err = err == FC_OK ? fc_part_lift_all(run->parts[i], own, tiers, FC_TIERS) : err;
+        fc_tiers_finish(own);
+    }
+    return err;
+}
+
 enum fc_err fc_run_compounds(struct fc_run *run, struct fc_span word, struct fc_unit *unit)
 {
     enum { SHORTEST = 4 };
     uint32_t known = fc_known_word(word).languages;
-    uint32_t languages = run->index->languages & (known ? known : UINT32_MAX);
+    uint32_t languages = run->languages & (known ? known : UINT32_MAX);
     enum fc_err err = FC_OK;
     struct fc_form last = {0}; /* most languages agree on the stem */
     for (; languages && word.len >= SHORTEST && err == FC_OK; languages &= languages - 1) {
@@ -307,7 +333,7 @@ enum fc_err fc_run_compounds(struct fc_run *run, struct fc_span word, struct fc_
         if (stem.len <= sizeof last.text && !fc_span_eq(stem, fc_span(last.text, last.len))) {
             last.len = (uint8_t)stem.len;
             memcpy(last.text, stem.data, stem.len);
-            err = part_docs(run, stem, unit->tiers + FC_TIERS);
+            err = compound_docs(run, stem, unit->tiers + FC_TIERS);
         }
     }
     return err;

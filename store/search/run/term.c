@@ -4,6 +4,7 @@
 #include "store/search/read/places.h"
 #include "store/search/run/filters.h"
 #include "store/search/run/priv.h"
+#include "store/search/run/verdicts.h"
 
 static enum fc_err equal_provider(struct fc_run *run, struct fc_span value, struct fc_docs *docs)
 {
@@ -131,20 +132,42 @@ static enum fc_err each_feed(void *ctx, const struct fc_replica_row *row)
 
 /* -- all kinds --------------------------------------------------------------------------------- */
 
+struct facet_value {
+    enum fc_facet facet;
+    struct fc_span value;
+};
+
+static enum fc_err facet_value_docs(struct fc_run *run, const void *ctx, struct fc_docs *docs)
+{
+    const struct facet_value *wanted = ctx;
+    return wanted->facet > FC_FACET_PARTICIPANT
+               ? fc_run_filter_value(run, wanted->facet, wanted->value, docs)
+               : document_facet_docs(run, wanted->facet, wanted->value, docs);
+}
+
 enum fc_err fc_run_facet(struct fc_run *run, enum fc_query_field field, struct fc_span value,
                          struct fc_docs *docs)
 {
     unsigned facet = 0;
     while (facet < FC_FACETS - 1 && fc_facet_field((enum fc_facet)facet) != field)
         facet++;
-    return facet > FC_FACET_PARTICIPANT
-               ? fc_run_filter_value(run, (enum fc_facet)facet, value, docs)
-               : document_facet_docs(run, (enum fc_facet)facet, value, docs);
+    return fc_run_gather(run, facet_value_docs, &(struct facet_value){(enum fc_facet)facet, value},
+                         docs);
 }
 
-static enum fc_err value_docs(struct fc_run *run, const struct fc_query_term *term,
-                              struct fc_docs *docs)
+static enum fc_err restricted_docs(const struct fc_run *run, struct fc_span value,
+                                   struct fc_docs *docs)
 {
+    if (!fc_query_value(FC_QUERY_RESTRICTED, value, &value))
+        return FC_E_ARG;
+    if ((run->view > 0) == fc_span_eq(value, fc_span_str("yes")))
+        fc_docs_or(docs, run->seen);
+    return FC_OK;
+}
+
+static enum fc_err value_docs(struct fc_run *run, const void *ctx, struct fc_docs *docs)
+{
+    const struct fc_query_term *term = ctx;
     struct members members = {run, term, docs};
     struct fc_span value = fc_run_value(run, term);
     switch (term->field) {
@@ -167,8 +190,11 @@ static enum fc_err value_docs(struct fc_run *run, const struct fc_query_term *te
 #undef FACET_CASE
     case FC_QUERY_STATE:
         return facet_docs(run, FC_FACET_STATE, value, docs);
+    case FC_QUERY_CONFORMS:
+        return fc_run_verdict_docs(run, value, docs);
+    case FC_QUERY_RESTRICTED:
+        return restricted_docs(run, value, docs);
     case FC_QUERY_NAME:
-        return fc_run_titled(run, term, docs);
     case FC_QUERY_ANY:
     case FC_QUERY_KEYWORD:
     case FC_QUERY_DESCRIPTION:
@@ -186,7 +212,10 @@ enum fc_err fc_run_term(struct fc_run *run, const struct fc_query_term *term, st
         err = fc_run_words(run, term, unit, docs);
     } else {
         *docs = fc_docs_create();
-        err = *docs ? value_docs(run, term, *docs) : FC_E_NOMEM;
+        if (!*docs)
+            return FC_E_NOMEM;
+        err = term->field == FC_QUERY_NAME ? fc_run_titled(run, term, *docs)
+                                           : fc_run_gather(run, value_docs, term, *docs);
     }
     if (err != FC_OK) {
         fc_docs_destroy(*docs);

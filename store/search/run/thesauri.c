@@ -27,7 +27,7 @@ static enum fc_err add_concept(struct fc_run *run, uint32_t concept, struct fc_s
     struct fc_label label;
     for (uint32_t i = 0; err == FC_OK && fc_thesaurus_label(run->thesaurus, concept, i, &label);
          i++) {
-        uint32_t languages = run->index->languages;
+        uint32_t languages = run->languages;
         if (label.language != FC_LABEL_UNTAGGED) {
             languages &= 1u << label.language;
         }

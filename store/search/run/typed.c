@@ -87,9 +87,15 @@ static enum fc_err begins_any(struct typed *typed, struct fc_span word, bool *do
 {
     struct fc_index_key key = fc_index_key_word(word);
     struct fc_span found, row;
-    enum fc_err err = fc_kv_seek(typed->run->cursor, fc_index_span(&key), &found, &row);
-    *does = err == FC_OK && fc_span_begins(found, fc_index_span(&key));
-    return err == FC_E_MISSING ? FC_OK : err;
+    *does = false;
+    for (uint32_t i = 0; i < typed->run->part_count && !*does; i++) {
+        enum fc_err err =
+            fc_kv_seek(typed->run->parts[i]->cursor, fc_index_span(&key), &found, &row);
+        if (err != FC_OK && err != FC_E_MISSING)
+            return err;
+        *does = err == FC_OK && fc_span_begins(found, fc_index_span(&key));
+    }
+    return FC_OK;
 }
 
 static void add_word(struct typed *typed, const struct fc_word *word, const struct typed_word *how)

@@ -6,13 +6,6 @@
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"
 
-void fc_firsts_add(bool firsts[256], uint8_t first)
-{
-    firsts[first] = true;
-    if (first >= 'a' && first <= 'z')
-        firsts[first - 'a' + 'A'] = true;
-}
-
 void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix)
 {
     if (run->form_count == FC_WORDS_MAX || form.len == 0 || form.len > FC_WORD_BYTES_MAX)
@@ -21,43 +14,8 @@ void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix)
     struct fc_form *made = &run->forms[run->form_count++];
     made->len = (uint8_t)form.len;
     made->prefix = prefix;
-    fc_firsts_add(run->firsts, form.data[0]);
+    fc_firsts_add(&run->firsts, form.data[0]);
     memcpy(made->text, form.data, form.len);
-}
-
-/* What words of ASCII are made of. */
-static bool is_plain(uint8_t c)
-{
-    static const bool plain[256] = {
-        ['0' ... '9'] = true, ['A' ... 'Z'] = true, ['a' ... 'z'] = true};
-    return plain[c];
-}
-
-/* Whether a letter from U+00C0 to U+00FF is at `pos`: all but the signs for times and division. */
-static bool is_accented(const uint8_t *text, size_t pos, size_t len)
-{
-    return pos + 1 < len && text[pos] == 0xc3 && (text[pos + 1] & 0xc0) == 0x80 &&
-           (text[pos + 1] | 0x20) != 0xb7;
-}
-
-/* Skips words that cannot match because of their first letter, if that is ASCII and so needs no
- * folding. Where words begin and end cannot be foreseen, so no branch depends on it. */
-void fc_skip_words(const bool firsts[256], int language, struct fc_word_reader *reader)
-{
-    const uint8_t *text = reader->text.data;
-    size_t pos = reader->pos, len = reader->text.len;
-    unsigned between = 1;
-    if (!fc_stem_keeps_first(language))
-        return;
-    for (;; pos += 2) {
-        for (; pos < len && !((text[pos] >> 7) | (between & firsts[text[pos]])); pos++)
-            between = !is_plain(text[pos]);
-        if (between || !is_accented(text, pos, len))
-            break;
-    }
-    while (pos < len && pos > reader->pos && (is_plain(text[pos - 1]) || text[pos - 1] >> 7))
-        pos--; /* it goes on, perhaps */
-    reader->pos = pos;
 }
 
 static unsigned tiers_of(enum fc_query_field field)
@@ -112,9 +70,7 @@ static struct fc_span form_text(const struct forms *forms, uint32_t i)
     return fc_span(forms->list[i].text, forms->list[i].len);
 }
 
-/* But for rows that wait. */
-enum fc_err fc_run_word_places(struct fc_run *run, struct fc_span word,
-                               struct fc_word_places *places)
+static enum fc_err places_in(struct fc_run *run, struct fc_span word, struct fc_word_places *places)
 {
     struct fc_index_key key = fc_index_key_word(word);
     struct fc_span row;
@@ -123,6 +79,29 @@ enum fc_err fc_run_word_places(struct fc_run *run, struct fc_span word,
     if (err == FC_OK)
         err = fc_word_places_parse(row, places);
     return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* One index would have had the rows that several parts have in the same tier only once. */
+void fc_word_places_join(struct fc_word_places *places, const struct fc_word_places *more)
+{
+    struct fc_word_places most = more->rows > places->rows ? *more : *places;
+    places->tiers |= more->tiers;
+    places->chunks |= more->chunks;
+    places->rows =
+        most.rows + (uint32_t)__builtin_popcount((unsigned)(places->tiers & ~most.tiers));
+}
+
+/* But for rows that wait. */
+enum fc_err fc_run_word_places(struct fc_run *run, struct fc_span word,
+                               struct fc_word_places *places)
+{
+    enum fc_err err = places_in(run->parts[0], word, places);
+    for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
+        struct fc_word_places more;
+        err = places_in(run->parts[i], word, &more);
+        fc_word_places_join(places, &more);
+    }
+    return err;
 }
 
 /* "uebertragung" for "Übertragung", by those whose keyboard has no such key. Words in which two
@@ -156,7 +135,7 @@ static enum fc_err stem_forms(struct fc_run *run, struct forms *forms, struct fc
     struct fc_form tried[FC_STEM_LANGUAGES];
     uint32_t count = 0;
     for (int language = 0; language < FC_STEM_LANGUAGES && err == FC_OK; language++) {
-        if (!(run->index->languages & languages & 1u << language))
+        if (!(run->languages & languages & 1u << language))
             continue;
         struct fc_span stem = fc_stem(run->index->analyser->stemmer, language, word);
         widen_form(forms, stem, language);
@@ -170,7 +149,7 @@ static enum fc_err stem_forms(struct fc_run *run, struct forms *forms, struct fc
         memcpy(form->text, stem.data, stem.len);
         struct fc_word_places places;
         err = fc_run_word_places(run, fc_span(form->text, form->len), &places);
-        if (err != FC_OK || (run->pending_count == 0 && places.rows == 0))
+        if (err != FC_OK || (places.rows == 0 && !fc_run_has_pending(run)))
             continue;
         uint32_t place = forms->count;
         add_form(run, forms, fc_span(form->text, form->len));
@@ -203,11 +182,11 @@ static enum fc_err word_forms(struct fc_run *run, struct forms *forms, struct fc
     return stem_forms(run, forms, other, 1u << fc_stem_language("de")); /* "puentes" is no "punt" */
 }
 
-static void pending_typos(struct fc_run *run, struct forms *forms, struct fc_span word,
-                          unsigned max)
+static void pending_typos(struct fc_run *run, const struct fc_run *part, struct forms *forms,
+                          struct fc_span word, unsigned max)
 {
-    for (uint32_t i = 0; i < run->pending_count; i++) {
-        struct fc_span items = run->pending[i].terms.items, bytes;
+    for (uint32_t i = 0; i < part->pending_count; i++) {
+        struct fc_span items = part->pending[i].terms.items, bytes;
         uint8_t tag;
         while (fc_terms_next(&items, &tag, &bytes))
             if (tag < FC_TIERS && bytes.len > 0 && bytes.len <= FC_WORD_BYTES_MAX &&
@@ -234,14 +213,18 @@ static enum fc_err typo_forms(struct fc_run *run, struct forms *forms, struct fc
 {
     unsigned max = word.len >= 8 ? 2 : word.len >= 4 ? 1 : 0;
     const uint8_t from[2] = {FC_INDEX_WORDS, word.data[0]};
-    struct fc_kv_scan scan = fc_kv_scan(run->txn, FC_TABLE_INDEX, fc_span(from, sizeof from));
-    while (fc_kv_scan_next(&scan)) {
-        struct fc_span known = fc_span(scan.key.data + 1, scan.key.len - 1);
-        if (known.len <= FC_WORD_BYTES_MAX && fc_word_edits(word, known, max) <= max)
-            add_form(run, forms, known);
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
+        const struct fc_run *part = run->parts[i];
+        struct fc_kv_scan scan = fc_kv_scan(part->txn, FC_TABLE_INDEX, fc_span(from, sizeof from));
+        while (fc_kv_scan_next(&scan)) {
+            struct fc_span known = fc_span(scan.key.data + 1, scan.key.len - 1);
+            if (known.len <= FC_WORD_BYTES_MAX && fc_word_edits(word, known, max) <= max)
+                add_form(run, forms, known);
+        }
+        err = fc_kv_scan_end(&scan);
+        pending_typos(run, part, forms, word, max);
     }
-    enum fc_err err = fc_kv_scan_end(&scan);
-    pending_typos(run, forms, word, max);
     return err == FC_OK ? member_typos(run, forms, word, max) : err;
 }
 
@@ -365,8 +348,8 @@ static enum fc_err prefix_form_docs(struct fc_run *run, struct fc_span form, uns
     return err;
 }
 
-static enum fc_err forms_docs(struct fc_run *run, struct forms *forms, unsigned tiers,
-                              struct fc_unit *unit)
+static enum fc_err forms_docs_in(struct fc_run *run, struct forms *forms, unsigned tiers,
+                                 struct fc_unit *unit)
 {
     /* One there is always, so that a cursor finds as many words that rank as its page had. */
     enum fc_err err = need_tiers(unit, forms->prefix ? tiers : tiers & -tiers);
@@ -374,6 +357,64 @@ static enum fc_err forms_docs(struct fc_run *run, struct forms *forms, unsigned 
         return all_forms(run, forms, tiers, unit);
     for (uint32_t i = 0; i < forms->count && err == FC_OK; i++)
         err = prefix_form_docs(run, form_text(forms, i), tiers, unit);
+    return err;
+}
+
+enum { KEY_BYTES = 512 };
+
+/* All that decides which documents forms_docs_in finds in a commit. Empty: it is too long. */
+static struct fc_span cache_key(const struct forms *forms, unsigned tiers, uint8_t key[KEY_BYTES])
+{
+    size_t len = 0;
+    key[len++] = forms->prefix;
+    key[len++] = (uint8_t)tiers;
+    for (uint32_t i = 0; i < forms->count; i++) {
+        const struct fc_form *form = &forms->list[i];
+        if (len + 5 + form->len > KEY_BYTES)
+            return (struct fc_span){0};
+        fc_put_be32(key + len, forms->languages[i]);
+        key[len + 4] = form->len;
+        memcpy(key + len + 5, form->text, form->len);
+        len += 5u + form->len;
+    }
+    return fc_span(key, len);
+}
+
+static enum fc_err cached_forms_docs(struct fc_run *run, struct forms *forms, unsigned tiers,
+                                     struct fc_unit *unit)
+{
+    uint8_t room[KEY_BYTES];
+    struct fc_span key = cache_key(forms, tiers, room);
+    struct fc_word_cache **cache = &run->memory->words;
+    if (key.len == 0 || (!*cache && !(*cache = fc_word_cache_create())))
+        return forms_docs_in(run, forms, tiers, unit);
+    fc_word_cache_enter(*cache, run->number);
+    struct fc_docs *const *kept = fc_word_cache_find(*cache, key);
+    struct fc_unit own = {0};
+    enum fc_err err = kept ? FC_OK : forms_docs_in(run, forms, tiers, &own);
+    if (!kept && err == FC_OK && run->err == FC_OK)
+        fc_word_cache_keep(*cache, key, own.tiers);
+    for (unsigned tier = 0; kept && tier < FC_TIERS; tier++)
+        if (kept[tier] && !(own.tiers[tier] = fc_docs_copy(kept[tier])))
+            err = FC_E_NOMEM;
+    fc_unit_merge(unit, &own);
+    return err;
+}
+
+static enum fc_err forms_docs(struct fc_run *run, struct forms *forms, unsigned tiers,
+                              struct fc_unit *unit)
+{
+    /* The forms of a joint run may come from restricted text, which no public cache may hold. */
+    if (run->number != 0 && run->joint == run && !fc_run_is_joint(run))
+        return cached_forms_docs(run, forms, tiers, unit);
+    enum fc_err err = forms_docs_in(run->parts[0], forms, tiers, unit);
+    for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
+        struct fc_unit own = {0};
+        err = forms_docs_in(run->parts[i], forms, tiers, &own);
+        if (err == FC_OK)
+            err = fc_part_lift_all(run->parts[i], own.tiers, unit->tiers, FC_TIERS);
+        fc_unit_finish(&own);
+    }
     return err;
 }
 

@@ -1,0 +1,73 @@
+#include "store/search/cache/entry_cache.h"
+
+#include <stdlib.h>
+
+enum { SLOTS = 16 * 1024, KEY_BYTES = 125, LINE_BYTES = 64 };
+
+struct slot {
+    uint64_t number; /* of the commit; 0: empty */
+    uint32_t doc, generation;
+    fc_version version;
+    uint64_t size;
+    struct fc_hash key_hash, commitment;
+    uint8_t status, state, key_len;
+    uint8_t key[KEY_BYTES];
+};
+struct fc_entry_cache {
+    struct slot slots[SLOTS];
+};
+
+struct fc_entry_cache *fc_entry_cache_create(void)
+{
+    return calloc(1, sizeof(struct fc_entry_cache));
+}
+
+void fc_entry_cache_destroy(struct fc_entry_cache *cache)
+{
+    free(cache);
+}
+
+void fc_entry_cache_prefetch(const struct fc_entry_cache *cache, uint32_t doc)
+{
+    for (size_t at = 0; at < sizeof(struct slot); at += LINE_BYTES) {
+        __builtin_prefetch((const uint8_t *)&cache->slots[doc % SLOTS] + at);
+    }
+}
+
+bool fc_entry_cache_find(const struct fc_entry_cache *cache, uint64_t number, uint32_t doc,
+                         struct fc_index_doc *place, struct fc_entry *entry)
+{
+    const struct slot *slot = &cache->slots[doc % SLOTS];
+    if (slot->number != number || slot->doc != doc) {
+        return false;
+    }
+    *place = (struct fc_index_doc){.generation = slot->generation, .key_hash = slot->key_hash};
+    *entry = (struct fc_entry){.key_hash = slot->key_hash,
+                               .version = slot->version,
+                               .status = (enum fc_status)slot->status,
+                               .commitment = slot->commitment,
+                               .size = slot->size,
+                               .key = fc_span(slot->key, slot->key_len),
+                               .state = (enum fc_content_state)slot->state};
+    return true;
+}
+
+void fc_entry_cache_keep(struct fc_entry_cache *cache, uint64_t number, uint32_t doc,
+                         uint32_t generation, const struct fc_entry *entry)
+{
+    struct slot *slot = &cache->slots[doc % SLOTS];
+    if (entry->key.len == 0 || entry->key.len > KEY_BYTES) {
+        return;
+    }
+    *slot = (struct slot){.number = number,
+                          .doc = doc,
+                          .generation = generation,
+                          .version = entry->version,
+                          .size = entry->size,
+                          .key_hash = entry->key_hash,
+                          .commitment = entry->commitment,
+                          .status = (uint8_t)entry->status,
+                          .state = (uint8_t)entry->state,
+                          .key_len = (uint8_t)entry->key.len};
+    memcpy(slot->key, entry->key.data, entry->key.len);
+}

@@ -1,0 +1,21 @@
+/* Entry cache: the entries of recent hits by document number, valid for one commit. It saves two
+ * B-tree lookups per hit. Direct-mapped, with a fixed size of 3.5 MB. */
+#ifndef FC_STORE_SEARCH_CACHE_ENTRY_CACHE_H
+#define FC_STORE_SEARCH_CACHE_ENTRY_CACHE_H
+
+#include "store/index/postings/priv.h"
+#include "store/record/entry.h"
+
+struct fc_entry_cache;
+struct fc_entry_cache *fc_entry_cache_create(void);        /* NULL without memory */
+void fc_entry_cache_destroy(struct fc_entry_cache *cache); /* NULL is fine */
+/* `number` is the commit's, and not 0. The place has no name, and the entry no media type or salt;
+ * its key is borrowed until the next insertion. False: not cached. */
+bool fc_entry_cache_find(const struct fc_entry_cache *cache, uint64_t number, uint32_t doc,
+                         struct fc_index_doc *place, struct fc_entry *entry);
+void fc_entry_cache_prefetch(const struct fc_entry_cache *cache, uint32_t doc);
+/* An entry with a long key is not kept. */
+void fc_entry_cache_keep(struct fc_entry_cache *cache, uint64_t number, uint32_t doc,
+                         uint32_t generation, const struct fc_entry *entry);
+
+#endif

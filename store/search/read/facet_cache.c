@@ -1,0 +1,343 @@
+#include "store/search/read/facet_cache.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/base/hash_table.h"
+#include "store/base/list.h"
+#include "store/base/quick_hash.h"
+#include "store/index/postings/facet_columns.h"
+
+enum {
+    FEW_HITS = 256,                  /* in a chunk: up to here the stored columns are as fast */
+    BUDGET_BYTES = 24 * 1024 * 1024, /* once it is used up, nothing more is loaded */
+    BATCH = 2048,
+};
+
+struct entry {      /* a distinct list of values, which may be empty */
+    size_t at, len; /* in the column's `lists` */
+    uint32_t total; /* of the loaded documents that have it */
+};
+struct column {
+    uint16_t *codes; /* each document's entry; NULL: there is only one */
+    struct entry *entries;
+    size_t count, cap;
+    struct fc_buf lists; /* four bytes per number, as stored */
+    struct fc_hash_table table;
+};
+struct chunk {
+    uint32_t number;
+    struct fc_docs *loaded; /* some may have been deleted since */
+    struct column columns[FC_FACETS_INDEXED];
+};
+struct fc_facet_cache {
+    uint64_t epoch; /* of the index */
+    struct chunk *chunks;
+    size_t count, cap;
+};
+
+struct fc_facet_cache *fc_facet_cache_create(void)
+{
+    return calloc(1, sizeof(struct fc_facet_cache));
+}
+
+static void drop(struct fc_facet_cache *cache, struct chunk *chunk)
+{
+    for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
+        struct column *column = &chunk->columns[facet];
+        free(column->codes);
+        free(column->entries);
+        fc_buf_finish(&column->lists);
+        fc_hash_table_finish(&column->table);
+    }
+    fc_docs_destroy(chunk->loaded);
+    memmove(chunk, &cache->chunks[--cache->count], sizeof *chunk);
+}
+
+static void clear(struct fc_facet_cache *cache)
+{
+    while (cache->count > 0) {
+        drop(cache, &cache->chunks[cache->count - 1]);
+    }
+}
+
+void fc_facet_cache_destroy(struct fc_facet_cache *cache)
+{
+    if (cache) {
+        clear(cache);
+        free(cache->chunks);
+        free(cache);
+    }
+}
+
+static struct fc_span list_of(const struct column *column, size_t code)
+{
+    const struct entry *entry = &column->entries[code];
+    return entry->len > 0 ? fc_span(column->lists.data + entry->at, entry->len)
+                          : (struct fc_span){0};
+}
+
+/* -- loading ----------------------------------------------------------------------------------- */
+
+/* A chunk has no more documents than there are codes, and each is loaded once. */
+static enum fc_err intern(struct column *column, struct fc_span list, uint16_t *code)
+{
+    uint32_t hash = (uint32_t)fc_quick_hash(0, list);
+    struct fc_hash_probe probe = fc_hash_table_probe(&column->table, hash);
+    while (column->count > 0 && fc_hash_probe_next(&probe)) {
+        if (fc_span_eq(list_of(column, probe.value), list)) {
+            *code = (uint16_t)probe.value;
+            return FC_OK;
+        }
+    }
+    if (column->count == 1 && !(column->codes = calloc(FC_DOCS_CHUNK, sizeof *column->codes))) {
+        return FC_E_NOMEM;
+    }
+    if (!fc_list_room(column->entries, column->count, column->cap) ||
+        fc_hash_table_reserve(&column->table, 1) != FC_OK) {
+        return FC_E_NOMEM;
+    }
+    *code = (uint16_t)column->count;
+    column->entries[column->count++] = (struct entry){column->lists.len, list.len, 0};
+    fc_hash_table_add(&column->table, hash, *code);
+    fc_buf_append(&column->lists, list.data, list.len);
+    return fc_buf_check(&column->lists);
+}
+
+/* The documents are all in the page `row`. */
+static enum fc_err load_column(struct column *column, unsigned facet, struct fc_span row,
+                               const uint32_t *docs, size_t count)
+{
+    uint32_t previous = UINT32_MAX;
+    uint16_t code = 0;
+    for (size_t i = 0; i < count; i++) {
+        size_t at = (size_t)(docs[i] % FC_FACET_COLUMNS_DOCS) * FC_FACET_COLUMNS_DOC_BYTES;
+        uint32_t stored = fc_facet_columns_code(row.data + at, facet);
+        if (stored != previous) {
+            const uint8_t one[4] = {(uint8_t)stored, (uint8_t)(stored >> 8)};
+            struct fc_span list = fc_span(one, stored > 0 ? sizeof one : 0);
+            enum fc_err err =
+                stored < FC_FACET_COLUMNS_FAR ? FC_OK : fc_facet_columns_list(row, stored, &list);
+            err = err == FC_OK ? intern(column, list, &code) : err;
+            if (err != FC_OK) {
+                return err;
+            }
+            previous = stored;
+        }
+        column->entries[code].total++;
+        if (column->codes) {
+            column->codes[docs[i] % FC_DOCS_CHUNK] = code;
+        }
+    }
+    return FC_OK;
+}
+
+static enum fc_err load_page(struct fc_run *run, struct chunk *chunk, const uint32_t *docs,
+                             size_t count)
+{
+    struct fc_index_key key = fc_facet_columns_key(docs[0]);
+    struct fc_span row;
+    enum fc_err err = fc_run_get(run, &key, &row);
+    if (err == FC_E_MISSING || (err == FC_OK && !fc_facet_columns_valid(row))) {
+        return FC_E_CORRUPT;
+    }
+    for (unsigned facet = 0; facet < FC_FACETS_INDEXED && err == FC_OK; facet++) {
+        if (facet != FC_FACET_STATE) {
+            err = load_column(&chunk->columns[facet], facet, row, docs, count);
+        }
+    }
+    fc_docs_add_many(chunk->loaded, docs, count);
+    run->facet_docs_loaded += (uint32_t)count;
+    return err;
+}
+
+/* Adds the chunk's visible, merged documents that are not loaded yet. */
+static enum fc_err load(struct fc_run *run, struct chunk *chunk)
+{
+    uint32_t docs[FC_FACET_COLUMNS_DOCS], from = chunk->number << FC_DOCS_CHUNK_BITS;
+    struct fc_docs *fresh = fc_docs_copy(run->seen);
+    if (!fresh) {
+        return FC_E_NOMEM;
+    }
+    fc_docs_minus(fresh, chunk->loaded);
+    for (uint32_t i = 0; i < run->pending_count; i++) {
+        fc_docs_remove(fresh, run->pending[i].doc);
+    }
+    enum fc_err err = FC_OK;
+    while (err == FC_OK) {
+        size_t count = fc_docs_up(fresh, from, docs, FC_FACET_COLUMNS_DOCS);
+        while (count > 0 &&
+               (docs[count - 1] >> FC_DOCS_CHUNK_BITS != chunk->number ||
+                docs[count - 1] / FC_FACET_COLUMNS_DOCS != docs[0] / FC_FACET_COLUMNS_DOCS)) {
+            count--;
+        }
+        if (count == 0) {
+            break;
+        }
+        err = load_page(run, chunk, docs, count);
+        from = docs[count - 1] + 1;
+    }
+    fc_docs_destroy(fresh);
+    return err;
+}
+
+static size_t bytes_of(const struct fc_facet_cache *cache)
+{
+    size_t bytes = 0;
+    for (size_t i = 0; i < cache->count; i++) {
+        bytes += sizeof cache->chunks[i] + fc_docs_bytes(cache->chunks[i].loaded);
+        for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
+            const struct column *column = &cache->chunks[i].columns[facet];
+            bytes += (column->codes ? FC_DOCS_CHUNK * sizeof *column->codes : 0) +
+                     column->cap * sizeof *column->entries + column->lists.cap +
+                     column->table.cap * sizeof *column->table.slots;
+        }
+    }
+    return bytes;
+}
+
+/* Drops the chunks whose documents are mostly gone; they are loaded again if they are needed. */
+static void drop_outdated(struct fc_facet_cache *cache, const struct fc_run *run)
+{
+    for (size_t i = cache->count; i-- > 0;) {
+        struct chunk *chunk = &cache->chunks[i];
+        if (2 * fc_docs_count_chunk(run->seen, chunk->number) < fc_docs_count(chunk->loaded)) {
+            drop(cache, chunk);
+        }
+    }
+}
+
+static struct chunk *find(struct fc_facet_cache *cache, uint32_t number)
+{
+    for (size_t i = 0; i < cache->count; i++) {
+        if (cache->chunks[i].number == number) {
+            return &cache->chunks[i];
+        }
+    }
+    return NULL;
+}
+
+/* Brings a chunk up to date. FC_E_MISSING: the cache is full, or the search has loaded enough. */
+static enum fc_err update(struct fc_facet_cache *cache, struct fc_run *run, uint32_t number,
+                          struct chunk **out)
+{
+    if (run->facet_docs_loaded >= FC_FACET_CACHE_STEP_DOCS) {
+        return FC_E_MISSING;
+    }
+    drop_outdated(cache, run);
+    if (bytes_of(cache) >= BUDGET_BYTES) {
+        return FC_E_MISSING;
+    }
+    struct chunk *chunk = find(cache, number);
+    if (!chunk) {
+        if (!fc_list_room(cache->chunks, cache->count, cache->cap)) {
+            return FC_E_NOMEM;
+        }
+        chunk = &cache->chunks[cache->count++];
+        *chunk = (struct chunk){.number = number, .loaded = fc_docs_create()};
+    }
+    enum fc_err err = chunk->loaded ? load(run, chunk) : FC_E_NOMEM;
+    if (err != FC_OK) {
+        drop(cache, chunk);
+    }
+    *out = chunk;
+    return err;
+}
+
+/* -- counting ---------------------------------------------------------------------------------- */
+
+struct counting {
+    const struct chunk *chunk;
+    const struct fc_facet_counter *counter;
+    uint32_t hits;
+    bool inverse;                        /* the documents that are not hits are counted */
+    uint32_t *counts[FC_FACETS_INDEXED]; /* by code; NULL: constant, or not wanted */
+};
+
+static void count_codes(struct counting *counting, const struct fc_docs *docs)
+{
+    uint32_t list[BATCH];
+    for (uint32_t from = 0;;) {
+        size_t count = fc_docs_up(docs, from, list, BATCH);
+        if (count == 0) {
+            return;
+        }
+        for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
+            const uint16_t *codes = counting->chunk->columns[facet].codes;
+            uint32_t *counts = counting->counts[facet];
+            for (size_t i = 0; counts && i < count; i++) {
+                counts[codes[list[i] % FC_DOCS_CHUNK]]++;
+            }
+        }
+        from = list[count - 1] + 1;
+    }
+}
+
+static enum fc_err report(const struct counting *counting, unsigned facet)
+{
+    const struct column *column = &counting->chunk->columns[facet];
+    const uint32_t *counts = counting->counts[facet];
+    enum fc_err err = FC_OK;
+    for (size_t code = 0; code < column->count && err == FC_OK; code++) {
+        uint32_t count = counting->hits;
+        if (counts) {
+            count = counting->inverse ? column->entries[code].total - counts[code] : counts[code];
+        }
+        struct fc_span list = list_of(column, code);
+        for (size_t i = 0; count > 0 && i < list.len / 4 && err == FC_OK; i++) {
+            err = counting->counter->add(counting->counter->ctx, facet,
+                                         fc_facet_columns_number(list, i), count);
+        }
+    }
+    return err;
+}
+
+static enum fc_err count_chunk(const struct chunk *chunk, const struct fc_docs *docs, uint32_t hits,
+                               const struct fc_facet_counter *counter)
+{
+    struct counting counting = {chunk, counter, hits, hits > fc_docs_count(chunk->loaded) / 2, {0}};
+    struct fc_docs *read =
+        counting.inverse ? fc_docs_copy(chunk->loaded) : fc_docs_and_of(chunk->loaded, docs);
+    enum fc_err err = read ? FC_OK : FC_E_NOMEM;
+    for (unsigned facet = 0; facet < FC_FACETS_INDEXED && err == FC_OK; facet++) {
+        const struct column *column = &chunk->columns[facet];
+        if (counter->facets & 1u << facet && column->codes) {
+            counting.counts[facet] = calloc(column->count, sizeof(uint32_t));
+            err = counting.counts[facet] ? FC_OK : FC_E_NOMEM;
+        }
+    }
+    if (err == FC_OK && counting.inverse) {
+        fc_docs_minus(read, docs);
+    }
+    if (err == FC_OK) {
+        count_codes(&counting, read);
+    }
+    for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
+        if (err == FC_OK && counter->facets & 1u << facet) {
+            err = report(&counting, facet);
+        }
+        free(counting.counts[facet]);
+    }
+    fc_docs_destroy(read);
+    return err;
+}
+
+/* Document numbers are reassigned with a new index and after an aborted transaction. */
+enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache, struct fc_run *run,
+                                 const struct fc_docs *docs, uint32_t chunk,
+                                 const struct fc_facet_counter *counter)
+{
+    uint32_t hits = (uint32_t)fc_docs_count_chunk(docs, chunk);
+    if (hits <= FEW_HITS || run->number == 0) {
+        return FC_E_MISSING;
+    }
+    if (cache->epoch != run->index->epoch) {
+        clear(cache);
+        cache->epoch = run->index->epoch;
+    }
+    struct chunk *cached = find(cache, chunk);
+    enum fc_err err = cached && fc_docs_count_and(cached->loaded, docs) == hits
+                          ? FC_OK
+                          : update(cache, run, chunk, &cached);
+    return err == FC_OK ? count_chunk(cached, docs, hits, counter) : err;
+}

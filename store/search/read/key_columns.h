@@ -1,0 +1,30 @@
+/* Cache of each document's sort keys for store/search/read/key_order.h: its version and the start
+ * of its key hash. It is filled on demand, at 12 bytes per document and reader. After a commit only
+ * added documents and changed entries are read. */
+#ifndef FC_STORE_SEARCH_READ_KEY_COLUMNS_H
+#define FC_STORE_SEARCH_READ_KEY_COLUMNS_H
+
+#include "store/search/read/run.h"
+
+struct fc_key_chunk { /* 0: not read yet */
+    uint32_t hashes[FC_DOCS_CHUNK];
+    fc_version versions[FC_DOCS_CHUNK];
+};
+struct fc_key_columns { /* all zero: empty. A reader's is in store/search/read/name_order.h */
+    struct fc_key_chunk **chunks; /* NULL: none of its documents is cached */
+    size_t chunk_count;
+    struct fc_key_feed *feeds; /* by generation */
+    size_t feed_count;
+    uint64_t reads; /* of documents and rows so far, for tests */
+};
+void fc_key_columns_finish(struct fc_key_columns *columns); /* leaves it empty */
+/* Frees the chunks that have no visible document left. */
+void fc_key_columns_trim(struct fc_key_columns *columns, const struct fc_docs *seen);
+/* Caches the hashes, and optionally the versions, of a feed's visible documents. Up to `few`
+ * versions are looked up one by one; more are read in one pass over the feed. Store errors,
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_key_columns_fill(struct fc_key_columns *columns, struct fc_run *run,
+                                            uint32_t generation, fc_version head, bool versions,
+                                            uint32_t few);
+
+#endif

@@ -1,0 +1,449 @@
+#include "store/search/read/key_order.h"
+
+#include <stdlib.h>
+
+#include "store/base/reserve.h"
+#include "store/replica/news.h"
+#include "store/search/read/key_ranges.h"
+
+enum {
+    BACKWARD_COST = 8, /* of a step back by key hash, in steps forward */
+    ROWS_PER_FEW = 3,  /* a walk may visit so many times `few` rows */
+};
+
+struct walk {
+    struct fc_key_ranges ranges;
+    bool backward;
+    bool by_arrival;          /* a position's time is the index of its arrival */
+    struct fc_key_range next; /* while they are listed */
+    uint64_t skip, rows;
+    size_t wanted; /* SIZE_MAX: all */
+    uint32_t *found;
+    size_t found_count, found_cap;
+};
+
+static int compare_positions(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct fc_key_position));
+}
+
+static enum fc_err add_range(void *ctx, fc_version last, uint64_t time_ms)
+{
+    struct walk *walk = ctx;
+    if (last < fc_get_be64(walk->next.first.version))
+        return FC_OK;
+    if (!fc_reserve(walk->ranges.list, walk->ranges.cap, walk->ranges.count + 1, 64))
+        return FC_E_NOMEM;
+    fc_put_be64(walk->next.first.time, time_ms);
+    fc_put_be64(walk->next.last.version, last);
+    walk->ranges.list[walk->ranges.count++] = walk->next;
+    fc_put_be64(walk->next.first.version, last + 1);
+    return FC_OK;
+}
+
+static enum fc_err add_step(void *ctx, fc_version last, const struct fc_news *step)
+{
+    const struct walk *walk = ctx;
+    return add_range(ctx, last, walk->by_arrival ? step->index : step->accepted_ms);
+}
+
+static enum fc_err add_feed(void *ctx, const struct fc_replica_row *row)
+{
+    struct walk *walk = ctx;
+    const struct fc_feed *feed = &row->feed;
+    struct fc_docs *own = fc_docs_create();
+    enum fc_err err = own ? fc_run_generation(walk->ranges.run, feed->generation, own) : FC_E_NOMEM;
+    bool any = err == FC_OK && fc_docs_count_and(own, walk->ranges.docs) > 0;
+    fc_docs_destroy(own);
+    if (!any)
+        return err;
+    walk->next = (struct fc_key_range){.generation = feed->generation, .head = feed->version};
+    memcpy(walk->next.first.participant, feed->participant.b, sizeof feed->participant);
+    memset(walk->next.last.key_hash, 0xff, sizeof walk->next.last.key_hash);
+    if (walk->ranges.by_time)
+        err = fc_replica_news_steps(walk->ranges.run->replica, &feed->participant, add_step, walk);
+    uint64_t latest = walk->by_arrival ? UINT64_MAX : feed->accepted_ms;
+    return err == FC_OK ? add_range(walk, UINT64_MAX, walk->ranges.by_time ? latest : 0) : err;
+}
+
+static struct fc_index_key key_at(const struct walk *walk, uint32_t generation,
+                                  const struct fc_key_position *position)
+{
+    struct fc_hash key_hash;
+    memcpy(key_hash.b, position->key_hash, sizeof key_hash);
+    struct fc_index_key key = fc_index_key_entry(generation, &key_hash);
+    if (walk->ranges.by_time) {
+        const struct fc_version_key row =
+            fc_version_key(generation, fc_get_be64(position->version), &key_hash);
+        key.len = sizeof row.b;
+        memcpy(key.b, row.b, key.len);
+    }
+    return key;
+}
+
+static uint64_t rows_allowed(const struct walk *walk)
+{
+    return (uint64_t)ROWS_PER_FEW * walk->ranges.few;
+}
+
+/* FC_E_BOUND: the walk is too long. */
+static enum fc_err visit(struct walk *walk, uint32_t generation, struct fc_span key,
+                         struct fc_span value)
+{
+    struct fc_hash key_hash;
+    uint32_t doc = value.len == 4 ? fc_get_be32(value.data) : UINT32_MAX;
+    if (walk->rows++ >= rows_allowed(walk))
+        return FC_E_BOUND;
+    if (walk->ranges.by_time) {
+        memcpy(key_hash.b, key.data + key.len - sizeof key_hash, sizeof key_hash);
+        enum fc_err err = fc_index_doc_find(walk->ranges.run->txn, generation, &key_hash, &doc);
+        if (err != FC_OK)
+            return err == FC_E_MISSING ? FC_OK : err; /* not every entry is indexed */
+    }
+    if (!fc_docs_has(walk->ranges.docs, doc))
+        return FC_OK;
+    if (walk->skip > 0)
+        walk->skip--;
+    else if (fc_reserve(walk->found, walk->found_cap, walk->found_count + 1, 256))
+        walk->found[walk->found_count++] = doc;
+    else
+        return FC_E_NOMEM;
+    return FC_OK;
+}
+
+static enum fc_err walk_range(struct walk *walk, const struct fc_key_range *range)
+{
+    const struct fc_index_key first = key_at(walk, range->generation, &range->first);
+    struct fc_index_key last = key_at(walk, range->generation, &range->last), before = last;
+    struct fc_kv_cursor *cursor = NULL;
+    struct fc_span key, value;
+    enum fc_err err = walk->ranges.by_time
+                          ? fc_kv_cursor_open(walk->ranges.run->read.txn, FC_TABLE_BYVER, &cursor)
+                          : fc_kv_cursor_open(walk->ranges.run->txn, FC_TABLE_INDEX, &cursor);
+    if (err != FC_OK)
+        return err;
+    before.b[before.len++] = 0;
+    err = walk->backward ? fc_kv_seek_before(cursor, fc_index_span(&before), &key, &value)
+                         : fc_kv_seek(cursor, fc_index_span(&first), &key, &value);
+    while (err == FC_OK && walk->found_count < walk->wanted && key.len == first.len &&
+           (walk->backward ? memcmp(key.data, first.b, key.len) >= 0
+                           : memcmp(key.data, last.b, key.len) <= 0)) {
+        err = visit(walk, range->generation, key, value);
+        if (err == FC_OK && walk->backward) {
+            memcpy(before.b, key.data, key.len);
+            err = fc_kv_seek_before(cursor, fc_span(before.b, key.len), &key, &value);
+        } else if (err == FC_OK) {
+            err = fc_kv_next(cursor, &key, &value);
+        }
+    }
+    fc_kv_cursor_close(cursor);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_key_order_time(struct fc_replica *replica, const struct fc_hash *participant,
+                              fc_version version, uint64_t *time_ms)
+{
+    struct fc_news news;
+    struct fc_feed feed;
+    enum fc_err err = fc_replica_news_arrival(replica, participant, version, &news);
+    *time_ms = news.accepted_ms;
+    if (err == FC_E_MISSING) { /* too late is safe for harvesters */
+        err = fc_replica_feed(replica, participant, &feed);
+        *time_ms = err == FC_OK ? feed.accepted_ms : 0;
+    }
+    return err;
+}
+
+static enum fc_err find_time(const struct walk *walk, const struct fc_hash *participant,
+                             fc_version version, uint64_t *time)
+{
+    struct fc_news news;
+    if (!walk->by_arrival)
+        return fc_key_order_time(walk->ranges.run->replica, participant, version, time);
+    enum fc_err err =
+        fc_replica_news_arrival(walk->ranges.run->replica, participant, version, &news);
+    *time = err == FC_OK ? news.index : UINT64_MAX;
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static enum fc_err locate(const struct walk *walk, uint32_t doc, struct fc_key_position *out)
+{
+    struct fc_index_doc place;
+    struct fc_index_generation owner;
+    struct fc_entry entry = {0};
+    uint64_t time_ms = 0;
+    enum fc_err err = fc_run_doc(walk->ranges.run, doc, &place);
+    if (err == FC_OK)
+        err = fc_index_generation_get(walk->ranges.run->txn, place.generation, &owner);
+    if (err == FC_OK && walk->ranges.by_time)
+        err = fc_run_entry(walk->ranges.run, &place, &entry);
+    if (err == FC_OK && walk->ranges.by_time)
+        err = find_time(walk, &owner.participant, entry.version, &time_ms);
+    if (err != FC_OK)
+        return err;
+    fc_put_be64(out->time, time_ms);
+    memcpy(out->participant, owner.participant.b, sizeof out->participant);
+    fc_put_be64(out->version, entry.version);
+    memcpy(out->key_hash, place.key_hash.b, sizeof out->key_hash);
+    return FC_OK;
+}
+
+static void write_document(const struct fc_key_position *position, uint32_t doc,
+                           struct fc_query_document *out)
+{
+    out->number = doc;
+    memcpy(out->participant.b, position->participant, sizeof out->participant);
+    memcpy(out->key_hash.b, position->key_hash, sizeof out->key_hash);
+}
+
+static enum fc_err sort_page(const struct walk *walk, const struct fc_docs *docs, bool descending,
+                             struct fc_query_document *page)
+{
+    size_t total = (size_t)fc_docs_count(docs);
+    struct sorted {
+        struct fc_key_position position;
+        uint32_t doc;
+    } *list = calloc(total, sizeof *list);
+    enum fc_err err = list ? FC_OK : FC_E_NOMEM;
+    for (size_t i = 0; err == FC_OK && i < total; i++) {
+        fc_docs_up(docs, i ? list[i - 1].doc + 1 : 0, &list[i].doc, 1);
+        err = locate(walk, list[i].doc, &list[i].position);
+    }
+    if (err == FC_OK)
+        qsort(list, total, sizeof *list, compare_positions);
+    for (size_t i = 0; err == FC_OK && i < walk->wanted; i++) {
+        const struct sorted *one = &list[walk->skip + i];
+        write_document(&one->position, one->doc, &page[descending ? walk->wanted - 1 - i : i]);
+    }
+    free(list);
+    return err;
+}
+
+/* Sets the ranks, and returns a sorted copy of the ranges; NULL: no memory. */
+static struct fc_key_range *sort_ranges(const struct fc_key_ranges *ranges)
+{
+    struct fc_key_range *sorted = calloc(ranges->count + 1, sizeof *sorted);
+    if (!sorted)
+        return NULL;
+    for (size_t i = 0; i < ranges->count; i++) {
+        sorted[i] = ranges->list[i];
+        sorted[i].rank = (uint32_t)i;
+    }
+    qsort(sorted, ranges->count, sizeof *sorted, compare_positions);
+    for (size_t i = 0; i < ranges->count; i++)
+        ranges->list[sorted[i].rank].rank = (uint32_t)i;
+    return sorted;
+}
+
+/* FC_E_BOUND: the page is too far from both ends. */
+static enum fc_err walk_to_page(struct walk *walk, const struct fc_key_range *sorted,
+                                bool descending, struct fc_query_document *page)
+{
+    size_t count = walk->wanted, ranges = walk->ranges.count;
+    enum fc_err err = walk->skip + count > rows_allowed(walk) ? FC_E_BOUND : FC_OK;
+    for (size_t i = 0; err == FC_OK && i < ranges && walk->found_count < count; i++)
+        err = walk_range(walk, &sorted[walk->backward ? ranges - 1 - i : i]);
+    if (err != FC_OK)
+        return err;
+    walk->ranges.by_time = false; /* the page needs no times */
+    for (size_t i = 0; err == FC_OK && i < count; i++) {
+        struct fc_key_position position;
+        err = i < walk->found_count ? locate(walk, walk->found[i], &position) : FC_E_CORRUPT;
+        if (err == FC_OK)
+            write_document(&position, walk->found[i],
+                           &page[walk->backward == descending ? i : count - 1 - i]);
+    }
+    return err;
+}
+
+static enum fc_err select_page(struct walk *walk, uint64_t below, bool descending,
+                               struct fc_query_document *page)
+{
+    struct fc_docs *near = fc_docs_create();
+    enum fc_err err =
+        near ? fc_key_ranges_select(&walk->ranges, below, walk->wanted, near, &walk->skip)
+             : FC_E_NOMEM;
+    err = err == FC_OK ? sort_page(walk, near, descending, page) : err;
+    fc_docs_destroy(near);
+    return err;
+}
+
+enum fc_err fc_key_order_page(const struct fc_query_matches *index, const struct fc_docs *docs,
+                              struct fc_key_order order, uint64_t start, size_t count,
+                              struct fc_query_document *page)
+{
+    uint64_t total = fc_docs_count(docs), rest = total - start - count;
+    uint64_t below = order.descending ? rest : start, above = order.descending ? start : rest;
+    struct walk walk = {
+        .ranges = {.run = index->run, .docs = docs, .by_time = order.by_time, .few = order.few},
+        .by_arrival = order.by_arrival,
+        .skip = below,
+        .wanted = count};
+    if (count == 0)
+        return FC_OK;
+    if (total <= order.few)
+        return sort_page(&walk, docs, order.descending, page);
+    walk.backward = above * (order.by_time ? 2 : BACKWARD_COST) < below;
+    walk.skip = walk.backward ? above : below;
+    enum fc_err err = fc_replica_rows_each(index->run->replica, add_feed, &walk);
+    struct fc_key_range *sorted = err == FC_OK ? sort_ranges(&walk.ranges) : NULL;
+    if (err == FC_OK)
+        err = sorted ? walk_to_page(&walk, sorted, order.descending, page) : FC_E_NOMEM;
+    if (err == FC_E_BOUND)
+        err = select_page(&walk, below, order.descending, page);
+    free(sorted);
+    free(walk.ranges.list);
+    free(walk.found);
+    return err;
+}
+
+static bool is_narrowed(const struct fc_key_range *range)
+{
+    return fc_get_be64(range->first.key_hash) > 0 || fc_get_be64(range->last.key_hash) < UINT64_MAX;
+}
+
+/* A feed's oldest range holds most of its entries, so the ranges that are unlike it are walked.
+ * FC_E_BOUND: they are too long. */
+static enum fc_err walk_kept(struct walk *walk, struct fc_docs *kept)
+{
+    enum fc_err err = FC_OK;
+    bool whole = false;
+    for (size_t i = 0; err == FC_OK && i < walk->ranges.count; i++) {
+        const struct fc_key_range *range = &walk->ranges.list[i];
+        if (i == 0 || range->generation != range[-1].generation) {
+            whole = range->kept && !is_narrowed(range);
+            err = whole ? fc_run_generation(walk->ranges.run, range->generation, kept) : FC_OK;
+        }
+        if (range->kept != whole)
+            err = walk_range(walk, range);
+    }
+    for (size_t i = 0; err == FC_OK && i < walk->found_count; i++) {
+        if (fc_docs_has(kept, walk->found[i]))
+            fc_docs_remove(kept, walk->found[i]);
+        else
+            fc_docs_add(kept, walk->found[i]);
+    }
+    return err;
+}
+
+/* Narrows `docs` to the kept ranges, unless `err` is an error. Frees the walk. */
+static enum fc_err keep_ranges(struct walk *walk, struct fc_docs *docs, enum fc_err err)
+{
+    struct fc_docs *kept = fc_docs_create();
+    if (err == FC_OK)
+        err = kept ? walk_kept(walk, kept) : FC_E_NOMEM;
+    if (err == FC_E_BOUND) {
+        fc_docs_and(kept, NULL);
+        err = fc_key_ranges_filter(&walk->ranges, kept);
+    }
+    fc_docs_and(docs, kept);
+    fc_docs_destroy(kept);
+    free(walk->ranges.list);
+    free(walk->found);
+    return err;
+}
+
+enum fc_err fc_key_order_keep_times(const struct fc_query_matches *index, int64_t low_ms,
+                                    int64_t high_ms, uint32_t few, struct fc_docs *docs)
+{
+    struct walk walk = {.ranges = {.run = index->run, .docs = docs, .by_time = true, .few = few},
+                        .wanted = SIZE_MAX};
+    enum fc_err err = fc_replica_rows_each(index->run->replica, add_feed, &walk);
+    for (size_t i = 0; i < walk.ranges.count; i++) {
+        int64_t time_ms = (int64_t)fc_get_be64(walk.ranges.list[i].first.time);
+        walk.ranges.list[i].kept = time_ms >= low_ms && time_ms <= high_ms;
+    }
+    return keep_ranges(&walk, docs, err);
+}
+
+/* Splits a range that contains the mark into the versions before, at and after the mark's. */
+static enum fc_err split_range(struct fc_key_ranges *ranges, size_t at,
+                               const struct fc_news_mark *after)
+{
+    if (!fc_reserve(ranges->list, ranges->cap, ranges->count + 2, 64))
+        return FC_E_NOMEM;
+    struct fc_key_range *range = &ranges->list[at];
+    memmove(range + 2, range, (ranges->count - at) * sizeof *range);
+    ranges->count += 2;
+    range[1] = range[0];
+    fc_put_be64(range[0].last.version, after->version - 1);
+    fc_put_be64(range[1].first.version, after->version);
+    fc_put_be64(range[1].last.version, after->version);
+    fc_put_be64(range[2].first.version, after->version + 1);
+    memcpy(range[1].first.key_hash, after->key_hash.b, sizeof after->key_hash);
+    range[0].kept = range[1].kept = false;
+    range[2].kept = true;
+    for (size_t i = sizeof after->key_hash; i-- > 0 && !range[1].kept;) /* to the next key hash */
+        range[1].kept = ++range[1].first.key_hash[i] != 0;
+    return FC_OK;
+}
+
+static enum fc_err keep_few_after(const struct walk *walk, const struct fc_news_mark *after,
+                                  struct fc_docs *docs)
+{
+    for (uint32_t doc, from = 0; fc_docs_up(docs, from, &doc, 1) > 0; from = doc + 1) {
+        struct fc_key_position position;
+        enum fc_err err = locate(walk, doc, &position);
+        if (err != FC_OK)
+            return err;
+        struct fc_key_position mark = position;
+        fc_put_be64(mark.time, after->index);
+        fc_put_be64(mark.version, after->version);
+        memcpy(mark.key_hash, after->key_hash.b, sizeof mark.key_hash);
+        if (compare_positions(&position, &mark) <= 0)
+            fc_docs_remove(docs, doc);
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_key_order_keep_after(const struct fc_query_matches *index,
+                                    const struct fc_news_mark *after, uint32_t few,
+                                    struct fc_docs *docs)
+{
+    struct walk walk = {.ranges = {.run = index->run, .docs = docs, .by_time = true, .few = few},
+                        .by_arrival = true,
+                        .wanted = SIZE_MAX};
+    if (fc_docs_count(docs) <= few)
+        return keep_few_after(&walk, after, docs);
+    enum fc_err err = fc_replica_rows_each(index->run->replica, add_feed, &walk);
+    size_t marked = SIZE_MAX;
+    for (size_t i = 0; i < walk.ranges.count; i++) {
+        struct fc_key_range *range = &walk.ranges.list[i];
+        uint64_t arrival = fc_get_be64(range->first.time);
+        bool below = after->version == 0 || after->version < fc_get_be64(range->first.version);
+        range->kept = arrival > after->index || (arrival == after->index && below);
+        if (arrival == after->index && !below && after->version < UINT64_MAX &&
+            after->version <= fc_get_be64(range->last.version))
+            marked = i;
+    }
+    if (err == FC_OK && marked != SIZE_MAX)
+        err = split_range(&walk.ranges, marked, after);
+    return keep_ranges(&walk, docs, err);
+}
+
+enum fc_err fc_key_order_keep_keys(const struct fc_query_matches *index, struct fc_short_key low,
+                                   struct fc_short_key high, uint32_t few, struct fc_docs *docs)
+{
+    struct walk walk = {.ranges = {.run = index->run, .docs = docs, .few = few},
+                        .wanted = SIZE_MAX};
+    enum fc_err err = fc_replica_rows_each(index->run->replica, add_feed, &walk);
+    for (size_t i = 0; i < walk.ranges.count; i++) {
+        struct fc_key_range *range = &walk.ranges.list[i];
+        int from = memcmp(range->first.participant, low.participant, sizeof low.participant);
+        int to = memcmp(range->first.participant, high.participant, sizeof high.participant);
+        if (from == 0)
+            memcpy(range->first.key_hash, low.key_hash, sizeof low.key_hash);
+        if (to == 0)
+            memcpy(range->last.key_hash, high.key_hash, sizeof high.key_hash);
+        range->kept = from >= 0 && to <= 0;
+    }
+    return keep_ranges(&walk, docs, err);
+}
+
+enum fc_err fc_key_order_matches_within(const struct fc_query_matches *index, int64_t low_ms,
+                                        int64_t high_ms, struct fc_docs **docs)
+{
+    *docs = index->run->found ? fc_docs_copy(index->run->found) : fc_docs_create();
+    return *docs ? fc_key_order_keep_times(index, low_ms, high_ms, FC_KEY_ORDER_FEW, *docs)
+                 : FC_E_NOMEM;
+}

@@ -1,0 +1,35 @@
+#include "store/search/read/matches.h"
+
+#include "store/search/read/run.h"
+
+enum fc_err fc_query_matches_from(const struct fc_query_matches *matches, uint32_t from,
+                                  struct fc_query_document *document)
+{
+    struct fc_run *run = matches->run;
+    struct fc_index_doc doc;
+    struct fc_index_generation generation;
+    if (fc_docs_up(run->found, from, &document->number, 1) == 0)
+        return FC_E_MISSING;
+    enum fc_err err = fc_run_doc(run, document->number, &doc);
+    if (err == FC_OK)
+        err = fc_index_generation_get(run->txn, doc.generation, &generation);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    document->participant = generation.participant;
+    document->key_hash = doc.key_hash;
+    return FC_OK;
+}
+
+enum fc_err fc_query_matches_has(const struct fc_query_matches *matches,
+                                 const struct fc_hash *participant, const struct fc_hash *key_hash,
+                                 bool *has)
+{
+    const struct fc_run *run = matches->run;
+    struct fc_feed feed;
+    uint32_t number = 0;
+    enum fc_err err = fc_replica_feed(run->replica, participant, &feed);
+    if (err == FC_OK)
+        err = fc_index_doc_find(run->txn, feed.generation, key_hash, &number);
+    *has = err == FC_OK && fc_docs_has(run->found, number);
+    return err == FC_E_MISSING ? FC_OK : err;
+}

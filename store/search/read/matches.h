@@ -1,0 +1,28 @@
+/* All entries that match a query, as a set to walk or to test against: no ranking and no hits.
+ * fc_query_matches_open (store/search/run/query.h) makes one. */
+#ifndef FC_STORE_SEARCH_READ_MATCHES_H
+#define FC_STORE_SEARCH_READ_MATCHES_H
+
+#include "store/replica/replica.h"
+
+struct fc_run;
+struct fc_query_matches {
+    struct fc_run *run;
+    uint64_t count;
+    uint64_t epoch; /* of the index: document numbers mean nothing in another */
+};
+/* Documents are numbered in order of arrival; a changed entry gets a new number. */
+struct fc_query_document {
+    uint32_t number;
+    struct fc_hash participant, key_hash;
+};
+
+/* The first match whose number is at least `from`. FC_E_MISSING: there is none; store errors. */
+FC_MUST_USE enum fc_err fc_query_matches_from(const struct fc_query_matches *matches, uint32_t from,
+                                              struct fc_query_document *document);
+/* Whether an entry matches. Store errors. */
+FC_MUST_USE enum fc_err fc_query_matches_has(const struct fc_query_matches *matches,
+                                             const struct fc_hash *participant,
+                                             const struct fc_hash *key_hash, bool *has);
+
+#endif

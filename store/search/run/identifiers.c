@@ -1,0 +1,133 @@
+#include "store/search/run/identifiers.h"
+
+#include <string.h>
+
+#include "store/search/read/run.h"
+
+/* Has no early exit and swaps no bytes, so that compilers vectorise it. */
+static bool page_has(const uint8_t *page, uint32_t value)
+{
+    uint8_t bytes[4];
+    uint32_t wanted, found = 0;
+    fc_put_be32(bytes, value);
+    memcpy(&wanted, bytes, sizeof wanted);
+    for (size_t i = 0; i < FC_COLUMN_PAGE; i++) {
+        uint32_t stored;
+        memcpy(&stored, page + 4 * i, sizeof stored);
+        found |= -(uint32_t)(stored == wanted);
+    }
+    return found != 0;
+}
+
+static void find_in_page(const uint8_t *page, uint32_t first, uint32_t value, struct fc_docs *docs)
+{
+    if (!page_has(page, value))
+        return;
+    for (uint32_t i = 0; i < FC_COLUMN_PAGE; i++)
+        if (fc_get_be32(page + (size_t)4 * i) == value)
+            fc_docs_add(docs, first + i);
+}
+
+enum fc_err fc_identifiers_find(const struct fc_query_matches *index, enum fc_column column,
+                                const uint32_t *values, size_t count, struct fc_docs *const *docs)
+{
+    struct fc_run *run = index->run;
+    const struct fc_index_key key = fc_index_key_column(column, 0);
+    struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(key.b, key.len - 4));
+    while (fc_kv_scan_next(&scan)) {
+        if (scan.key.len != key.len || scan.value.len != (size_t)4 * FC_COLUMN_PAGE) {
+            scan.err = FC_E_CORRUPT;
+            break;
+        }
+        uint32_t first = fc_get_be32(scan.key.data + key.len - 4) * FC_COLUMN_PAGE;
+        for (size_t i = 0; i < count; i++)
+            find_in_page(scan.value.data, first, values[i], docs[i]);
+    }
+    for (uint32_t k = 0; k < run->pending_count; k++) {
+        uint32_t columns[FC_COLUMNS];
+        fc_terms_columns(&run->pending[k].terms, columns);
+        for (size_t i = 0; i < count; i++)
+            if (columns[column] == values[i])
+                fc_docs_add(docs[i], run->pending[k].doc);
+    }
+    for (size_t i = 0; i < count; i++)
+        fc_docs_and(docs[i], run->found);
+    return fc_kv_scan_end(&scan);
+}
+
+enum fc_err fc_identifiers_issued(const struct fc_query_matches *index, struct fc_span issuer,
+                                  struct fc_docs *docs)
+{
+    const struct fc_filter_item item = fc_issuer_item(issuer);
+    enum fc_err err = fc_run_item(index->run, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
+    fc_docs_and(docs, index->run->found);
+    return err;
+}
+
+enum fc_err fc_identifiers_published(const struct fc_query_matches *index,
+                                     const struct fc_feed *feed, struct fc_docs *docs)
+{
+    enum fc_err err = fc_run_generation(index->run, feed->generation, docs);
+    fc_docs_and(docs, index->run->found);
+    return err;
+}
+
+enum fc_err fc_identifiers_keep_gaia_x(struct fc_query_matches *matches, bool gaia_x)
+{
+    const uint8_t item = FC_FILTER_GAIA_X;
+    struct fc_docs *docs = fc_docs_create();
+    enum fc_err err =
+        docs ? fc_run_item(matches->run, FC_TAG_FILTER, fc_span(&item, 1), docs) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        (gaia_x ? fc_docs_and : fc_docs_minus)(matches->run->found, docs);
+        matches->count = fc_docs_count(matches->run->found);
+    }
+    fc_docs_destroy(docs);
+    return err;
+}
+
+static void add_nonzero(const uint8_t *page, uint32_t first, struct fc_docs *docs)
+{
+    uint32_t found[FC_COLUMN_PAGE];
+    size_t count = 0;
+    for (uint32_t i = 0; i < FC_COLUMN_PAGE; i++) {
+        found[count] = first + i;
+        count += fc_get_be32(page + (size_t)4 * i) != 0;
+    }
+    fc_docs_add_many(docs, found, count);
+}
+
+static enum fc_err check_complete(void *ctx, const struct fc_feed *feed)
+{
+    (void)ctx;
+    return feed->missing > 0 ? FC_E_MISSING : FC_OK;
+}
+
+/* Only a content has a SHA-256. */
+enum fc_err fc_identifiers_with_content(const struct fc_query_matches *matches,
+                                        struct fc_docs **docs)
+{
+    struct fc_run *run = matches->run;
+    bool all = !fc_replica_withholds(run->replica) &&
+               fc_replica_feeds(run->replica, check_complete, NULL) == FC_OK;
+    *docs = all ? fc_docs_copy(run->found) : fc_docs_create();
+    if (!*docs || all)
+        return *docs ? FC_OK : FC_E_NOMEM;
+    const struct fc_index_key key = fc_index_key_column(FC_COLUMN_SHA256, 0);
+    struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(key.b, key.len - 4));
+    while (fc_kv_scan_next(&scan)) {
+        if (scan.key.len != key.len || scan.value.len != (size_t)4 * FC_COLUMN_PAGE)
+            scan.err = FC_E_CORRUPT;
+        else
+            add_nonzero(scan.value.data, fc_get_be32(scan.key.data + key.len - 4) * FC_COLUMN_PAGE,
+                        *docs);
+    }
+    for (uint32_t k = 0; k < run->pending_count; k++) {
+        uint32_t columns[FC_COLUMNS];
+        fc_terms_columns(&run->pending[k].terms, columns);
+        if (columns[FC_COLUMN_SHA256] != 0)
+            fc_docs_add(*docs, run->pending[k].doc);
+    }
+    fc_docs_and(*docs, run->found);
+    return fc_kv_scan_end(&scan);
+}

@@ -1,0 +1,130 @@
+#include "store/search/run/subset.h"
+
+#include "store/index/analyser/filter_values.h"
+#include "store/search/read/run.h"
+#include "store/search/read/tally.h"
+
+struct term {
+    uint8_t tag;
+    size_t skip; /* bytes of the item before the value */
+    struct fc_filter_item item;
+};
+
+static struct term term_of(unsigned facet, struct fc_span value)
+{
+    char shortened[FC_INDEX_VALUE_BYTES];
+    bool keyword = facet == FC_SUBSET_KEYWORDS;
+    struct term term = {keyword ? FC_TAG_FILTER : (uint8_t)(FC_TAG_FACET + facet), keyword,
+                        fc_filter_item(FC_FILTER_KEYWORD, fc_facet_shorten(value, shortened))};
+    if (!keyword)
+        memmove(term.item.bytes, term.item.bytes + 1, --term.item.len);
+    return term;
+}
+
+enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigned facet, struct fc_span value,
+                                 bool prefix, struct fc_docs *docs)
+{
+    const struct term term = term_of(facet, value);
+    const struct fc_span item = fc_span(term.item.bytes, term.item.len);
+    struct fc_query query;
+    struct fc_query_matches all = {0};
+    struct fc_docs *having = fc_docs_create();
+    fc_query_init(&query);
+    enum fc_err err = having ? fc_query_matches_open(replica, &query, &all) : FC_E_NOMEM;
+    if (err == FC_OK && prefix)
+        fc_run_pending(all.run, term.tag, item, true, having);
+    else if (err == FC_OK)
+        err = fc_run_item(all.run, term.tag, item, having);
+    for (uint32_t chunk = 0; err == FC_OK && prefix && chunk < all.run->chunks; chunk++)
+        err = fc_run_prefix_chunk(all.run, chunk, fc_index_key_item(term.tag, chunk, item), having);
+    fc_docs_and(docs, having);
+    fc_docs_destroy(having);
+    fc_query_matches_close(&all);
+    return err;
+}
+
+struct counting {
+    struct fc_run *run;
+    const struct fc_docs *docs;
+    struct fc_tally tally;
+};
+
+static enum fc_err add_count(struct counting *counting, struct fc_span text, uint64_t count)
+{
+    struct fc_tally *tally = &counting->tally;
+    uint32_t before = tally->count;
+    enum fc_err err = count > 0 ? fc_tally_text(tally, text, count) : FC_OK;
+    if (err == FC_OK && tally->count > before)
+        tally->list[before].text = fc_run_keep(counting->run, text);
+    return err == FC_OK ? counting->run->err : err;
+}
+
+static enum fc_err count_feed(void *ctx, const struct fc_replica_row *row)
+{
+    struct counting *counting = ctx;
+    struct fc_docs *own = fc_docs_create();
+    enum fc_err err =
+        own ? fc_run_generation(counting->run, row->feed.generation, own) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = add_count(counting, fc_span(row->feed.participant.b, sizeof row->feed.participant),
+                        fc_docs_count_and(own, counting->docs));
+    fc_docs_destroy(own);
+    return err;
+}
+
+static enum fc_err count_chunk(struct counting *counting, const struct term *term, uint32_t chunk)
+{
+    const struct fc_index_key from =
+        fc_index_key_item(term->tag, chunk, fc_span(term->item.bytes, term->skip));
+    struct fc_docs_bits bits;
+    uint32_t count;
+    fc_docs_open(counting->docs, chunk, &bits);
+    struct fc_kv_scan scan = fc_kv_scan_with(counting->run->cursor, fc_index_span(&from));
+    while (fc_kv_scan_next(&scan)) {
+        scan.err = fc_docs_common(&bits, scan.value, &count);
+        if (scan.err == FC_OK)
+            scan.err = add_count(counting,
+                                 fc_span(scan.key.data + from.len, scan.key.len - from.len), count);
+    }
+    return fc_kv_scan_end(&scan);
+}
+
+static enum fc_err count_values(struct counting *counting, unsigned facet)
+{
+    const struct fc_run *run = counting->run;
+    const struct term term = term_of(facet, fc_span_str(""));
+    enum fc_err err = FC_OK;
+    for (uint32_t chunk = 0; err == FC_OK && chunk < run->chunks; chunk++)
+        if (fc_docs_count_chunk(counting->docs, chunk) > 0)
+            err = count_chunk(counting, &term, chunk);
+    for (uint32_t i = 0; i < run->pending_count; i++) {
+        struct fc_span items = run->pending[i].terms.items, bytes;
+        uint8_t tag;
+        if (!fc_docs_has(counting->docs, run->pending[i].doc))
+            continue;
+        while (err == FC_OK && fc_terms_next(&items, &tag, &bytes))
+            if (tag == term.tag && fc_span_begins(bytes, fc_span(term.item.bytes, term.skip)))
+                err =
+                    add_count(counting, fc_span(bytes.data + term.skip, bytes.len - term.skip), 1);
+    }
+    return err;
+}
+
+enum fc_err fc_subset_count(struct fc_replica *replica, unsigned facet, const struct fc_docs *docs,
+                            fc_subset_counted *each, void *ctx)
+{
+    struct fc_query query;
+    struct fc_query_matches all;
+    fc_query_init(&query);
+    enum fc_err err = fc_query_matches_open(replica, &query, &all);
+    if (err != FC_OK)
+        return err;
+    struct counting counting = {.run = all.run, .docs = docs};
+    err = facet == FC_FACET_PARTICIPANT ? fc_replica_rows_each(replica, count_feed, &counting)
+                                        : count_values(&counting, facet);
+    for (uint32_t i = 0; err == FC_OK && i < counting.tally.count; i++)
+        err = each(ctx, counting.tally.list[i].text, counting.tally.list[i].count);
+    fc_tally_finish(&counting.tally);
+    fc_query_matches_close(&all);
+    return err;
+}

@@ -1,0 +1,31 @@
+/* Searching with sets of document numbers, for callers that combine or order matches themselves.
+ * A number stands for one content of one entry until the index is rebuilt. Public entries only. */
+#ifndef FC_STORE_SEARCH_RUN_SUBSET_H
+#define FC_STORE_SEARCH_RUN_SUBSET_H
+
+#include "store/index/postings/docs.h"
+#include "store/search/run/query.h"
+
+/* fc_query_run among the documents of `within` (NULL: all), with the same errors. `*found`, unless
+ * NULL, gets all matches and is the caller's to destroy. */
+FC_MUST_USE enum fc_err fc_query_run_within(struct fc_replica *replica,
+                                            const struct fc_query *query,
+                                            const struct fc_docs *within, struct fc_docs **found,
+                                            struct fc_query_result **result);
+
+/* The rest returns the errors of a search. */
+
+/* Values are those of a facet with text values, or whole keywords as they are written. */
+enum { FC_SUBSET_KEYWORDS = FC_FACETS };
+/* Narrows `docs` to those that have a value, or one that starts with it. */
+FC_MUST_USE enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigned facet,
+                                             struct fc_span value, bool prefix,
+                                             struct fc_docs *docs);
+/* Reports all values that occur among `docs`; those of FC_FACET_PARTICIPANT are the bytes of ids.
+ * Spans are valid during the callback. A non-zero return stops and is returned. */
+typedef enum fc_err fc_subset_counted(void *ctx, struct fc_span value, uint64_t count);
+FC_MUST_USE enum fc_err fc_subset_count(struct fc_replica *replica, unsigned facet,
+                                        const struct fc_docs *docs, fc_subset_counted *each,
+                                        void *ctx);
+
+#endif

@@ -1,0 +1,57 @@
+#include "store/search/run/verdicts.h"
+
+#include "store/search/read/parts.h"
+
+/* Restricted offers are not judged. */
+static enum fc_verdict view_verdict(const struct fc_run *run)
+{
+    return fc_run_public(run)->verdicts.has_rules ? FC_VERDICT_UNCHECKED : FC_VERDICT_NONE;
+}
+
+enum fc_err fc_run_verdicts_open(struct fc_run *run)
+{
+    struct fc_query_result *result = run->result;
+    uint64_t counts[FC_VERDICTS] = {0};
+    enum fc_err err = fc_verdict_sets_within(&run->verdicts, run->replica, run->txn);
+    result->by_verdict = fc_query_has_field(run->query, FC_QUERY_CONFORMS);
+    result->has_rules = run->verdicts.has_rules;
+    if (err == FC_OK && result->by_verdict && result->has_rules)
+        err = fc_verdict_sets_count(&run->verdicts, run->seen, counts);
+    result->pending_verdicts = counts[FC_VERDICT_PENDING];
+    return err;
+}
+
+enum fc_err fc_run_verdict_docs(struct fc_run *run, struct fc_span name, struct fc_docs *docs)
+{
+    enum fc_verdict verdict = fc_verdict_find(name);
+    if (verdict == FC_VERDICT_NONE)
+        return FC_E_ARG;
+    if (run->view > 0) {
+        if (verdict == view_verdict(run))
+            fc_docs_or(docs, run->seen);
+        return FC_OK;
+    }
+    struct fc_docs *kept = fc_docs_copy(run->seen);
+    enum fc_err err = kept ? fc_verdict_sets_keep(&run->verdicts, verdict, kept) : FC_E_NOMEM;
+    fc_docs_or(docs, kept);
+    fc_docs_destroy(kept);
+    return err;
+}
+
+enum fc_err fc_run_verdict_of(const struct fc_run *run, uint32_t doc, enum fc_verdict *verdict)
+{
+    const struct fc_run *part = fc_run_locate(run, &doc);
+    *verdict = view_verdict(run);
+    return part->view > 0 ? FC_OK : fc_verdict_sets_of(&part->verdicts, doc, verdict);
+}
+
+enum fc_err fc_run_verdict_counts(const struct fc_run *run, uint64_t counts[FC_VERDICTS])
+{
+    struct fc_run *public = fc_run_public(run);
+    enum fc_err err = fc_part_share_found(public);
+    if (err == FC_OK)
+        err = fc_verdict_sets_count(&public->verdicts, public->found, counts);
+    if (err == FC_OK)
+        counts[view_verdict(run)] += fc_docs_count(run->found) - fc_docs_count(public->found);
+    return err;
+}

@@ -1,0 +1,100 @@
+#include "store/search/views/arrival.h"
+
+#include "store/search/read/parts.h"
+
+/* A mark's key has the view's next document number, so it covers the documents below that. */
+enum { MARK_KEY_BYTES = 5, MARK_BYTES = 12 };
+
+static bool is_mark(struct fc_span key)
+{
+    return key.len == MARK_KEY_BYTES && key.data[0] == FC_INDEX_ARRIVED;
+}
+
+/* The number of public documents before a mark; 0 if they were numbered by another index. */
+static uint32_t public_before(struct fc_span mark, const struct fc_index *index)
+{
+    bool valid = mark.len == MARK_BYTES && fc_get_be64(mark.data) == index->epoch;
+    return valid ? fc_get_be32(mark.data + 8) : 0;
+}
+
+/* `*before` never decreases from mark to mark, even if `public` is an older snapshot. */
+static enum fc_err next_mark(struct fc_index *index, const struct fc_index *public, bool *needed,
+                             uint32_t *before)
+{
+    struct fc_index_key end = fc_index_key_doc(FC_INDEX_ARRIVED + 1, 0);
+    struct fc_kv_cursor *cursor;
+    struct fc_span key, last;
+    *needed = index->next_doc > 0;
+    *before = public->next_doc;
+    enum fc_err err = fc_kv_cursor_open(index->txn, FC_TABLE_INDEX, &cursor);
+    if (err != FC_OK) {
+        return err;
+    }
+    err = fc_kv_seek_before(cursor, fc_span(end.b, 1), &key, &last);
+    if (err == FC_OK && is_mark(key)) {
+        uint32_t earlier = public_before(last, public);
+        *needed = fc_get_be32(key.data + 1) < index->next_doc;
+        *before = earlier > *before ? earlier : *before;
+    }
+    fc_kv_cursor_close(cursor);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_query_view_mark(struct fc_replica *view, const struct fc_replica *replica)
+{
+    struct fc_index *index = view->index;
+    uint8_t row[MARK_BYTES];
+    uint32_t before;
+    bool needed;
+    if (fc_index_idle(index) || !replica->index) {
+        return FC_OK;
+    }
+    enum fc_err err = index->txn ? next_mark(index, replica->index, &needed, &before) : FC_E_ARG;
+    if (err != FC_OK || !needed) {
+        return err;
+    }
+    struct fc_index_key key = fc_index_key_doc(FC_INDEX_ARRIVED, index->next_doc);
+    fc_put_be64(row, replica->index->epoch);
+    fc_put_be32(row + 8, before);
+    return fc_index_row_put(index, &key, fc_span(row, sizeof row));
+}
+
+/* The upper half is a public document's number, or that of the next public one to arrive. */
+static enum fc_err arrival_in(struct fc_run *part, uint32_t doc, uint64_t *arrival)
+{
+    if (part->view == 0) {
+        *arrival = (uint64_t)doc << 32 | UINT32_MAX;
+        return FC_OK;
+    }
+    struct fc_index_key from = fc_index_key_doc(FC_INDEX_ARRIVED, doc + 1);
+    struct fc_span key, mark;
+    enum fc_err err = fc_kv_seek(part->cursor, fc_index_span(&from), &key, &mark);
+    uint64_t before = err == FC_OK && is_mark(key) ? public_before(mark, fc_run_public(part)->index)
+                                                   : FC_PART_PUBLIC_DOCS;
+    *arrival = before << 32 | fc_part_joint_doc(part, doc);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_run_arrival(struct fc_run *run, uint32_t doc, uint64_t *arrival)
+{
+    struct fc_run *part = fc_run_locate(run, &doc);
+    return arrival_in(part, doc, arrival);
+}
+
+enum fc_err fc_part_arrived_from(struct fc_run *part, uint64_t arrival, uint32_t *doc)
+{
+    uint32_t low = 0, high = part->index->next_doc;
+    enum fc_err err = FC_OK;
+    while (low < high && err == FC_OK) {
+        uint32_t middle = low + (high - low) / 2;
+        uint64_t its;
+        err = arrival_in(part, middle, &its);
+        if (its < arrival) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    *doc = low;
+    return err;
+}

@@ -1,0 +1,22 @@
+/* One order of arrival for the public replica and private views. Each index numbers its documents
+ * as they arrive. A view also records how far the public index had counted at the time, which
+ * places its documents between the public ones. */
+#ifndef FC_STORE_SEARCH_VIEWS_ARRIVAL_H
+#define FC_STORE_SEARCH_VIEWS_ARRIVAL_H
+
+#include "store/replica/replica.h"
+
+/* [w] Records that the entries which were added to `view` since the last call came after all that
+ * `replica` has now. Entries without a record count as the newest; those that were recorded
+ * before the public index was rebuilt count as the oldest. Store errors. */
+FC_MUST_USE enum fc_err fc_query_view_mark(struct fc_replica *view,
+                                           const struct fc_replica *replica);
+
+struct fc_run;
+/* A number that is greater for later documents of a search, and different for all. The document
+ * may have been deleted. */
+FC_MUST_USE enum fc_err fc_run_arrival(struct fc_run *run, uint32_t doc, uint64_t *arrival);
+/* The first document number of a part, in its own numbering, that did not arrive earlier. */
+FC_MUST_USE enum fc_err fc_part_arrived_from(struct fc_run *part, uint64_t arrival, uint32_t *doc);
+
+#endif

@@ -1,0 +1,147 @@
+#include "store/search/views/joint_page.h"
+
+#include <stdlib.h>
+
+#include "store/search/read/names.h"
+#include "store/search/read/parts.h"
+#include "store/search/views/arrival.h"
+
+struct candidate {
+    struct fc_ranked ranked;
+    uint64_t arrival;
+    size_t key_at, key_len; /* its name's sort key */
+};
+struct merge {
+    struct fc_run *run;
+    bool by_name;
+    struct fc_collation *collation; /* NULL: names are sorted in folded form, or not at all */
+    struct fc_buf keys;
+    struct candidate *list;
+    size_t count;
+};
+
+static int compare(const void *a, const void *b, void *ctx)
+{
+    const struct candidate *left = a, *right = b;
+    const struct merge *merge = ctx;
+    int order =
+        (left->ranked.score > right->ranked.score) - (left->ranked.score < right->ranked.score);
+    if (left->key_len > 0 || right->key_len > 0) {
+        order = fc_span_cmp(fc_span(merge->keys.data + left->key_at, left->key_len),
+                            fc_span(merge->keys.data + right->key_at, right->key_len));
+    }
+    if (order == 0) {
+        order = (left->arrival > right->arrival) - (left->arrival < right->arrival);
+    }
+    return fc_sort_ascends(merge->run->query->sort) ? order : -order;
+}
+
+static enum fc_err add_name_key(struct merge *merge, uint32_t doc)
+{
+    struct fc_run *part = fc_run_locate(merge->run, &doc);
+    struct fc_index_doc row;
+    enum fc_err err =
+        merge->collation ? fc_run_written_name(part, doc, &row.name) : fc_run_doc(part, doc, &row);
+    if (err != FC_OK) {
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    }
+    if (merge->collation) {
+        return fc_collation_key(merge->collation, row.name, &merge->keys);
+    }
+    fc_buf_append(&merge->keys, row.name.data, row.name.len);
+    return fc_buf_check(&merge->keys);
+}
+
+static enum fc_err add(struct merge *merge, struct fc_ranked ranked)
+{
+    struct candidate *added = &merge->list[merge->count++];
+    *added = (struct candidate){.ranked = ranked, .key_at = merge->keys.len};
+    enum fc_err err = merge->by_name ? add_name_key(merge, ranked.doc) : FC_OK;
+    added->key_len = merge->keys.len - added->key_at;
+    return err == FC_OK ? fc_run_arrival(merge->run, ranked.doc, &added->arrival) : err;
+}
+
+/* The same position in a part's own numbers. */
+static enum fc_err start_in(const struct merge *merge, struct fc_run *part,
+                            struct fc_page_start *start)
+{
+    uint32_t doc = start->doc, up = fc_sort_ascends(merge->run->query->sort);
+    struct fc_run *holder = fc_run_locate(merge->run, &doc);
+    uint64_t arrival;
+    enum fc_err err = fc_run_arrival(merge->run, start->doc, &arrival);
+    if (err == FC_OK && merge->by_name) {
+        err = fc_run_cursor_name(holder, doc, &start->name, &start->name.whole);
+        start->name.has_whole = true;
+    }
+    if (err == FC_OK && holder != part) {
+        err = fc_part_arrived_from(part, arrival, &doc);
+        doc -= up; /* an ascending page starts at the next number, modulo 2^32 */
+    }
+    start->doc = start->name.doc = doc;
+    return err;
+}
+
+static enum fc_err rank_part(struct fc_run *part, fc_page_finder *find, struct fc_page_start start,
+                             uint32_t wanted, struct fc_ranked *list, uint32_t *count)
+{
+    struct fc_run *run = part->joint;
+    struct fc_docs *found = run->found;
+    start.doc = start.given ? fc_part_joint_doc(part, start.doc) : start.doc;
+    run->found = fc_docs_and_of(found, part->shown);
+    enum fc_err err = run->found ? find(run, &start, wanted, list, count) : FC_E_NOMEM;
+    fc_docs_destroy(run->found);
+    run->found = found;
+    return err;
+}
+
+static enum fc_err add_part(struct merge *merge, struct fc_run *part, fc_page_finder *find,
+                            struct fc_page_start start, uint32_t wanted, struct fc_ranked *list)
+{
+    bool ranks = merge->run->query->sort == FC_QUERY_BEST;
+    uint32_t count = 0;
+    enum fc_err err = start.given ? start_in(merge, part, &start) : FC_OK;
+    if (err == FC_OK && !ranks) {
+        err = fc_part_share_found(part);
+    }
+    if (err == FC_OK) {
+        err = ranks ? rank_part(part, find, start, wanted, list, &count)
+                    : find(part, &start, wanted, list, &count);
+    }
+    for (uint32_t i = 0; i < count && err == FC_OK; i++) {
+        list[i].doc = ranks ? list[i].doc : fc_part_joint_doc(part, list[i].doc);
+        err = add(merge, list[i]);
+    }
+    return err;
+}
+
+enum fc_err fc_run_joint_page(struct fc_run *run, fc_page_finder *find,
+                              const struct fc_page_start *start, uint32_t wanted,
+                              struct fc_ranked *list, uint32_t *count)
+{
+    if (!fc_run_is_joint(run)) {
+        return find(run, start, wanted, list, count);
+    }
+    enum fc_query_sort sort = run->query->sort;
+    struct merge merge = {.run = run,
+                          .by_name = sort == FC_QUERY_NAME_UP || sort == FC_QUERY_NAME_DOWN,
+                          .list = malloc((size_t)run->part_count * wanted * sizeof *merge.list)};
+    enum fc_err err = merge.list ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK && merge.by_name && !fc_run_sorts_folded(run)) {
+        err = fc_collation_create(run->query->language, &merge.collation);
+    }
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
+        err = add_part(&merge, run->parts[i], find, *start, wanted, list);
+    }
+    *count = 0;
+    if (err == FC_OK) {
+        qsort_r(merge.list, merge.count, sizeof *merge.list, compare, &merge);
+        *count = merge.count < wanted ? (uint32_t)merge.count : wanted;
+    }
+    for (uint32_t i = 0; i < *count; i++) {
+        list[i] = merge.list[i].ranked;
+    }
+    fc_collation_destroy(merge.collation);
+    fc_buf_finish(&merge.keys);
+    free(merge.list);
+    return err;
+}

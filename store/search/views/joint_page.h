@@ -1,0 +1,28 @@
+/* Paging in a joint run. Each part finds its own next documents, and the lists are merged. Ties are
+ * broken by arrival, so a position in one part is a position in all of them. */
+#ifndef FC_STORE_SEARCH_VIEWS_JOINT_PAGE_H
+#define FC_STORE_SEARCH_VIEWS_JOINT_PAGE_H
+
+#include "store/search/read/by_name.h"
+
+struct fc_page_start { /* a page starts after this position */
+    bool given;
+    uint32_t score, doc;
+    struct fc_name_cursor name; /* instead of all that, in a search by name */
+};
+/* Finds the first `wanted` of run->found after `start`; `list` has room for twice as many. */
+typedef enum fc_err fc_page_finder(struct fc_run *run, const struct fc_page_start *start,
+                                   uint32_t wanted, struct fc_ranked *list, uint32_t *count);
+
+/* Does that for any run, with a finder that handles one part. To rank by relevance it is called
+ * with the joint run, which has the ranking words; otherwise with the part. */
+FC_MUST_USE enum fc_err fc_run_joint_page(struct fc_run *run, fc_page_finder *find,
+                                          const struct fc_page_start *start, uint32_t wanted,
+                                          struct fc_ranked *list, uint32_t *count);
+/* Whether older documents come first on a tie. */
+static inline bool fc_sort_ascends(enum fc_query_sort sort)
+{
+    return sort == FC_QUERY_OLDEST || sort == FC_QUERY_NAME_UP;
+}
+
+#endif

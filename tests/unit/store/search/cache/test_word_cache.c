@@ -1,0 +1,120 @@
+/* The word cache stays within its bound, and neither it nor the entry cache outlives a commit. */
+#include "tests/support/search_world.h"
+
+#include <stdio.h>
+
+#include "store/kv/lmdb/lmdb.h"
+#include "store/search/read/run.h"
+#include "store/search/run/query.h"
+
+static void it_stays_within_its_bound(void **state)
+{
+    enum { WORDS = 3000, DOCS = 2000 };
+    struct fc_word_cache *cache = fc_word_cache_create();
+    struct fc_docs *tiers[FC_TIERS] = {[FC_TIER_TEXT] = fc_docs_create()};
+    uint32_t kept = 0;
+    (void)state;
+    assert_non_null(cache);
+    for (uint32_t i = 0; i < DOCS; i++) {
+        fc_docs_add(tiers[FC_TIER_TEXT], WORDS + 2 * i);
+    }
+    fc_word_cache_enter(cache, 1);
+    for (uint32_t word = 0; word < WORDS; word++) {
+        fc_docs_add(tiers[FC_TIER_TEXT], word);
+        fc_word_cache_keep(cache, fc_span(&word, sizeof word), tiers);
+        fc_docs_remove(tiers[FC_TIER_TEXT], word);
+        assert_true(fc_word_cache_bytes(cache) <= FC_WORD_CACHE_BYTES_MAX);
+        assert_non_null(fc_word_cache_find(cache, fc_span(&word, sizeof word)));
+    }
+    for (uint32_t word = 0; word < WORDS; word++) {
+        struct fc_docs *const *found = fc_word_cache_find(cache, fc_span(&word, sizeof word));
+        assert_true(!found || (!found[FC_TIER_NAME] && fc_docs_has(found[FC_TIER_TEXT], word)));
+        kept += found != NULL;
+    }
+    assert_in_range(kept, WORDS / 4, WORDS / 2);
+    fc_word_cache_enter(cache, 2);
+    assert_int_equal(fc_word_cache_bytes(cache), 0);
+    fc_docs_destroy(tiers[FC_TIER_TEXT]);
+    fc_word_cache_destroy(cache);
+}
+
+static void publish(struct world *world, const char *key, const char *name)
+{
+    char text[256];
+    snprintf(text, sizeof text, "{\"id\":\"%s\",\"type\":\"gx:ServiceOffering\",\"name\":\"%s\"}",
+             key, name);
+    fc_test_publish_one(&world->node, &world->acme, key, text);
+}
+
+/* The second search is served from the caches. */
+static void expect(struct world *world, const char *words, uint64_t total, const char *first)
+{
+    for (unsigned again = 0; again < 2; again++) {
+        struct fc_query query;
+        struct fc_query_result *result;
+        fc_query_init(&query);
+        assert_ok(fc_query_parse(&query, fc_span_str(words), NULL));
+        assert_ok(fc_query_run(world->node.replica, &query, &result));
+        assert_int_equal(result->total, total);
+        assert_true(!first || fc_span_eq(result->hits[0].name.text, fc_span_str(first)));
+        fc_query_result_destroy(result);
+    }
+}
+
+/* The fixture's store hides commit numbers, and without them nothing is cached. */
+static void open_directly(struct fc_test_node *node)
+{
+    const struct fc_kv_lmdb_config store = {.path = node->path, .unsynced = true};
+    struct fc_replica_config config = {
+        .verifier = fc_verifier_plain(), .federation = node->federation, .index = true};
+    fc_replica_close(node->replica);
+    assert_ok(fc_kv_lmdb_open(&store, &config.kv));
+    assert_ok(fc_replica_open(&config, &node->replica));
+}
+
+static void searches_follow_commits(void **state)
+{
+    struct world world = {0};
+    (void)state;
+    world_init(&world, "caches", fc_test_backends[1]);
+    open_directly(&world.node);
+    publish(&world, "https://x.example/1", "Zorblat north");
+    expect(&world, "zorblat", 1, "Zorblat north");
+    const struct fc_query_memory *memory = world.node.replica->searches.data;
+    assert_true(memory->entries && memory->words && fc_word_cache_bytes(memory->words) > 0);
+    publish(&world, "https://x.example/2", "Zorblatek south");
+    expect(&world, "zorblat*", 2, NULL);
+    expect(&world, "name:zorblatek", 1, "Zorblatek south");
+    expect(&world, "description:zorblatek", 0, NULL);
+    world_merge(&world);
+    publish(&world, "https://x.example/1", "Quimble north");
+    expect(&world, "zorblat*", 1, "Zorblatek south");
+    expect(&world, "quimble", 1, "Quimble north");
+    world_finish(&world);
+}
+
+static void an_entry_is_of_one_commit_and_document(void **state)
+{
+    struct fc_entry_cache *cache = fc_entry_cache_create();
+    struct fc_entry entry = {.version = 7, .key = fc_span_str("k"), .size = 9};
+    struct fc_entry found;
+    struct fc_index_doc place;
+    (void)state;
+    assert_non_null(cache);
+    fc_entry_cache_keep(cache, 1, 5, 3, &entry);
+    assert_false(fc_entry_cache_find(cache, 2, 5, &place, &found));
+    assert_false(fc_entry_cache_find(cache, 1, 5 + (1U << 20), &place, &found));
+    assert_true(fc_entry_cache_find(cache, 1, 5, &place, &found));
+    assert_true(place.generation == 3 && found.version == 7 && fc_span_eq(found.key, entry.key));
+    fc_entry_cache_destroy(cache);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(it_stays_within_its_bound),
+        cmocka_unit_test(searches_follow_commits),
+        cmocka_unit_test(an_entry_is_of_one_commit_and_document),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
