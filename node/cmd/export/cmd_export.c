@@ -5,6 +5,7 @@
 
 #include "node/cmd/export/export_dcat.h"
 #include "node/cmd/export/export_line.h"
+#include "node/cmd/export/export_sheet.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/output.h"
@@ -15,14 +16,17 @@
 struct input {
     const char *participant, *out, *directory, *base, *format;
     enum fc_dcat_syntax dcat; /* 0: NDJSON */
-    bool profile;
+    bool profile, is_sheet;
+    enum fc_sheet_format sheet;
+    const char *language;
 };
 
 static const struct fc_option options[] = {
     {"participant", 'p', "WHO", "Export only this feed (participant id, id prefix or name)",
      FC_TEXT(participant)},
     {"out", 'o', "FILE", "Output file (default: standard output)", FC_TEXT(out)},
-    {"format", 'f', "ndjson|dcat-turtle|dcat-jsonld", "Output format (default: ndjson)",
+    {"format", 'f', "ndjson|dcat-turtle|dcat-jsonld|csv|xlsx",
+     "Output format (default: csv or xlsx if the output file is named so, else ndjson)",
      FC_TEXT(format)},
     {"base", 0, "URL",
      "With DCAT: URL of this node's API, the base of the catalogue's and records' IRIs",
@@ -30,6 +34,8 @@ static const struct fc_option options[] = {
     {"profile", 0, NULL,
      "With DCAT: omit whatever violates the DCAT-AP 3.0.1 shapes, for portals that reject it",
      FC_FLAG(profile)},
+    {"language", 0, "TAG", "With a spreadsheet: language of the headings (default: en)",
+     FC_TEXT(language)},
     {"dir", 'd', "DIR", "Write each document to its own file, byte for byte", FC_TEXT(directory)},
     {0}};
 
@@ -37,19 +43,25 @@ static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     const char *format = input->format ? input->format : "ndjson";
-    if (strcmp(format, "dcat-turtle") == 0) {
+    if (fc_export_sheet_format(!input->format && input->out ? input->out : format, &input->sheet)) {
+        input->is_sheet = true;
+    } else if (strcmp(format, "dcat-turtle") == 0) {
         input->dcat = FC_DCAT_TURTLE;
     } else if (strcmp(format, "dcat-jsonld") == 0) {
         input->dcat = FC_DCAT_JSON_LD;
     } else if (strcmp(format, "ndjson") != 0) {
-        argp_error(state, "unknown format \"%s\": expected ndjson, dcat-turtle or dcat-jsonld",
+        argp_error(state,
+                   "unknown format \"%s\": expected ndjson, dcat-turtle, dcat-jsonld, csv or xlsx",
                    format);
     }
     if (input->out && input->directory) {
         argp_error(state, "--out and --dir are mutually exclusive");
     }
-    if (input->dcat && input->directory) {
+    if ((input->dcat || input->is_sheet) && input->directory) {
         argp_error(state, "--dir writes documents unchanged and cannot be combined with --format");
+    }
+    if (input->language && !input->is_sheet) {
+        argp_error(state, "--language requires --format csv or xlsx");
     }
     if (input->profile && !input->dcat) {
         argp_error(state, "--profile requires --format dcat-turtle or dcat-jsonld");
@@ -247,7 +259,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (err == FC_OK) {
         export.out = draft.stream;
         (void)setvbuf(export.out, room, _IOFBF, sizeof room);
-        status = input.dcat ? export_dcat(&export) : export_all(&export);
+        status = input.is_sheet ? fc_export_sheet(cli, export.client, input.participant,
+                                                  input.sheet, input.language, export.out)
+                 : input.dcat   ? export_dcat(&export)
+                                : export_all(&export);
         err = fc_file_draft_close(&draft, 0644, status == FC_EXIT_OK);
     }
     if (err != FC_OK) {
@@ -261,12 +276,13 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_export = {
     .name = "export",
     .family = "catalogue",
-    .summary = "Export the catalogue as NDJSON, files or DCAT-AP",
+    .summary = "Export the catalogue as NDJSON, files, DCAT-AP or a spreadsheet",
     .help = "DCAT-AP is the format that CKAN, piveau and data.europa.eu harvest. The export lists "
             "all active and deprecated entries, each with a record of who signed it and when. "
             "Entries keep all their statements unless --profile omits those that DCAT-AP 3.0.1 "
             "does not allow. NDJSON contains each entry's metadata and document; a credential in "
-            "compact form (JWT) appears as a string.",
+            "compact form (JWT) appears as a string. A spreadsheet has the offers of one "
+            "participant (default: the node's operator), for editing and importing again.",
     .example = "fedcat export --out catalogue.ndjson",
     .options = options,
     .check = check,

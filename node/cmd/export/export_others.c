@@ -2,6 +2,7 @@
 
 #include "node/control/render/show.h"
 #include "store/record/part.h"
+#include "store/record/restricted.h"
 
 static enum fc_err add_member(void *ctx, const struct fc_message_participant *message)
 {
@@ -33,7 +34,7 @@ void fc_export_others_finish(struct fc_export_others *others)
 
 bool fc_export_shows(const struct fc_message_entry *entry)
 {
-    return !entry->hidden && !fc_part_is(entry->entry.key) &&
+    return !entry->hidden && !fc_part_is(entry->entry.key) && !fc_restricted_is(entry->entry.key) &&
            (entry->entry.status == FC_STATUS_ACTIVE || entry->entry.status == FC_STATUS_DEPRECATED);
 }
 

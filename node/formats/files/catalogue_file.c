@@ -6,6 +6,8 @@
 #include "node/formats/files/cause.h"
 #include "node/formats/files/members.h"
 #include "node/formats/files/packed.h"
+#include "node/formats/sheet/converter.h"
+#include "node/formats/table/workbook.h"
 #include "store/base/decode.h"
 
 bool fc_file_format_named(const char *name, struct fc_file_format *format)
@@ -53,8 +55,11 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_conve
     *fault = (struct fc_rdf_fault){0};
     catalogue->odds.file = file->name;
     catalogue->converted = true;
-    if (err == FC_OK)
-        err = converter->convert(catalogue, file, fault);
+    if (err != FC_OK)
+        return err;
+    fc_rdf_lines_begin(catalogue->lines, catalogue->rdf, file->name);
+    err = converter->convert(catalogue, file, fault);
+    fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, 0);
     return err == FC_OK && catalogue->strict && fc_rdf_diagnostics_any(&catalogue->odds)
                ? FC_E_FORMAT
                : err;
@@ -132,7 +137,10 @@ static enum fc_err try_member(struct unpacking *unpacking, const struct fc_catal
     struct fc_buf held = {0};
     struct fc_span text;
     enum fc_err err = fc_decode(file->bytes, &held, &text);
-    *fine = err == FC_OK && (converter_of(text) || fc_member_is_catalogue(file->name, text));
+    /* Tables in an archive are far more often its data than its catalogue. */
+    const struct fc_converter *converter = err == FC_OK ? converter_of(text) : NULL;
+    *fine = err == FC_OK && ((converter && converter != &fc_sheet_converter) ||
+                             fc_member_is_catalogue(file->name, text));
     if (*fine) {
         err = add_plain(&alone, file, &unpacking->format, &fault);
         if (err == FC_OK && text.len == 0)
@@ -170,6 +178,8 @@ enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
                                   const struct fc_catalogue_file *file,
                                   const struct fc_file_format *format, struct fc_rdf_fault *fault)
 {
+    if (fc_workbook_is(file->bytes))
+        return convert(catalogue, &fc_sheet_converter, file, fault);
     if (!fc_packed_is(file->bytes))
         return add_plain(catalogue, file, format, fault);
     struct unpacking unpacking = {.catalogue = catalogue,

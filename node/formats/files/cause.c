@@ -10,7 +10,7 @@
 
 #define GET_DCAT  "use the portal's DCAT export, or give its address to fedcat source add"
 #define UNPACK    ": unpack it first (gzip, zip and tar are read directly)"
-#define MAKE_DCAT "describe its rows in DCAT, or use the DCAT export of the portal it came from"
+#define MAKE_DCAT "use the headings of fedcat import --template, or the portal's DCAT export"
 #define BYTES(text)                                                                                \
     {                                                                                              \
         (const uint8_t *)(text), sizeof(text) - 1                                                  \

@@ -8,6 +8,8 @@
 #include <sys/stat.h>
 
 #include "node/formats/input/split.h"
+#include "node/formats/sheet/sheet.h"
+#include "node/formats/table/workbook.h"
 #include "store/base/decode.h"
 #include "store/base/limits.h"
 #include "store/os/file.h"
@@ -271,12 +273,20 @@ static enum fc_err read_lines(const struct fc_documents *documents, const char *
 
 /* -- files ------------------------------------------------------------------------------------- */
 
+static bool is_sheet(const char *path, struct fc_span bytes)
+{
+    return bytes.len > 0 && bytes.data[0] != '{' && bytes.data[0] != '[' &&
+           (fc_workbook_is_named(path) || fc_sheet_is(bytes));
+}
+
 static enum fc_err read_whole(const struct fc_documents *documents, const char *path)
 {
     struct fc_buf bytes = {0}, hold = {0};
     struct fc_span text;
     enum fc_err err = fc_file_read(path, FC_DOCUMENTS_BYTES_MAX, &bytes);
-    if (err == FC_OK) {
+    if (err == FC_OK && is_sheet(path, fc_buf_span(&bytes))) {
+        documents->fault(documents->ctx, path, "this is a spreadsheet: use fedcat import for it");
+    } else if (err == FC_OK) {
         err = fc_decode(fc_buf_span(&bytes), &hold, &text);
         err = err == FC_OK ? give_text(documents, path, 0, text) : err;
     } else if (err == FC_E_BOUND) {

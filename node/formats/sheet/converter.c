@@ -1,0 +1,53 @@
+#include "node/formats/sheet/converter.h"
+
+#include "node/formats/sheet/sheet.h"
+#include "store/rdf/parse/lines.h"
+
+struct converting {
+    struct fc_catalogue *catalogue;
+    struct fc_rdf_fault *fault;
+    struct fc_rdf_fault last_error;
+};
+
+static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
+{
+    struct converting *converting = ctx;
+    struct fc_catalogue *catalogue = converting->catalogue;
+    if (offer->change == FC_SHEET_FAILED) {
+        catalogue->unread_files++; /* so that its entry is not deleted */
+        return FC_OK;
+    }
+    fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, offer->row);
+    return fc_rdf_read(catalogue->rdf, FC_RDF_JSON_LD, offer->document, NULL, NULL,
+                       converting->fault);
+}
+
+static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
+{
+    struct converting *converting = ctx;
+    char place[FC_SHEET_PLACE_BYTES];
+    converting->last_error = (struct fc_rdf_fault){0};
+    fc_rdf_say(&converting->last_error, problem->row, 0, "%s", problem->message);
+    if (fc_sheet_place(problem, place)[0])
+        (void)fc_rdf_diagnostics_add(&converting->catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                     fc_span_str(place), fc_span_str(problem->message));
+}
+
+static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
+                           struct fc_rdf_fault *fault)
+{
+    struct converting converting = {.catalogue = catalogue, .fault = fault};
+    const struct fc_sheet_sink sink = {
+        .ctx = &converting, .offer = add_offer, .problem = add_problem};
+    const char *url = file->base ? file->base : "";
+    const struct fc_hash origin = fc_hash("fedcat.sheet", fc_span(url, strcspn(url, "?#")));
+    char base[FC_SHEET_BASE_BYTES];
+    const struct fc_sheet_options options = {.base = fc_sheet_base(&origin, base)};
+    enum fc_err err = fc_sheet_read(file->bytes, &options, &sink);
+    fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, 0);
+    if (err != FC_OK && err != FC_E_NOMEM && !fault->text[0])
+        *fault = converting.last_error;
+    return err;
+}
+
+const struct fc_converter fc_sheet_converter = {"sheet", fc_sheet_is, convert};

@@ -1,0 +1,233 @@
+/* Writes entries as rows: the first has the offer and its first file, and each further file has a
+ * row with the same ID. The template is an export of nothing. */
+#include <stdlib.h>
+#include <strings.h>
+
+#include "node/formats/sheet/reading.h"
+#include "node/formats/table/writer.h"
+#include "store/base/list.h"
+
+enum { END_OF_ROW = 0xffff, END_OF_ENTRY = 0xfffe };
+
+struct fc_sheet_export {
+    struct fc_sheet_model model;
+    /* The first FC_COLS slots are the fields without a language. */
+    struct fc_sheet_slot slots[FC_SHEET_SLOTS_MAX];
+    bool filled[FC_SHEET_SLOTS_MAX];
+    size_t slot_count;
+    struct fc_buf cells; /* each a slot's number and a string; an entry starts with its key */
+    size_t *entries;     /* their offsets */
+    size_t entry_count, entry_cap;
+};
+
+enum fc_err fc_sheet_export_create(struct fc_sheet_export **out)
+{
+    struct fc_sheet_export *export = *out = calloc(1, sizeof *export);
+    if (!export)
+        return FC_E_NOMEM;
+    for (; export->slot_count < FC_COLS; export->slot_count++)
+        export->slots[export->slot_count].field = (enum fc_sheet_field_id) export->slot_count;
+    return FC_OK;
+}
+
+void fc_sheet_export_destroy(struct fc_sheet_export *export)
+{
+    if (!export)
+        return;
+    fc_sheet_model_finish(&export->model);
+    fc_buf_finish(&export->cells);
+    free(export->entries);
+    free(export);
+}
+
+static void put(struct fc_sheet_export *export, size_t slot, const char *text)
+{
+    const uint16_t number = (uint16_t)slot;
+    if (slot < FC_SHEET_SLOTS_MAX && !text[0])
+        return;
+    if (slot < FC_SHEET_SLOTS_MAX)
+        export->filled[slot] = true;
+    fc_buf_append(&export->cells, &number, sizeof number);
+    fc_buf_append(&export->cells, text, strlen(text) + 1);
+}
+
+/* Text in a language for which there is no room gets no column, and an import leaves it alone. */
+static void add_language(struct fc_sheet_export *export, enum fc_sheet_field_id field,
+                         const char *language)
+{
+    for (size_t i = 0; i < export->slot_count; i++)
+        if (export->slots[i].field == field && strcasecmp(export->slots[i].language, language) == 0)
+            return;
+    if (export->slot_count == FC_SHEET_SLOTS_MAX || strlen(language) >= FC_HEADING_NOTE_BYTES)
+        return;
+    export->slots[export->slot_count].field = field;
+    memcpy(export->slots[export->slot_count++].language, language, strlen(language) + 1);
+}
+
+static void put_field(struct fc_sheet_export *export, const struct fc_sheet_node *node,
+                      enum fc_sheet_field_id id)
+{
+    const struct fc_sheet_field *field = &fc_sheet_fields[id];
+    const struct fc_sheet_statement *link =
+        field->via ? fc_sheet_first_link(node, field->via) : NULL;
+    if (field->via && !link)
+        return;
+    put(export, id, fc_sheet_shown(&export->model, link ? link->node : node, id, ""));
+    if (field->type != FC_VALUE_TEXT)
+        return;
+    const char *predicate = fc_sheet_predicate(node, &field->property);
+    for (struct fc_sheet_statement *each = node->first; (each = fc_sheet_find(each, predicate));
+         each = each->next)
+        add_language(export, id, each->language);
+    for (size_t i = FC_COLS; i < export->slot_count; i++)
+        if (export->slots[i].field == id)
+            put(export, i, fc_sheet_shown(&export->model, node, id, export->slots[i].language));
+}
+
+/* Returns the number of files that the columns show anything of. */
+static size_t put_files(struct fc_sheet_export *export, const char *key, const char *licence)
+{
+    size_t count = 0;
+    for (struct fc_sheet_statement *each =
+             fc_sheet_first_link(export->model.subject, &fc_sheet_distribution);
+         each; each = fc_sheet_find_link(each->next, each->predicate)) {
+        size_t before = export->cells.len;
+        for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++)
+            if (fc_sheet_is_file_field(field))
+                put_field(export, each->node, field);
+        if (export->cells.len == before)
+            continue;
+        const char *own = fc_sheet_shown(&export->model, each->node, FC_COL_LICENCE, "");
+        put(export, FC_COL_LICENCE, own[0] ? own : licence);
+        put(export, FC_COL_ID, key);
+        put(export, END_OF_ROW, "");
+        count++;
+    }
+    return count;
+}
+
+enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const char *key,
+                                struct fc_span document)
+{
+    static const char *const kinds[] = {"Dataset", "API", "Service"};
+    struct fc_sheet_model *model = &export->model;
+    fc_sheet_model_load(model, key, &document);
+    if (model->err != FC_OK ||
+        !fc_list_room(export->entries, export->entry_count, export->entry_cap))
+        return FC_E_NOMEM;
+    export->entries[export->entry_count++] = export->cells.len;
+    enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
+    put(export, FC_COL_ID, key);
+    put(export, FC_COL_TYPE, kinds[kind]);
+    for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++)
+        if (field != FC_COL_LICENCE && !fc_sheet_is_file_field(field))
+            put_field(export, model->subject, field);
+    if (kind != FC_SHEET_DATASET && !fc_sheet_first_link(model->subject, &fc_sheet_distribution))
+        put_field(export, model->subject, FC_COL_FORMAT);
+    const char *licence = fc_sheet_shown(model, model->subject, FC_COL_LICENCE, "");
+    if (put_files(export, key, licence) == 0) {
+        put(export, FC_COL_LICENCE, licence);
+        put(export, END_OF_ROW, "");
+    }
+    put(export, END_OF_ENTRY, "");
+    return model->err == FC_OK ? fc_buf_check(&export->cells) : model->err;
+}
+
+static int by_key(const void *a, const void *b, void *cells)
+{
+    const char *keys = (const char *)cells + sizeof(uint16_t);
+    return strcmp(keys + *(const size_t *)a, keys + *(const size_t *)b);
+}
+
+static int by_field(const void *a, const void *b, void *slots)
+{
+    const struct fc_sheet_slot *left = (struct fc_sheet_slot *)slots + *(const uint16_t *)a;
+    const struct fc_sheet_slot *right = (struct fc_sheet_slot *)slots + *(const uint16_t *)b;
+    return left->field != right->field ? (int)left->field - (int)right->field
+                                       : strcasecmp(left->language, right->language);
+}
+
+/* All fields get a column; one without a language is left out if all its text has one. */
+static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_SHEET_SLOTS_MAX])
+{
+    bool tagged[FC_COLS] = {0};
+    size_t count = 0;
+    for (size_t i = export->slot_count; i-- > 0;) {
+        if (i >= FC_COLS)
+            tagged[export->slots[i].field] = true;
+        if (i >= FC_COLS || export->filled[i] || !tagged[i])
+            order[count++] = (uint16_t)i;
+    }
+    qsort_r(order, count, sizeof *order, by_field, export->slots);
+    return count;
+}
+
+static enum fc_err write_headings(const struct fc_sheet_export *export, const uint16_t *order,
+                                  size_t count, int language, struct fc_table_writer *writer)
+{
+    const char *cells[FC_SHEET_SLOTS_MAX];
+    char(*headings)[FC_HEADING_BYTES] = calloc(FC_SHEET_SLOTS_MAX, sizeof *headings);
+    if (!headings)
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < count; i++) {
+        const struct fc_sheet_slot *slot = &export->slots[order[i]];
+        enum fc_sheet_value_type type = fc_sheet_fields[slot->field].type;
+        cells[i] = fc_heading_write(slot->field, language, slot->language, headings[i]);
+        fc_table_writer_column(writer, type == FC_VALUE_TEXT || type == FC_VALUE_URL ? 40 : 24,
+                               type < FC_VALUE_DATE || type > FC_VALUE_PRICE);
+    }
+    fc_table_writer_row(writer, cells, count);
+    free(headings);
+    return FC_OK;
+}
+
+static void write_entry(const uint8_t *at, const uint16_t *order, size_t count,
+                        struct fc_table_writer *writer)
+{
+    const char *by_slot[FC_SHEET_SLOTS_MAX] = {0}, *cells[FC_SHEET_SLOTS_MAX];
+    for (uint16_t slot; memcpy(&slot, at, sizeof slot), slot != END_OF_ENTRY;) {
+        const char *text = (const char *)at + sizeof slot;
+        at += sizeof slot + strlen(text) + 1;
+        if (slot != END_OF_ROW) {
+            by_slot[slot] = text;
+            continue;
+        }
+        for (size_t i = 0; i < count; i++) {
+            cells[i] = by_slot[order[i]];
+            by_slot[order[i]] = NULL;
+        }
+        fc_table_writer_row(writer, cells, count);
+    }
+}
+
+enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, enum fc_sheet_format format,
+                                  const char *language, struct fc_buf *out)
+{
+    struct fc_table_writer writer = {0};
+    uint16_t order[FC_SHEET_SLOTS_MAX];
+    int number = fc_heading_language(language ? language : "en");
+    if (number < 0)
+        return FC_E_ARG;
+    /* Excel expects semicolons where numbers have a decimal comma. */
+    if (format == FC_SHEET_CSV)
+        writer.separator = strstr("en ga mt", fc_heading_names[number].language) ? ',' : ';';
+    size_t count = choose_columns(export, order);
+    if (write_headings(export, order, count, number, &writer) != FC_OK)
+        return FC_E_NOMEM;
+    if (export->entry_count > 1)
+        qsort_r(export->entries, export->entry_count, sizeof *export->entries, by_key,
+                export->cells.data);
+    for (size_t i = 0; i < export->entry_count; i++)
+        write_entry(export->cells.data + export->entries[i], order, count, &writer);
+    return fc_table_writer_end(&writer, count, out);
+}
+
+enum fc_err fc_sheet_template(enum fc_sheet_format format, const char *language, struct fc_buf *out)
+{
+    struct fc_sheet_export *export;
+    enum fc_err err = fc_sheet_export_create(&export);
+    if (err == FC_OK)
+        err = fc_sheet_export_write(export, format, language, out);
+    fc_sheet_export_destroy(export);
+    return err;
+}

@@ -1,0 +1,81 @@
+/* The fields that a sheet's columns hold, and the properties that they stand for. */
+#ifndef FC_NODE_FORMATS_SHEET_FIELDS_H
+#define FC_NODE_FORMATS_SHEET_FIELDS_H
+
+#include "store/codes/codes.h"
+
+/* In the order of the template's columns, and of the names in heading_names.c. */
+enum fc_sheet_field_id {
+    FC_COL_ID,
+    FC_COL_TYPE,
+    FC_COL_TITLE,
+    FC_COL_DESCRIPTION,
+    FC_COL_KEYWORDS,
+    FC_COL_THEME,
+    FC_COL_PUBLISHER,
+    FC_COL_CONTACT_NAME,
+    FC_COL_CONTACT_EMAIL,
+    FC_COL_WEB_PAGE,
+    FC_COL_LICENCE,
+    FC_COL_DOWNLOAD_URL, /* from here to FC_COL_FILE_DESCRIPTION: of a file */
+    FC_COL_ACCESS_URL,
+    FC_COL_FORMAT,
+    FC_COL_SIZE,
+    FC_COL_FILE_TITLE,
+    FC_COL_FILE_DESCRIPTION,
+    FC_COL_ENDPOINT,
+    FC_COL_DOCUMENTATION,
+    FC_COL_LANGUAGE,
+    FC_COL_PLACE,
+    FC_COL_START,
+    FC_COL_END,
+    FC_COL_ISSUED,
+    FC_COL_MODIFIED,
+    FC_COL_FREQUENCY,
+    FC_COL_VERSION,
+    FC_COL_ACCESS_RIGHTS,
+    FC_COL_CREATOR,
+    FC_COL_LEGISLATION,
+    FC_COL_HVD_CATEGORY,
+    FC_COL_PRICE,
+    FC_COL_CURRENCY,
+    FC_COLS
+};
+
+enum fc_sheet_value_type {
+    FC_VALUE_PLAIN,
+    FC_VALUE_TEXT, /* may have a language */
+    FC_VALUE_URL,
+    FC_VALUE_EMAIL,
+    FC_VALUE_DATE,
+    FC_VALUE_BYTES,
+    FC_VALUE_PRICE,
+    FC_VALUE_CURRENCY,
+    FC_VALUE_AGENT, /* this and the following are nodes, shown by their names */
+    FC_VALUE_PLACE,
+    FC_VALUE_THEME,
+    FC_VALUE_CODE,
+};
+
+struct fc_sheet_property {
+    const char *iri;
+    const char *aliases; /* local names in other vocabularies, each between spaces; or NULL */
+    const char *range;   /* the class of new values, or NULL */
+};
+struct fc_sheet_field {
+    struct fc_sheet_property property;
+    enum fc_sheet_value_type type;
+    bool list;
+    enum fc_code_list codes;
+    const char *examples;                /* of a code list's values */
+    const struct fc_sheet_property *via; /* leads to the node that has the property; or NULL */
+};
+extern const struct fc_sheet_field fc_sheet_fields[FC_COLS];
+extern const struct fc_sheet_property fc_sheet_distribution;
+
+static inline bool fc_sheet_is_file_field(enum fc_sheet_field_id id)
+{
+    return id >= FC_COL_DOWNLOAD_URL && id <= FC_COL_FILE_DESCRIPTION;
+}
+
+#endif

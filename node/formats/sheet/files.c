@@ -1,0 +1,225 @@
+/* Matches an offer's rows to its files (distributions) and applies them, with the licence, which
+ * may belong to a file or to the whole offer. */
+#include "node/formats/sheet/reading.h"
+#include "store/base/quick_hash.h"
+
+/* What identifies a file, from the surest on: all its cells, its download URL, its access URL. */
+enum { BY_ALL, BY_DOWNLOAD, BY_ACCESS, SIGNATURES };
+
+struct file {                        /* an existing one, or a row that describes one */
+    uint64_t signatures[SIGNATURES]; /* 0: none */
+    struct fc_sheet_statement *link;
+    const struct fc_sheet_row *row;
+    struct fc_sheet_node *node;
+    bool matched, is_new;
+};
+struct files {
+    struct file *old, *rows;
+    size_t old_count, row_count;
+};
+
+static void sign(struct file *file, const struct fc_sheet_slot *slot, size_t number,
+                 const char *text)
+{
+    bool is_licence = slot->field == FC_COL_LICENCE;
+    if (!text[0] || (is_licence && !file->signatures[BY_ALL]))
+        return;
+    uint64_t hash = fc_quick_hash(number, fc_span_str(text)) | 1;
+    file->signatures[BY_ALL] = (file->signatures[BY_ALL] * 31 + hash) | 1;
+    if (slot->field == FC_COL_DOWNLOAD_URL || slot->field == FC_COL_ACCESS_URL)
+        file->signatures[slot->field == FC_COL_ACCESS_URL ? BY_ACCESS : BY_DOWNLOAD] = hash;
+}
+
+static const char *shown_licence(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+{
+    return fc_sheet_shown(model, node, FC_COL_LICENCE, "");
+}
+
+/* False if the columns show nothing of the file. */
+static bool sign_file(struct fc_sheet_reading *reading, struct file *file)
+{
+    struct fc_sheet_model *model = &reading->model;
+    int licence = fc_sheet_slot_of(reading, FC_COL_LICENCE);
+    for (size_t i = 0; i < reading->slot_count; i++) {
+        const struct fc_sheet_slot *slot = &reading->slots[i];
+        if (!fc_sheet_is_file_field(slot->field) || !reading->merged.present[i])
+            continue;
+        if (file->row)
+            sign(file, slot, i, file->row->cells[i] ? file->row->cells[i]->text : "");
+        else
+            sign(file, slot, i,
+                 fc_sheet_shown(model, file->node, slot->field,
+                                fc_sheet_slot_language(reading, file->node, slot, true)));
+    }
+    if (licence >= 0 && file->row && file->row->cells[licence]) {
+        sign(file, &reading->slots[licence], 0, file->row->cells[licence]->text);
+    } else if (licence >= 0 && !file->row) {
+        const char *own = shown_licence(model, file->node);
+        sign(file, &reading->slots[licence], 0,
+             own[0] ? own : shown_licence(model, model->subject));
+    }
+    return file->signatures[BY_ALL] != 0;
+}
+
+static bool list_files(struct fc_sheet_reading *reading, struct files *files)
+{
+    struct fc_sheet_statement *first =
+        fc_sheet_first_link(reading->model.subject, &fc_sheet_distribution);
+    size_t count = 0;
+    for (struct fc_sheet_statement *each = first; each;
+         each = fc_sheet_find_link(each->next, each->predicate))
+        count++;
+    files->old = fc_sheet_alloc(&reading->model, count * sizeof *files->old);
+    files->rows = fc_sheet_alloc(&reading->model, reading->row_count * sizeof *files->rows);
+    if (!files->old || !files->rows)
+        return false;
+    for (struct fc_sheet_statement *each = first; each;
+         each = fc_sheet_find_link(each->next, each->predicate)) {
+        files->old[files->old_count] = (struct file){.link = each, .node = each->node};
+        files->old_count += sign_file(reading, &files->old[files->old_count]);
+    }
+    for (size_t i = 0; i < reading->row_count; i++) {
+        files->rows[files->row_count] = (struct file){.row = &reading->rows[i]};
+        files->row_count += sign_file(reading, &files->rows[files->row_count]);
+    }
+    return true;
+}
+
+/* With SIGNATURES, pairs the rest in order. Returns the number of pairs. */
+static size_t pair(const struct files *files, size_t signature)
+{
+    size_t pairs = 0;
+    for (struct file *row = files->rows; row < files->rows + files->row_count; row++) {
+        for (size_t i = 0; i < files->old_count && !row->matched; i++) {
+            struct file *old = &files->old[i];
+            if (old->matched || (signature < SIGNATURES &&
+                                 (!row->signatures[signature] ||
+                                  row->signatures[signature] != old->signatures[signature])))
+                continue;
+            row->node = old->node;
+            row->matched = old->matched = true;
+            pairs++;
+        }
+    }
+    return pairs;
+}
+
+/* DCAT-AP requires an access URL. If the sheet gives none, it is the download URL. */
+static void mirror_download_url(struct fc_sheet_model *model, struct fc_sheet_node *node)
+{
+    const char *access = fc_sheet_fields[FC_COL_ACCESS_URL].property.iri;
+    const char *download = fc_sheet_fields[FC_COL_DOWNLOAD_URL].property.iri;
+    struct fc_sheet_statement *each;
+    while ((each = fc_sheet_find(node->first, access)))
+        fc_sheet_remove(node, each);
+    for (each = node->first; (each = fc_sheet_find(each, download)); each = each->next)
+        fc_sheet_add(model, node, access, *each);
+}
+
+static void patch_file(struct fc_sheet_reading *reading, const struct file *file)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const char *access = fc_sheet_shown(model, file->node, FC_COL_ACCESS_URL, "");
+    bool mirrors = !fc_sheet_cells_of(reading, file->row, FC_COL_ACCESS_URL) &&
+                   strcmp(access, fc_sheet_shown(model, file->node, FC_COL_DOWNLOAD_URL, "")) == 0;
+    for (size_t i = 0; i < reading->slot_count; i++) {
+        const struct fc_sheet_slot *slot = &reading->slots[i];
+        if (!fc_sheet_is_file_field(slot->field) || !file->row->present[i] ||
+            (mirrors && slot->field == FC_COL_ACCESS_URL))
+            continue;
+        if (fc_sheet_patch(reading, file->node, slot, file->row->cells[i]) && mirrors &&
+            slot->field == FC_COL_DOWNLOAD_URL)
+            mirror_download_url(model, file->node);
+    }
+    if (!file->is_new || fc_sheet_cells_of(reading, file->row, FC_COL_ACCESS_URL) ||
+        fc_sheet_cells_of(reading, file->row, FC_COL_DOWNLOAD_URL))
+        return;
+    fc_sheet_report(reading, &(struct fc_sheet_cell){.row = file->row->index}, "missing_value",
+                    true,
+                    "the file has no download or access URL, which DCAT-AP requires: add one");
+}
+
+static bool has_licence(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+{
+    return shown_licence(model, node)[0] != '\0';
+}
+
+/* If the offer has a licence and all the rows that showed it still agree, they edit it there.
+ * Returns whether they did. */
+static bool patch_shared_licence(struct fc_sheet_reading *reading, const struct files *files,
+                                 int slot)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const struct fc_sheet_cell *agreed = NULL;
+    bool any = false;
+    if (!has_licence(model, model->subject))
+        return false;
+    for (const struct file *file = files->rows; file < files->rows + files->row_count; file++) {
+        const struct fc_sheet_cell *cell = file->row->cells[slot];
+        if (file->is_new || !file->row->present[slot] || has_licence(model, file->node))
+            continue;
+        if (agreed && cell && strcmp(agreed->text, cell->text) != 0)
+            return false;
+        agreed = agreed ? agreed : cell;
+        any = true;
+    }
+    if (any)
+        fc_sheet_patch(reading, model->subject, &reading->slots[slot], agreed);
+    return any;
+}
+
+/* A licence belongs to a file, as DCAT-AP wants. In offers that a sheet created, a row without one
+ * has that of the offer's first row that has one. */
+static void patch_licences(struct fc_sheet_reading *reading, const struct files *files, int slot)
+{
+    struct fc_sheet_model *model = &reading->model;
+    struct fc_sheet_cell *all = reading->merged.cells[slot];
+    struct fc_sheet_cell first = all ? *all : (struct fc_sheet_cell){0};
+    first.next = NULL;
+    if (files->row_count == 0) {
+        if (files->old_count == 0 || all)
+            fc_sheet_patch(reading, model->subject, &reading->slots[slot], all);
+        return;
+    }
+    bool shared = patch_shared_licence(reading, files, slot);
+    const char *inherited = shown_licence(model, model->subject);
+    for (const struct file *file = files->rows; file < files->rows + files->row_count; file++) {
+        const struct fc_sheet_cell *cell = file->row->cells[slot];
+        bool own = has_licence(model, file->node);
+        if (!cell && all && (file->is_new || (own && model->origin == FC_ORIGIN_SHEET)))
+            cell = &first;
+        if (own || file->is_new || (!shared && cell && strcmp(cell->text, inherited) != 0))
+            fc_sheet_patch(reading, file->node, &reading->slots[slot], cell);
+    }
+}
+
+void fc_sheet_patch_files(struct fc_sheet_reading *reading)
+{
+    struct fc_sheet_model *model = &reading->model;
+    struct files files = {0};
+    size_t pairs = 0;
+    if (!list_files(reading, &files))
+        return;
+    for (size_t signature = 0; signature < SIGNATURES; signature++)
+        pairs += pair(&files, signature);
+    if (files.old_count == files.row_count && pairs < files.row_count)
+        pair(&files, SIGNATURES); /* their URLs were edited */
+    const char *predicate = fc_sheet_predicate(model->subject, &fc_sheet_distribution);
+    for (size_t i = 0; i < files.old_count; i++) {
+        if (!files.old[i].matched) {
+            fc_sheet_remove(model->subject, files.old[i].link);
+            fc_sheet_note_change(reading, "files");
+        }
+    }
+    for (struct file *file = files.rows; file < files.rows + files.row_count; file++) {
+        file->is_new = !file->matched;
+        if (file->is_new) {
+            file->node = fc_sheet_node(model, NULL, fc_sheet_distribution.range);
+            fc_sheet_add(model, model->subject, predicate, fc_sheet_link(file->node));
+        }
+        patch_file(reading, file);
+    }
+    int licence = fc_sheet_slot_of(reading, FC_COL_LICENCE);
+    if (licence >= 0 && reading->merged.present[licence])
+        patch_licences(reading, &files, licence);
+}

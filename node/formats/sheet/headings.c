@@ -1,0 +1,201 @@
+#include "node/formats/sheet/headings.h"
+
+#include <assert.h>
+#include <pthread.h>
+#include <stdio.h>
+
+#include "store/base/ascii.h"
+#include "store/base/quick_hash.h"
+#include "store/rdf/graph/rdf.h"
+#include "store/text/words.h"
+
+enum { SLOTS = 8192 };
+
+/* A hash table of all names, filled once. */
+static struct slot {
+    struct fc_span name;
+    uint32_t languages;
+    uint8_t field;
+    bool synonym;
+} slots[SLOTS];
+static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+/* Folded words that only say "of the dataset". */
+static const char of_the_dataset[] =
+    " of the dataset service offer des der zum datensatz datensatzes dienstes angebots in du de "
+    "la jeu donnees offre del conjunto datos servicio do dados dei dati servizio van zbioru "
+    "danych usługi uslugi aineiston tietoaineiston palvelun andmestiku datove sady skupa "
+    "podataka nabora podatkov setului duomenu rinkinio datu kopas adatkeszlet συνολου δεδομενων "
+    "του набора от данни на ";
+
+/* Joins the folded words; 0 if there are too many. */
+static size_t fold(struct fc_span text, char out[FC_HEADING_BYTES])
+{
+    struct fc_word_reader reader = fc_word_reader(text);
+    struct fc_word word;
+    size_t len = 0;
+    while (fc_word_next(&reader, &word)) {
+        if (len + word.len > FC_HEADING_BYTES)
+            return 0;
+        memcpy(out + len, word.text, word.len);
+        len += word.len;
+    }
+    return len;
+}
+
+/* The slot that has the name, else the free one for it. */
+static struct slot *slot_of(struct fc_span name)
+{
+    char wanted[FC_HEADING_BYTES], held[FC_HEADING_BYTES];
+    struct fc_span folded = fc_span(wanted, fold(name, wanted));
+    size_t at = fc_quick_hash(0, folded) % SLOTS;
+    while (slots[at].languages && !fc_span_eq(folded, fc_span(held, fold(slots[at].name, held))))
+        at = (at + 1) % SLOTS;
+    return &slots[at];
+}
+
+static void add_names(size_t language, bool synonyms)
+{
+    uint8_t field = 0;
+    bool synonym = false;
+    for (const char *at = fc_heading_names[language].names; *at;) {
+        struct fc_span name = fc_span(at, strcspn(at, ",|"));
+        struct slot *slot = synonym == synonyms ? slot_of(name) : NULL;
+        if (slot && !slot->languages)
+            *slot = (struct slot){name, 0, field, synonym};
+        if (slot && slot->field == field)
+            slot->languages |= 1u << language;
+        at += name.len;
+        synonym = *at == ',';
+        field += *at == '|';
+        at += *at != '\0';
+    }
+    assert(field == FC_COLS - 1);
+}
+
+static void fill_slots(void)
+{
+    for (int synonyms = 0; synonyms < 2; synonyms++)
+        for (size_t i = 0; i < FC_HEADING_LANGUAGES; i++)
+            add_names(i, synonyms);
+}
+
+static bool find_name(struct fc_span name, struct fc_heading *heading)
+{
+    static const char *const prefixes[] = {"dct:", "dcterms:", "dc:", "dcat:", "dcatap:"};
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
+        if (fc_ascii_begins(name, prefixes[i]))
+            name = fc_span(name.data + strlen(prefixes[i]), name.len - strlen(prefixes[i]));
+    const struct slot *slot = slot_of(name);
+    *heading = (struct fc_heading){slot->field, slot->synonym, slot->languages, "", ""};
+    return slot->languages != 0;
+}
+
+/* "Name of the dataset" is a synonym of whatever "Name" means. */
+static bool find_wordy_name(struct fc_span name, struct fc_heading *heading)
+{
+    char rest[FC_HEADING_BYTES], spaced[FC_WORD_BYTES_MAX + 3];
+    struct fc_word_reader reader = fc_word_reader(name);
+    struct fc_word word;
+    size_t len = 0;
+    if (find_name(name, heading))
+        return true;
+    while (fc_word_next(&reader, &word)) {
+        (void)snprintf(spaced, sizeof spaced, " %.*s ", (int)word.len, word.text);
+        if (strstr(of_the_dataset, spaced))
+            continue;
+        if (len + word.len > sizeof rest)
+            return false;
+        memcpy(rest + len, word.text, word.len);
+        len += word.len;
+    }
+    bool found = find_name(fc_span(rest, len), heading);
+    heading->synonym = true;
+    return found;
+}
+
+/* Whether a tag is safe in brackets: a known two-letter code, with any subtags. */
+static bool is_plain_tag(const char *tag)
+{
+    const struct fc_code *code =
+        strcspn(tag, "-") == 2 ? fc_code_find(FC_CODES_LANGUAGE, fc_span(tag, 2)) : NULL;
+    return code && fc_rdf_language_ok(fc_span_str(tag));
+}
+
+/* Reads what follows a name: "(de)", "_de", "@de", "(German)", "(MB)" or the 2 of "Keyword 2". */
+static bool read_suffix(char mark, struct fc_span suffix, struct fc_heading *heading)
+{
+    const struct fc_sheet_field *field = &fc_sheet_fields[heading->field];
+    char text[FC_HEADING_NOTE_BYTES];
+    bool bracket = mark == '(' || mark == '[';
+    (void)snprintf(text, sizeof text, "%.*s", (int)suffix.len, suffix.data);
+    const struct fc_code *language = fc_code_find(FC_CODES_LANGUAGE, suffix);
+    if (field->type == FC_VALUE_TEXT &&
+        (is_plain_tag(text) || (mark == '@' && fc_rdf_language_ok(suffix)))) {
+        for (size_t i = 0; text[i] && text[i] != '-'; i++)
+            text[i] |= 0x20;
+        memcpy(heading->tag, text, strlen(text) + 1);
+    } else if (field->type == FC_VALUE_TEXT && language) {
+        (void)snprintf(heading->tag, sizeof heading->tag, "%s", language->code);
+    } else if (bracket) {
+        memcpy(heading->note, text, strlen(text) + 1);
+    } else {
+        return field->list && text[0] && !text[strspn(text, "0123456789")];
+    }
+    return true;
+}
+
+static bool find_with_suffix(const char *text, bool (*find)(struct fc_span, struct fc_heading *),
+                             struct fc_heading *heading)
+{
+    size_t len = strlen(text);
+    while (len > 0 && strchr(" *:)]", text[len - 1]))
+        len--;
+    for (size_t at = len; at-- > 1;) {
+        struct fc_span suffix = fc_ascii_trim(fc_span(text + at + 1, len - at - 1));
+        if (strchr("([@_-.:/ \n", text[at]) && find(fc_span(text, at), heading) &&
+            read_suffix(text[at], suffix, heading))
+            return true;
+    }
+    return false;
+}
+
+bool fc_heading_find(const char *text, struct fc_heading *heading)
+{
+    if (strlen(text) > FC_HEADING_BYTES)
+        return false;
+    pthread_once(&once, fill_slots);
+    /* Suffixes come before wordy names: the "de" of "Title (de)" is a language. */
+    return find_name(fc_span_str(text), heading) || find_with_suffix(text, find_name, heading) ||
+           find_with_suffix(text, find_wordy_name, heading) ||
+           find_wordy_name(fc_span_str(text), heading);
+}
+
+bool fc_heading_is(const char *text)
+{
+    struct fc_heading heading;
+    return fc_heading_find(text, &heading);
+}
+
+int fc_heading_language(const char *tag)
+{
+    for (int i = 0; i < FC_HEADING_LANGUAGES; i++)
+        if (fc_ascii_eq(fc_span(tag, strcspn(tag, "-_")), fc_heading_names[i].language))
+            return i;
+    return -1;
+}
+
+char *fc_heading_write(enum fc_sheet_field_id field, int language, const char *tag,
+                       char out[FC_HEADING_BYTES])
+{
+    const char *name = fc_heading_names[language].names;
+    for (unsigned i = 0; i < field; i++)
+        name += strcspn(name, "|") + 1;
+    bool bracket = is_plain_tag(tag);
+    (void)snprintf(out, FC_HEADING_BYTES, "%.*s%s%s%s", (int)strcspn(name, ",|"), name,
+                   bracket  ? " ("
+                   : tag[0] ? "@"
+                            : "",
+                   tag, bracket ? ")" : "");
+    return out;
+}

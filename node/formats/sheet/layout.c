@@ -1,0 +1,214 @@
+/* Finds the headings of each worksheet, and how its columns write dates and numbers. */
+#include <stdlib.h>
+#include <strings.h>
+
+#include "node/formats/sheet/reading.h"
+
+static size_t count_fields(const struct fc_workbook *book, size_t row, const char **language)
+{
+    const struct fc_cell *cells = book->cells + book->rows[row].first;
+    size_t votes[FC_HEADING_LANGUAGES] = {0}, best = 0;
+    uint64_t fields = 0;
+    for (size_t i = 0; i < book->rows[row].count; i++) {
+        struct fc_heading heading;
+        if (!fc_heading_find(fc_workbook_text(book, cells[i].text), &heading))
+            continue;
+        fields |= (uint64_t)1 << heading.field;
+        for (size_t j = 0; j < FC_HEADING_LANGUAGES; j++)
+            votes[j] += heading.languages >> j & 1;
+    }
+    for (size_t i = 1; i < FC_HEADING_LANGUAGES; i++)
+        best = votes[i] > votes[best] ? i : best;
+    *language = fc_heading_names[best].language;
+    size_t count = (size_t)__builtin_popcountll(fields);
+    return (fields & 1u << FC_COL_TITLE) || ((fields & 1u << FC_COL_ID) && count > 1) ? count : 0;
+}
+
+size_t fc_sheet_find_headings(const struct fc_workbook *book, size_t worksheet, size_t *row,
+                              const char **language)
+{
+    const struct fc_worksheet *sheet = &book->worksheets[worksheet];
+    size_t best = 0;
+    for (size_t i = 0; i < sheet->count && i < FC_HEADING_ROWS; i++) {
+        const char *its_language;
+        size_t count = count_fields(book, sheet->first + i, &its_language);
+        if (count > best) {
+            best = count;
+            *row = sheet->first + i;
+            *language = its_language;
+        }
+    }
+    return best;
+}
+
+static bool same_slot(const struct fc_heading *a, enum fc_sheet_field_id field, const char *tag)
+{
+    return a->field == field && strcasecmp(a->tag, tag) == 0;
+}
+
+static bool assign_slot(struct fc_sheet_reading *reading, struct fc_sheet_column *column)
+{
+    struct fc_sheet_slot *slot = reading->slots, *end = slot + reading->slot_count;
+    while (slot < end && !same_slot(&column->about, slot->field, slot->language))
+        slot++;
+    if (slot == reading->slots + FC_SHEET_SLOTS_MAX)
+        return false;
+    if (slot == end) {
+        *slot = (struct fc_sheet_slot){.field = column->about.field, .heading = column->heading};
+        memcpy(slot->language, column->about.tag, sizeof slot->language);
+        reading->slot_count++;
+    }
+    column->slot = (uint16_t)(slot - reading->slots);
+    return true;
+}
+
+/* A field with one value is read from one column: "Title" rather than "Name", else the first.
+ * Columns with the very same heading are both read, so that differences are errors. */
+static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
+{
+    const struct fc_sheet_column *chosen[FC_SHEET_SLOTS_MAX] = {0};
+    struct fc_sheet_column *end = layout->columns + layout->column_count;
+    for (const struct fc_sheet_column *column = layout->columns; column < end; column++)
+        if (column->used &&
+            (!chosen[column->slot] || chosen[column->slot]->about.synonym > column->about.synonym))
+            chosen[column->slot] = column;
+    for (struct fc_sheet_column *column = layout->columns; column < end; column++) {
+        const struct fc_sheet_column *other = column->used ? chosen[column->slot] : NULL;
+        if (!other || fc_sheet_fields[column->about.field].list ||
+            strcmp(other->heading, column->heading) == 0)
+            continue;
+        const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
+        column->used = false;
+        fc_sheet_report(reading, &place, "duplicate_column", true,
+                        "this column is not imported, because \"%.80s\" has the same meaning: "
+                        "rename or remove one of them",
+                        other->heading);
+    }
+}
+
+static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
+{
+    const struct fc_workbook *book = &reading->book;
+    const struct fc_workbook_row *row = &book->rows[layout->heading_row];
+    for (size_t i = layout->heading_row; i < layout->end_row; i++) {
+        size_t last = book->cells[book->rows[i].first + book->rows[i].count - 1].column;
+        layout->column_count = last < layout->column_count ? layout->column_count : last + 1;
+    }
+    layout->columns = calloc(layout->column_count + 1, sizeof *layout->columns);
+    if (!layout->columns)
+        return FC_E_NOMEM;
+    for (size_t i = row->first; i < row->first + row->count; i++) {
+        struct fc_sheet_column *column = &layout->columns[book->cells[i].column];
+        const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
+        column->heading = fc_workbook_text(book, book->cells[i].text);
+        column->used = fc_heading_find(column->heading, &column->about);
+        if (!column->used) {
+            fc_sheet_report(reading, &place, "unknown_column", true,
+                            "unknown heading, so this column is not imported: use a heading of the "
+                            "template");
+        } else if (assign_slot(reading, column)) {
+            layout->present[column->slot] = true;
+        } else {
+            fc_sheet_report(reading, &place, "too_large", false,
+                            "more than the limit of %d different headings: split the sheet",
+                            FC_SHEET_SLOTS_MAX);
+            return FC_E_BOUND;
+        }
+    }
+    drop_duplicates(reading, layout);
+    return FC_OK;
+}
+
+static bool is_date(const struct fc_sheet_column *column)
+{
+    return fc_sheet_fields[column->about.field].type == FC_VALUE_DATE;
+}
+
+static void survey_cell(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout,
+                        size_t row, const struct fc_cell *cell)
+{
+    struct fc_sheet_column *column = &layout->columns[cell->column];
+    const char *text = fc_workbook_text(&reading->book, cell->text);
+    char values[2][FC_LOCAL_BYTES];
+    if (!column->heading && !column->reported) {
+        const struct fc_sheet_cell place = {.column = column, .row = row, .text = text};
+        column->reported = true;
+        fc_sheet_report(reading, &place, "unknown_column", true,
+                        "this column has no heading, so it is not imported: add one");
+    }
+    if (column->used && cell->kind == FC_CELL_TEXT) {
+        unsigned valid = fc_sheet_readings(&column->about, layout->language, text, values);
+        if (valid == FC_FIRST_READING || valid == FC_SECOND_READING)
+            column->evidence |= valid;
+    }
+}
+
+/* An option settles a column's convention, else its own cells, else the other columns. */
+static void settle_conventions(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
+{
+    const struct fc_workbook *book = &reading->book;
+    unsigned all[2] = {0};
+    for (size_t row = layout->heading_row + 1; row < layout->end_row; row++)
+        for (size_t i = 0; i < book->rows[row].count; i++)
+            survey_cell(reading, layout, row, &book->cells[book->rows[row].first + i]);
+    for (size_t i = 0; i < layout->column_count; i++)
+        all[is_date(&layout->columns[i])] |= layout->columns[i].evidence;
+    for (size_t i = 0; i < layout->column_count; i++) {
+        struct fc_sheet_column *column = &layout->columns[i];
+        unsigned option = is_date(column) ? (unsigned)reading->options->dates
+                                          : (unsigned)reading->options->decimal;
+        unsigned found = column->evidence ? column->evidence : all[is_date(column)];
+        column->reading = (uint8_t)(option ? option : found % 3);
+    }
+}
+
+static bool is_chosen(const struct fc_sheet_reading *reading, const struct fc_worksheet *sheet)
+{
+    const char *wanted = reading->options->worksheet;
+    return wanted && !reading->book.is_csv
+               ? strcasecmp(fc_workbook_text(&reading->book, sheet->name), wanted) == 0
+               : !sheet->hidden;
+}
+
+static void report_no_headings(struct fc_sheet_reading *reading)
+{
+    const char *wanted = reading->options->worksheet;
+    if (wanted && !reading->book.is_csv)
+        fc_sheet_report(reading, NULL, "no_headings", false,
+                        "there is no worksheet \"%.80s\" with a heading such as \"Title\"", wanted);
+    else
+        fc_sheet_report(reading, NULL, "no_headings", false,
+                        "no row of headings was found: the sheet needs a column \"Title\" (in any "
+                        "language of the EU). Start from the template");
+}
+
+enum fc_err fc_sheet_lay_out(struct fc_sheet_reading *reading)
+{
+    const struct fc_workbook *book = &reading->book;
+    size_t counts[FC_WORKSHEETS_MAX] = {0}, most = 0;
+    for (size_t i = 0; i < book->worksheet_count; i++) {
+        struct fc_sheet_layout *layout = &reading->layouts[i];
+        if (is_chosen(reading, &book->worksheets[i]))
+            counts[i] = fc_sheet_find_headings(book, i, &layout->heading_row, &layout->language);
+        most = counts[i] > most ? counts[i] : most;
+    }
+    if (most == 0) {
+        report_no_headings(reading);
+        return FC_E_FORMAT;
+    }
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < book->worksheet_count && err == FC_OK; i++) {
+        const struct fc_worksheet *sheet = &book->worksheets[i];
+        if (counts[i] > 1 || counts[i] == most) { /* a lone "Title" is a cover or a legend */
+            reading->layouts[i].end_row = sheet->first + sheet->count;
+            err = read_headings(reading, &reading->layouts[i]);
+            if (err == FC_OK)
+                settle_conventions(reading, &reading->layouts[i]);
+        } else if (sheet->count > 0 && !reading->options->worksheet) {
+            fc_sheet_report(reading, &(struct fc_sheet_cell){.row = sheet->first}, "no_headings",
+                            true, "this worksheet is not imported, because it %s",
+                            sheet->hidden ? "is hidden" : "has no row of known headings");
+        }
+    }
+    return err;
+}

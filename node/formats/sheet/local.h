@@ -1,0 +1,29 @@
+/* Dates and numbers as people write them in Europe. Each parser takes one convention; a text that
+ * has two different readings is ambiguous. */
+#ifndef FC_NODE_FORMATS_SHEET_LOCAL_H
+#define FC_NODE_FORMATS_SHEET_LOCAL_H
+
+#include "store/base/bytes.h"
+
+enum { FC_LOCAL_BYTES = 64 };
+
+/* Writes an xsd:gYear, gYearMonth, date or dateTime. `month_first` applies to 01/02/2024 and
+ * 01-02-2024; 01.02.2024 always starts with the day. `language` settles month names. */
+bool fc_local_date(const char *text, bool month_first, const char *language,
+                   char out[FC_LOCAL_BYTES]);
+/* The datatype of what fc_local_date wrote. */
+const char *fc_local_date_type(const char *date);
+
+/* Writes a number of bytes. `unit`, such as "MB", applies if the text has none. */
+bool fc_local_bytes(const char *text, bool decimal_comma, const char *unit,
+                    char out[FC_LOCAL_BYTES]);
+bool fc_local_is_size_unit(const char *text);
+/* Writes an xsd:decimal, and the currency that the text names, or "". "Free" is 0. */
+bool fc_local_price(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTES],
+                    char currency[4]);
+/* Writes the ISO 4217 code for a code or a symbol. */
+bool fc_local_currency(struct fc_span text, char out[4]);
+/* Whether the text says that there is no value, as "-" and "n/a" do. */
+bool fc_local_is_nothing(const char *text);
+
+#endif

@@ -1,0 +1,206 @@
+/* Local dates. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/formats/sheet/local.h"
+#include "store/base/ascii.h"
+#include "store/base/date.h"
+#include "store/rdf/graph/names.h"
+#include "store/text/words.h"
+
+enum { MONTHS = 12 };
+
+/* Folded names and abbreviations, as in the Unicode CLDR. */
+static const char *const months[MONTHS] = {
+    " ean eanair ene enero gen gennaio ian ianuarie jaan jaanuar jan janeiro jannar janner januar "
+    "januara januari january janv janvaris janvier led leden ledna sausio sausis sty styczen "
+    "stycznia tammi tammikuu tammikuuta ιαν ιανουαριου януари ",
+    " feabh feabhra feb febbraio febr febrero februar februara februari februarie februaris "
+    "february fev fevereiro fevr fevrier fra frar helmi helmikuu helmikuuta lut lutego luty uno "
+    "unor unora vasario vasaris veebr veebruar φεβ φεβρουαριου февруари ",
+    " bre brezen brezna kovas kovo maalis maaliskuu maaliskuuta maart mar marc marca march marcius "
+    "marco marec mars marta martie marts marz marzec marzo marzu mrt mrz μαρ μαρτιου март ",
+    " abr abril aib aibrean apr april aprila aprile aprilie aprilis aprill avr avril balandis "
+    "balandzio dub duben dubna huhti huhtikuu huhtikuuta kwi kwiecien kwietnia απρ απριλιου април ",
+    " beal bealtaine geguze geguzes kve kveten kvetna mag maggio mai maijs maio maj maja majus may "
+    "mayo mei mej mejju touko toukokuu toukokuuta μαι μαιου маи ",
+    " birzelio birzelis cerven cervna cvn cze czerwca czerwiec giu giugno gun gunju iun iunie juin "
+    "jun juna june junho juni junij junijs junio junius juuni kesa kesakuu kesakuuta meith "
+    "meitheamh ιουν ιουνιου юни ",
+    " cervence cervenec cvc heina heinakuu heinakuuta iuil iul iulie juil juillet jul jula julho "
+    "juli julij julijs julio julius july juuli liepa liepos lip lipca lipiec lug luglio lul lulju "
+    "ιουλ ιουλιου юли ",
+    " ago agosto aout aug august augusta augusti augusts augustus augusztus avg avgust aww awwissu "
+    "elo elokuu elokuuta lun lunasa rugpjucio rugpjutis sie sierpien sierpnia srp srpen srpna αυγ "
+    "αυγουστου август ",
+    " mfomh rugsejis rugsejo sep sept september septembra septembre septembrie septembris "
+    "septiembre set setembro settembre settembru syys syyskuu syyskuuta szept szeptember wrz "
+    "wrzesien wrzesnia zar zari σεπ σεπτεμβριου септември ",
+    " dfomh loka lokakuu lokakuuta oct october octobre octombrie octubre okt oktober oktobra "
+    "oktobris oktoober ott ottobre ottubru out outubro paz pazdziernik pazdziernika rij rijen "
+    "rijna spalio spalis οκτ οκτωβριου октомври ",
+    " lapkricio lapkritis lis listopad listopada listopadu marras marraskuu marraskuuta noiembrie "
+    "nov november novembra novembre novembris novembro novembru noviembre samh samhain νοε "
+    "νοεμβριου ноември ",
+    " dec december decembra decembre decembrie decembris dets detsember dez dezember dezembro dic "
+    "dicembre dicembru diciembre gru grudnia grudzien gruodis gruodzio joulu joulukuu joulukuuta "
+    "noll nollaig pro prosince prosinec δεκ δεκεμβριου декември "};
+/* Some of these are other months in Polish and Czech. */
+static const char *const croatian_months[MONTHS] = {
+    " sij sijecanj sijecnja ",  " velj veljaca veljace ",  " ozu ozujak ozujka ",
+    " tra travanj travnja ",    " svi svibanj svibnja ",   " lip lipanj lipnja ",
+    " srp srpanj srpnja ",      " kol kolovoz kolovoza ",  " ruj rujan rujna ",
+    " lis listopad listopada ", " stu studeni studenoga ", " pro prosinac prosinca "};
+static const char fillers[] =
+    " de del of the st nd rd th er r roku g gada m d г година godine ta t den uhr kl ";
+
+struct parts {
+    unsigned numbers[3], digits[3], count;
+    unsigned month; /* given by its name */
+    char separator; /* after the first number */
+    bool timed;
+    unsigned hour, minute, second;
+};
+
+static unsigned month_in(const char *const names[MONTHS], const char *word)
+{
+    for (unsigned i = 0; i < MONTHS; i++)
+        if (strstr(names[i], word))
+            return i + 1;
+    return 0;
+}
+
+static bool read_word(const char **at, const char *language, struct parts *parts)
+{
+    char word[FC_LOCAL_BYTES + 3];
+    int len = 0;
+    while (fc_ascii_letter((uint8_t)(*at)[len]) || (uint8_t)(*at)[len] >= 0x80)
+        len++;
+    (void)snprintf(word, sizeof word, " %.*s ", len, *at);
+    *at += len;
+    if (parts->timed && (strcmp(word, " am ") == 0 || strcmp(word, " pm ") == 0)) {
+        bool valid = parts->hour <= 12;
+        parts->hour = parts->hour % 12 + (word[1] == 'p' ? 12 : 0);
+        return valid;
+    }
+    unsigned month = month_in(months, word), croatian = month_in(croatian_months, word);
+    if (!month && !croatian)
+        return len > 0 && strstr(fillers, word);
+    if (parts->month)
+        return false;
+    if (croatian && (!month || strcmp(language, "hr") == 0))
+        parts->month = croatian;
+    else if (!croatian || strcmp(language, "pl") == 0 || strcmp(language, "cs") == 0)
+        parts->month = month;
+    return parts->month != 0;
+}
+
+static bool read_number(const char **at, struct parts *parts)
+{
+    char *end;
+    unsigned long number = strtoul(*at, &end, 10);
+    size_t digits = (size_t)(end - *at);
+    if (*end == ':' && !parts->timed && digits <= 2 && strspn(end + 1, "0123456789") == 2) {
+        parts->timed = true;
+        parts->hour = (unsigned)number;
+        parts->minute = (unsigned)strtoul(end + 1, &end, 10);
+        if (*end == ':' && strspn(end + 1, "0123456789") == 2)
+            parts->second = (unsigned)strtoul(end + 1, &end, 10);
+        *at = end;
+        return true;
+    }
+    if (parts->count == 3 || digits > 4 || digits == 3)
+        return false;
+    if (parts->count == 0)
+        parts->separator = *end;
+    parts->numbers[parts->count] = (unsigned)number;
+    parts->digits[parts->count++] = (unsigned)digits;
+    *at = end;
+    return true;
+}
+
+static bool read_parts(const char *text, const char *language, struct parts *parts)
+{
+    char folded[FC_LOCAL_BYTES];
+    folded[fc_fold(fc_span_str(text), folded, sizeof folded - 1)] = '\0';
+    for (const char *at = folded; *at;) {
+        if (strchr(" ./-,'", *at))
+            at++;
+        else if (!(fc_ascii_digit((uint8_t)*at) ? read_number(&at, parts)
+                                                : read_word(&at, language, parts)))
+            return false;
+    }
+    return true;
+}
+
+/* Orders the parts as year, month and day, of which it returns how many there are; 0: none. */
+static unsigned arrange(const struct parts *parts, bool month_first, unsigned date[3])
+{
+    const unsigned *n = parts->numbers, count = parts->count + (parts->month != 0);
+    if (parts->count == 0 || count < 2 || count > 3)
+        return 0;
+    bool year_first = parts->digits[0] == 4;
+    unsigned last = parts->count - 1, year_digits = parts->digits[year_first ? 0 : last];
+    /* 24-02-01 could start with its year. */
+    if (year_digits != 4 &&
+        (year_digits != 2 || count < 3 || (!parts->month && parts->separator == '-')))
+        return 0;
+    date[0] = n[year_first ? 0 : last];
+    if (year_digits == 2)
+        date[0] += date[0] < 69 ? 2000 : 1900; /* as POSIX does */
+    const unsigned *rest = n + year_first;
+    bool swapped = !year_first && count == 3 && (!month_first || parts->separator == '.');
+    date[1] = parts->month ? parts->month : rest[swapped];
+    date[2] = count == 2 ? 1 : parts->month ? rest[0] : rest[!swapped];
+    return count;
+}
+
+static bool write_iso(const char *text, char out[FC_LOCAL_BYTES])
+{
+    struct fc_date date;
+    if (!fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date) || date.fraction.len > 10)
+        return false;
+    int len =
+        snprintf(out, FC_LOCAL_BYTES, "%04u-%02u-%02uT%02u:%02u:%02u%.*s", date.year, date.month,
+                 date.day, date.hour, date.minute, date.second, (int)date.fraction.len,
+                 date.fraction.len ? (const char *)date.fraction.data : "");
+    if (date.precision != FC_DATE_TIME)
+        out[4 + 3 * date.precision] = '\0';
+    else if (date.zone == 'Z')
+        (void)snprintf(out + len, FC_LOCAL_BYTES - (size_t)len, "Z");
+    else if (date.zone)
+        (void)snprintf(out + len, FC_LOCAL_BYTES - (size_t)len, "%c%02u:%02u", date.zone,
+                       date.zone_hours, date.zone_minutes);
+    else if (strcmp(out + strlen("2026-03-01"), "T00:00:00") == 0)
+        out[strlen("2026-03-01")] = '\0'; /* as a date cell at midnight is read */
+    return true;
+}
+
+bool fc_local_date(const char *text, bool month_first, const char *language,
+                   char out[FC_LOCAL_BYTES])
+{
+    struct parts parts = {0};
+    unsigned date[3];
+    char iso[2 * FC_LOCAL_BYTES];
+    if (strlen(text) >= FC_LOCAL_BYTES - 1)
+        return false;
+    if (write_iso(text, out))
+        return true;
+    unsigned count = read_parts(text, language, &parts) ? arrange(&parts, month_first, date) : 0;
+    if (count == 0 || (count == 2 && parts.timed) || date[1] > MONTHS)
+        return false;
+    (void)snprintf(iso, sizeof iso, "%04u-%02u-%02uT%02u:%02u:%02u", date[0], date[1], date[2],
+                   parts.hour, parts.minute, parts.second);
+    if (count == 2)
+        iso[strlen("2026-03")] = '\0';
+    return write_iso(iso, out);
+}
+
+const char *fc_local_date_type(const char *date)
+{
+    size_t len = strlen(date);
+    return len == strlen("2026")         ? FC_XSD "gYear"
+           : len == strlen("2026-03")    ? FC_XSD "gYearMonth"
+           : len == strlen("2026-03-01") ? FC_XSD "date"
+                                         : FC_XSD "dateTime";
+}

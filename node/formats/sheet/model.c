@@ -1,0 +1,309 @@
+#include "node/formats/sheet/model.h"
+
+#include "node/formats/dcat_export/entry.h"
+#include "node/formats/dcat_export/written.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/formats/sheet/sheet.h"
+#include "store/document/text.h"
+#include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/graph/names.h"
+#include "store/rdf/parse/read.h"
+#include "store/rdf/write/write.h"
+
+/* An import recognises its own documents by their start, and so does a sheet. These members of the
+ * context have no effect, but keep the origins apart. */
+#define CONTEXT_START "{\"@context\":{"
+#define SHEET_START   CONTEXT_START "\"sheet\":\"urn:fedcat:sheet:\","
+#define EDITED_START  CONTEXT_START "\"@version\":1.1,"
+
+bool fc_sheet_made(struct fc_span document)
+{
+    return fc_span_begins(document, fc_span_str(SHEET_START));
+}
+
+void fc_sheet_model_finish(struct fc_sheet_model *model)
+{
+    fc_arena_finish(&model->arena);
+    fc_rdf_destroy(model->loaded);
+    fc_rdf_destroy(model->written);
+}
+
+void *fc_sheet_alloc(struct fc_sheet_model *model, size_t size)
+{
+    void *memory = fc_arena_take(&model->arena, size + !size);
+    if (!memory)
+        model->err = FC_E_NOMEM;
+    return memory ? memset(memory, 0, size) : NULL;
+}
+
+const char *fc_sheet_copy(struct fc_sheet_model *model, struct fc_span text)
+{
+    char *copy = text.len > 0 ? fc_sheet_alloc(model, text.len + 1) : NULL;
+    return copy ? memcpy(copy, text.data, text.len) : "";
+}
+
+struct fc_sheet_statement fc_sheet_literal(const char *text, const char *datatype,
+                                           const char *language)
+{
+    return (struct fc_sheet_statement){.text = text, .datatype = datatype, .language = language};
+}
+
+struct fc_sheet_statement fc_sheet_link(struct fc_sheet_node *node)
+{
+    return (struct fc_sheet_statement){.node = node, .text = "", .datatype = "", .language = ""};
+}
+
+void fc_sheet_add(struct fc_sheet_model *model, struct fc_sheet_node *node, const char *predicate,
+                  struct fc_sheet_statement value)
+{
+    struct fc_sheet_statement *statement = fc_sheet_alloc(model, sizeof *statement);
+    if (!statement || node == &model->spare)
+        return;
+    *statement = value;
+    statement->predicate = predicate;
+    statement->next = node->first;
+    node->first = statement;
+}
+
+void fc_sheet_remove(struct fc_sheet_node *node, const struct fc_sheet_statement *statement)
+{
+    struct fc_sheet_statement **link = &node->first;
+    while (*link && *link != statement)
+        link = &(*link)->next;
+    if (*link)
+        *link = statement->next;
+}
+
+static struct fc_sheet_node *new_node(struct fc_sheet_model *model, const char *iri)
+{
+    struct fc_sheet_node *node = fc_sheet_alloc(model, sizeof *node);
+    if (!node)
+        return &model->spare;
+    *node = (struct fc_sheet_node){.iri = iri, .next = model->nodes, .number = model->node_count++};
+    model->nodes = node;
+    return node;
+}
+
+struct fc_sheet_node *fc_sheet_node(struct fc_sheet_model *model, const char *iri, const char *type)
+{
+    struct fc_sheet_node *node = new_node(model, iri);
+    if (type)
+        fc_sheet_add(model, node, FC_RDF_TYPE, fc_sheet_link(new_node(model, type)));
+    return node;
+}
+
+struct fc_sheet_statement *fc_sheet_find(struct fc_sheet_statement *from, const char *predicate)
+{
+    while (from && strcmp(from->predicate, predicate) != 0)
+        from = from->next;
+    return from;
+}
+
+const char *fc_sheet_predicate(const struct fc_sheet_node *node,
+                               const struct fc_sheet_property *property)
+{
+    if (!property->aliases || fc_sheet_find(node->first, property->iri))
+        return property->iri;
+    for (const struct fc_sheet_statement *each = node->first; each; each = each->next) {
+        const char *local = fc_iri_local(each->predicate);
+        const char *found = local[0] > ' ' ? strstr(property->aliases, local) : NULL;
+        if (found && found[-1] == ' ' && found[strlen(local)] == ' ')
+            return each->predicate;
+    }
+    return property->iri;
+}
+
+/* Marks what the subject and the detached nodes lead to. */
+static void mark_reached(struct fc_sheet_model *model)
+{
+    struct fc_sheet_node *queue = NULL;
+    for (struct fc_sheet_node *node = model->nodes; node; node = node->next) {
+        node->reached = node == model->subject || node->detached;
+        node->queued = queue;
+        queue = node->reached ? node : queue;
+    }
+    while (queue) {
+        const struct fc_sheet_statement *each = queue->first;
+        for (queue = queue->queued; each; each = each->next) {
+            if (each->node && !each->node->reached) {
+                each->node->reached = true;
+                each->node->queued = queue;
+                queue = each->node;
+            }
+        }
+    }
+}
+
+static enum fc_err reset(struct fc_rdf **rdf)
+{
+    return *rdf ? fc_rdf_empty(*rdf) : fc_rdf_create(rdf);
+}
+
+/* Whether the statements are all that the document says, and no signature covers them. */
+static bool read_losslessly(struct fc_sheet_model *model, const char *key, struct fc_span document)
+{
+    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_fault fault = {0};
+    size_t count, named;
+    enum fc_err err = fc_rdf_read_strictly(model->loaded, FC_RDF_JSON_LD, document,
+                                           &(struct fc_rdf_from){0}, &odds, &fault);
+    fc_rdf_diagnostics_finish(&odds);
+    if (err == FC_E_NOMEM)
+        model->err = err;
+    if (err != FC_OK)
+        return false;
+    fc_rdf_named(model->loaded, &named);
+    const struct fc_rdf_triple *all = fc_rdf_all(model->loaded, &count);
+    fc_rdf_id subject = fc_rdf_find_iri(model->loaded, key);
+    bool described = false;
+    for (size_t i = 0; i < count; i++) {
+        if (fc_dcat_is_credential_property(fc_rdf_term(model->loaded, all[i].p).text))
+            return false;
+        described = described || all[i].s == subject;
+    }
+    return described && named == 0;
+}
+
+static void read_statements(struct fc_sheet_model *model, const char *key, struct fc_span document)
+{
+    bool read = false;
+    model->origin = fc_sheet_made(document)      ? FC_ORIGIN_SHEET
+                    : fc_dcat_is_split(document) ? FC_ORIGIN_IMPORT
+                                                 : FC_ORIGIN_OTHER;
+    model->err = reset(&model->loaded);
+    if (model->err == FC_OK && model->origin == FC_ORIGIN_IMPORT)
+        model->err = fc_dcat_written_read(model->loaded, fc_span_str(key), document, &read);
+    if (model->err != FC_OK || read || read_losslessly(model, key, document))
+        return;
+    const struct fc_dcat_entry entry = {.key = fc_span_str(key), .content = document};
+    model->origin = FC_ORIGIN_READ_ONLY;
+    fc_rdf_destroy(model->loaded);
+    model->loaded = NULL;
+    if (model->err == FC_OK)
+        model->err = reset(&model->loaded);
+    if (model->err == FC_OK && fc_dcat_entry_describe(model->loaded, &entry, NULL) == FC_E_NOMEM)
+        model->err = FC_E_NOMEM;
+}
+
+static const char *string_of(struct fc_span text)
+{
+    return text.len > 0 ? (const char *)text.data : "";
+}
+
+static struct fc_sheet_node *node_of(struct fc_sheet_model *model, struct fc_sheet_node **nodes,
+                                     fc_rdf_id id)
+{
+    struct fc_rdf_term term = fc_rdf_term(model->loaded, id);
+    if (!nodes[id])
+        nodes[id] = new_node(model, term.kind == FC_RDF_IRI ? string_of(term.text) : NULL);
+    return nodes[id];
+}
+
+static void build_nodes(struct fc_sheet_model *model, const char *key)
+{
+    size_t count;
+    fc_rdf_sort(model->loaded);
+    const struct fc_rdf_triple *all = fc_rdf_all(model->loaded, &count);
+    struct fc_sheet_node **nodes =
+        fc_sheet_alloc(model, fc_rdf_term_count(model->loaded) * sizeof(struct fc_sheet_node *));
+    fc_rdf_id subject = fc_rdf_find_iri(model->loaded, key);
+    if (nodes && subject != FC_RDF_NONE)
+        nodes[subject] = model->subject;
+    while (nodes && count-- > 0) {
+        struct fc_rdf_term o = fc_rdf_term(model->loaded, all[count].o);
+        struct fc_sheet_statement value =
+            o.kind == FC_RDF_LITERAL
+                ? fc_sheet_literal(string_of(o.text), string_of(o.datatype), string_of(o.language))
+                : fc_sheet_link(node_of(model, nodes, all[count].o));
+        if (value.node)
+            value.node->references++;
+        fc_sheet_add(model, node_of(model, nodes, all[count].s),
+                     string_of(fc_rdf_term(model->loaded, all[count].p).text), value);
+    }
+    mark_reached(model);
+    for (struct fc_sheet_node *node = model->nodes; node; node = node->next)
+        node->detached = !node->reached;
+}
+
+void fc_sheet_model_load(struct fc_sheet_model *model, const char *key,
+                         const struct fc_span *document)
+{
+    fc_arena_clear(&model->arena);
+    model->nodes = NULL;
+    model->node_count = 0;
+    model->origin = FC_ORIGIN_SHEET;
+    model->subject = new_node(model, key);
+    if (document && model->err == FC_OK)
+        read_statements(model, key, *document);
+    if (document && model->err == FC_OK)
+        build_nodes(model, key);
+}
+
+enum { LABEL_BYTES = 16 };
+
+static struct fc_rdf_term term_of(const struct fc_sheet_node *node, char label[LABEL_BYTES])
+{
+    if (node->iri)
+        return fc_rdf_iri(node->iri);
+    (void)snprintf(label, LABEL_BYTES, "n%u", node->number);
+    return fc_rdf_blank(label);
+}
+
+static enum fc_err add_node(struct fc_rdf *rdf, const struct fc_sheet_node *node)
+{
+    char own[LABEL_BYTES], other[LABEL_BYTES];
+    const struct fc_rdf_term s = term_of(node, own);
+    enum fc_err err = FC_OK;
+    for (const struct fc_sheet_statement *each = node->first; each && err == FC_OK;
+         each = each->next) {
+        const struct fc_rdf_term p = fc_rdf_iri(each->predicate);
+        const struct fc_rdf_term o =
+            each->node
+                ? term_of(each->node, other)
+                : (struct fc_rdf_term){FC_RDF_LITERAL, fc_span_str(each->text),
+                                       fc_span_str(each->datatype), fc_span_str(each->language)};
+        err = fc_rdf_add(rdf, &s, &p, &o);
+    }
+    return err;
+}
+
+static enum fc_err write_json(struct fc_sheet_model *model, struct fc_buf *out)
+{
+    uint64_t work = 0;
+    struct fc_json *json = fc_json_create();
+    fc_rdf_sort(model->written);
+    fc_json_object(json, NULL);
+    fc_rdf_json_context(json);
+    fc_json_array(json, "@graph");
+    enum fc_err err =
+        json ? fc_rdf_json_nodes(json, model->written,
+                                 fc_rdf_find_iri(model->written, model->subject->iri), "b", &work)
+             : FC_E_NOMEM;
+    fc_json_end(json);
+    fc_json_end(json);
+    if (err == FC_OK)
+        err = fc_json_write(json, out);
+    fc_json_destroy(json);
+    fc_buf_append(out, "\n", 1);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
+enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *out)
+{
+    const char *start = model->origin == FC_ORIGIN_SHEET    ? SHEET_START
+                        : model->origin == FC_ORIGIN_IMPORT ? CONTEXT_START
+                                                            : EDITED_START;
+    enum fc_err err = model->err == FC_OK ? reset(&model->written) : model->err;
+    mark_reached(model);
+    for (const struct fc_sheet_node *node = model->nodes; node && err == FC_OK; node = node->next)
+        if (node->reached)
+            err = add_node(model->written, node);
+    size_t len = strlen(start);
+    fc_buf_clear(out);
+    fc_buf_extend(out, len - strlen(CONTEXT_START)); /* `start` replaces the usual start */
+    if (err == FC_OK)
+        err = write_json(model, out);
+    if (err == FC_OK)
+        memcpy(out->data, start, len);
+    return err;
+}

@@ -1,0 +1,426 @@
+/* Applies the rows of one offer to its entry. */
+#include <strings.h>
+
+#include "node/formats/sheet/reading.h"
+#include "store/description/document.h"
+#include "store/document/text.h"
+#include "store/rdf/graph/names.h"
+#include "store/text/value_name.h"
+
+static void append_cell(struct fc_sheet_model *model, struct fc_sheet_cell **list,
+                        struct fc_sheet_cell cell)
+{
+    for (; *list; list = &(*list)->next)
+        if (strcmp((*list)->text, cell.text) == 0 && strcmp((*list)->link, cell.link) == 0)
+            return;
+    *list = fc_sheet_alloc(model, sizeof cell);
+    if (*list)
+        **list = cell;
+}
+
+static void gather_row(struct fc_sheet_reading *reading, struct fc_sheet_row *row)
+{
+    const struct fc_workbook *book = &reading->book;
+    const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row->index);
+    const struct fc_workbook_row *source = &book->rows[row->index];
+    for (size_t i = source->first; i < source->first + source->count; i++) {
+        const struct fc_cell *at = &book->cells[i];
+        const struct fc_sheet_column *column = &layout->columns[at->column];
+        const struct fc_sheet_cell cell = {.column = column,
+                                           .row = row->index,
+                                           .text = fc_workbook_text(book, at->text),
+                                           .link = fc_workbook_text(book, at->link),
+                                           .kind = at->kind,
+                                           .unit = at->unit};
+        if (book->is_csv && at->column >= book->rows[layout->heading_row].width) {
+            fc_sheet_report(reading, &cell, "invalid_offer", false,
+                            "the row has more cells than there are headings: put text that "
+                            "contains the separator in quotation marks");
+            return;
+        }
+        if (column->used)
+            append_cell(&reading->model, &row->cells[column->slot], cell);
+        if (column->used && !fc_sheet_is_file_field(column->about.field))
+            append_cell(&reading->model, &reading->merged.cells[column->slot], cell);
+    }
+}
+
+static bool gather(struct fc_sheet_reading *reading, const struct fc_sheet_group *group)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const size_t cells_bytes = reading->slot_count * sizeof(struct fc_sheet_cell *);
+    bool *present = fc_sheet_alloc(model, reading->slot_count * sizeof *present);
+    reading->rows = fc_sheet_alloc(model, group->count * sizeof *reading->rows);
+    reading->merged =
+        (struct fc_sheet_row){group->first, present, fc_sheet_alloc(model, cells_bytes)};
+    reading->row_count = 0;
+    for (size_t at = group->first; at && model->err == FC_OK; at = reading->next_rows[at]) {
+        struct fc_sheet_row *row = &reading->rows[reading->row_count++];
+        *row = (struct fc_sheet_row){at, fc_sheet_layout_of(reading, at)->present,
+                                     fc_sheet_alloc(model, cells_bytes)};
+        for (size_t i = 0; i < reading->slot_count; i++)
+            present[i] = present[i] || row->present[i];
+        if (row->cells)
+            gather_row(reading, row);
+    }
+    return model->err == FC_OK;
+}
+
+/* -1: unknown. */
+static int kind_named(const char *text)
+{
+    static const char *const apis[] = {"API", "APIs", "REST API", "Web API", "DataService"};
+    text = fc_iri_ok(text) ? fc_iri_local(text) : text;
+    const char *kind = fc_kind_named(fc_span_str(text));
+    for (size_t i = 0; i < sizeof apis / sizeof apis[0]; i++)
+        if (strcasecmp(text, apis[i]) == 0)
+            return FC_SHEET_API;
+    return !kind                               ? -1
+           : strcmp(kind, "dataset") == 0      ? FC_SHEET_DATASET
+           : strcmp(kind, "data service") == 0 ? FC_SHEET_API
+           : strcmp(kind, "service") == 0      ? FC_SHEET_SERVICE
+                                               : -1;
+}
+
+static bool any_row_has(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field)
+{
+    for (size_t i = 0; i < reading->row_count; i++)
+        if (fc_sheet_cells_of(reading, &reading->rows[i], field))
+            return true;
+    return false;
+}
+
+static void set_kind(struct fc_sheet_model *model, int kind)
+{
+    static const char *const classes[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
+                                          "https://w3id.org/gaia-x/development#ServiceOffering",
+                                          FC_DCAT "Resource"};
+    static const char replaced[] =
+        " Dataset DatasetSeries DataService WebAPI Service ServiceOffering Resource ";
+    for (struct fc_sheet_statement *each = model->subject->first;
+         (each = fc_sheet_find_link(each, FC_RDF_TYPE)); each = each->next) {
+        char word[32];
+        (void)snprintf(word, sizeof word, " %s ",
+                       each->node->iri ? fc_iri_local(each->node->iri) : "");
+        if (strstr(replaced, word))
+            fc_sheet_remove(model->subject, each);
+    }
+    for (int i = kind; i <= kind + (kind == FC_SHEET_SERVICE); i++)
+        fc_sheet_add(model, model->subject, FC_RDF_TYPE,
+                     fc_sheet_link(fc_sheet_node(model, classes[i], NULL)));
+}
+
+static void patch_kind(struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_cell *cells = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TYPE);
+    int kind = -1;
+    for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next) {
+        int named = kind_named(cell->text);
+        if (named < 0)
+            fc_sheet_report(reading, cell, "unknown_value", true,
+                            "\"%.60s\" is not a type of offer and is not imported: use Dataset, "
+                            "API or Service",
+                            cell->text);
+        else if (kind >= 0 && named != kind)
+            fc_sheet_report(reading, cell, "conflict", false,
+                            "row %u has another type for the same offer: make them equal, or give "
+                            "different offers different IDs",
+                            reading->book.rows[cells->row].number);
+        kind = named < 0 ? kind : named;
+    }
+    if (reading->is_new && kind < 0)
+        kind = any_row_has(reading, FC_COL_ENDPOINT) && !any_row_has(reading, FC_COL_DOWNLOAD_URL)
+                   ? FC_SHEET_API
+                   : FC_SHEET_DATASET;
+    if (kind < 0 || (!reading->is_new && kind == (int)fc_sheet_kind_of(reading->model.subject)))
+        return;
+    set_kind(&reading->model, kind);
+    if (cells)
+        fc_sheet_note_change(reading, cells->column->heading);
+}
+
+/* Sets a field from elsewhere than its own cells, unless those are filled. */
+static void supply(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                   enum fc_sheet_field_id field, struct fc_sheet_cell *cells)
+{
+    int slot = fc_sheet_slot_of(reading, field);
+    const struct fc_sheet_slot own = {.field = field,
+                                      .heading = cells->column ? cells->column->heading : ""};
+    if (slot < 0 || !reading->merged.present[slot])
+        fc_sheet_patch(reading, node, &own, cells);
+    else if (!reading->merged.cells[slot])
+        reading->merged.cells[slot] = cells;
+}
+
+static void supply_text(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                        enum fc_sheet_field_id field, const struct fc_sheet_column *column,
+                        const char *text)
+{
+    struct fc_sheet_cell *cell = NULL;
+    append_cell(&reading->model, &cell,
+                (struct fc_sheet_cell){.column = column,
+                                       .row = reading->merged.index,
+                                       .text = fc_sheet_copy(&reading->model, fc_span_str(text)),
+                                       .link = ""});
+    if (cell)
+        supply(reading, node, field, cell);
+}
+
+/* Removes a field's cells from the rows and returns them. */
+static struct fc_sheet_cell *take_cells(struct fc_sheet_reading *reading, int slot)
+{
+    struct fc_sheet_cell *all = NULL;
+    for (size_t i = 0; slot >= 0 && i < reading->row_count; i++) {
+        struct fc_sheet_cell **cells = &reading->rows[i].cells[slot];
+        for (; *cells; *cells = (*cells)->next) {
+            struct fc_sheet_cell cell = **cells;
+            cell.next = NULL;
+            append_cell(&reading->model, &all, cell);
+        }
+    }
+    return all;
+}
+
+/* An API or service without files has the format itself, and "URL" is its endpoint or web page. */
+static void patch_fileless(struct fc_sheet_reading *reading)
+{
+    struct fc_sheet_node *subject = reading->model.subject;
+    enum fc_sheet_kind kind = fc_sheet_kind_of(subject);
+    enum fc_sheet_field_id target = kind == FC_SHEET_API ? FC_COL_ENDPOINT : FC_COL_WEB_PAGE;
+    if (kind == FC_SHEET_DATASET || fc_sheet_first_link(subject, &fc_sheet_distribution) ||
+        (any_row_has(reading, FC_COL_ACCESS_URL) && any_row_has(reading, target)))
+        return;
+    for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++)
+        if (fc_sheet_is_file_field(field) && field != FC_COL_FORMAT && field != FC_COL_ACCESS_URL &&
+            any_row_has(reading, field))
+            return;
+    int format = fc_sheet_slot_of(reading, FC_COL_FORMAT);
+    if (format >= 0 && reading->merged.present[format])
+        fc_sheet_patch(reading, subject, &reading->slots[format], take_cells(reading, format));
+    struct fc_sheet_cell *urls = take_cells(reading, fc_sheet_slot_of(reading, FC_COL_ACCESS_URL));
+    if (urls)
+        supply(reading, subject, target, urls);
+}
+
+/* Of several contact points, periods or prices, the one that the cells resemble most. */
+static struct fc_sheet_statement *closest(struct fc_sheet_reading *reading,
+                                          const struct fc_sheet_property *via)
+{
+    struct fc_sheet_statement *best = NULL;
+    size_t best_score = 0;
+    for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, via); each;
+         each = fc_sheet_find_link(each->next, each->predicate)) {
+        size_t score = 1;
+        for (size_t i = 0; i < reading->slot_count; i++) {
+            const struct fc_sheet_cell *cell = reading->merged.cells[i];
+            enum fc_sheet_field_id field = reading->slots[i].field;
+            score += fc_sheet_fields[field].via == via && reading->merged.present[i] &&
+                     strcmp(cell ? cell->text : "",
+                            fc_sheet_shown(&reading->model, each->node, field, "")) == 0;
+        }
+        best = score > best_score ? each : best;
+        best_score = score > best_score ? score : best_score;
+    }
+    return best;
+}
+
+/* "12 €", else the currency format of a cell, else "Price (EUR)" in the heading. */
+static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
+{
+    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
+    const struct fc_sheet_cell *own = fc_sheet_cells_of(reading, &reading->merged, FC_COL_CURRENCY);
+    char amount[FC_LOCAL_BYTES], currency[4] = "", other[4];
+    if (!price ||
+        strcmp(price->text, fc_sheet_shown(&reading->model, node, FC_COL_PRICE, "")) == 0 ||
+        !(fc_local_price(price->text, false, amount, currency) ||
+          fc_local_price(price->text, true, amount, currency)))
+        currency[0] = '\0';
+    if (price && !own && !currency[0])
+        (void)fc_local_currency(fc_span_str(fc_sheet_unit_of(reading, price)), currency);
+    if (!price || fc_local_is_nothing(price->text) ||
+        (!currency[0] && !fc_local_currency(fc_span_str(price->column->about.note), currency)))
+        return;
+    if (own && fc_local_currency(fc_span_str(own->text), other) && strcmp(other, currency) != 0)
+        fc_sheet_report(reading, own, "conflict", false, "the price is in %s: make them equal",
+                        currency);
+    supply_text(reading, node, FC_COL_CURRENCY, price->column, currency);
+}
+
+static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet_property *via)
+{
+    struct fc_sheet_model *model = &reading->model;
+    struct fc_sheet_statement *link = closest(reading, via);
+    struct fc_sheet_node *node = link ? link->node : fc_sheet_node(model, NULL, via->range);
+    bool changed = false;
+    if (via == fc_sheet_fields[FC_COL_PRICE].via)
+        supply_currency(reading, node);
+    for (size_t i = 0; i < reading->slot_count; i++)
+        if (fc_sheet_fields[reading->slots[i].field].via == via && reading->merged.present[i] &&
+            fc_sheet_patch(reading, node, &reading->slots[i], reading->merged.cells[i]))
+            changed = true;
+    const struct fc_sheet_statement *rest = node->first;
+    while (rest && strcmp(rest->predicate, FC_RDF_TYPE) == 0)
+        rest = rest->next;
+    if (changed && !link)
+        fc_sheet_add(model, model->subject, fc_sheet_predicate(model->subject, via),
+                     fc_sheet_link(node));
+    else if (changed && !rest && !node->iri)
+        fc_sheet_remove(model->subject, link);
+}
+
+static void patch_subject(struct fc_sheet_reading *reading)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const char *publisher = reading->options->publisher;
+    int slot = fc_sheet_slot_of(reading, FC_COL_PUBLISHER);
+    if (publisher && publisher[0] &&
+        (reading->is_new ||
+         (model->origin == FC_ORIGIN_SHEET && slot >= 0 && reading->merged.present[slot] &&
+          fc_sheet_shown(model, model->subject, FC_COL_PUBLISHER, "")[0])))
+        supply_text(reading, model->subject, FC_COL_PUBLISHER, NULL, publisher);
+    for (size_t i = 0; i < reading->slot_count; i++) {
+        enum fc_sheet_field_id field = reading->slots[i].field;
+        const struct fc_sheet_cell *cells = reading->merged.cells[i];
+        if (!reading->merged.present[i] || fc_sheet_fields[field].via || field == FC_COL_TYPE ||
+            field == FC_COL_LICENCE || fc_sheet_is_file_field(field))
+            continue;
+        if (field != FC_COL_ID || (reading->is_new && cells && !fc_sheet_is_iri(cells->text)))
+            fc_sheet_patch(reading, model->subject, &reading->slots[i], cells);
+    }
+    patch_nested(reading, fc_sheet_fields[FC_COL_CONTACT_NAME].via);
+    patch_nested(reading, fc_sheet_fields[FC_COL_START].via);
+    patch_nested(reading, fc_sheet_fields[FC_COL_PRICE].via);
+}
+
+/* The first value in any language; NULL. */
+static const char *value_of(struct fc_sheet_model *model, enum fc_sheet_field_id field)
+{
+    const struct fc_sheet_statement *found =
+        fc_sheet_find(model->subject->first,
+                      fc_sheet_predicate(model->subject, &fc_sheet_fields[field].property));
+    return found ? fc_sheet_shown_value(model, field, found) : NULL;
+}
+
+static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
+                           const char *message)
+{
+    const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, reading->merged.index);
+    struct fc_sheet_cell place = {.row = reading->merged.index};
+    for (size_t i = 0; i < layout->column_count && !place.column; i++)
+        if (layout->columns[i].used && layout->columns[i].about.field == field)
+            place.column = &layout->columns[i];
+    fc_sheet_report(reading, &place, "missing_value", field != FC_COL_TITLE, "%s", message);
+}
+
+static void patch_entry(struct fc_sheet_reading *reading)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const struct fc_sheet_statement *old_title =
+        fc_sheet_find(model->subject->first,
+                      fc_sheet_predicate(model->subject, &fc_sheet_fields[FC_COL_TITLE].property));
+    bool needs_title = reading->is_new || old_title;
+    patch_kind(reading);
+    patch_fileless(reading);
+    patch_subject(reading);
+    fc_sheet_patch_files(reading);
+    if (reading->failed)
+        return;
+    if (old_title && model->origin != FC_ORIGIN_READ_ONLY)
+        fc_sheet_check_retitled(reading, old_title);
+    enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
+    if (needs_title && !value_of(model, FC_COL_TITLE))
+        report_missing(reading, FC_COL_TITLE, "the title is missing: add one, or remove the row");
+    else if (reading->is_new && kind == FC_SHEET_DATASET && !value_of(model, FC_COL_DESCRIPTION))
+        report_missing(reading, FC_COL_DESCRIPTION,
+                       "the description is missing, which DCAT-AP requires of a dataset: add one");
+    else if (reading->is_new && kind == FC_SHEET_API && !value_of(model, FC_COL_ENDPOINT))
+        report_missing(reading, FC_COL_ENDPOINT,
+                       "the endpoint URL is missing, which DCAT-AP requires of an API: add one");
+}
+
+/* Whether the document would be published under its key. */
+static enum fc_err check_key(struct fc_sheet_reading *reading, const char *key)
+{
+    struct fc_document document = {0};
+    enum fc_err err = fc_document_identify(fc_buf_span(&reading->document), &document, NULL);
+    if (err == FC_OK && (!document.key || strcmp(document.key, key) != 0))
+        err = FC_E_SUBJECT;
+    fc_document_finish(&document);
+    return err;
+}
+
+static enum fc_err write_entry(struct fc_sheet_reading *reading, const char *key)
+{
+    const struct fc_sheet_cell place = {.row = reading->merged.index};
+    if (reading->model.origin == FC_ORIGIN_READ_ONLY) {
+        fc_sheet_report(reading, &place, "not_editable", false,
+                        "\"%.60s\" was edited, but this entry is signed or has members that are "
+                        "not JSON-LD: undo the edit, change its document and publish that",
+                        reading->changes[0]);
+        return FC_OK;
+    }
+    enum fc_err err = fc_sheet_model_write(&reading->model, &reading->document);
+    if (err == FC_OK && reading->document.len > FC_CONTENT_BYTES_MAX)
+        err = FC_E_BOUND;
+    if (err == FC_OK)
+        err = check_key(reading, key);
+    if (err == FC_E_BOUND)
+        fc_sheet_report(reading, &place, "too_large", false,
+                        "the offer is larger than the limit of %d MiB: split it",
+                        FC_CONTENT_BYTES_MAX >> 20);
+    else if (err != FC_OK && err != FC_E_NOMEM)
+        fc_sheet_report(reading, &place, "invalid_offer", false,
+                        "the offer cannot be published under the key %.100s: use a shorter or "
+                        "simpler ID",
+                        key);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+static enum fc_err load(struct fc_sheet_reading *reading, const char *key)
+{
+    const struct fc_sheet_sink *sink = reading->sink;
+    fc_buf_clear(&reading->current);
+    enum fc_err err =
+        sink->current && key[0] ? sink->current(sink->ctx, key, &reading->current) : FC_E_MISSING;
+    const struct fc_span current = fc_buf_span(&reading->current);
+    reading->is_new = err != FC_OK;
+    reading->failed = false;
+    reading->change_count = 0;
+    fc_sheet_model_load(&reading->model, key, reading->is_new ? NULL : &current);
+    return err == FC_OK || err == FC_E_MISSING ? reading->model.err : err;
+}
+
+enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
+                                const struct fc_sheet_group *group)
+{
+    const struct fc_workbook *book = &reading->book;
+    const struct fc_workbook_row *row = &book->rows[group->first];
+    const char *key = (const char *)reading->keys.bytes + group->key;
+    enum fc_err err = load(reading, key);
+    if (err != FC_OK)
+        return err;
+    if (group->count > FC_SHEET_OFFER_ROWS_MAX)
+        fc_sheet_report(reading, &(struct fc_sheet_cell){.row = group->first}, "too_large", false,
+                        "the offer has more than the limit of %d rows: split it",
+                        FC_SHEET_OFFER_ROWS_MAX);
+    else if (gather(reading, group) && !reading->failed)
+        patch_entry(reading);
+    bool changed = !reading->failed && (reading->is_new || reading->change_count > 0);
+    const char *title = value_of(&reading->model, FC_COL_TITLE);
+    err = reading->model.err == FC_OK && changed ? write_entry(reading, key) : reading->model.err;
+    struct fc_sheet_offer offer = {
+        .change = reading->failed   ? FC_SHEET_FAILED
+                  : reading->is_new ? FC_SHEET_ADDED
+                  : changed         ? FC_SHEET_CHANGED
+                                    : FC_SHEET_UNCHANGED,
+        .key = key,
+        .title = title ? title : "",
+        .worksheet = fc_workbook_text(book, book->worksheets[row->worksheet].name),
+        .row = row->number,
+        .fields = reading->changes};
+    if (changed && !reading->failed)
+        offer.document = fc_buf_span(&reading->document);
+    if (offer.change == FC_SHEET_CHANGED)
+        offer.field_count = reading->change_count;
+    return err == FC_OK ? reading->sink->offer(reading->sink->ctx, &offer) : err;
+}

@@ -1,0 +1,255 @@
+/* Applies the cells of one column to one property, changing as few statements as possible. */
+#include <strings.h>
+
+#include "node/formats/sheet/reading.h"
+
+struct value {
+    struct value *next;
+    struct fc_sheet_statement *statement;
+    const char *shown;
+    bool is_new, wanted;
+};
+struct patch {
+    struct fc_sheet_reading *reading;
+    struct fc_sheet_node *node;
+    enum fc_sheet_field_id field;
+    const char *predicate, *language;
+    struct value *values, **end; /* the old ones first */
+    size_t new_count;
+    bool filled; /* the cells have a value */
+};
+
+int fc_sheet_slot_of(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field)
+{
+    for (size_t i = 0; i < reading->slot_count; i++)
+        if (reading->slots[i].field == field)
+            return (int)i;
+    return -1;
+}
+
+struct fc_sheet_cell *fc_sheet_cells_of(const struct fc_sheet_reading *reading,
+                                        const struct fc_sheet_row *row,
+                                        enum fc_sheet_field_id field)
+{
+    for (size_t i = 0; i < reading->slot_count; i++)
+        if (reading->slots[i].field == field && row->cells[i])
+            return row->cells[i];
+    return NULL;
+}
+
+void fc_sheet_note_change(struct fc_sheet_reading *reading, const char *heading)
+{
+    for (size_t i = 0; i < reading->change_count; i++)
+        if (strcmp(reading->changes[i], heading) == 0)
+            return;
+    if (reading->change_count <= FC_SHEET_SLOTS_MAX)
+        reading->changes[reading->change_count++] = heading;
+}
+
+static bool has_column(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
+                       const char *language)
+{
+    for (size_t i = 0; i < reading->slot_count; i++)
+        if (reading->slots[i].field == field && reading->merged.present[i] &&
+            strcasecmp(reading->slots[i].language, language) == 0)
+            return true;
+    return false;
+}
+
+/* A column without a tag stands for untagged text; if there is none, for the language of the
+ * option, or else for the one language that has no column of its own. */
+const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
+                                   const struct fc_sheet_node *node,
+                                   const struct fc_sheet_slot *slot, bool filled)
+{
+    const struct fc_sheet_field *field = &fc_sheet_fields[slot->field];
+    const char *option = reading->options->language, *only = NULL;
+    bool several = false;
+    if (field->type != FC_VALUE_TEXT)
+        return ""; /* the slot may be temporary */
+    if (slot->language[0])
+        return slot->language;
+    const char *predicate = fc_sheet_predicate(node, &field->property);
+    for (struct fc_sheet_statement *each = node->first; (each = fc_sheet_find(each, predicate));
+         each = each->next) {
+        if (!each->language[0])
+            return "";
+        if (has_column(reading, slot->field, each->language))
+            continue;
+        several = several || (only && strcasecmp(only, each->language) != 0);
+        only = each->language;
+    }
+    if (option && !has_column(reading, slot->field, option))
+        return option;
+    return only && !several && filled ? only : "";
+}
+
+static struct value *append(struct patch *patch, struct fc_sheet_statement *statement,
+                            const char *shown)
+{
+    struct value *value = fc_sheet_alloc(&patch->reading->model, sizeof *value);
+    if (value) {
+        *value = (struct value){.statement = statement, .shown = shown};
+        *patch->end = value;
+        patch->end = &value->next;
+    }
+    return value;
+}
+
+/* Marks the values that the text stands for, and returns the first. */
+static struct value *want(const struct patch *patch, const char *text)
+{
+    struct value *first = NULL;
+    for (struct value *value = patch->values; value; value = value->next) {
+        const struct fc_sheet_node *node = value->statement->node;
+        if (strcmp(value->shown, text) == 0 ||
+            (node && node->iri && strcmp(node->iri, text) == 0)) {
+            value->wanted = true;
+            first = first ? first : value;
+        }
+    }
+    return first;
+}
+
+/* NULL after an error. */
+static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *cell,
+                               const char *item)
+{
+    struct fc_sheet_model *model = &patch->reading->model;
+    struct value *value = want(patch, item);
+    if (value)
+        return value;
+    struct fc_sheet_statement *parsed = fc_sheet_alloc(model, sizeof *parsed);
+    if (!parsed || !fc_sheet_parse(patch->reading, patch->field, cell, item, parsed))
+        return NULL;
+    parsed->language = patch->language;
+    const char *shown = fc_sheet_shown_value(model, patch->field, parsed);
+    value = want(patch, parsed->node && parsed->node->iri ? parsed->node->iri : shown);
+    value = value ? value : want(patch, shown);
+    if (value)
+        return value;
+    if (++patch->new_count > FC_SHEET_ITEMS_MAX) {
+        fc_sheet_report(patch->reading, cell, "too_large", false,
+                        "the list has more than the limit of %d values: shorten it",
+                        FC_SHEET_ITEMS_MAX);
+        return NULL;
+    }
+    value = append(patch, parsed, shown);
+    if (value)
+        value->is_new = value->wanted = true;
+    return value;
+}
+
+static bool is_readable(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
+{
+    size_t len = strlen(cell->text), mark = strlen(FC_SHEET_CUT_MARK);
+    if (cell->kind == FC_CELL_ERROR)
+        fc_sheet_report(reading, cell, "cell_error", false,
+                        "its formula has no result (%.20s): correct it, or open the file in a "
+                        "spreadsheet program and save it again",
+                        cell->text);
+    else if (len > FC_SHEET_SHOWN_BYTES / 2 &&
+             strcmp(cell->text + len - mark, FC_SHEET_CUT_MARK) == 0)
+        fc_sheet_report(reading, cell, "not_editable", false,
+                        "the export shortened this cell: undo the edit, or replace all its text");
+    else
+        return true;
+    return false;
+}
+
+/* "n/a" in place of a date, say. A file needs its URL, and free text is kept as it is. */
+static bool is_placeholder(const struct patch *patch, const char *item)
+{
+    enum fc_sheet_value_type type = fc_sheet_fields[patch->field].type;
+    return type != FC_VALUE_PLAIN && type != FC_VALUE_TEXT &&
+           !(type == FC_VALUE_URL && fc_sheet_is_file_field(patch->field)) &&
+           fc_local_is_nothing(item) && !want(patch, item);
+}
+
+static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
+{
+    struct fc_sheet_reading *reading = patch->reading;
+    const struct value *first = NULL;
+    for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next) {
+        struct fc_sheet_items items = fc_sheet_items(patch->field, cell->text);
+        if (!is_readable(reading, cell))
+            return false;
+        for (const char *item; (item = fc_sheet_next_item(&reading->model, &items));) {
+            if (is_placeholder(patch, item))
+                continue;
+            const struct value *value = read_item(patch, cell, item);
+            if (!value)
+                return false;
+            if (first && value != first && !fc_sheet_fields[patch->field].list) {
+                fc_sheet_report(reading, cell, "conflict", false,
+                                "row %u has another value for the same offer: make them equal, or "
+                                "give different offers different IDs",
+                                reading->book.rows[cells->row].number);
+                return false;
+            }
+            first = value;
+            patch->filled = true;
+        }
+    }
+    return true;
+}
+
+/* Correcting the name of an agent that only this property describes keeps its other details. */
+static bool rename_agent(const struct patch *patch)
+{
+    const struct value *old = patch->values, *added = old ? old->next : NULL;
+    if (fc_sheet_fields[patch->field].type != FC_VALUE_AGENT || !added || added->next ||
+        old->is_new || old->wanted || !added->is_new)
+        return false;
+    const struct fc_sheet_node *agent = old->statement->node;
+    struct fc_sheet_statement *label = agent ? fc_sheet_label(agent) : NULL;
+    if (!label || agent->iri || agent->references > 1 || added->statement->node->iri)
+        return false;
+    label->text = added->shown;
+    return true;
+}
+
+/* Of a field with one value the cell shows only the first, so only that is replaced. */
+static bool apply(const struct patch *patch)
+{
+    bool changed = false, whole = fc_sheet_fields[patch->field].list || !patch->filled;
+    if (rename_agent(patch))
+        return true;
+    for (const struct value *value = patch->values; value; value = value->next) {
+        if (value->is_new)
+            fc_sheet_add(&patch->reading->model, patch->node, patch->predicate, *value->statement);
+        else if (!value->wanted && (whole || (value == patch->values && patch->new_count > 0)))
+            fc_sheet_remove(patch->node, value->statement);
+        else
+            continue;
+        changed = true;
+    }
+    return changed;
+}
+
+bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                    const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells)
+{
+    struct fc_sheet_model *model = &reading->model;
+    struct patch patch = {.reading = reading, .node = node, .field = slot->field};
+    if (!cells && reading->is_new)
+        return false;
+    patch.end = &patch.values;
+    patch.predicate = fc_sheet_predicate(node, &fc_sheet_fields[slot->field].property);
+    patch.language = fc_sheet_slot_language(reading, node, slot, cells != NULL);
+    for (struct fc_sheet_statement *each = node->first;
+         (each = fc_sheet_find(each, patch.predicate)); each = each->next) {
+        const char *shown = fc_sheet_in_language(slot->field, each, patch.language)
+                                ? fc_sheet_shown_value(model, slot->field, each)
+                                : "";
+        if (shown[0])
+            append(&patch, each, shown);
+    }
+    if (patch.values && cells && !cells->next &&
+        strcmp(cells->text, fc_sheet_shown(model, node, slot->field, patch.language)) == 0)
+        return false;
+    if (!read_cells(&patch, cells) || !apply(&patch))
+        return false;
+    fc_sheet_note_change(reading, slot->heading);
+    return true;
+}

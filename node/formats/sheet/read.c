@@ -1,0 +1,95 @@
+/* Reads a sheet of offers from start to end. */
+#include <stdlib.h>
+
+#include "node/formats/sheet/reading.h"
+#include "store/os/resident.h"
+
+enum { SAMPLE_BYTES = 64 * 1024 };
+
+bool fc_sheet_is(struct fc_span bytes)
+{
+    struct fc_workbook book;
+    const char *language;
+    size_t row = 0, fields = 0;
+    if (fc_workbook_is(bytes))
+        return true;
+    if (bytes.len > SAMPLE_BYTES)
+        bytes.len = SAMPLE_BYTES;
+    /* The rows before an error count, for the sample may end anywhere. */
+    enum fc_err err =
+        fc_workbook_read(bytes, &(struct fc_workbook_options){.is_heading = fc_heading_is}, &book);
+    if (err != FC_E_NOMEM && book.is_csv && book.row_count > 0 &&
+        !strchr("{[<@", fc_workbook_text(&book, book.cells[0].text)[0]))
+        fields = fc_sheet_find_headings(&book, 0, &row, &language);
+    fc_workbook_finish(&book);
+    return fields > 1;
+}
+
+/* The first text beyond ASCII, by which the user can check a code page. */
+static struct fc_sheet_cell first_accented(const struct fc_workbook *book)
+{
+    for (size_t row = 0; row < book->row_count; row++) {
+        for (size_t i = 0; i < book->rows[row].count; i++) {
+            const char *text = fc_workbook_text(book, book->cells[book->rows[row].first + i].text);
+            for (const char *at = text, *word = text; *at; word = *at++ == ' ' ? at : word)
+                if ((uint8_t)*at >= 0x80)
+                    return (struct fc_sheet_cell){.row = row, .text = word};
+        }
+    }
+    return (struct fc_sheet_cell){0};
+}
+
+/* The language of the headings helps to tell code pages apart, so such a file is read again. */
+static enum fc_err read_workbook(struct fc_sheet_reading *reading, struct fc_span bytes)
+{
+    struct fc_workbook *book = &reading->book;
+    struct fc_workbook_options options = {reading->options->encoding, reading->options->language,
+                                          fc_heading_is};
+    size_t row;
+    enum fc_err err = fc_workbook_read(bytes, &options, book);
+    if (err == FC_OK && book->guessed_encoding && !options.language &&
+        fc_sheet_find_headings(book, 0, &row, &options.language) > 0) {
+        fc_workbook_finish(book);
+        err = fc_workbook_read(bytes, &options, book);
+    }
+    if (err != FC_OK && book->error.code)
+        fc_sheet_report(reading, NULL, book->error.code, false, "%s", book->error.message);
+    const struct fc_sheet_cell sample =
+        err == FC_OK && book->guessed_encoding ? first_accented(book) : (struct fc_sheet_cell){0};
+    if (sample.text)
+        fc_sheet_report(reading, &sample, "encoding", true,
+                        "the file is not UTF-8 and was read as %s. If \"%.40s\" looks wrong, save "
+                        "it as \"CSV UTF-8\" or specify --encoding",
+                        book->guessed_encoding, sample.text);
+    return err;
+}
+
+enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *options,
+                          const struct fc_sheet_sink *sink)
+{
+    struct fc_sheet_reading *reading = calloc(1, sizeof *reading);
+    if (!reading)
+        return FC_E_NOMEM;
+    reading->options = options;
+    reading->sink = sink;
+    enum fc_err err = read_workbook(reading, bytes);
+    if (err == FC_OK)
+        err = fc_sheet_lay_out(reading);
+    if (err == FC_OK)
+        err = fc_sheet_group_rows(reading);
+    for (size_t i = 0; i < reading->group_count && err == FC_OK; i++) {
+        fc_resident_step();
+        err = fc_sheet_read_offer(reading, &reading->groups[i]);
+    }
+    for (size_t i = 0; i < reading->book.worksheet_count; i++)
+        free(reading->layouts[i].columns);
+    fc_workbook_finish(&reading->book);
+    fc_spill_free(reading->groups, reading->group_cap * sizeof *reading->groups);
+    free(reading->next_rows);
+    fc_spill_text_finish(&reading->keys);
+    fc_buf_finish(&reading->current);
+    fc_buf_finish(&reading->document);
+    fc_sheet_model_finish(&reading->model);
+    free(reading);
+    return err;
+}

@@ -1,0 +1,142 @@
+/* The state of fc_sheet_read, shared by its steps: finding the columns (layout.c), grouping rows
+ * into offers (keys.c), and applying their cells to entries (offer.c, files.c, patch.c, values.c).
+ */
+#ifndef FC_NODE_FORMATS_SHEET_READING_H
+#define FC_NODE_FORMATS_SHEET_READING_H
+
+#include "node/formats/sheet/headings.h"
+#include "node/formats/sheet/local.h"
+#include "node/formats/sheet/sheet.h"
+#include "node/formats/sheet/shown.h"
+#include "node/formats/table/workbook.h"
+
+enum {
+    FC_SHEET_SLOTS_MAX = 512,       /* different fields and languages in a workbook */
+    FC_SHEET_OFFER_ROWS_MAX = 5000, /* of one offer */
+    FC_SHEET_ITEMS_MAX = 2000,      /* new values in one list */
+};
+
+/* A field in one language. Several columns may fill it. */
+struct fc_sheet_slot {
+    enum fc_sheet_field_id field;
+    char language[FC_HEADING_NOTE_BYTES];
+    const char *heading; /* of its first column */
+};
+/* The two ways to read a date or number, as enum fc_sheet_dates and enum fc_sheet_decimal count. */
+enum { FC_FIRST_READING = 1, FC_SECOND_READING = 2 };
+struct fc_sheet_column {
+    const char *heading; /* NULL: it has none */
+    bool used, reported;
+    uint16_t slot;
+    struct fc_heading about;
+    uint8_t evidence; /* a bit for each reading that is the only one for some cell */
+    uint8_t reading;  /* 0: not settled */
+};
+struct fc_sheet_layout {             /* of a worksheet */
+    struct fc_sheet_column *columns; /* NULL: it is not read */
+    size_t column_count;
+    size_t heading_row, end_row;
+    const char *language; /* of the headings */
+    bool present[FC_SHEET_SLOTS_MAX];
+};
+
+struct fc_sheet_cell {                    /* not empty */
+    struct fc_sheet_cell *next;           /* of the same slot */
+    const struct fc_sheet_column *column; /* NULL: the text is a default */
+    size_t row;                           /* in the workbook's rows */
+    const char *text, *link;
+    enum fc_cell_kind kind;
+    uint8_t unit; /* as in struct fc_cell */
+};
+struct fc_sheet_row {
+    size_t index;
+    const bool *present;          /* by slot */
+    struct fc_sheet_cell **cells; /* by slot */
+};
+
+struct fc_sheet_group { /* the rows of one offer */
+    uint32_t first, last, count;
+    uint32_t key; /* in `keys`; 0: none */
+};
+
+struct fc_sheet_reading {
+    const struct fc_sheet_options *options;
+    const struct fc_sheet_sink *sink;
+    struct fc_workbook book;
+    struct fc_sheet_layout layouts[FC_WORKSHEETS_MAX];
+    struct fc_sheet_slot slots[FC_SHEET_SLOTS_MAX];
+    size_t slot_count;
+    struct fc_sheet_group *groups;
+    size_t group_count, group_cap;
+    uint32_t *next_rows; /* by row: the next one of its offer, or 0 */
+    struct fc_spill_text keys;
+    struct fc_buf current, document;
+    /* The offer being read. */
+    struct fc_sheet_model model;
+    struct fc_sheet_row *rows, merged;
+    size_t row_count;
+    bool is_new, failed;
+    const char *changes[FC_SHEET_SLOTS_MAX + 1];
+    size_t change_count;
+};
+
+/* Reports a problem with a cell; an error fails the offer. A cell without a column stands for its
+ * row, and NULL for the file. */
+void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                     const char *code, bool warning, const char *format, ...)
+    __attribute__((format(printf, 5, 6)));
+static inline struct fc_sheet_layout *fc_sheet_layout_of(struct fc_sheet_reading *reading,
+                                                         size_t row)
+{
+    return &reading->layouts[reading->book.rows[row].worksheet];
+}
+
+static inline const char *fc_sheet_unit_of(const struct fc_sheet_reading *reading,
+                                           const struct fc_sheet_cell *cell)
+{
+    return fc_workbook_text(&reading->book, reading->book.units[cell->unit]);
+}
+
+/* Finds a worksheet's row of headings and their language; returns how many fields it names. */
+size_t fc_sheet_find_headings(const struct fc_workbook *book, size_t worksheet, size_t *row,
+                              const char **language);
+/* FC_E_FORMAT and FC_E_BOUND after a report; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sheet_lay_out(struct fc_sheet_reading *reading);
+/* Fills `groups` and gives each its key. Errors of the sink; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading);
+/* Whether an identifier is a key as it stands. */
+bool fc_sheet_is_iri(const char *text);
+/* Applies an offer's rows to its entry and calls the sink. Errors of the sink; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
+                                            const struct fc_sheet_group *group);
+/* Warns if the offer's title was replaced with an unrelated one. */
+void fc_sheet_check_retitled(struct fc_sheet_reading *reading,
+                             const struct fc_sheet_statement *old);
+/* Applies the columns for files and the licence. */
+void fc_sheet_patch_files(struct fc_sheet_reading *reading);
+
+/* The slot of a field that has no languages; -1: no column has it. */
+int fc_sheet_slot_of(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field);
+/* A row's cells for a field, in the first language that has any; NULL. */
+struct fc_sheet_cell *fc_sheet_cells_of(const struct fc_sheet_reading *reading,
+                                        const struct fc_sheet_row *row,
+                                        enum fc_sheet_field_id field);
+/* The language of the node's values that a slot stands for. */
+const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
+                                   const struct fc_sheet_node *node,
+                                   const struct fc_sheet_slot *slot, bool filled);
+/* Makes a node's property agree with the cells, keeping the values that they still show. Returns
+ * whether that changed it. */
+bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                    const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells);
+void fc_sheet_note_change(struct fc_sheet_reading *reading, const char *heading);
+
+/* Converts an item of a cell. False after an error was reported. */
+bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
+                    const struct fc_sheet_cell *cell, const char *item,
+                    struct fc_sheet_statement *value);
+/* Parses a date or number in both ways; returns a bit for each that is valid. */
+unsigned fc_sheet_readings(const struct fc_heading *column, const char *language, const char *text,
+                           char out[2][FC_LOCAL_BYTES]);
+
+#endif

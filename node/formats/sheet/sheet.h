@@ -1,0 +1,86 @@
+/* Spreadsheets of offers (CSV, XLSX, ODS): reading rows into documents, writing entries as rows,
+ * and the template. No global state: any thread may call these. */
+#ifndef FC_NODE_FORMATS_SHEET_SHEET_H
+#define FC_NODE_FORMATS_SHEET_SHEET_H
+
+#include "node/formats/table/problem.h"
+
+enum fc_sheet_dates { FC_SHEET_DATES_DETECT, FC_SHEET_DAY_FIRST, FC_SHEET_MONTH_FIRST };
+enum fc_sheet_decimal { FC_SHEET_DECIMAL_DETECT, FC_SHEET_DECIMAL_POINT, FC_SHEET_DECIMAL_COMMA };
+
+struct fc_sheet_options {  /* all zero: detect everything */
+    const char *base;      /* prefix of the keys that are made from identifiers and titles */
+    const char *publisher; /* name of the publisher of new offers whose row names none */
+    const char *language;  /* of new text in columns without a language tag, such as "pl" */
+    const char *encoding;  /* of a CSV file, such as "windows-1250" */
+    const char *worksheet; /* NULL: every visible worksheet that has a title column */
+    enum fc_sheet_dates dates;
+    enum fc_sheet_decimal decimal;
+};
+/* Writes the usual `base` for a participant, so that an upload and `fedcat import` give the same
+ * keys. Returns `out`. */
+enum { FC_SHEET_BASE_BYTES = 64 };
+struct fc_hash;
+char *fc_sheet_base(const struct fc_hash *participant, char out[FC_SHEET_BASE_BYTES]);
+
+enum fc_sheet_change {
+    FC_SHEET_ADDED,
+    FC_SHEET_CHANGED,
+    FC_SHEET_UNCHANGED,
+    FC_SHEET_FAILED, /* its errors have been reported; an existing entry should be kept */
+};
+struct fc_sheet_offer { /* borrowed for the call */
+    enum fc_sheet_change change;
+    const char *key, *title;
+    const char *worksheet;     /* "" in a CSV file */
+    uint32_t row;              /* its first */
+    struct fc_span document;   /* if added or changed: what to publish under the key */
+    const char *const *fields; /* if changed: the headings of the columns that differ */
+    size_t field_count;
+};
+struct fc_sheet_sink {
+    void *ctx;
+    /* Appends the document that is published under the key, or returns FC_E_MISSING. NULL: all
+     * offers are new. */
+    enum fc_err (*current)(void *ctx, const char *key, struct fc_buf *document);
+    /* Called once per offer, in the order of their first rows. */
+    enum fc_err (*offer)(void *ctx, const struct fc_sheet_offer *offer);
+    void (*problem)(void *ctx, const struct fc_sheet_problem *problem);
+    /* Calls `each` with every published entry whose key starts with `prefix`. With it, an offer
+     * without an ID keeps its key when its title is edited. May be NULL. */
+    enum fc_err (*entries)(void *ctx, const char *prefix,
+                           enum fc_err (*each)(void *arg, const char *key, struct fc_span document),
+                           void *arg);
+};
+/* Writes "row 4, column B (Title)", with the worksheet; "" for the whole file. Returns `out`. */
+enum { FC_SHEET_PLACE_BYTES = 320 };
+char *fc_sheet_place(const struct fc_sheet_problem *problem, char out[FC_SHEET_PLACE_BYTES]);
+/* Whether the bytes are a workbook, or text with a row of headings that names a title column. */
+bool fc_sheet_is(struct fc_span bytes);
+/* Reads all offers. A bad cell fails its offer only. FC_E_FORMAT and FC_E_BOUND: the file as a
+ * whole was refused, before any offer, and a problem says why. FC_E_NOMEM, and errors of the sink.
+ */
+FC_MUST_USE enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *options,
+                                      const struct fc_sheet_sink *sink);
+/* Whether a document was created from a row, so that a sheet without that row may delete it. */
+bool fc_sheet_made(struct fc_span document);
+
+enum fc_sheet_format { FC_SHEET_CSV, FC_SHEET_XLSX };
+/* Appends an empty sheet with headings in one of the EU's 24 languages ("pl"; NULL: English).
+ * FC_E_ARG: another language. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sheet_template(enum fc_sheet_format format, const char *language,
+                                          struct fc_buf *out);
+
+/* Collects entries and writes them as a sheet that fc_sheet_read finds unchanged. */
+struct fc_sheet_export;
+FC_MUST_USE enum fc_err fc_sheet_export_create(struct fc_sheet_export **export);
+void fc_sheet_export_destroy(struct fc_sheet_export *export); /* NULL is fine */
+/* FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const char *key,
+                                            struct fc_span document);
+/* Errors as for fc_sheet_template; FC_E_BOUND: more rows than a worksheet holds. */
+FC_MUST_USE enum fc_err fc_sheet_export_write(struct fc_sheet_export *export,
+                                              enum fc_sheet_format format, const char *language,
+                                              struct fc_buf *out);
+
+#endif

@@ -1,0 +1,228 @@
+/* Converts the text of a cell to an RDF value. */
+#include <stdlib.h>
+#include <strings.h>
+
+#include "node/formats/sheet/reading.h"
+#include "store/base/ascii.h"
+#include "store/document/contact.h"
+#include "store/document/country.h"
+#include "store/document/text.h"
+#include "store/rdf/graph/names.h"
+#include "store/text/theme.h"
+
+#define PREFERRED_LABEL "http://www.w3.org/2004/02/skos/core#prefLabel"
+#define LABEL           "http://www.w3.org/2000/01/rdf-schema#label"
+
+unsigned fc_sheet_readings(const struct fc_heading *column, const char *language, const char *text,
+                           char out[2][FC_LOCAL_BYTES])
+{
+    enum fc_sheet_value_type type = fc_sheet_fields[column->field].type;
+    unsigned valid = 0;
+    for (unsigned second = 0; second < 2; second++) {
+        char currency[4];
+        if ((type == FC_VALUE_DATE && fc_local_date(text, second, language, out[second])) ||
+            (type == FC_VALUE_BYTES && fc_local_bytes(text, second, column->note, out[second])) ||
+            (type == FC_VALUE_PRICE && fc_local_price(text, second, out[second], currency)))
+            valid |= 1u << second;
+    }
+    return valid;
+}
+
+/* A date cell that has lost its format shows a number of five digits. */
+static bool read_serial(const struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                        char out[FC_LOCAL_BYTES])
+{
+    double serial = strtod(cell->text, NULL);
+    return cell->kind == FC_CELL_NUMBER && serial >= 10000 && serial < 80000 &&
+           fc_serial_date(serial, reading->book.epoch_1904, out);
+}
+
+/* NULL after an error was reported. */
+static const char *read_local(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                              bool date)
+{
+    char values[2][FC_LOCAL_BYTES], unpadded[32];
+    const struct fc_sheet_column *column = cell->column;
+    (void)snprintf(unpadded, sizeof unpadded, "%.15g", strtod(cell->text, NULL));
+    struct fc_heading about = column->about;
+    if (fc_local_is_size_unit(fc_sheet_unit_of(reading, cell)))
+        (void)snprintf(about.note, sizeof about.note, "%s", fc_sheet_unit_of(reading, cell));
+    unsigned valid =
+        fc_sheet_readings(&about, fc_sheet_layout_of(reading, cell->row)->language,
+                          cell->kind == FC_CELL_NUMBER ? unpadded : cell->text, values);
+    if (date && !valid && read_serial(reading, cell, values[0]))
+        return fc_sheet_copy(&reading->model, fc_span_str(values[0]));
+    unsigned allowed = cell->kind == FC_CELL_NUMBER && !date ? FC_FIRST_READING : column->reading;
+    valid &= allowed ? allowed : valid;
+    if (valid == 0 && date)
+        fc_sheet_report(reading, cell, "invalid_date", false,
+                        "\"%.60s\" is not a valid date: write it like 2026-03-31", cell->text);
+    else if (valid == 0)
+        fc_sheet_report(reading, cell, "invalid_number", false,
+                        "\"%.60s\" is not a valid number: write it like %s", cell->text,
+                        column->about.field == FC_COL_SIZE ? "1500000 or 1.5 MB" : "12.50 or 0");
+    else if (valid == 3 && strcmp(values[0], values[1]) != 0)
+        fc_sheet_report(reading, cell, date ? "ambiguous_date" : "ambiguous_number", false,
+                        "\"%s\" is ambiguous: it can mean %s or %s. Write it %s", cell->text,
+                        values[0], values[1],
+                        date ? "like that, or specify --dates dmy or --dates mdy"
+                             : "with another number of decimals, or specify --decimal point or "
+                               "--decimal comma");
+    else
+        return fc_sheet_copy(&reading->model, fc_span_str(values[valid == FC_SECOND_READING]));
+    return NULL;
+}
+
+static const char *joined(struct fc_sheet_model *model, const char *start, const char *rest)
+{
+    struct fc_buf iri = {0};
+    fc_buf_append(&iri, start, strlen(start));
+    for (const uint8_t *at = (const uint8_t *)rest; *at; at++) {
+        char escape[4];
+        if (*at <= ' ' || *at == 0x7f || strchr("<>\"{}|\\^`", *at))
+            fc_buf_append(&iri, escape, (size_t)snprintf(escape, sizeof escape, "%%%02X", *at));
+        else
+            fc_buf_append(&iri, at, 1);
+    }
+    const char *kept = fc_sheet_copy(model, fc_buf_span(&iri));
+    if (iri.failed)
+        model->err = FC_E_NOMEM;
+    fc_buf_finish(&iri);
+    return kept;
+}
+
+/* NULL if the text is not a URL. */
+static const char *url_of(struct fc_sheet_model *model, const char *text)
+{
+    size_t scheme = strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+");
+    bool www = strncasecmp(text, "www.", 4) == 0;
+    bool absolute = scheme > 1 && strncmp(text + scheme, "://", 3) == 0;
+    if (!www && !absolute)
+        return fc_sheet_is_iri(text) ? text : NULL;
+    const char *host = www ? text : text + scheme + 3;
+    size_t len = strcspn(host, "/?# \n");
+    const char *url = joined(model, www ? "https://" : "", text);
+    return len > 0 && !fc_ascii_space((uint8_t)host[len]) && fc_rdf_iri_ok(fc_span_str(url)) ? url
+                                                                                             : NULL;
+}
+
+static const char *email_of(struct fc_sheet_model *model, const char *text)
+{
+    char address[FC_CONTACT_BYTES];
+    const char *bracket = strchr(text, '<');
+    if (bracket && text[strlen(text) - 1] == '>')
+        text = fc_sheet_copy(model, fc_span(bracket + 1, strlen(bracket) - 2));
+    return !strchr(text, ' ') && fc_contact_email(text, address) ? joined(model, "mailto:", address)
+                                                                 : NULL;
+}
+
+/* A cell's hyperlink counts if its text is only a caption. */
+static const char *read_address(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                                const char *item, bool email)
+{
+    const char *(*convert)(struct fc_sheet_model *, const char *) = email ? email_of : url_of;
+    const char *iri = convert(&reading->model, item);
+    if (!iri && cell->link[0])
+        iri = convert(&reading->model, cell->link);
+    if (!iri)
+        fc_sheet_report(reading, cell, email ? "invalid_email" : "invalid_url", false,
+                        "\"%.80s\" is not %s", item,
+                        email ? "an email address: write it like data@example.org"
+                              : "a URL: write it in full, like https://example.org/data");
+    return iri;
+}
+
+/* The IRI that a list has for a name or code, or NULL. Sets `*name` if the list has it at all. */
+static const char *listed_iri(struct fc_sheet_model *model, const struct fc_sheet_field *field,
+                              const char *item, const char **name)
+{
+    struct fc_span text = fc_span_str(item);
+    if (field->type == FC_VALUE_CODE) {
+        const struct fc_code *code = fc_code_find(field->codes, text);
+        *name = code ? code->name : NULL;
+        return code ? code->iri : NULL;
+    }
+    if (field->type == FC_VALUE_THEME) {
+        bool is_iri = fc_span_begins(text, fc_span_str(FC_SHEET_THEMES));
+        const char *code = fc_theme_find(is_iri ? fc_span_str(fc_iri_local(item)) : text);
+        char upper[8] = "";
+        for (size_t i = 0; code && code[i] && i < sizeof upper - 1; i++)
+            upper[i] = (char)(code[i] & ~0x20);
+        *name = code ? fc_theme_english(fc_span_str(code)) : NULL;
+        return code ? joined(model, FC_SHEET_THEMES, upper) : NULL;
+    }
+    if (field->type != FC_VALUE_PLACE || fc_iri_ok(item))
+        return NULL;
+    /* "Bra" is a town, and "DE-BY" is less than a country. */
+    bool is_code = text.len == 2 || (text.len == 3 && fc_ascii_upper(text.data[2]));
+    const char *country = is_code ? fc_country_find(text) : fc_country_named(text);
+    const char *alpha3 = country ? fc_country_alpha3(country) : NULL;
+    return alpha3 ? joined(model, FC_SHEET_COUNTRIES, alpha3) : NULL;
+}
+
+static struct fc_sheet_node *read_named(struct fc_sheet_reading *reading,
+                                        const struct fc_sheet_field *field,
+                                        const struct fc_sheet_cell *cell, const char *item)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const char *name = NULL, *iri = listed_iri(model, field, item, &name);
+    if (!iri && !strchr(item, ' '))
+        iri = url_of(model, item);
+    bool unnamed = iri != NULL;
+    if (!iri && cell->link[0] && strcmp(item, cell->text) == 0)
+        iri = url_of(model, cell->link);
+    if (!iri && !name && field->examples)
+        fc_sheet_report(reading, cell, "unknown_value", true,
+                        "\"%.80s\" is not in the list for this column and is kept as text: use a "
+                        "value such as %s, or a URL",
+                        item, field->examples);
+    /* The shapes require a name of agents and concepts. */
+    bool is_agent = field->type == FC_VALUE_AGENT;
+    bool is_concept = strcmp(fc_iri_local(field->property.range), "Concept") == 0;
+    bool bare = (iri && strcmp(iri, model->subject->iri) == 0) ||
+                (unnamed && !name && (is_agent || is_concept));
+    struct fc_sheet_node *node = fc_sheet_node(model, iri, bare ? NULL : field->property.range);
+    if (bare || (unnamed && !is_concept))
+        return node;
+    fc_sheet_add(model, node,
+                 is_agent                                      ? FC_FOAF "name"
+                 : is_concept || field->type == FC_VALUE_PLACE ? PREFERRED_LABEL
+                                                               : LABEL,
+                 fc_sheet_literal(name ? name : item, "", name ? "en" : ""));
+    return node;
+}
+
+bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id id,
+                    const struct fc_sheet_cell *cell, const char *item,
+                    struct fc_sheet_statement *value)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const struct fc_sheet_field *field = &fc_sheet_fields[id];
+    const char *text = item, *datatype = "";
+    char currency[4];
+    if (field->type >= FC_VALUE_AGENT) {
+        *value = fc_sheet_link(read_named(reading, field, cell, item));
+        return true;
+    }
+    if (field->type == FC_VALUE_URL || field->type == FC_VALUE_EMAIL) {
+        text = read_address(reading, cell, item, field->type == FC_VALUE_EMAIL);
+        bool typed = text && strcmp(text, model->subject->iri) != 0;
+        *value = fc_sheet_link(fc_sheet_node(model, text, typed ? field->property.range : NULL));
+        return text != NULL;
+    }
+    if (field->type == FC_VALUE_DATE) {
+        text = read_local(reading, cell, true);
+        datatype = text ? fc_local_date_type(text) : "";
+    } else if (field->type == FC_VALUE_BYTES || field->type == FC_VALUE_PRICE) {
+        text = read_local(reading, cell, false);
+        datatype = field->type == FC_VALUE_BYTES ? FC_XSD "nonNegativeInteger" : FC_XSD "decimal";
+    } else if (field->type == FC_VALUE_CURRENCY && fc_local_currency(fc_span_str(item), currency)) {
+        text = fc_sheet_copy(model, fc_span_str(currency));
+    } else if (field->type == FC_VALUE_CURRENCY) {
+        fc_sheet_report(reading, cell, "unknown_value", false,
+                        "\"%.40s\" is not a currency: write its code, such as EUR", item);
+        return false;
+    }
+    *value = fc_sheet_literal(text, datatype, "");
+    return text != NULL;
+}

@@ -1,0 +1,332 @@
+#include "node/formats/table/builder.h"
+
+#include <math.h>
+#include <stdarg.h>
+#include <stdlib.h>
+
+#include "store/base/date.h"
+#include "store/os/resident.h"
+#include "store/text/compose.h"
+
+void fc_table_builder_finish(struct fc_workbook_builder *builder)
+{
+    fc_buf_finish(&builder->scratch);
+    fc_spill_free(builder->ranges, builder->range_cap * sizeof *builder->ranges);
+}
+
+void fc_workbook_finish(struct fc_workbook *book)
+{
+    fc_spill_text_finish(&book->text);
+    fc_spill_free(book->cells, book->cell_cap * sizeof *book->cells);
+    fc_spill_free(book->rows, book->row_cap * sizeof *book->rows);
+    *book = (struct fc_workbook){0};
+}
+
+void fc_table_builder_fail(struct fc_workbook_builder *builder, const char *code, uint32_t row,
+                           const char *format, ...)
+{
+    struct fc_workbook *book = builder->book;
+    va_list arguments;
+    if (builder->err != FC_OK)
+        return;
+    builder->err = strcmp(code, "too_large") == 0 ? FC_E_BOUND : FC_E_FORMAT;
+    book->error.code = code;
+    book->error.row = row;
+    va_start(arguments, format);
+    (void)vsnprintf(book->error.message, sizeof book->error.message, format, arguments);
+    va_end(arguments);
+}
+
+void fc_table_builder_damaged(struct fc_workbook_builder *builder, const char *detail)
+{
+    fc_table_builder_fail(
+        builder, "unreadable", 0,
+        "the workbook is damaged or incomplete (%.100s): open it in a spreadsheet "
+        "program and save it again",
+        detail);
+}
+
+/* The length of the blank that `text` starts or ends with: ASCII, no-break space, zero-width space
+ * or a stray byte order mark. */
+static size_t blank_length(struct fc_span text, bool at_end)
+{
+    static const char *const wide[] = {"\xc2\xa0", "\xe2\x80\x8b", "\xef\xbb\xbf"};
+    if (text.len == 0)
+        return 0;
+    uint8_t edge = text.data[at_end ? text.len - 1 : 0];
+    if (edge < 0x80)
+        return edge <= ' ';
+    for (size_t i = 0; i < sizeof wide / sizeof wide[0]; i++) {
+        size_t len = strlen(wide[i]);
+        if (text.len >= len && memcmp(text.data + (at_end ? text.len - len : 0), wide[i], len) == 0)
+            return len;
+    }
+    return 0;
+}
+
+void fc_cell_normalise(struct fc_span text, struct fc_buf *out)
+{
+    for (size_t len; (len = blank_length(text, false)) > 0;)
+        text = fc_span(text.data + len, text.len - len);
+    for (size_t len; (len = blank_length(text, true)) > 0;)
+        text.len -= len;
+    const size_t start = out->len;
+    const uint8_t *cr;
+    while (text.len > 0 && (cr = memchr(text.data, '\r', text.len))) { /* never the last byte */
+        size_t len = (size_t)(cr - text.data);
+        fc_buf_append(out, text.data, len);
+        fc_buf_append(out, "\n", cr[1] != '\n');
+        text = fc_span(cr + 1, text.len - len - 1);
+    }
+    fc_buf_append(out, text.data, text.len);
+    fc_text_compose(out, start);
+}
+
+void fc_table_builder_append(struct fc_workbook_builder *builder, struct fc_buf *text,
+                             struct fc_span piece)
+{
+    if (text->len + piece.len > FC_CELL_BYTES_MAX)
+        fc_table_builder_fail(builder, "too_large", 0,
+                              "a cell has more than the limit of %d MiB: shorten it, or look for a "
+                              "missing quotation mark",
+                              FC_CELL_BYTES_MAX >> 20);
+    if (builder->err != FC_OK)
+        return;
+    fc_buf_append(text, piece.data, piece.len);
+    builder->err = fc_buf_check(text);
+}
+
+static void too_much(struct fc_workbook_builder *builder)
+{
+    fc_table_builder_fail(builder, "too_large", 0,
+                          "it has more than the limit of %d cells or %d MiB of text: split it",
+                          FC_WORKBOOK_CELLS_MAX, FC_WORKBOOK_BYTES_MAX >> 20);
+}
+
+uint32_t fc_table_builder_text(struct fc_workbook_builder *builder, struct fc_span text)
+{
+    struct fc_spill_text *all = &builder->book->text;
+    struct fc_buf *scratch = &builder->scratch;
+    size_t lead = all->len == 0; /* offset 0 means no text */
+    fc_buf_clear(scratch);
+    fc_buf_append(scratch, "", lead);
+    fc_cell_normalise(text, scratch);
+    if (all->len + scratch->len > FC_WORKBOOK_BYTES_MAX)
+        too_much(builder);
+    if (builder->err != FC_OK || (scratch->len == lead && !scratch->failed))
+        return 0;
+    uint32_t at = (uint32_t)(all->len + lead);
+    fc_buf_append(scratch, "", 1);
+    builder->err = scratch->failed ? FC_E_NOMEM : fc_spill_text_add(all, fc_buf_span(scratch));
+    return builder->err == FC_OK ? at : 0;
+}
+
+uint32_t fc_table_builder_number(struct fc_workbook_builder *builder, double number, int digits_min,
+                                 int decimals_min)
+{
+    char text[64];
+    (void)snprintf(text, sizeof text, "%.15g", number);
+    const char *point = strchr(text, '.');
+    int decimals = point ? (int)strlen(point + 1) : 0;
+    decimals = decimals > decimals_min ? decimals : decimals_min;
+    if ((digits_min > 1 || decimals_min > 0) && !strchr(text, 'e'))
+        (void)snprintf(text, sizeof text, "%0*.*f", digits_min + (decimals > 0) + decimals,
+                       decimals, number);
+    return fc_table_builder_text(builder, fc_span_str(text));
+}
+
+uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, struct fc_span text)
+{
+    struct fc_workbook *book = builder->book;
+    for (unsigned i = 1; i <= UINT8_MAX && text.len > 0; i++) {
+        if (!book->units[i])
+            book->units[i] = fc_table_builder_text(builder, text);
+        if (fc_span_eq(fc_span_str(fc_workbook_text(book, book->units[i])), text))
+            return (uint8_t)i;
+    }
+    return 0;
+}
+
+bool fc_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES])
+{
+    enum { DAY = 86400, LAST_SERIAL = 2957000, FALSE_LEAP_DAY = 60 };
+    if (!(serial >= !epoch_1904 && serial < LAST_SERIAL))
+        return false;
+    /* Excel counts a 29 February 1900. */
+    int32_t epoch = epoch_1904 ? fc_date_days(1904, 1, 1)
+                               : fc_date_days(1899, 12, serial < FALSE_LEAP_DAY ? 31 : 30);
+    int64_t seconds = llround(serial * DAY);
+    fc_time_text((int64_t)epoch * DAY + seconds, out);
+    out[seconds % DAY == 0 ? strlen("2026-03-01") : strlen("2026-03-01T12:00:00")] = '\0';
+    return true;
+}
+
+void fc_table_builder_begin_worksheet(struct fc_workbook_builder *builder, uint32_t name,
+                                      bool hidden)
+{
+    struct fc_workbook *book = builder->book;
+    if (book->worksheet_count == FC_WORKSHEETS_MAX)
+        fc_table_builder_fail(builder, "too_large", 0,
+                              "it has more than the limit of %d worksheets: split it",
+                              FC_WORKSHEETS_MAX);
+    if (builder->err == FC_OK)
+        book->worksheets[book->worksheet_count++] =
+            (struct fc_worksheet){name, (uint32_t)book->row_count, 0, hidden};
+    builder->range_count = 0;
+}
+
+/* Shared strings and merged cells count each time that they are used. */
+static bool count_cell(struct fc_workbook_builder *builder, struct fc_cell cell)
+{
+    struct fc_workbook *book = builder->book;
+    book->cell_bytes += strlen(fc_workbook_text(book, cell.text));
+    if (book->cell_count >= FC_WORKBOOK_CELLS_MAX || book->cell_bytes > FC_WORKBOOK_BYTES_MAX)
+        too_much(builder);
+    if (builder->err == FC_OK && !fc_spill_room(book->cells, book->cell_count, book->cell_cap))
+        builder->err = FC_E_NOMEM;
+    return builder->err == FC_OK;
+}
+
+void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, uint32_t column,
+                           struct fc_cell cell)
+{
+    struct fc_workbook *book = builder->book;
+    if (builder->err != FC_OK || !cell.text || book->worksheet_count == 0)
+        return;
+    struct fc_worksheet *worksheet = &book->worksheets[book->worksheet_count - 1];
+    uint32_t last = worksheet->count > 0 ? book->rows[book->row_count - 1].number : 0;
+    if (row > FC_WORKSHEET_ROWS_MAX || column >= FC_WORKSHEET_COLUMNS_MAX)
+        fc_table_builder_fail(builder, "too_large", 0,
+                              "it has more than the limit of %d rows or %d columns: split it",
+                              FC_WORKSHEET_ROWS_MAX, FC_WORKSHEET_COLUMNS_MAX);
+    else if (row == 0 || row < last ||
+             (row == last && column <= book->cells[book->cell_count - 1].column))
+        fc_table_builder_damaged(builder, "its cells are out of order");
+    if (!count_cell(builder, cell))
+        return;
+    if (row > last) {
+        if (!fc_spill_room(book->rows, book->row_count, book->row_cap)) {
+            builder->err = FC_E_NOMEM;
+            return;
+        }
+        book->rows[book->row_count++] = (struct fc_workbook_row){
+            row, (uint32_t)book->cell_count, 0, (uint16_t)(book->worksheet_count - 1), 0};
+        worksheet->count++;
+        fc_resident_step();
+    }
+    cell.column = (uint16_t)column;
+    book->cells[book->cell_count++] = cell;
+    book->rows[book->row_count - 1].count++;
+}
+
+void fc_table_builder_range(struct fc_workbook_builder *builder, struct fc_cell_range range)
+{
+    if (builder->err != FC_OK || range.last_row < range.first_row + !range.link)
+        return;
+    if (fc_spill_room(builder->ranges, builder->range_count, builder->range_cap))
+        builder->ranges[builder->range_count++] = range;
+    else
+        builder->err = FC_E_NOMEM;
+}
+
+static struct fc_cell *find_cell(const struct fc_workbook *book, size_t row, size_t column)
+{
+    struct fc_cell *cells = book->cells + book->rows[row].first;
+    size_t low = 0, high = book->rows[row].count;
+    while (low < high) {
+        size_t middle = (low + high) / 2;
+        if (cells[middle].column == column)
+            return &cells[middle];
+        if (cells[middle].column < column)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return NULL;
+}
+
+const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t row, size_t column)
+{
+    return find_cell(book, row, column);
+}
+
+/* The first row of the current worksheet with at least this number. */
+static size_t row_from(const struct fc_workbook *book, uint32_t number)
+{
+    size_t low = book->worksheets[book->worksheet_count - 1].first, high = book->row_count;
+    while (low < high) {
+        size_t middle = (low + high) / 2;
+        if (book->rows[middle].number < number)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+/* Moves a row to the end of the cells, unless it is there, and inserts a cell. */
+static void insert_cell(struct fc_workbook_builder *builder, size_t index, struct fc_cell cell)
+{
+    struct fc_workbook *book = builder->book;
+    struct fc_workbook_row *row = &book->rows[index];
+    if (row->first + row->count != book->cell_count) {
+        uint32_t first = (uint32_t)book->cell_count;
+        for (uint32_t i = 0; i < row->count; i++) {
+            if (!count_cell(builder, (struct fc_cell){0}))
+                return;
+            book->cells[book->cell_count++] = book->cells[row->first + i];
+        }
+        row->first = first;
+    }
+    if (!count_cell(builder, cell))
+        return;
+    size_t at = book->cell_count++;
+    for (; at > row->first && book->cells[at - 1].column > cell.column; at--)
+        book->cells[at] = book->cells[at - 1];
+    book->cells[at] = cell;
+    row->count++;
+}
+
+static void apply(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
+                  size_t *steps)
+{
+    struct fc_workbook *book = builder->book;
+    size_t row = row_from(book, range->first_row);
+    const struct fc_cell *top = row < book->row_count && book->rows[row].number == range->first_row
+                                    ? find_cell(book, row, range->column)
+                                    : NULL;
+    const struct fc_cell value = top ? *top : (struct fc_cell){0};
+    for (; row < book->row_count && book->rows[row].number <= range->last_row &&
+           builder->err == FC_OK;
+         row++) {
+        struct fc_cell *cell = find_cell(book, row, range->column);
+        if (++*steps > FC_WORKBOOK_CELLS_MAX)
+            too_much(builder);
+        else if (cell && range->link)
+            cell->link = range->link;
+        else if (!cell && !range->link && value.text)
+            insert_cell(builder, row, value);
+    }
+}
+
+void fc_table_builder_end_worksheet(struct fc_workbook_builder *builder)
+{
+    size_t steps = 0;
+    for (int links = 1; links >= 0 && builder->book->worksheet_count > 0; links--)
+        for (size_t i = 0; i < builder->range_count && builder->err == FC_OK; i++)
+            if ((builder->ranges[i].link != 0) == links)
+                apply(builder, &builder->ranges[i], &steps);
+    builder->range_count = 0;
+}
+
+char *fc_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES])
+{
+    char reversed[FC_COLUMN_NAME_BYTES];
+    size_t len = 0;
+    for (size_t left = column + 1; left > 0 && len < sizeof reversed - 1; left = (left - 1) / 26)
+        reversed[len++] = (char)('A' + (left - 1) % 26);
+    for (size_t i = 0; i < len; i++)
+        out[i] = reversed[len - 1 - i];
+    out[len] = '\0';
+    return out;
+}

@@ -1,0 +1,21 @@
+/* The single-byte encodings in which spreadsheet programs save CSV files in Europe. */
+#ifndef FC_NODE_FORMATS_TABLE_CODE_PAGE_H
+#define FC_NODE_FORMATS_TABLE_CODE_PAGE_H
+
+#include "store/base/bytes.h"
+
+struct fc_code_page {
+    const char *name;
+    uint16_t upper_half[128]; /* code points; U+FFFD where there is none */
+};
+#define FC_CODE_PAGE_NAMES "windows-1250, -1251, -1252, -1253, -1257 or iso-8859-2"
+
+/* By its name or number: "windows-1250", "cp1250", "1250". NULL: unknown. */
+const struct fc_code_page *fc_code_page_named(const char *name);
+/* The code page in which the text looks most like a European language. `language` breaks ties and
+ * may be NULL. */
+const struct fc_code_page *fc_code_page_detect(struct fc_span text, const char *language);
+/* Appends the text as UTF-8. */
+void fc_code_page_decode(const struct fc_code_page *page, struct fc_span text, struct fc_buf *out);
+
+#endif

@@ -1,0 +1,23 @@
+/* Errors and warnings about a spreadsheet, each with its cell and a code for translation. */
+#ifndef FC_NODE_FORMATS_TABLE_PROBLEM_H
+#define FC_NODE_FORMATS_TABLE_PROBLEM_H
+
+#include "store/base/bytes.h"
+
+/* The codes. Of the file: unreadable (damaged, encrypted, not a table), old_excel, too_large,
+ * encoding, no_headings. Of a column: unknown_column, duplicate_column. Of a cell: missing_value,
+ * invalid_date, ambiguous_date, invalid_number, ambiguous_number, invalid_url, invalid_email,
+ * unknown_value (not in its code list), conflict (rows of one offer differ), cell_error (#REF!, or
+ * a formula without a result), not_editable, invalid_offer. */
+struct fc_sheet_problem { /* borrowed for the call */
+    const char *code;
+    bool warning;          /* otherwise the offer or the file is not imported */
+    const char *worksheet; /* "" in a CSV file */
+    uint32_t row;          /* from 1, as a spreadsheet shows it; 0: the whole file */
+    const char *column;    /* "A", "AB"; "": the whole row */
+    const char *heading;   /* of the column, as written; or "" */
+    const char *value;     /* the text at fault, possibly shortened; or "" */
+    const char *message;   /* in English: the cause and the remedy, without the place */
+};
+
+#endif

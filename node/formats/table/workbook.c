@@ -1,0 +1,96 @@
+/* Detection of a spreadsheet's format. */
+#include "node/formats/table/workbook.h"
+
+#include <strings.h>
+
+#include "node/formats/table/package.h"
+#include "node/formats/table/readers.h"
+
+static bool is_zip(struct fc_span bytes)
+{
+    return fc_span_begins(bytes, fc_span_str("PK\x03\x04"));
+}
+
+/* The container of .xls files, and of encrypted .xlsx files. */
+static bool is_compound(struct fc_span bytes)
+{
+    return fc_span_begins(bytes, fc_span_str("\xd0\xcf\x11\xe0"));
+}
+
+static bool has_stream(struct fc_span bytes, const char *name)
+{
+    uint8_t wide[64] = {0};
+    for (size_t i = 0; name[i]; i++)
+        wide[2 * i] = (uint8_t)name[i];
+    return memmem(bytes.data, bytes.len, wide, 2 * strlen(name)) != NULL;
+}
+
+bool fc_workbook_is(struct fc_span bytes)
+{
+    if (is_compound(bytes))
+        return has_stream(bytes, "Workbook") || has_stream(bytes, "EncryptedPackage");
+    return is_zip(bytes) && fc_package_kind(bytes) != FC_PACKAGE_OTHER;
+}
+
+bool fc_workbook_is_named(const char *path)
+{
+    static const char *const endings[] = {".csv",  ".tsv", ".xlsx", ".xlsm",
+                                          ".xlsb", ".xls", ".ods"};
+    const char *dot = strrchr(path, '.');
+    for (size_t i = 0; dot && i < sizeof endings / sizeof endings[0]; i++)
+        if (strcasecmp(dot, endings[i]) == 0)
+            return true;
+    return false;
+}
+
+static void refuse_binary(struct fc_workbook_builder *builder)
+{
+    fc_table_builder_fail(
+        builder, "old_excel", 0,
+        "this is a binary Excel file (.xls or .xlsb): open it and save it as .xlsx or "
+        "as CSV");
+}
+
+static void read_package(struct fc_workbook_builder *builder, struct fc_span bytes)
+{
+    fc_package_check(builder, bytes);
+    if (builder->err != FC_OK)
+        return;
+    switch (fc_package_kind(bytes)) {
+    case FC_PACKAGE_XLSX:
+        fc_read_xlsx(builder, bytes);
+        break;
+    case FC_PACKAGE_ODS:
+        fc_read_ods(builder, bytes);
+        break;
+    case FC_PACKAGE_XLSB:
+        refuse_binary(builder);
+        break;
+    case FC_PACKAGE_OTHER:
+        fc_table_builder_fail(builder, "unreadable", 0,
+                              "this is not a spreadsheet: save the table as .xlsx, .ods or CSV");
+        break;
+    }
+}
+
+enum fc_err fc_workbook_read(struct fc_span bytes, const struct fc_workbook_options *options,
+                             struct fc_workbook *book)
+{
+    struct fc_workbook_builder builder = {.book = book};
+    *book = (struct fc_workbook){0};
+    if (bytes.len > FC_WORKBOOK_BYTES_MAX)
+        fc_table_builder_fail(&builder, "too_large", 0,
+                              "it is larger than the limit of %d MiB: split it",
+                              FC_WORKBOOK_BYTES_MAX >> 20);
+    else if (is_compound(bytes) && has_stream(bytes, "EncryptedPackage"))
+        fc_table_builder_fail(&builder, "unreadable", 0,
+                              "the workbook is encrypted: save a copy without a password");
+    else if (is_compound(bytes))
+        refuse_binary(&builder);
+    else if (is_zip(bytes))
+        read_package(&builder, bytes);
+    else
+        fc_read_delimited(&builder, bytes, options);
+    fc_table_builder_finish(&builder);
+    return builder.err;
+}

@@ -1,0 +1,167 @@
+#include "node/formats/table/writer.h"
+
+#include "node/formats/table/package.h"
+
+#define XML       "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
+#define SCHEMAS   "http://schemas.openxmlformats.org/"
+#define MAIN      "xmlns=\"" SCHEMAS "spreadsheetml/2006/main\""
+#define RELATION  SCHEMAS "officeDocument/2006/relationships"
+#define RELATIONS XML "<Relationships xmlns=\"" SCHEMAS "package/2006/relationships\">"
+#define TYPE      "ContentType=\"application/vnd.openxmlformats-officedocument.spreadsheetml."
+
+static const char content_types[] =
+    XML "<Types xmlns=\"" SCHEMAS "package/2006/content-types\"><Default Extension=\"rels\" "
+        "ContentType=\"application/vnd.openxmlformats-package.relationships+xml\"/>"
+        "<Default Extension=\"xml\" ContentType=\"application/xml\"/>"
+        "<Override PartName=\"/xl/workbook.xml\" " TYPE "sheet.main+xml\"/>"
+        "<Override PartName=\"/xl/worksheets/sheet1.xml\" " TYPE "worksheet+xml\"/>"
+        "<Override PartName=\"/xl/styles.xml\" " TYPE "styles+xml\"/></Types>";
+static const char package_relations[] =
+    RELATIONS "<Relationship Id=\"rId1\" Type=\"" RELATION
+              "/officeDocument\" Target=\"xl/workbook.xml\"/></Relationships>";
+static const char workbook[] =
+    XML "<workbook " MAIN " xmlns:r=\"" RELATION "\"><sheets>"
+        "<sheet name=\"fedcat\" sheetId=\"1\" r:id=\"rId1\"/></sheets></workbook>";
+static const char workbook_relations[] = RELATIONS
+    "<Relationship Id=\"rId1\" Type=\"" RELATION "/worksheet\" Target=\"worksheets/sheet1.xml\"/>"
+    "<Relationship Id=\"rId2\" Type=\"" RELATION "/styles\" Target=\"styles.xml\"/>"
+    "</Relationships>";
+/* Style 1 is text, and style 2 is bold text. */
+static const char styles[] =
+    XML "<styleSheet " MAIN "><fonts count=\"2\"><font><sz val=\"11\"/><name val=\"Calibri\"/>"
+        "</font><font><b/><sz val=\"11\"/><name val=\"Calibri\"/></font></fonts>"
+        "<fills count=\"2\"><fill><patternFill patternType=\"none\"/></fill><fill>"
+        "<patternFill patternType=\"gray125\"/></fill></fills><borders count=\"1\"><border><left/>"
+        "<right/><top/><bottom/><diagonal/></border></borders><cellStyleXfs count=\"1\">"
+        "<xf numFmtId=\"0\" fontId=\"0\" fillId=\"0\" borderId=\"0\"/></cellStyleXfs>"
+        "<cellXfs count=\"3\"><xf numFmtId=\"0\" fontId=\"0\" fillId=\"0\" borderId=\"0\" "
+        "xfId=\"0\"/><xf numFmtId=\"49\" fontId=\"0\" fillId=\"0\" borderId=\"0\" xfId=\"0\" "
+        "applyNumberFormat=\"1\"/><xf numFmtId=\"49\" fontId=\"1\" fillId=\"0\" borderId=\"0\" "
+        "xfId=\"0\" applyNumberFormat=\"1\" applyFont=\"1\"/></cellXfs><cellStyles count=\"1\">"
+        "<cellStyle name=\"Normal\" xfId=\"0\" builtinId=\"0\"/></cellStyles></styleSheet>";
+static const char worksheet_start[] =
+    XML "<worksheet " MAIN "><sheetViews><sheetView workbookViewId=\"0\"><pane ySplit=\"1\" "
+        "topLeftCell=\"A2\" activePane=\"bottomLeft\" state=\"frozen\"/></sheetView></sheetViews>";
+
+static void put(struct fc_buf *out, const char *text)
+{
+    fc_buf_append(out, text, strlen(text));
+}
+
+void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool text)
+{
+    const uint8_t column[2] = {(uint8_t)width, text};
+    fc_buf_append(&writer->columns, column, sizeof column);
+}
+
+/* An apostrophe keeps a formula or an error value from being evaluated. */
+static void put_csv_cell(struct fc_buf *out, const char *text)
+{
+    char first = text[strspn(text, "'")];
+    bool quoted = strpbrk(text, "\",;\t|\r\n") != NULL;
+    fc_buf_append(out, "\"", quoted);
+    fc_buf_append(out, "'", first && strchr("=+-@#", first));
+    for (; *text; text++) {
+        fc_buf_append(out, text, 1);
+        if (*text == '"')
+            fc_buf_append(out, text, 1);
+    }
+    fc_buf_append(out, "\"", quoted);
+}
+
+/* XML has no control characters, U+FFFE or U+FFFF; a workbook writes them as _x0001_. */
+static void put_xml_text(struct fc_buf *out, const char *text)
+{
+    for (const uint8_t *at = (const uint8_t *)text; *at; at++) {
+        char escape[16];
+        unsigned point = 0;
+        if ((*at < ' ' && *at != '\n' && *at != '\t') || (at[0] == '_' && at[1] == 'x')) {
+            point = *at;
+        } else if (at[0] == 0xef && at[1] == 0xbf && at[2] >= 0xbe) {
+            point = 0xfffe | (at[2] & 1u);
+            at += 2;
+        }
+        if (point) {
+            (void)snprintf(escape, sizeof escape, "_x%04X_", point);
+            put(out, escape);
+        } else if (*at == '<' || *at == '>' || *at == '&') {
+            put(out, *at == '<' ? "&lt;" : *at == '>' ? "&gt;" : "&amp;");
+        } else {
+            fc_buf_append(out, at, 1);
+        }
+    }
+}
+
+static void put_xlsx_row(struct fc_table_writer *writer, const char *const *cells, size_t count)
+{
+    char tag[128], name[FC_COLUMN_NAME_BYTES];
+    (void)snprintf(tag, sizeof tag, "<row r=\"%zu\">", writer->rows);
+    put(&writer->body, tag);
+    for (size_t i = 0; i < count; i++) {
+        if (!cells[i] || !cells[i][0])
+            continue;
+        (void)snprintf(tag, sizeof tag, "<c r=\"%s%zu\" s=\"%d\" t=\"inlineStr\"><is><t%s>",
+                       fc_column_name(i, name), writer->rows, writer->rows == 1 ? 2 : 1,
+                       strchr(cells[i], '\n') ? " xml:space=\"preserve\"" : "");
+        put(&writer->body, tag);
+        put_xml_text(&writer->body, cells[i]);
+        put(&writer->body, "</t></is></c>");
+    }
+    put(&writer->body, "</row>");
+}
+
+static void begin_worksheet(struct fc_table_writer *writer)
+{
+    char tag[128];
+    put(&writer->body, worksheet_start);
+    for (size_t i = 0; i < writer->columns.len / 2; i++) {
+        (void)snprintf(
+            tag, sizeof tag,
+            "%s<col min=\"%zu\" max=\"%zu\" width=\"%d\" style=\"%d\" customWidth=\"1\"/>",
+            i == 0 ? "<cols>" : "", i + 1, i + 1, writer->columns.data[2 * i],
+            writer->columns.data[2 * i + 1]);
+        put(&writer->body, tag);
+    }
+    put(&writer->body, writer->columns.len > 0 ? "</cols><sheetData>" : "<sheetData>");
+}
+
+void fc_table_writer_row(struct fc_table_writer *writer, const char *const *cells, size_t count)
+{
+    if (writer->rows++ == 0 && !writer->separator)
+        begin_worksheet(writer);
+    if (!writer->separator) {
+        put_xlsx_row(writer, cells, count);
+        return;
+    }
+    if (writer->rows == 1)
+        put(&writer->body, "\xef\xbb\xbf"); /* Excel needs it to read UTF-8 */
+    for (size_t i = 0; i < count; i++) {
+        fc_buf_append(&writer->body, &writer->separator, i > 0);
+        put_csv_cell(&writer->body, cells[i] ? cells[i] : "");
+    }
+    put(&writer->body, "\r\n");
+}
+
+enum fc_err fc_table_writer_end(struct fc_table_writer *writer, size_t columns, struct fc_buf *out)
+{
+    if (!writer->separator)
+        put(&writer->body, "</sheetData></worksheet>");
+    const struct fc_package_part parts[] = {
+        {"[Content_Types].xml", fc_span_str(content_types)},
+        {"_rels/.rels", fc_span_str(package_relations)},
+        {"xl/workbook.xml", fc_span_str(workbook)},
+        {"xl/_rels/workbook.xml.rels", fc_span_str(workbook_relations)},
+        {"xl/styles.xml", fc_span_str(styles)},
+        {"xl/worksheets/sheet1.xml", fc_buf_span(&writer->body)},
+    };
+    enum fc_err err = writer->body.failed || writer->columns.failed ? FC_E_NOMEM : FC_OK;
+    if (writer->rows > FC_WORKSHEET_ROWS_MAX || columns > FC_WORKSHEET_COLUMNS_MAX)
+        err = FC_E_BOUND;
+    if (err == FC_OK && writer->separator)
+        fc_buf_append(out, writer->body.data, writer->body.len);
+    else if (err == FC_OK)
+        err = fc_package_write(parts, sizeof parts / sizeof parts[0], out);
+    fc_buf_finish(&writer->body);
+    fc_buf_finish(&writer->columns);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}

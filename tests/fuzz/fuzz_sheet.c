@@ -1,0 +1,58 @@
+/* Any bytes as a sheet, and as the XML of an XLSX or ODS worksheet. */
+#include <stdlib.h>
+
+#include "node/formats/sheet/sheet.h"
+#include "node/formats/table/package.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static enum fc_err export_offer(void *ctx, const struct fc_sheet_offer *offer)
+{
+    if (offer->change != FC_SHEET_ADDED)
+        return FC_OK;
+    if (!fc_sheet_made(offer->document))
+        abort();
+    return fc_sheet_export_add(ctx, offer->key, offer->document);
+}
+
+static void read_sheet(struct fc_span bytes)
+{
+    struct fc_sheet_sink sink = {.offer = export_offer};
+    struct fc_sheet_export *export;
+    struct fc_buf out = {0};
+    if (fc_sheet_export_create(&export) != FC_OK)
+        abort();
+    sink.ctx = export;
+    (void)fc_sheet_is(bytes);
+    if (fc_sheet_read(bytes, &(struct fc_sheet_options){0}, &sink) == FC_OK &&
+        fc_sheet_export_write(export, FC_SHEET_CSV, NULL, &out) != FC_OK)
+        abort();
+    fc_buf_finish(&out);
+    fc_sheet_export_destroy(export);
+}
+
+static void read_package(const struct fc_package_part *parts, size_t count)
+{
+    struct fc_buf zip = {0};
+    if (fc_package_write(parts, count, &zip) == FC_OK)
+        read_sheet(fc_buf_span(&zip));
+    fc_buf_finish(&zip);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    const struct fc_span bytes = fc_span(data, size);
+    const struct fc_package_part parts[] = {
+        {"mimetype", fc_span_str("application/vnd.oasis.opendocument.spreadsheet")},
+        {"content.xml", bytes},
+        {"xl/workbook.xml", fc_span_str("<sheet id='1'/>")},
+        {"xl/_rels/workbook.xml.rels",
+         fc_span_str("<Relationship Id='1' Type='/worksheet' Target='/content.xml'/>")},
+    };
+    read_sheet(bytes);
+    if (size > 0 && data[0] == '<') {
+        read_package(parts, 2);
+        read_package(parts + 1, 3);
+    }
+    return 0;
+}

@@ -1,0 +1,331 @@
+/* Sheets of offers: headings, local values, keys, edits and the round trip. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <stdlib.h>
+
+#include "node/formats/sheet/reading.h"
+#include "node/formats/table/package.h"
+
+/* A feed of one entry, and a log of what a sheet did to it. */
+static char *key, *document, log_text[1000];
+
+static void note(const char *text)
+{
+    size_t len = strlen(log_text);
+    snprintf(log_text + len, sizeof log_text - len, "%s%s", len ? " " : "", text);
+}
+
+static void hold(const char *new_key, struct fc_span bytes)
+{
+    free(key);
+    free(document);
+    key = new_key ? strdup(new_key) : NULL;
+    document = new_key ? (char *)fc_span_dup(bytes) : NULL;
+}
+
+static enum fc_err current(void *ctx, const char *wanted, struct fc_buf *out)
+{
+    (void)ctx;
+    if (!key || strcmp(key, wanted) != 0)
+        return FC_E_MISSING;
+    fc_buf_append(out, document, strlen(document));
+    return FC_OK;
+}
+
+static enum fc_err entries(void *ctx, const char *prefix,
+                           enum fc_err (*each)(void *arg, const char *key, struct fc_span document),
+                           void *arg)
+{
+    (void)ctx;
+    return key && strstr(key, prefix) == key ? each(arg, key, fc_span_str(document)) : FC_OK;
+}
+
+static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
+{
+    (void)ctx;
+    note((const char *[]){"added", "changed", "unchanged", "failed"}[offer->change]);
+    for (size_t i = 0; i < offer->field_count; i++)
+        note(offer->fields[i]);
+    if (offer->document.len > 0)
+        hold(offer->key, offer->document);
+    return FC_OK;
+}
+
+static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
+{
+    char text[80];
+    (void)ctx;
+    snprintf(text, sizeof text, "%s:%s%u", problem->code, problem->column, problem->row);
+    note(text);
+}
+
+static const char *read_bytes(struct fc_span bytes)
+{
+    const struct fc_sheet_sink sink = {NULL, current, on_offer, on_problem, entries};
+    log_text[0] = '\0';
+    if (fc_sheet_read(bytes, &(struct fc_sheet_options){.publisher = "Town"}, &sink) != FC_OK)
+        note("refused");
+    return log_text;
+}
+#define IMPORTS(csv, wanted) assert_string_equal(read_bytes(fc_span_str(csv)), wanted)
+#define HAS(text)            assert_non_null(strstr(document, text))
+
+static int clear(void **state)
+{
+    (void)state;
+    hold(NULL, fc_span_str(""));
+    return 0;
+}
+
+static void every_template_heading_names_its_field(void **state)
+{
+    (void)state;
+    for (int language = 0; language < FC_HEADING_LANGUAGES; language++) {
+        for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++) {
+            char text[FC_HEADING_BYTES];
+            struct fc_heading found;
+            const char *tag = fc_sheet_fields[field].type == FC_VALUE_TEXT ? "pt-BR" : "";
+            if (!fc_heading_find(fc_heading_write(field, language, tag, text), &found) ||
+                found.field != field || found.synonym || strcmp(found.tag, tag) != 0)
+                fail_msg("%s", text);
+        }
+    }
+}
+
+static void local_values_are_read_or_refused(void **state)
+{
+    (void)state;
+    IMPORTS("Wykaz;;\n\nTytuł;Opis;Data publikacji;Kraj;Cena;Uwagi;Temat\n"
+            "Drzewa;x;3 listopada 2024 r.;Niemcy;1 234,50 zł;y;Środowisko\n",
+            "unknown_column:F3 added");
+    HAS("2024-11-03");
+    HAS("country/DEU");
+    HAS("\"1234.5\"");
+    HAS("PLN");
+    HAS("data-theme/ENVI");
+    IMPORTS("Title,Description,Modified\nA,x,01/02/2024\n", "ambiguous_date:C2 failed");
+    IMPORTS("Title,Description,Modified\nA,x,01/13/2024\nB,x,01/02/2024\n", "added added");
+    HAS("2024-01-02");
+    IMPORTS("Title,Description,Modified\nA,x,30.02.2024\n", "invalid_date:C2 failed");
+    IMPORTS("Title,Description,Price\nA,x,1.234\n", "ambiguous_number:C2 failed");
+    IMPORTS("Title,Description\nA,x,y\n", "unknown_column:C2 invalid_offer:C2 failed");
+    IMPORTS("ID,Title\n1,A\n1,B\n", "conflict:B3 failed");
+    IMPORTS("a,b\n1,2\n", "no_headings:0 refused");
+}
+
+static void headings_may_be_in_a_clerks_words(void **state)
+{
+    static const struct {
+        const char *text;
+        enum fc_sheet_field_id field;
+        const char *tag;
+    } cases[] = {
+        {"Nombre del conjunto de datos", FC_COL_TITLE, ""},
+        {"Aineiston nimi", FC_COL_TITLE, ""},
+        {"Titel des Datensatzes (de)", FC_COL_TITLE, "de"},
+        {"Title (de)", FC_COL_TITLE, "de"},
+        {"Opis zbioru", FC_COL_DESCRIPTION, ""},
+        {"Ansprechpartner/in", FC_COL_CONTACT_NAME, ""},
+        {"Link zur Datei", FC_COL_DOWNLOAD_URL, ""},
+        {"Raison sociale", FC_COL_PUBLISHER, ""},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct fc_heading found;
+        if (!fc_heading_find(cases[i].text, &found) || found.field != cases[i].field ||
+            strcmp(found.tag, cases[i].tag) != 0)
+            fail_msg("%s", cases[i].text);
+    }
+    assert_false(fc_heading_is("Name des Amtsleiters"));
+    assert_false(fc_heading_is("of the"));
+}
+
+static void prices_and_gaps_may_be_words(void **state)
+{
+    (void)state;
+    IMPORTS("Title;Description;Price\nA;x;kostenlos\nB;x;Bezpłatnie\nC;x;Δωρεάν\n",
+            "added added added");
+    HAS("\"0\"");
+    IMPORTS("Title;Description;Price;Modified\nA;x;10 ευρώ;2024\n", "added");
+    HAS("EUR");
+    IMPORTS("Title;Description;Modified;Email\nA;x;k. A.;-\n", "changed Modified");
+    assert_null(strstr(document, "\"2024\""));
+    IMPORTS("Title;Description;Price (net)\nB;x;12\n", "added");
+    assert_null(strstr(document, "NET"));
+    IMPORTS("Title;Description;Price\nC;x;12 TTC\n", "invalid_number:C2 failed");
+    IMPORTS("Title;Description;Link;Size\nD;x;https://a.example/;2 Mt\n", "added");
+    HAS("2000000");
+}
+
+/* Imports a workbook whose only number, 2, has this heading and format. */
+static void import_formatted(const char *heading, const char *format)
+{
+    char styles[300], cells[600];
+    snprintf(
+        styles, sizeof styles,
+        "<s><numFmt numFmtId='164' formatCode='%s'/><cellXfs><xf numFmtId='164'/></cellXfs></s>",
+        format);
+    snprintf(cells, sizeof cells,
+             "<w><row><c><v>Title</v></c><c><v>%s</v></c></row>"
+             "<row><c><v>A</v></c><c><v>2</v></c></row></w>",
+             heading);
+    const struct fc_package_part parts[] = {
+        {"xl/workbook.xml", fc_span_str("<workbook><sheet name='a' r:id='1'/></workbook>")},
+        {"xl/_rels/workbook.xml.rels",
+         fc_span_str("<r><Relationship Id='1' Type='/worksheet' Target='s.xml'/>"
+                     "<Relationship Id='2' Type='/styles' Target='st.xml'/></r>")},
+        {"xl/st.xml", fc_span_str(styles)},
+        {"xl/s.xml", fc_span_str(cells)},
+    };
+    struct fc_buf zip = {0};
+    clear(NULL);
+    assert_int_equal(fc_package_write(parts, 4, &zip), FC_OK);
+    assert_non_null(strstr(read_bytes(fc_buf_span(&zip)), "added"));
+    fc_buf_finish(&zip);
+}
+
+static void number_formats_give_currencies_and_units(void **state)
+{
+    (void)state;
+    import_formatted("Price", "_-* #,##0.00\\ \"€\"_-;\\-* #,##0.00\\ \"€\"_-");
+    HAS("EUR");
+    import_formatted("Price", "#,##0.00\\ [$zł-415]");
+    HAS("PLN");
+    import_formatted("Price", "#,##0.00\\ _€");
+    assert_null(strstr(document, "EUR"));
+    import_formatted("Size", "0.0 \"MB\"");
+    HAS("2000000");
+    clear(NULL);
+    const struct fc_package_part ods[] = {
+        {"mimetype", fc_span_str("application/vnd.oasis.opendocument.spreadsheet")},
+        {"content.xml",
+         fc_span_str("<table><table-row><table-cell><p>Title</p></table-cell><table-cell><p>Price"
+                     "</p></table-cell></table-row><table-row><table-cell><p>A</p></table-cell>"
+                     "<table-cell office:value-type='currency' office:currency='CZK' "
+                     "office:value='2'/></table-row></table>")},
+    };
+    struct fc_buf zip = {0};
+    assert_int_equal(fc_package_write(ods, 2, &zip), FC_OK);
+    assert_non_null(strstr(read_bytes(fc_buf_span(&zip)), "added"));
+    HAS("CZK");
+    fc_buf_finish(&zip);
+}
+
+static void keys_survive_sorting_and_edits(void **state)
+{
+    (void)state;
+    IMPORTS(
+        "Title,Description,Download URL,Licence\nA,x,www.a.example/1,CC0\n,,https://a.example/2,\n",
+        "added");
+    IMPORTS("Title,Description,Download "
+            "URL,Licence\nA,,https://a.example/2,\nA,x,www.a.example/1,CC0\n",
+            "unchanged");
+    IMPORTS("Title,Download URL\nB,https://a.example/2\n", "title_replaced:A2 changed Title files");
+    assert_null(strstr(document, "a.example/1"));
+}
+
+static void an_edit_keeps_what_no_column_shows(void **state)
+{
+    (void)state;
+    hold("urn:a", fc_span_str("{\"@context\":{\"@vocab\":\"http://schema.org/\"},\"@id\":\"urn:a\","
+                              "\"@type\":\"Service\",\"name\":\"Old\",\"slogan\":\"Kept\"}"));
+    IMPORTS("ID,Title\nurn:a,New\n", "title_replaced:B2 changed Title");
+    HAS("\"schema:name\":\"New\"");
+    HAS("Kept");
+    assert_false(fc_sheet_made(fc_span_str(document)));
+    hold("urn:a", fc_span_str("{\"id\":\"urn:a\",\"type\":\"Dataset\",\"title\":\"Old\"}"));
+    IMPORTS("ID,Title\nurn:a,New\n", "not_editable:2 failed");
+}
+
+static uint64_t seed = 1;
+static unsigned draw(unsigned below)
+{
+    seed = seed * 6364136223846793005u + 1442695040888963407u;
+    return (unsigned)(seed >> 33) % below;
+}
+
+static void put(struct fc_buf *out, const char *text)
+{
+    fc_buf_append(out, text, strlen(text));
+}
+
+/* Any value under any property, as in catalogues that nobody validated. */
+static void put_properties(struct fc_buf *out)
+{
+    static const char *const pieces[] = {
+        "=1+1",          "'", "-",       ";",       ",",          "\\\"",  "\\r\\n", " ",
+        "Łódź",          "|", "_x000A_", "\\u0001", "01/02/2024", "1.234", "#REF!",  "CSV",
+        "www.a.example", "<"};
+    static const char *const ends[] = {"\"}", "\"}", "\",\"@language\":\"de\"}",
+                                       "\",\"@language\":\"zxx\"}"};
+    for (unsigned id = FC_COL_TITLE; id < FC_COLS + 2; id++) {
+        const struct fc_sheet_field *field = &fc_sheet_fields[id < FC_COLS ? id : 0];
+        bool nests = id >= FC_COLS || field->via;
+        if (draw(id >= FC_COLS ? 2 : 4) > 0)
+            continue;
+        put(out, "},{\"@id\":\"");
+        put(out, "urn:a");
+        put(out, "\",\"");
+        put(out, id >= FC_COLS ? fc_sheet_distribution.iri
+                 : nests       ? field->via->iri
+                               : field->property.iri);
+        put(out, "\":[");
+        for (unsigned count = 1 + draw(3); count-- > 0;) {
+            put(out, nests ? "{\"" : "");
+            put(out, !nests         ? ""
+                     : id < FC_COLS ? field->property.iri
+                                    : fc_sheet_fields[FC_COL_LICENCE + draw(7)].property.iri);
+            put(out, nests ? "\":{\"@value\":\"" : "{\"@value\":\"");
+            for (unsigned len = draw(4); len-- > 0;)
+                put(out, pieces[draw(sizeof pieces / sizeof pieces[0])]);
+            put(out, ends[draw(4)]);
+            put(out, nests ? "}" : "");
+            put(out, count ? "," : "]");
+        }
+    }
+}
+
+static void an_export_imports_unchanged(void **state)
+{
+    (void)state;
+    for (int round = 0; round < 400; round++) {
+        struct fc_buf entry = {0}, sheet = {0};
+        struct fc_sheet_export *export;
+        put(&entry, "{\"@graph\":[{\"@id\":\"urn:a\",\"@type\":\"http://www.w3.org/ns/dcat#");
+        put(&entry, draw(3) ? "Dataset\"" : "DataService\"");
+        put_properties(&entry);
+        put(&entry, "}]}");
+        hold("urn:a", fc_buf_span(&entry));
+        assert_int_equal(fc_sheet_export_create(&export), FC_OK);
+        assert_int_equal(fc_sheet_export_add(export, key, fc_buf_span(&entry)), FC_OK);
+        assert_int_equal(
+            fc_sheet_export_write(export, round % 2 ? FC_SHEET_CSV : FC_SHEET_XLSX,
+                                  fc_heading_names[draw(FC_HEADING_LANGUAGES)].language, &sheet),
+            FC_OK);
+        if (strcmp(read_bytes(fc_buf_span(&sheet)), "unchanged") != 0)
+            fail_msg("round %d: %s", round, log_text);
+        fc_sheet_export_destroy(export);
+        fc_buf_finish(&entry);
+        fc_buf_finish(&sheet);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(every_template_heading_names_its_field),
+        cmocka_unit_test_teardown(local_values_are_read_or_refused, clear),
+        cmocka_unit_test(headings_may_be_in_a_clerks_words),
+        cmocka_unit_test_teardown(prices_and_gaps_may_be_words, clear),
+        cmocka_unit_test_teardown(number_formats_give_currencies_and_units, clear),
+        cmocka_unit_test_teardown(keys_survive_sorting_and_edits, clear),
+        cmocka_unit_test_teardown(an_edit_keeps_what_no_column_shows, clear),
+        cmocka_unit_test_teardown(an_export_imports_unchanged, clear),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,145 @@
+/* Tables as Excel, LibreOffice and others save them. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <string.h>
+
+#include "node/formats/table/package.h"
+
+#define BYTES(text) fc_span(text, sizeof(text) - 1)
+
+/* Cells with | between them, rows with their numbers; a fault stands for itself. */
+static void holds(struct fc_span bytes, const char *wanted)
+{
+    struct fc_workbook book;
+    char text[1000] = "";
+    enum fc_err err = fc_workbook_read(bytes, &(struct fc_workbook_options){0}, &book);
+    for (size_t i = 0; i < book.row_count; i++) {
+        size_t len = strlen(text);
+        snprintf(text + len, sizeof text - len, "%u", book.rows[i].number);
+        for (size_t j = 0; j < book.rows[i].count; j++) {
+            const struct fc_cell *cell = &book.cells[book.rows[i].first + j];
+            len = strlen(text);
+            snprintf(text + len, sizeof text - len, "|%s%s", fc_workbook_text(&book, cell->text),
+                     fc_workbook_text(&book, cell->link));
+        }
+        strcat(text, "\n");
+    }
+    assert_string_equal(err == FC_OK ? text : book.error.code, wanted);
+    fc_workbook_finish(&book);
+}
+
+static void code_pages_are_detected(void **state)
+{
+    (void)state;
+    holds(BYTES("\243\363d\237 jako\234\346;x"), "1|Łódź jakość|x\n");
+    holds(BYTES("P\370ehled \372\350t\371;x"), "1|Přehled účtů|x\n");
+    holds(BYTES("\316\341\371\350\355\340;x"), "1|Община|x\n");
+    holds(BYTES("\304\336\354\357\362 \301\350\347\355\376\355;x"), "1|Δήμος Αθηνών|x\n");
+    holds(BYTES("R\356gas \373dens;x"), "1|Rīgas ūdens|x\n");
+    holds(BYTES("Biblioth\350que \340 S\350te;x"), "1|Bibliothèque à Sète|x\n");
+    holds(BYTES("A\361o poblaci\363n;x"), "1|Año población|x\n");
+}
+
+static void workbooks_give_what_they_show(void **state)
+{
+    const struct fc_package_part parts[] = {
+        {"xl/workbook.xml",
+         BYTES("<workbook><workbookPr date1904='1'/><sheet name='a' r:id='1'/></workbook>")},
+        {"xl/_rels/workbook.xml.rels",
+         BYTES("<r><Relationship Id='1' Type='/worksheet' Target='/s.xml'/>"
+               "<Relationship Id='2' Type='/styles' Target='st.xml'/>"
+               "<Relationship Id='3' Type='/sharedStrings' Target='ss.xml'/></r>")},
+        {"xl/st.xml",
+         BYTES("<s><numFmt numFmtId='164' formatCode='000'/><cellXfs><xf numFmtId='0'/>"
+               "<xf numFmtId='14'/><xf numFmtId='2'/><xf numFmtId='164'/></cellXfs></s>")},
+        {"xl/ss.xml",
+         BYTES("<sst><si><r><t>a_x000A_</t></r><r><t>b</t></r><rPh><t>x</t></rPh></si></sst>")},
+        {"s.xml",
+         BYTES("<x:w><x:row r='2'><x:c t='s'><x:v>0</x:v></x:c><c s='1'><v>366</v></c></x:row>"
+               "<row><c r='B3'><f>1+0.1</f><v>1.1000000000000001</v></c>"
+               "<c t='str'><f>HYPERLINK(\"urn:a\",\"go\")</f><v>go</v></c></row>"
+               "<row><c s='2'><v>1.1</v></c><c s='3'><v>7</v></c><c s='2'><v>1.125</v></c></row>"
+               "<mergeCell ref='A2:A3'/></x:w>")},
+    };
+    struct fc_buf zip = {0};
+    (void)state;
+    assert_int_equal(fc_package_write(parts, 5, &zip), FC_OK);
+    holds(fc_buf_span(&zip), "2|a\nb|1905-01-01\n3|a\nb|1.1|gourn:a\n4|1.10|007|1.125\n");
+    holds(fc_span(zip.data, zip.len / 2), "unreadable");
+    const struct fc_package_part ods[] = {
+        {"mimetype", BYTES("application/vnd.oasis.opendocument.spreadsheet")},
+        {"content.xml",
+         BYTES("<table><table-row><table-cell value='1.1'><p>1,10</p></table-cell>"
+               "<table-cell value='7'><p>007</p></table-cell>"
+               "<table-cell value='1000'><p>1,000</p></table-cell></table-row></table>")},
+    };
+    fc_buf_clear(&zip);
+    assert_int_equal(fc_package_write(ods, 2, &zip), FC_OK);
+    holds(fc_buf_span(&zip), "1|1.10|007|1000\n");
+    fc_buf_finish(&zip);
+}
+
+static void cells_are_read_as_they_were_typed(void **state)
+{
+    (void)state;
+    holds(BYTES("name;country\r\nAlpha;FR\r\n"), "1|name|country\n2|Alpha|FR\n");
+    holds(BYTES("name,country\nAlpha,FR"), "1|name|country\n2|Alpha|FR\n");
+    holds(BYTES("name\tcountry\rAlpha; Beta\tFR\r"), "1|name|country\n2|Alpha; Beta|FR\n");
+    holds(BYTES("sep=;\r\nname;a,b,c\r\n"), "1|name|a,b,c\n");
+    holds(BYTES("a;b\n\n;;\n c ;\"\"\n"), "1|a|b\n4|c\n");
+    holds(BYTES("\"Alpha \"\"A\"\"; Co\";FR\n"), "1|Alpha \"A\"; Co|FR\n");
+    holds(BYTES("\"a,b,c\";d\n"), "1|a,b,c|d\n");
+    /* a cell with line ends in it is in one row */
+    holds(BYTES("\"Alpha\r\nSARL\";FR\r\nBeta;DE\r\n"), "1|Alpha\nSARL|FR\n2|Beta|DE\n");
+    holds(BYTES(""), "");
+}
+
+static void each_encoding_gives_the_same(void **state)
+{
+    static const char wanted[] = "1|M\u00fcller \u20ac|DE\n";
+    (void)state;
+    holds(BYTES("M\u00fcller \u20ac;DE\n"), wanted);
+    holds(BYTES("\xef\xbb\xbfM\u00fcller \u20ac;DE\n"), wanted);
+    holds(BYTES("Mu\u0308ller \u20ac;DE\n"), wanted);
+    holds(BYTES("M\xfcller \x80;DE\n"), wanted);
+    holds(BYTES("\xff\xfeM\0\xfc\0l\0l\0e\0r\0 \0\xac\x20;\0D\0E\0\n\0"), wanted);
+}
+
+static void what_is_no_table_is_told(void **state)
+{
+    (void)state;
+    holds(BYTES("PK\3\4\x14"), "unreadable");
+    holds(BYTES("a\0b;c"), "unreadable");
+    holds(BYTES("a;b\n\"c;d\ne;f\n"), "unreadable");
+    holds(BYTES("\xd0\xcf\x11\xe0"), "old_excel");
+}
+
+static void columns_have_letters(void **state)
+{
+    char text[FC_COLUMN_NAME_BYTES];
+    (void)state;
+    assert_string_equal(fc_column_name(0, text), "A");
+    assert_string_equal(fc_column_name(25, text), "Z");
+    assert_string_equal(fc_column_name(26, text), "AA");
+    assert_string_equal(fc_column_name(701, text), "ZZ");
+    assert_string_equal(fc_column_name(702, text), "AAA");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(code_pages_are_detected),
+        cmocka_unit_test(workbooks_give_what_they_show),
+        cmocka_unit_test(cells_are_read_as_they_were_typed),
+        cmocka_unit_test(each_encoding_gives_the_same),
+        cmocka_unit_test(what_is_no_table_is_told),
+        cmocka_unit_test(columns_have_letters),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
