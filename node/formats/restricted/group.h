@@ -1,0 +1,48 @@
+/* Group entries: a group's keys, encrypted to the reading keys of its members. The name, the
+ * members and the naming secret are in a part that only the provider opens. */
+#ifndef FC_NODE_FORMATS_RESTRICTED_GROUP_H
+#define FC_NODE_FORMATS_RESTRICTED_GROUP_H
+
+#include "node/formats/restricted/restricted.h"
+
+struct fc_restricted_member {
+    struct fc_hash participant;
+    struct fc_key reading_key; /* zero: listed, but not a reader now (no key yet, revoked...) */
+};
+
+struct fc_restricted_group {
+    struct fc_group_key *keys; /* the current key first, then older ones that are still in use */
+    size_t key_count;
+    /* The rest is for the provider alone. */
+    char name[FC_RESTRICTED_NAME_BYTES_MAX + 1];
+    struct fc_naming_secret naming_secret;
+    struct fc_restricted_member *members; /* the order is kept */
+    size_t member_count;
+};
+
+/* Appends the entry's document. The provider is always a reader, whether or not `members` lists its
+ * key, and counts towards the limit. FC_E_BOUND; FC_E_ARG (no key, no name, an unusable reading
+ * key, a place that is not a group's); FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_restricted_group_seal(const struct fc_restricted_group *group,
+                                                 const struct fc_restricted_place *place,
+                                                 const struct fc_box_key *provider,
+                                                 const struct fc_restricted_seed *seed,
+                                                 struct fc_buf *out,
+                                                 struct fc_restricted_fault *fault);
+
+/* For any reader: fills in the keys alone. `group` is zero after an error. */
+FC_MUST_USE enum fc_err fc_restricted_group_open(struct fc_span document,
+                                                 const struct fc_restricted_place *place,
+                                                 const struct fc_box_key *reader,
+                                                 struct fc_restricted_group *group,
+                                                 struct fc_restricted_fault *fault);
+/* For the provider: fills in everything. FC_E_DENIED for all but the key that sealed it. */
+FC_MUST_USE enum fc_err fc_restricted_group_recover(struct fc_span document,
+                                                    const struct fc_restricted_place *place,
+                                                    const struct fc_box_key *provider,
+                                                    struct fc_restricted_group *group,
+                                                    struct fc_restricted_fault *fault);
+/* Wipes the group and frees `keys` and `members`, which are from malloc or NULL. */
+void fc_restricted_group_finish(struct fc_restricted_group *group);
+
+#endif

@@ -1,0 +1,33 @@
+/* What the plaintexts of offers and groups share: the place they are bound to, their padding, and
+ * the wording of errors. For this folder only. */
+#ifndef FC_NODE_FORMATS_RESTRICTED_PLAINTEXT_H
+#define FC_NODE_FORMATS_RESTRICTED_PLAINTEXT_H
+
+#include "node/formats/jwe/jwe.h"
+#include "node/formats/restricted/restricted.h"
+#include "store/base/pack.h"
+
+/* Makes room in the empty `plain`, so that it never moves and leaves a copy behind. */
+void fc_plaintext_reserve(struct fc_buf *plain, size_t bytes);
+/* Writes the start of an array of the format's version, the place and `fields` further values. */
+void fc_plaintext_begin(struct fc_buf *plain, const struct fc_restricted_place *place,
+                        uint32_t fields);
+/* Appends zeros up to `bytes`. FC_E_NOMEM, also for earlier appends. */
+FC_MUST_USE enum fc_err fc_plaintext_pad(struct fc_buf *plain, size_t bytes);
+
+/* Parses the JWE of an offer or a group and checks its `id`. Call fc_jwe_finish in any case. */
+FC_MUST_USE enum fc_err fc_plaintext_parse_jwe(struct fc_span document,
+                                               const struct fc_restricted_place *place,
+                                               enum fc_restricted_kind kind, struct fc_jwe *jwe);
+/* Reads what fc_plaintext_begin wrote. Another place is the fault FC_E_SIGNATURE. */
+void fc_plaintext_enter(struct fc_unpack *in, struct fc_span plain,
+                        const struct fc_restricted_place *place, uint32_t fields);
+/* FC_OK if there was no fault and only zeros follow; FC_E_SIGNATURE, FC_E_FORMAT. */
+FC_MUST_USE enum fc_err fc_plaintext_leave(const struct fc_unpack *in);
+
+/* Both set the fault's text and return `err`. */
+__attribute__((format(printf, 3, 4))) enum fc_err fc_plaintext_refuse(
+    struct fc_restricted_fault *fault, enum fc_err err, const char *format, ...);
+enum fc_err fc_plaintext_explain(struct fc_restricted_fault *fault, enum fc_err err);
+
+#endif

@@ -1,0 +1,39 @@
+#include "node/formats/restricted/reading_key.h"
+
+#include "node/formats/jwe/jwk.h"
+#include "node/formats/restricted/plaintext.h"
+#include "store/base/append.h"
+
+enum fc_err fc_reading_key_entry_write(const struct fc_key *key, struct fc_buf *out)
+{
+    fc_buf_text(out, "{\"id\":\"" FC_READING_KEY_ENTRY "\",");
+    fc_jwk_x25519_write(key, out);
+    fc_buf_text(out, "}");
+    return fc_buf_check(out);
+}
+
+static bool read_key(const struct fc_json_view *jwk, struct fc_key *key)
+{
+    /* With `d`, the secret half is public, and so would be all that is encrypted to it. */
+    return fc_json_view_is(fc_json_view_get(jwk, "id"), FC_READING_KEY_ENTRY) &&
+           !fc_json_view_get(jwk, "d") && fc_jwk_x25519_read(jwk, key);
+}
+
+enum fc_err fc_reading_key_entry_parse(struct fc_span document, struct fc_key *key,
+                                       struct fc_restricted_fault *fault)
+{
+    struct fc_arena arena = {0};
+    struct fc_json_fault json_fault;
+    const struct fc_json_view *jwk = NULL;
+    enum fc_err err = document.len > 0
+                          ? fc_json_view_read(&arena, document, NULL, &jwk, &json_fault)
+                          : FC_E_FORMAT;
+    bool valid = err == FC_OK && read_key(jwk, key);
+    fc_arena_finish(&arena);
+    if (!valid)
+        *key = (struct fc_key){0};
+    if (valid || err == FC_E_NOMEM)
+        return fc_plaintext_explain(fault, err);
+    return fc_plaintext_refuse(fault, FC_E_FORMAT,
+                               "the reading key is not a valid X25519 public key in JWK form");
+}

@@ -1,0 +1,15 @@
+/* The entry FC_READING_KEY_ENTRY: a participant's public reading key as a JWK (RFC 8037). Key pairs
+ * are X25519: see fc_box_key_from_seed and fc_box_key_public. */
+#ifndef FC_NODE_FORMATS_RESTRICTED_READING_KEY_H
+#define FC_NODE_FORMATS_RESTRICTED_READING_KEY_H
+
+#include "node/formats/restricted/restricted.h"
+
+/* Appends the document; equal keys give equal bytes. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_reading_key_entry_write(const struct fc_key *key, struct fc_buf *out);
+/* A key that this accepts can always be encrypted to. FC_E_FORMAT, also for a point of low order;
+ * FC_E_NOMEM. `key` is zero after an error. */
+FC_MUST_USE enum fc_err fc_reading_key_entry_parse(struct fc_span document, struct fc_key *key,
+                                                   struct fc_restricted_fault *fault);
+
+#endif

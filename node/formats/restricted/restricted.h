@@ -1,0 +1,58 @@
+/* Types and limits that restricted offers and groups share (docs/protocol.md, "Restricted offers").
+ *
+ * All functions of this folder are pure and thread-safe. Those that encrypt take a seed of fresh,
+ * secret random bytes, and append to `out` only on success. Those that open an entry return:
+ *
+ *   FC_E_DENIED     it is not encrypted to the given keys (the normal case for a non-reader)
+ *   FC_E_FORMAT     it is malformed
+ *   FC_E_SIGNATURE  it is damaged, or was copied from another participant or entry
+ *   FC_E_NOMEM      the only error that may not recur for the same input */
+#ifndef FC_NODE_FORMATS_RESTRICTED_RESTRICTED_H
+#define FC_NODE_FORMATS_RESTRICTED_RESTRICTED_H
+
+#include "store/base/crypto.h"
+#include "store/record/restricted.h"
+
+enum {
+    FC_RESTRICTED_MEMBERS_MAX = 4096, /* of a group, including its provider */
+    FC_RESTRICTED_KEYS_MAX = 4096,    /* current and older keys of a group */
+    FC_RESTRICTED_NAME_BYTES_MAX = 128,
+    FC_RESTRICTED_DOCUMENT_BYTES_MAX = 512 * 1024,
+};
+
+/* Each of these three is made by filling it with random bytes. Wipe it after use. */
+struct fc_restricted_seed {
+    uint8_t b[32];
+};
+struct fc_naming_secret { /* a provider's secret from which its entry keys are derived */
+    uint8_t b[32];
+};
+struct fc_group_key {
+    uint8_t wrap[32]; /* for A256KW */
+    uint8_t hint[16]; /* for `kid` */
+};
+
+/* Where an encrypted entry is stored. It opens nowhere else. */
+struct fc_restricted_place {
+    struct fc_hash participant;
+    struct fc_span key;
+};
+
+/* The cause of an error, for users. It contains no decrypted text. May be NULL everywhere. */
+struct fc_restricted_fault {
+    char text[160];
+};
+
+/* The key of an encrypted entry, NUL-terminated. */
+struct fc_restricted_id {
+    char text[sizeof FC_RESTRICTED_OFFER_PREFIX + FC_RESTRICTED_ID_CHARS];
+};
+/* Stable, and random to anybody without the secret. A provider that uses one secret for all its
+ * groups replaces an offer when it publishes it again for another group. `key_hash` is the 32
+ * bytes of fc_key_hash(real key). */
+struct fc_restricted_id fc_restricted_offer_id(const struct fc_naming_secret *secret,
+                                               struct fc_span key_hash);
+struct fc_restricted_id fc_restricted_group_id(const struct fc_naming_secret *secret,
+                                               struct fc_span name);
+
+#endif
