@@ -24,6 +24,8 @@ struct fc_dcat_export {
 
 const char *fc_dcat_media_type(enum fc_dcat_syntax syntax)
 {
+    if (syntax == FC_DCAT_RDF_XML)
+        return "application/rdf+xml";
     return syntax == FC_DCAT_TURTLE ? "text/turtle" : "application/ld+json";
 }
 
@@ -62,6 +64,8 @@ static enum fc_err write_nodes(const struct fc_rdf *rdf, fc_rdf_id first, uint32
 static enum fc_err write_piece(const struct fc_dcat_export *dcat, struct fc_dcat_piece *piece,
                                const char *first)
 {
+    if (dcat->syntax == FC_DCAT_RDF_XML)
+        return fc_rdf_xml_nodes(piece->rdf, piece->number, &piece->text);
     return dcat->syntax == FC_DCAT_TURTLE
                ? fc_rdf_turtle_write(piece->rdf, piece->number, &piece->text)
                : write_nodes(piece->rdf, fc_rdf_find_iri(piece->rdf, first), piece->number,
@@ -78,6 +82,12 @@ static enum fc_err put_nodes(struct fc_dcat_export *dcat, struct fc_span text)
     return fwrite(text.data + 1, 1, text.len - 2, dcat->out) == text.len - 2 ? FC_OK : FC_E_IO;
 }
 
+static enum fc_err put_text(struct fc_dcat_export *dcat, const struct fc_buf *text)
+{
+    return text->len == 0 || fwrite(text->data, 1, text->len, dcat->out) == text->len ? FC_OK
+                                                                                      : FC_E_IO;
+}
+
 enum fc_err fc_dcat_export_put(struct fc_dcat_export *dcat, const struct fc_dcat_piece *piece)
 {
     if (!piece->rdf)
@@ -86,6 +96,8 @@ enum fc_err fc_dcat_export_put(struct fc_dcat_export *dcat, const struct fc_dcat
     dcat->conformed.dropped += piece->conformed.dropped;
     dcat->conformed.demoted += piece->conformed.demoted;
     dcat->conformed.stood_in += piece->conformed.stood_in;
+    if (dcat->syntax == FC_DCAT_RDF_XML)
+        return put_text(dcat, &piece->text);
     return dcat->syntax == FC_DCAT_TURTLE
                ? fc_rdf_turtle_add_written(dcat->turtle, piece->rdf, fc_buf_span(&piece->text))
                : put_nodes(dcat, fc_buf_span(&piece->text));
@@ -140,7 +152,7 @@ static void say_page(struct saying *say, const struct fc_dcat_page *page)
     iri(say, s, FC_RDF_TYPE, FC_HYDRA "PagedCollection");
     iri(say, s, FC_RDF_TYPE, FC_HYDRA "Collection");
     snprintf(number, sizeof number, "%" PRIu64, page->items);
-    text(say, s, FC_HYDRA "totalItems", number, FC_XSD "integer");
+    text(say, s, FC_HYDRA "totalItems", page->uncounted ? NULL : number, FC_XSD "integer");
     snprintf(number, sizeof number, "%" PRIu64, page->items_per_page);
     text(say, s, FC_HYDRA "itemsPerPage", number, FC_XSD "integer");
     iri(say, s, FC_HYDRA "firstPage", page->first);
@@ -201,9 +213,12 @@ static enum fc_err start(struct fc_dcat_export *dcat)
     if (dcat->syntax == FC_DCAT_TURTLE)
         return fc_rdf_turtle_create(dcat->out, &dcat->turtle);
     struct fc_buf head = {0};
-    enum fc_err err = fc_rdf_json_head(&head);
-    if (err == FC_OK && fwrite(head.data, 1, head.len, dcat->out) != head.len)
-        err = FC_E_IO;
+    bool xml = dcat->syntax == FC_DCAT_RDF_XML;
+    if (xml)
+        fc_buf_append(&head, FC_RDF_XML_DECLARATION, sizeof FC_RDF_XML_DECLARATION - 1);
+    enum fc_err err = xml ? fc_rdf_xml_open(&head) : fc_rdf_json_head(&head);
+    if (err == FC_OK)
+        err = put_text(dcat, &head);
     fc_buf_finish(&head);
     return err;
 }
@@ -390,12 +405,29 @@ enum fc_err fc_dcat_export_add(struct fc_dcat_export *dcat, const struct fc_dcat
     return err;
 }
 
+enum fc_err fc_dcat_export_alone(enum fc_dcat_syntax syntax, const struct fc_dcat_catalog *catalog,
+                                 const struct fc_dcat_entry *entry, struct fc_dcat_piece *piece)
+{
+    struct fc_dcat_export dcat = {.syntax = syntax, .catalog = *catalog};
+    dcat.catalog.iri = NULL;
+    enum fc_err err =
+        fc_dcat_described_create(&dcat.catalog.others, catalog->strict, &dcat.described);
+    if (err == FC_OK)
+        err = fc_dcat_export_read(&dcat, entry, &catalog->contexts, piece);
+    if (err == FC_OK)
+        err = fc_dcat_export_settle(&dcat, entry, piece);
+    if (err == FC_OK)
+        err = fc_dcat_export_write(&dcat, entry, piece);
+    fc_dcat_described_destroy(dcat.described);
+    return err;
+}
+
 enum fc_err fc_dcat_export_end(struct fc_dcat_export *dcat)
 {
     enum fc_err err = FC_OK;
     if (dcat->syntax == FC_DCAT_TURTLE)
         err = fc_rdf_turtle_end(dcat->turtle);
-    else if (fputs("\n]}\n", dcat->out) == EOF)
+    else if (fputs(dcat->syntax == FC_DCAT_RDF_XML ? FC_RDF_XML_CLOSE : "\n]}\n", dcat->out) == EOF)
         err = FC_E_IO;
     if (fflush(dcat->out) != 0 || ferror(dcat->out))
         err = FC_E_IO;

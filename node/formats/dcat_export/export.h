@@ -1,4 +1,4 @@
-/* The catalogue as DCAT, in Turtle or JSON-LD: a dcat:Catalog, its entries, and a record
+/* The catalogue as DCAT, in Turtle, JSON-LD or RDF/XML: a dcat:Catalog, its entries, and a record
  * for each that says where it is from. Whole, or page by page as harvesters fetch it (Hydra's
  * PagedCollection and PartialCollectionView, as ckanext-dcat and piveau follow them).
  *
@@ -35,6 +35,7 @@ struct fc_dcat_catalog { /* texts are borrowed until the end */
 struct fc_dcat_page { /* addresses; NULL: there is none */
     const char *collection, *self, *first, *previous, *next, *last;
     uint64_t items, items_per_page;
+    bool uncounted; /* `items` is not known, and is not stated */
 };
 struct fc_dcat_entry { /* texts are borrowed for the call */
     struct fc_span key, content;
@@ -44,8 +45,8 @@ struct fc_dcat_entry { /* texts are borrowed for the call */
     uint64_t signed_ms; /* when the version that last put it was signed */
 };
 
-enum fc_dcat_syntax { FC_DCAT_TURTLE = 1, FC_DCAT_JSON_LD };
-/* "text/turtle", "application/ld+json". */
+enum fc_dcat_syntax { FC_DCAT_TURTLE = 1, FC_DCAT_JSON_LD, FC_DCAT_RDF_XML };
+/* "text/turtle", "application/ld+json", "application/rdf+xml". */
 const char *fc_dcat_media_type(enum fc_dcat_syntax syntax);
 
 struct fc_dcat_export;
@@ -84,6 +85,13 @@ FC_MUST_USE enum fc_err fc_dcat_export_write(const struct fc_dcat_export *dcat,
                                              struct fc_dcat_piece *piece); /* FC_E_NOMEM */
 FC_MUST_USE enum fc_err fc_dcat_export_put(struct fc_dcat_export *dcat,
                                            const struct fc_dcat_piece *piece); /* FC_E_IO, _NOMEM */
+/* One entry by itself, with its agents and its record but without a catalogue: `piece` gets its
+ * graph and text. The catalogue's IRI, title, description and publisher are not used. Errors of
+ * `others`, FC_E_NOMEM. Finish the piece in any case. */
+FC_MUST_USE enum fc_err fc_dcat_export_alone(enum fc_dcat_syntax syntax,
+                                             const struct fc_dcat_catalog *catalog,
+                                             const struct fc_dcat_entry *entry,
+                                             struct fc_dcat_piece *piece);
 FC_MUST_USE enum fc_err fc_dcat_export_end(struct fc_dcat_export *dcat);
 /* What did not fit, so far. */
 struct fc_dcat_conformed fc_dcat_export_conformed(const struct fc_dcat_export *dcat);

@@ -8,12 +8,14 @@ enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                              enum fc_rdf_syntax syntax, struct fc_span bytes, const char *base,
                              struct fc_rdf_fault *fault)
 {
-    const struct fc_rdf_from from = {base, &catalogue->contexts};
+    const struct fc_rdf_from from = {base, &catalogue->contexts, catalogue->lines};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     syntax = syntax ? syntax : fc_rdf_guess(name, bytes);
     if (err == FC_OK && !syntax)
         err = FC_E_ARG;
     catalogue->odds.file = name;
+    if (err == FC_OK)
+        fc_rdf_lines_begin(catalogue->lines, catalogue->rdf, name);
     if (err == FC_OK)
         err = (catalogue->strict ? fc_rdf_read_strictly : fc_rdf_read_from)(
             catalogue->rdf, syntax, bytes, &from, &catalogue->odds, fault);

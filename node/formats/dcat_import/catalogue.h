@@ -8,11 +8,13 @@
 #include "store/base/arena.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/parse/lines.h"
 #include "store/rdf/parse/read.h"
 
 struct fc_catalogue {            /* all zero is empty */
     struct fc_contexts contexts; /* set before the first page is added */
     bool strict;                 /* likewise; reject a page that needs repairs or omissions */
+    struct fc_rdf_lines *lines;  /* likewise; receives where statements are from; may be NULL */
     struct fc_rdf *rdf;
     struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */
     struct fc_dcat_pages pages;

@@ -36,9 +36,25 @@ struct parting {
     struct fc_dcat_words *words;
 };
 
+/* The sizes above are for documents of FC_CONTENT_BYTES_MAX, and shrink with a lower limit. */
+static size_t scaled(const struct fc_dcat_split *split, uint64_t bytes)
+{
+    return (size_t)(bytes * fc_dcat_split_bytes(split) / FC_CONTENT_BYTES_MAX);
+}
+
 static const char *name_of(const struct parting *parting)
 {
     return (const char *)parting->iri.data;
+}
+
+static void report_too_large(const struct parting *parting, const char *what, const char *result)
+{
+    const size_t kib = fc_dcat_split_bytes(parting->split) / 1024;
+    const bool whole_mib = kib % 1024 == 0;
+    char text[128];
+    fc_rdf_format(text, sizeof text, "%s is larger than %zu %s%s", what,
+                  whole_mib ? kib / 1024 : kib, whole_mib ? "MiB" : "KiB", result);
+    parting->split->fault(parting->split->ctx, name_of(parting), text);
 }
 
 /* -- items that may move into parts ------------------------------------------------------------ */
@@ -182,7 +198,7 @@ static enum fc_err begin_own(struct parting *parting, const struct item *items, 
     if (err == FC_OK)
         err = fc_dcat_cut_write(cut, parting->own, name_of(parting), &text, &len);
     free(text);
-    if (err == FC_OK && len > OWN_ROOM)
+    if (err == FC_OK && len > scaled(parting->split, OWN_ROOM))
         err = FC_E_BOUND;
     return err == FC_OK ? fc_dcat_words_gather(parting->words, parting->own, NULL, NULL) : err;
 }
@@ -201,12 +217,12 @@ static enum fc_err give_own(struct parting *parting)
     char *text = NULL;
     size_t len = 0;
     enum fc_err err = fc_dcat_cut_write(parting->cut, parting->own, name_of(parting), &text, &len);
-    if (err == FC_OK && len > FC_CONTENT_BYTES_MAX) {
+    if (err == FC_OK && len > fc_dcat_split_bytes(split)) {
         free(text);
         fc_rdf_filter(parting->own, is_no_word, parting->own);
         err = fc_dcat_cut_write(parting->cut, parting->own, name_of(parting), &text, &len);
     }
-    if (err == FC_OK && len > FC_CONTENT_BYTES_MAX)
+    if (err == FC_OK && len > fc_dcat_split_bytes(split))
         err = FC_E_BOUND;
     if (err == FC_OK)
         err = split->each(split->ctx, name_of(parting), fc_span(text, len));
@@ -260,7 +276,7 @@ static enum fc_err write_part(struct parting *parting, const struct item *items,
     fc_dcat_cut_next(cut);
     if (err == FC_OK)
         err = fc_dcat_cut_write(cut, part, key, &text, &len);
-    if (err == FC_OK && len > FC_CONTENT_BYTES_MAX)
+    if (err == FC_OK && len > fc_dcat_split_bytes(split))
         err = FC_E_BOUND;
     if (err == FC_OK)
         err = split->each(split->ctx, key, fc_span(text, len));
@@ -274,7 +290,6 @@ static enum fc_err write_part(struct parting *parting, const struct item *items,
 /* Emits a range of items whose places share the first `depth` bits. */
 static enum fc_err give_range(struct parting *parting, size_t from, size_t to, unsigned depth)
 {
-    const struct fc_dcat_split *split = parting->split;
     uint64_t bytes = 0;
     size_t middle = from;
     for (size_t i = from; i < to; i++)
@@ -282,14 +297,13 @@ static enum fc_err give_range(struct parting *parting, size_t from, size_t to, u
     bool last = to - from == 1 || depth == FC_PART_DIGITS_MAX;
     if (from == to)
         return FC_OK;
-    if (depth > 0 && (bytes <= PART_BYTES || last)) {
+    if (depth > 0 && (bytes <= scaled(parting->split, PART_BYTES) || last)) {
         char *key = fc_part_key(parting->iri, parting->items[from].place, depth);
         enum fc_err err =
             key ? write_part(parting, &parting->items[from], to - from, key) : FC_E_NOMEM;
         free(key);
         if (err == FC_E_BOUND && last) {
-            split->fault(split->ctx, name_of(parting),
-                         "one of its distributions is larger than 1 MiB and was left out");
+            report_too_large(parting, "one of its distributions", " and was left out");
             return FC_OK;
         }
         if (err != FC_E_BOUND)
@@ -306,11 +320,13 @@ static size_t count_own(const struct parting *parting)
 {
     size_t count = 0;
     uint64_t bytes = 0, place = 0;
-    for (; count < parting->count && count <= OWN_ITEMS_MAX && bytes <= OWN_BYTES_MAX; count++) {
+    for (; count < parting->count && count <= OWN_ITEMS_MAX &&
+           bytes <= scaled(parting->split, OWN_BYTES_MAX);
+         count++) {
         bytes += parting->items[count].bytes;
         place = parting->items[count].place;
     }
-    if (count <= OWN_ITEMS_MAX && bytes <= OWN_BYTES_MAX)
+    if (count <= OWN_ITEMS_MAX && bytes <= scaled(parting->split, OWN_BYTES_MAX))
         return count;
     while (count > 0 &&
            __builtin_clzll(parting->items[count - 1].place | 1) <= __builtin_clzll(place | 1))
@@ -347,12 +363,14 @@ enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
                               .split = split,
                               .entry = entry,
                               .iri = fc_rdf_term(cut->from, entry).text,
-                              .words = fc_dcat_words_create(WORDS_BYTES_MAX)};
+                              .words = fc_dcat_words_create(scaled(split, WORDS_BYTES_MAX))};
     enum fc_err err = parting.words ? give_all(&parting) : FC_E_NOMEM;
     if (err == FC_E_BOUND) {
-        split->fault(split->ctx, name_of(&parting),
-                     parting.count > 0 ? "its description is too large even when split into parts"
-                                       : "its description is larger than 1 MiB");
+        if (parting.count > 0)
+            split->fault(split->ctx, name_of(&parting),
+                         "its description is too large even when split into parts");
+        else
+            report_too_large(&parting, "its description", "");
         err = FC_OK;
     }
     fc_rdf_destroy(parting.own);

@@ -116,7 +116,7 @@ static void write_document(const struct fc_dcat_split *split, struct tools *tool
 {
     if (job->err == FC_OK)
         job->err = fc_dcat_cut_write(&tools->cut, tools->part, name, &job->text, &job->len);
-    if (job->err == FC_OK && job->len > FC_CONTENT_BYTES_MAX) {
+    if (job->err == FC_OK && job->len > fc_dcat_split_bytes(split)) {
         job->err = FC_E_BOUND;
         free(job->text);
         job->text = NULL;

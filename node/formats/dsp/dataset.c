@@ -170,7 +170,7 @@ static void write_rest(struct fc_dsp_writing *w)
     struct fc_buf left_out = {0};
     fc_dsp_write_rest(w, w->node, elsewhere);
     if (w->left_out) {
-        fc_json_end(w->left_out);
+        fc_dsp_end_left_out(w);
         enum fc_err err = fc_json_write(w->left_out, &left_out);
         w->err = w->err == FC_OK ? err : w->err;
         fc_json_made(w->json, "urn:fedcat:propertyLeftOut", fc_buf_span(&left_out));

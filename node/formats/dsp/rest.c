@@ -1,4 +1,5 @@
 /* Properties outside the protocol's vocabulary, copied from the document unchanged. */
+#include <stdio.h>
 #include <string.h>
 
 #include "node/formats/dsp/form.h"
@@ -31,6 +32,16 @@ void fc_dsp_leave_out(struct fc_dsp_writing *w, const char *name, const char *wh
     if (text && w->left_out_count++ < LEFT_OUT_MAX) {
         fc_json_text(w->left_out, NULL, text);
     }
+}
+
+void fc_dsp_end_left_out(struct fc_dsp_writing *w)
+{
+    char more[40];
+    if (w->left_out_count > LEFT_OUT_MAX) {
+        (void)snprintf(more, sizeof more, "and %zu more", w->left_out_count - LEFT_OUT_MAX);
+        fc_json_text(w->left_out, NULL, more);
+    }
+    fc_json_end(w->left_out);
 }
 
 bool fc_dsp_write_property(struct fc_dsp_writing *w, const char *key,

@@ -22,6 +22,8 @@ struct fc_dsp_writing {
 
 /* Records in `left_out` that a property is missing or incomplete, and why. */
 void fc_dsp_leave_out(struct fc_dsp_writing *w, const char *name, const char *why);
+/* Ends the array `left_out`, with the number of omissions that it does not name. */
+void fc_dsp_end_left_out(struct fc_dsp_writing *w);
 /* Writes a property under `key`, or under its own name if `key` is NULL. False: it cannot be
  * written, which is recorded in `left_out`. */
 bool fc_dsp_write_property(struct fc_dsp_writing *w, const char *key,

@@ -56,19 +56,33 @@ static bool is_gaia_x(const struct fc_document *document)
            (strcmp(document->format, "loire") == 0 || strcmp(document->format, "tagus") == 0);
 }
 
+static const char *const kind_types[][2] = {
+    {"did", "eu.fedcat.did"},
+    {"dataset", "eu.fedcat.dataset"},
+    {"data service", "eu.fedcat.data-service"},
+    {NULL, "eu.gaia-x.credential"},
+    {NULL, "eu.fedcat.document"},
+};
+
+bool fc_ces_type_find(struct fc_span type, const char **kind)
+{
+    for (size_t i = 0; i < sizeof kind_types / sizeof kind_types[0]; i++) {
+        if (fc_span_eq(type, fc_span_str(kind_types[i][1]))) {
+            *kind = kind_types[i][0];
+            return true;
+        }
+    }
+    return false;
+}
+
 static const char *type_of(const struct fc_document *document)
 {
-    static const char *const types[][2] = {
-        {"did", "eu.fedcat.did"},
-        {"dataset", "eu.fedcat.dataset"},
-        {"data service", "eu.fedcat.data-service"},
-    };
     if (is_gaia_x(document)) {
         return "eu.gaia-x.credential";
     }
-    for (size_t i = 0; document->kind && i < sizeof types / sizeof types[0]; i++) {
-        if (strcmp(document->kind, types[i][0]) == 0) {
-            return types[i][1];
+    for (size_t i = 0; document->kind && kind_types[i][0]; i++) {
+        if (strcmp(document->kind, kind_types[i][0]) == 0) {
+            return kind_types[i][1];
         }
     }
     return "eu.fedcat.document";

@@ -30,6 +30,8 @@ struct fc_ces_kind {
     const char *version; /* of the trust framework a credential is for: "22.10"; NULL: not known */
 };
 struct fc_ces_kind fc_ces_kind(struct fc_span content);
+/* Whether events can have this type. `kind`: that of all their documents, or NULL if it varies. */
+bool fc_ces_type_find(struct fc_span type, const char **kind);
 /* One event into an open array, or at the top. v1 points at a credential and holds no content but
  * its hash: of the canonical form (store/json/jcs.h) where there is one, else of the bytes; v2
  * holds the bytes, in data_base64. */

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "node/formats/vc_jwt/binding.h"
+#include "node/formats/vc_jwt/data_model.h"
 #include "node/formats/vc_jwt/token.h"
 #include "node/formats/vc_jwt/verdict.h"
-#include "store/base/date.h"
 #include "store/document/text.h"
 
 struct checking {
@@ -38,26 +38,12 @@ struct period {
     const char *odd; /* the first member that is no time; NULL: none is */
 };
 
-/* Java writes a full minute without its seconds: "2026-03-01T12:00Z". */
-static bool read_text(const char *text, uint64_t *ms)
-{
-    enum { MINUTE = 16 }; /* where it ends */
-    char full[MINUTE + 12];
-    size_t len = text ? strlen(text) : 0;
-    if (text && fc_time_read(text, ms))
-        return true;
-    if (len < MINUTE || len > MINUTE + 6)
-        return false;
-    snprintf(full, sizeof full, "%.*s:00%s", MINUTE, text, text + MINUTE);
-    return fc_time_read(full, ms);
-}
-
 static uint64_t read_time(struct period *period, const struct fc_json_view *statement,
                           const char *name)
 {
     const struct fc_json_view *value = fc_member_named(statement, name);
     uint64_t ms = 0;
-    if (value && !read_text(text_of(value), &ms)) {
+    if (value && !fc_data_model_time(text_of(value), &ms)) {
         period->odd = period->odd ? period->odd : name;
         return 0;
     }
@@ -326,6 +312,15 @@ static void conclude(struct checking *c)
     c->out->tokens = c->tokens;
 }
 
+/* The first problem with the data model becomes the verdict. */
+static void refuse_malformed(void *ctx, const struct fc_data_model_problem *problem)
+{
+    struct fc_credential *out = ctx;
+    if (!problem->tolerated && out->code != FC_CREDENTIAL_DATA_MODEL)
+        fc_verdict(out, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_DATA_MODEL, problem->pointer,
+                   problem->message);
+}
+
 enum fc_err fc_credential_check(struct fc_span bytes, const struct fc_credential_resolver *resolver,
                                 uint64_t now_ms, struct fc_credential *out)
 {
@@ -360,5 +355,7 @@ enum fc_err fc_credential_check(struct fc_span bytes, const struct fc_credential
     if (c.err == FC_E_JSON)
         c.err = FC_OK;
     conclude(&c);
+    if (c.err == FC_OK && out->state == FC_CREDENTIAL_VERIFIED)
+        c.err = fc_data_model_check(bytes, refuse_malformed, out);
     return c.err;
 }

@@ -13,7 +13,7 @@ enum fc_credential_state {
     FC_CREDENTIAL_UNSIGNED,       /* bears no signature of its own */
     FC_CREDENTIAL_VERIFIED,       /* every signature in it is right */
     FC_CREDENTIAL_NOT_VERIFIABLE, /* at least one cannot be judged here, none is wrong */
-    FC_CREDENTIAL_WRONG,          /* at least one is wrong */
+    FC_CREDENTIAL_WRONG,          /* at least one is wrong, or signs a malformed credential */
 };
 /* "unsigned", "verified", "not verifiable here", "wrong". */
 const char *fc_credential_state_name(enum fc_credential_state state);
@@ -69,6 +69,9 @@ enum fc_credential_code {
     FC_CREDENTIAL_PROOF_CONTEXT,
     FC_CREDENTIAL_PROOF_GAP,
     FC_CREDENTIAL_PROOF_PART,
+    FC_CREDENTIAL_DATA_MODEL,
+    FC_CREDENTIAL_PROOF_APPROXIMATION,
+    FC_CREDENTIAL_PROOF_CONTEXT_FILE,
     FC_CREDENTIAL_CODES,
 };
 enum { FC_CREDENTIAL_ABOUT_MAX = 2 };

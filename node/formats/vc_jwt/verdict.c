@@ -153,12 +153,26 @@ static const struct {
                                   {NULL}},
     [FC_CREDENTIAL_PROOF_CONTEXT] =
         {"PROOF_CONTEXT",
-         "its proof depends on the context {}, which this node does not have",
+         "its proof depends on the context {}, which this node does not have: put the exact "
+         "context in the node's contexts folder",
          {"context"}},
     [FC_CREDENTIAL_PROOF_GAP] = {"PROOF_GAP",
                                  "\"{}\" is not defined by its contexts, so no proof covers it",
                                  {"part"}},
     [FC_CREDENTIAL_PROOF_PART] = {"PROOF_PART", "its proof covers only its \"{}\"", {"part"}},
+    [FC_CREDENTIAL_DATA_MODEL] = {"DATA_MODEL",
+                                  "it violates the W3C data model: {} {}",
+                                  {"member", "problem"}},
+    [FC_CREDENTIAL_PROOF_APPROXIMATION] =
+        {"PROOF_APPROXIMATION",
+         "its proof depends on the context {}, of which this node has only an approximation: put "
+         "the exact context in the node's contexts folder",
+         {"context"}},
+    [FC_CREDENTIAL_PROOF_CONTEXT_FILE] =
+        {"PROOF_CONTEXT_FILE",
+         "its proof depends on the context {}, whose file in the node's contexts folder is not a "
+         "JSON-LD context: replace the file",
+         {"context"}},
 };
 
 const char *fc_credential_code_name(enum fc_credential_code code)

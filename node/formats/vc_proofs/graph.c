@@ -1,11 +1,11 @@
 #include "node/formats/vc_proofs/graph.h"
 
-#include "store/rdf/contexts/published.h"
+#include "store/rdf/contexts/contexts.h"
 #include "store/rdf/jsonld/jsonld.h"
 
 struct reading {
     struct fc_rdf *rdf;
-    struct fc_buf *gap;
+    struct fc_buf *gap, *approximation;
     bool whole;
 };
 
@@ -20,8 +20,17 @@ static enum fc_err tell_gap(const struct reading *r, struct fc_span name, enum f
  * entries, which anyone can publish. */
 static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
 {
-    enum fc_err err = fc_context_published(address, true, text);
-    return err == FC_E_MISSING ? tell_gap(ctx, address, FC_E_UNKNOWN) : err;
+    const struct reading *r = ctx;
+    bool approximate = false;
+    enum fc_err err = fc_contexts_find_for_proof(address, text, &approximate);
+    if (err == FC_E_MISSING || err == FC_E_CORRUPT) {
+        return tell_gap(r, address, err == FC_E_MISSING ? FC_E_UNKNOWN : err);
+    }
+    if (approximate && r->approximation && r->approximation->len == 0) {
+        fc_buf_append(r->approximation, address.data, address.len);
+        return fc_buf_check(r->approximation);
+    }
+    return err;
 }
 
 static enum fc_err refuse_odd(void *ctx, const struct fc_ld_odd *odd)
@@ -77,7 +86,8 @@ enum fc_err fc_graph_canonical(const struct fc_json_view *document,
                                const struct fc_graph_options *options, struct fc_buf *out,
                                struct fc_buf *gap)
 {
-    struct reading r = {.gap = gap, .whole = options->whole};
+    struct reading r = {
+        .gap = gap, .approximation = options->approximation, .whole = options->whole};
     struct fc_buf text = {0};
     struct fc_rdf_fault unused = {0}, *limit = options->limit ? options->limit : &unused;
     size_t before = out->len;

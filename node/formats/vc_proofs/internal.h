@@ -13,10 +13,11 @@ struct fc_proofs { /* a parsed document */
     const struct fc_json_view *proofs[FC_PROOFS_MAX];
     size_t count;
     bool presentation;
-    bool starved;              /* a string could not be copied: later verdicts are void */
-    struct fc_buf hashes[2];   /* cached document hashes: SHA-256, SHA-384; empty until needed */
-    struct fc_buf gap;         /* the context or part that prevents verification */
-    struct fc_rdf_fault limit; /* with FC_E_BOUND: which one was reached */
+    bool starved;                /* a string could not be copied: later verdicts are void */
+    struct fc_buf hashes[2];     /* cached document hashes: SHA-256, SHA-384; empty until needed */
+    struct fc_buf gap;           /* the context or part that prevents verification */
+    struct fc_buf approximation; /* the first approximated context that was used */
+    struct fc_rdf_fault limit;   /* with FC_E_BOUND: which one was reached */
     struct fc_credential_asked asked;
     const struct fc_credential_resolver *resolver;
 };
@@ -39,8 +40,8 @@ const struct fc_suite *fc_suite_of(const struct fc_json_view *proof);
 
 /* Appends the hashes (SHA-384 or SHA-256) of the proof's options and of the document. FC_E_FORMAT:
  * no canonical form; FC_E_DENIED: the proof's context does not match the document's; FC_E_MISSING:
- * a previous proof is missing; FC_E_UNKNOWN, FC_E_GAP: of->gap names a context or a part
- * (node/formats/vc_proofs/graph.h); FC_E_BOUND, FC_E_NOMEM, FC_E_IO. */
+ * a previous proof is missing; FC_E_UNKNOWN, FC_E_CORRUPT, FC_E_GAP: of->gap names a context or a
+ * part (node/formats/vc_proofs/graph.h); FC_E_BOUND, FC_E_NOMEM, FC_E_IO. */
 FC_MUST_USE enum fc_err fc_suite_signed_bytes(struct fc_proofs *of, const struct fc_suite *suite,
                                               const struct fc_json_view *proof, bool sha384,
                                               struct fc_buf *out);

@@ -109,6 +109,7 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
         fc_verdict(out, FC_CREDENTIAL_UNSIGNED, FC_CREDENTIAL_BARE, NULL, NULL);
     fc_arena_finish(&of.arena);
     fc_buf_finish(&of.gap);
+    fc_buf_finish(&of.approximation);
     fc_buf_finish(&of.hashes[0]);
     fc_buf_finish(&of.hashes[1]);
     if (err == FC_E_BOUND) {

@@ -136,7 +136,8 @@ static enum fc_err append_value(struct fc_proofs *of, const struct fc_suite *sui
     const struct fc_graph_options options = {.hash = sha384 ? FC_CANON_SHA384 : FC_CANON_SHA256,
                                              .whole = whole,
                                              .work_max = GRAPH_STEPS_MAX / of->count,
-                                             .limit = &of->limit};
+                                             .limit = &of->limit,
+                                             .approximation = &of->approximation};
     struct fc_buf text = {0};
     enum fc_err err = suite->graph ? fc_graph_canonical(value, &options, &text, &of->gap)
                                    : canonical(value, &text);

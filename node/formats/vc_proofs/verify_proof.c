@@ -124,12 +124,30 @@ static enum fc_err explain(struct fc_proofs *of, enum fc_err err, struct fc_cred
     else if (err == FC_E_UNKNOWN)
         fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT,
                    fc_proofs_text(of, &gap), NULL);
+    else if (err == FC_E_CORRUPT)
+        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT_FILE,
+                   fc_proofs_text(of, &gap), NULL);
     else if (err == FC_E_GAP)
         fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_GAP,
                    fc_proofs_text(of, &gap), NULL);
     else
         return err;
     return FC_OK;
+}
+
+/* With an approximated context the node may compute other statements than the signer did, so a
+ * mismatch, an undefined term or invalid JSON-LD says nothing about the document. A match is
+ * conclusive: the statements that the node reads are the signed ones. */
+static void allow_for_approximation(struct fc_proofs *of, struct fc_credential *one)
+{
+    const struct fc_json_view url = {.kind = FC_JSON_TEXT, .text = fc_buf_span(&of->approximation)};
+    const bool depends_on_contexts = one->code == FC_CREDENTIAL_BYTES_DIFFER ||
+                                     one->code == FC_CREDENTIAL_PROOF_GAP ||
+                                     one->code == FC_CREDENTIAL_PROOF_FORM;
+    if (url.text.len > 0 && depends_on_contexts) {
+        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_APPROXIMATION,
+                   fc_proofs_text(of, &url), NULL);
+    }
 }
 
 static enum fc_err find_and_check(struct fc_proofs *of, const struct fc_json_view *proof,
@@ -142,6 +160,8 @@ static enum fc_err find_and_check(struct fc_proofs *of, const struct fc_json_vie
         err = explain(of, fc_proofs_check_jws(of, suite, proof, &key, one), one);
     else if (err == FC_OK && key.key)
         err = explain(of, check_signature(of, proof, suite, &key, one), one);
+    if (err == FC_OK && suite->graph)
+        allow_for_approximation(of, one);
     fc_did_key_finish(&key);
     return err;
 }

@@ -45,7 +45,10 @@ static struct fc_rdf *read_back(enum fc_dcat_syntax syntax, char *text, size_t l
     struct fc_rdf *rdf;
     struct fc_rdf_fault fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, syntax == FC_DCAT_TURTLE ? FC_RDF_TURTLE : FC_RDF_JSON_LD,
+    if (fc_rdf_read(rdf,
+                    syntax == FC_DCAT_TURTLE    ? FC_RDF_TURTLE
+                    : syntax == FC_DCAT_RDF_XML ? FC_RDF_XML
+                                                : FC_RDF_JSON_LD,
                     fc_span(text, len), NULL, NULL, &fault) != FC_OK)
         fail_msg("%u: %s\n%s", fault.line, fault.text, text);
     fc_rdf_sort(rdf);
@@ -96,7 +99,7 @@ static bool says(const struct fc_rdf *rdf, const char *s, const char *p, const c
     return false;
 }
 
-static const enum fc_dcat_syntax syntaxes[] = {FC_DCAT_TURTLE, FC_DCAT_JSON_LD};
+static const enum fc_dcat_syntax syntaxes[] = {FC_DCAT_TURTLE, FC_DCAT_JSON_LD, FC_DCAT_RDF_XML};
 
 static void kinds_of_entries(void **state)
 {
@@ -138,10 +141,10 @@ static void kinds_of_entries(void **state)
          FC_DCAT "Dataset", FC_DCAT "dataset", true},
     };
     (void)state;
-    for (size_t i = 0; i < 2 * sizeof cases / sizeof cases[0]; i++) {
-        size_t k = i / 2;
+    for (size_t i = 0; i < 3 * sizeof cases / sizeof cases[0]; i++) {
+        size_t k = i / 3;
         struct fc_dcat_entry entry = entry_of("urn:s", cases[k].content);
-        struct fc_rdf *rdf = export_of(syntaxes[i % 2], NULL, &entry, 1);
+        struct fc_rdf *rdf = export_of(syntaxes[i % 3], NULL, &entry, 1);
         char hash[65], record[256], proof[280];
         fc_hex(entry.key_hash.b, 32, hash);
         snprintf(record, sizeof record, "https://cat.example/record/%064d/%s/meta", 0, hash);
@@ -183,7 +186,7 @@ static void entries_keep_to_themselves(void **state)
         "{\"@id\":\"urn:1\",\"t:title\":\"hijacked\"}]}",
     };
     (void)state;
-    for (size_t i = 0; i < 2; i++) {
+    for (size_t i = 0; i < 3; i++) {
         struct fc_dcat_entry entries[] = {
             entry_of("urn:1", contents[0]), entry_of("urn:2", contents[1]),
             entry_of("urn:1", contents[0]), entry_of("not an IRI", contents[0])};
@@ -212,7 +215,7 @@ static void an_odd_value_costs_itself(void **state)
         "\"c:distribution\":{\"@id\":\"urn:d\",\"@type\":\"c:Distribution\","
         "\"c:accessURL\":{\"@id\":\"https://e/a b\"}}}");
     (void)state;
-    for (size_t i = 0; i < 2; i++) {
+    for (size_t i = 0; i < 3; i++) {
         struct fc_rdf *rdf = export_of(syntaxes[i], NULL, &entry, 1);
         assert_true(says(rdf, "urn:s", FC_DCT "title", "T"));
         assert_true(says(rdf, "urn:s", FC_DCAT "distribution", "urn:d"));
@@ -234,7 +237,7 @@ static void pages_lead_on(void **state)
         .items_per_page = 100,
     };
     (void)state;
-    for (size_t i = 0; i < 2; i++) {
+    for (size_t i = 0; i < 3; i++) {
         struct fc_rdf *rdf = export_of(syntaxes[i], &page, NULL, 0);
         assert_true(has_type(rdf, page.collection, FC_HYDRA "PagedCollection"));
         assert_true(says(rdf, page.collection, FC_HYDRA "nextPage", page.next));

@@ -281,6 +281,11 @@ static void test_depth(void **state)
     expect(BEFORE(PREFIXES) RULE("") ",\"ex:a\":" DEEP("1") ",\"ex:b\":" DEEP(IN(IN("1"))) AFTER,
            ":1}}}}}},\"urn:fedcat:propertyLeftOut\":[\"https://ex.example/#b: it is nested too "
            "deeply to be written (the limit is 16 levels)\"]}");
+#define LOST(name) ",\"ex:" name "\":" DEEP(IN(IN("1")))
+#define SIX(name)                                                                                  \
+    LOST(name "1") LOST(name "2") LOST(name "3") LOST(name "4") LOST(name "5") LOST(name "6")
+    expect(BEFORE(PREFIXES) RULE("") SIX("a") SIX("b") SIX("c") AFTER,
+           "levels)\",\"and 2 more\"]}");
     expect(DATASET(W3C, RULE(",\"constraint\":" BOTH(ONE("[{\"@id\":\"urn:x\"}]")))),
            "\"rightOperand\":{\"@id\":\"urn:x\"}");
     expect(DATASET(W3C, RULE(",\"duty\":{\"action\":\"inform\",\"constraint\":" BOTH(

@@ -139,7 +139,7 @@ static void self_descriptions(void **state)
         json_t *credential = json_object_get(file, "selfDescriptionCredential");
         char *whole = json_dumps(credential, 0);
         assert_int_equal(fc_proofs_check(fc_span_str(whole), NULL, &resolver, &out), FC_OK);
-        assert_int_equal(out.code, FC_CREDENTIAL_PROOF_GAP);
+        assert_int_equal(out.code, FC_CREDENTIAL_PROOF_APPROXIMATION);
         json_array_remove(json_object_get(credential, "type"), 1);
         char *covered = json_dumps(credential, 0);
         assert_int_equal(fc_proofs_check(fc_span_str(covered), NULL, &resolver, &out), FC_OK);
@@ -147,7 +147,8 @@ static void self_descriptions(void **state)
         json_object_set_new(credential, "issuanceDate", json_string("2022-09-24T23:23:23.235Z"));
         char *changed = json_dumps(credential, 0);
         assert_int_equal(fc_proofs_check(fc_span_str(changed), NULL, &resolver, &out), FC_OK);
-        assert_int_equal(out.code, FC_CREDENTIAL_BYTES_DIFFER);
+        assert_int_equal(out.code, FC_CREDENTIAL_PROOF_APPROXIMATION);
+        assert_string_equal(out.about[0], "https://registry.gaia-x.eu/v2206/api/shape");
         free(whole);
         free(covered);
         free(changed);

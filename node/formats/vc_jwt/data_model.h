@@ -1,0 +1,31 @@
+/* Checks credentials and presentations against the W3C Verifiable Credentials Data Model, version
+ * 2.0 or 1.1 according to their first context. The result depends only on the bytes.
+ *
+ * These departures from the text are accepted, because widely used issuers make them: keywords for
+ * their aliases ("@id", "@type"), a single context without its list, a time without seconds or
+ * zone, JWT claims in place of members, the untyped evidence of Gaia-X notaries, and types that no
+ * context defines, which the 2.0 context allowed until 2024. */
+#ifndef FC_NODE_FORMATS_VC_JWT_DATA_MODEL_H
+#define FC_NODE_FORMATS_VC_JWT_DATA_MODEL_H
+
+#include "store/base/bytes.h"
+
+struct fc_data_model_problem { /* valid during the callback */
+    /* JSON Pointer to the member, which may be missing. It continues inside a JWT as if the
+     * credential were written in its place. */
+    const char *pointer;
+    const char *message; /* what is wrong and what is allowed; has no text of the document */
+    unsigned line;       /* of the member, the object that lacks it, or the JWT that holds it */
+    bool tolerated;      /* common among wallets, so signature checks let it pass */
+};
+typedef void fc_data_model_report(void *ctx, const struct fc_data_model_problem *problem);
+
+/* Reports each problem of the credentials and presentations in a JSON document or JWT. Other
+ * documents, and bytes that cannot be parsed, have none. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_data_model_check(struct fc_span bytes, fc_data_model_report *report,
+                                            void *ctx);
+
+/* Parses a credential's date and time to Unix milliseconds. False: it is none, or before 1970. */
+bool fc_data_model_time(const char *text, uint64_t *ms);
+
+#endif
