@@ -9,5 +9,10 @@
 void fc_entry_preview(struct fc_client *client, const struct fc_takedown *takedown, FILE *out);
 /* The same for a record, with this home's node if there is one. Prints nothing for other types. */
 void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *record, FILE *out);
+/* The same as the member "preview" of an open object, without what is not available. */
+void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *record,
+                           struct fc_json *json);
+/* False, with the reason printed, if the record names a rule set that this node cannot load. */
+bool fc_entry_preview_allows(const struct fc_cli *cli, const struct fc_record *record);
 
 #endif

@@ -1,0 +1,220 @@
+#include "node/cmd/validate/data.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "node/formats/vc_jwt/data_model.h"
+#include "store/base/append.h"
+#include "store/base/limits.h"
+#include "store/document/envelope.h"
+#include "store/rdf/graph/names.h"
+
+static const char *keep_name(struct fc_validate_data *data, const char *file, unsigned line)
+{
+    const size_t size = strlen(file) + 16;
+    char *name = fc_arena_take(&data->catalogue.file_names, size);
+    if (name && line > 1)
+        fc_rdf_format(name, size, "%s:%u", file, line);
+    else if (name)
+        fc_rdf_format(name, size, "%s", file);
+    return name;
+}
+
+/* Adds JSON-LD that begins on `line` of the file. `encoded`: all of it is on that line. */
+static enum fc_err add_json(struct fc_validate_data *data, const char *base, struct fc_span text,
+                            unsigned line, bool encoded)
+{
+    const size_t first = data->lines.count;
+    data->catalogue.odds.lines_before = line - 1;
+    enum fc_err err =
+        fc_catalogue_add(&data->catalogue, data->file, FC_RDF_JSON_LD, text, base, &data->fault);
+    data->catalogue.odds.lines_before = 0;
+    for (size_t i = first; i < data->lines.count; i++)
+        data->lines.items[i].line = encoded ? line : data->lines.items[i].line + line - 1;
+    if (err != FC_OK) {
+        data->fault.line = encoded ? line : data->fault.line + line - 1;
+        data->fault.column = encoded ? 0 : data->fault.column;
+    }
+    return err;
+}
+
+static enum fc_err add_document(struct fc_validate_data *data, const char *base,
+                                const struct fc_validate_unit *unit)
+{
+    struct fc_arena arena = {0};
+    struct fc_buf text = {0};
+    struct fc_envelope envelope = {0};
+    struct fc_document_fault fault = {0};
+    if (unit->bytes.len > FC_CONTENT_BYTES_MAX) /* too large for an entry, so it is a catalogue */
+        return add_json(data, base, unit->bytes, unit->line, false);
+    enum fc_err err = fc_envelope_open(unit->bytes, true, &arena, &envelope, &fault);
+    if (err != FC_OK)
+        fc_rdf_say(&data->fault, unit->line + (fault.line > 0 ? fault.line - 1 : 0), fault.column,
+                   "%s", fault.text);
+    for (const struct fc_envelope_part *part = envelope.texts.first; part && err == FC_OK;
+         part = part->next) {
+        const bool encoded = envelope.bare_jwt || part->json != envelope.root;
+        fc_buf_clear(&text);
+        if (encoded)
+            fc_json_view_write(part->json, &text);
+        err = fc_buf_check(&text);
+        if (err == FC_OK)
+            err = add_json(data, base, encoded ? fc_buf_span(&text) : unit->bytes, unit->line,
+                           encoded);
+    }
+    fc_buf_finish(&text);
+    fc_arena_finish(&arena);
+    return err;
+}
+
+enum fc_err fc_validate_data_add(struct fc_validate_data *data,
+                                 const struct fc_validate_reading *reading,
+                                 const struct fc_validate_unit *unit)
+{
+    data->catalogue.contexts = reading->contexts;
+    data->catalogue.lines = &data->lines;
+    data->fault = (struct fc_rdf_fault){0};
+    data->file = keep_name(data, unit->file, 0);
+    data->name = data->name ? data->name : keep_name(data, unit->file, unit->line);
+    enum fc_err err = data->catalogue.rdf ? FC_OK : fc_rdf_create(&data->catalogue.rdf);
+    if (err != FC_OK || !data->file || !data->name)
+        return FC_E_NOMEM;
+    const struct fc_catalogue_file file = {data->file, reading->base, unit->bytes};
+    if (unit->bytes.len == 0) {
+        fc_rdf_say(&data->fault, 0, 0, "the file is empty");
+        return FC_E_FORMAT;
+    }
+    err = unit->line > 0
+              ? add_document(data, reading->base, unit)
+              : fc_catalogue_file_add(&data->catalogue, &file, &reading->format, &data->fault);
+    if (err == FC_OK || err == FC_E_NOMEM)
+        return err;
+    fc_rdf_say(&data->fault, 0, 0, "%s",
+               err == FC_E_ARG
+                   ? "cannot detect the format from the file's name or content: specify --format"
+                   : fc_err_text(err));
+    return FC_E_FORMAT;
+}
+
+bool fc_validate_data_read(const struct fc_validate_data *data, enum fc_err err,
+                           struct fc_validate_outcome *outcome)
+{
+    const struct fc_rdf_fault *fault = &data->fault;
+    char place[32] = "";
+    if (fault->line > 0 && fault->column > 0)
+        fc_rdf_format(place, sizeof place, ":%u:%u", fault->line, fault->column);
+    else if (fault->line > 0)
+        fc_rdf_format(place, sizeof place, ":%u", fault->line);
+    if (err == FC_E_FORMAT)
+        fc_validate_notice(outcome, FC_VALIDATE_UNREADABLE, "%s%s: %s", data->file, place,
+                           fault->text);
+    else
+        fc_validate_fail(outcome, err);
+    return err == FC_OK;
+}
+
+void fc_validate_data_notices(const struct fc_validate_data *data,
+                              struct fc_validate_outcome *outcome)
+{
+    const struct fc_catalogue *catalogue = &data->catalogue;
+    fc_validate_diagnostics(outcome, &catalogue->odds);
+    /* The files of an archive have a diagnostic of their own. */
+    if (catalogue->unread_files > 0 && catalogue->odds.kept[FC_RDF_DIAGNOSTIC_UNREAD][0].count == 0)
+        fc_validate_notice(outcome, FC_VALIDATE_UNREADABLE,
+                           "%s: rows that cannot be read, and were not checked: %" PRIu64,
+                           data->name, catalogue->unread_files);
+}
+
+/* How well a property's local name suits as a title; 0: not at all. */
+static unsigned title_rank(struct fc_span iri)
+{
+    static const char *const names[] = {"label", "name", "legalName", "title"};
+    for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++) {
+        const size_t len = strlen(names[i]);
+        if (iri.len > len && memcmp(iri.data + iri.len - len, names[i], len) == 0 &&
+            memchr("#/", iri.data[iri.len - len - 1], 2))
+            return i + 1;
+    }
+    return 0;
+}
+
+enum fc_err fc_validate_data_entry(const struct fc_validate_data *data, fc_rdf_id node,
+                                   const struct fc_short_names *names, struct fc_buf *class_name,
+                                   struct fc_validate_entry *entry)
+{
+    const struct fc_rdf *rdf = data->catalogue.rdf;
+    size_t count;
+    unsigned best = 0;
+    *entry = (struct fc_validate_entry){0};
+    if (node == FC_RDF_NONE)
+        return FC_OK;
+    const struct fc_rdf_triple *of = fc_rdf_of(rdf, node, &count);
+    for (size_t i = 0; i < count; i++) {
+        const struct fc_rdf_term value = fc_rdf_term(rdf, of[i].o);
+        const unsigned rank =
+            value.kind == FC_RDF_LITERAL ? title_rank(fc_rdf_term(rdf, of[i].p).text) : 0;
+        entry->title = rank > best ? (const char *)value.text.data : entry->title;
+        best = rank > best ? rank : best;
+    }
+    if (fc_rdf_kind(rdf, node) == FC_RDF_IRI)
+        entry->iri = (const char *)fc_rdf_term(rdf, node).text.data;
+    const fc_rdf_id type = fc_rdf_object(rdf, node, FC_RDF_TYPE);
+    if (type == FC_RDF_NONE || fc_rdf_kind(rdf, type) != FC_RDF_IRI)
+        return FC_OK;
+    fc_buf_clear(class_name);
+    if (!fc_short_names_put(class_name, names, fc_rdf_term(rdf, type).text))
+        fc_buf_put(class_name, fc_rdf_term(rdf, type).text);
+    fc_buf_append(class_name, "", 1);
+    entry->class_name = class_name->failed ? NULL : (const char *)class_name->data;
+    return fc_buf_check(class_name);
+}
+
+void fc_validate_data_finish(struct fc_validate_data *data)
+{
+    fc_catalogue_finish(&data->catalogue);
+    fc_rdf_lines_finish(&data->lines);
+}
+
+struct credential_check {
+    const struct fc_validate_unit *unit;
+    struct fc_validate_outcome *outcome;
+    const char *id; /* may be NULL */
+    bool any;
+};
+
+static void add_problem(void *ctx, const struct fc_data_model_problem *problem)
+{
+    struct credential_check *check = ctx;
+    struct fc_validate_outcome *outcome = check->outcome;
+    const char *pointer = fc_validate_keep(outcome, problem->pointer);
+    const struct fc_validate_finding finding = {
+        .violation = {.code = "credential",
+                      .path = pointer,
+                      .property = pointer,
+                      .problem = fc_validate_keep(outcome, problem->message),
+                      .expected = "what the W3C data model for verifiable credentials allows",
+                      .fix = "Correct the credential and have it signed again."},
+        .entry = {.iri = check->id, .class_name = "credential"},
+        .location = {check->unit->file,
+                     check->unit->line + (problem->line > 0 ? problem->line - 1 : 0)},
+        .first = !check->any,
+    };
+    check->any = true;
+    fc_validate_add(outcome, &finding);
+}
+
+void fc_validate_credentials(const struct fc_validate_unit *unit,
+                             struct fc_validate_outcome *outcome)
+{
+    struct fc_arena arena = {0};
+    struct fc_envelope envelope;
+    struct fc_document_fault fault = {0};
+    struct credential_check check = {.unit = unit, .outcome = outcome};
+    if (unit->line == 0)
+        return;
+    if (fc_envelope_open(unit->bytes, false, &arena, &envelope, &fault) == FC_OK &&
+        envelope.texts.first)
+        check.id = fc_member_id(envelope.texts.first->json);
+    fc_validate_fail(outcome, fc_data_model_check(unit->bytes, add_problem, &check));
+    fc_arena_finish(&arena);
+}

@@ -1,0 +1,45 @@
+/* The data graph of `fedcat validate`, with the line of each statement. */
+#ifndef FC_NODE_CMD_VALIDATE_DATA_H
+#define FC_NODE_CMD_VALIDATE_DATA_H
+
+#include "node/cmd/validate/inputs.h"
+#include "node/cmd/validate/outcome.h"
+#include "node/formats/files/catalogue_file.h"
+
+struct fc_validate_data { /* all zero is empty; it must not move once it is used */
+    struct fc_catalogue catalogue;
+    struct fc_rdf_lines lines;
+    const char *name;          /* for messages: the first unit's file, perhaps with its line */
+    const char *file;          /* of the last unit */
+    struct fc_rdf_fault fault; /* why the last unit could not be read */
+};
+struct fc_validate_reading {
+    struct fc_file_format format;
+    struct fc_contexts contexts;
+    const char *base; /* may be NULL */
+};
+
+/* Adds a unit's statements, including those in JWTs. FC_E_FORMAT with the fault, after which the
+ * graph is of no use; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_validate_data_add(struct fc_validate_data *data,
+                                             const struct fc_validate_reading *reading,
+                                             const struct fc_validate_unit *unit);
+/* Reports the result of fc_validate_data_add. True: it was FC_OK. */
+bool fc_validate_data_read(const struct fc_validate_data *data, enum fc_err err,
+                           struct fc_validate_outcome *outcome);
+/* Adds notices for what the readers repaired or skipped. */
+void fc_validate_data_notices(const struct fc_validate_data *data,
+                              struct fc_validate_outcome *outcome);
+/* Describes a node of the sorted graph as an entry, which borrows from the graph and from
+ * `class_name`. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_validate_data_entry(const struct fc_validate_data *data, fc_rdf_id node,
+                                               const struct fc_short_names *names,
+                                               struct fc_buf *class_name,
+                                               struct fc_validate_entry *entry);
+void fc_validate_data_finish(struct fc_validate_data *data);
+
+/* Adds a finding for each departure of a unit's credentials from the W3C data model. */
+void fc_validate_credentials(const struct fc_validate_unit *unit,
+                             struct fc_validate_outcome *outcome);
+
+#endif

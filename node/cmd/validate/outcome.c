@@ -1,0 +1,102 @@
+#include "node/cmd/validate/outcome.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+
+#include "store/base/list.h"
+#include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/graph/fault.h"
+
+void fc_validate_fail(struct fc_validate_outcome *outcome, enum fc_err err)
+{
+    if (outcome->err == FC_OK)
+        outcome->err = err;
+}
+
+const char *fc_validate_keep(struct fc_validate_outcome *outcome, const char *text)
+{
+    const size_t size = text ? strlen(text) + 1 : 0;
+    char *copy = text ? fc_arena_take(&outcome->arena, size) : NULL;
+    if (text && !copy)
+        fc_validate_fail(outcome, FC_E_NOMEM);
+    return copy ? memcpy(copy, text, size) : NULL;
+}
+
+void fc_validate_add(struct fc_validate_outcome *outcome, const struct fc_validate_finding *finding)
+{
+    if (outcome->err != FC_OK)
+        return;
+    if (outcome->direct) {
+        outcome->direct(outcome->ctx, finding);
+        fc_arena_clear(&outcome->arena);
+    } else if (fc_list_room_of(outcome->findings, outcome->finding_count)) {
+        struct fc_validate_finding *kept = &outcome->findings[outcome->finding_count++];
+        *kept = *finding;
+        kept->location.file = fc_validate_keep(outcome, finding->location.file);
+        kept->entry.iri = fc_validate_keep(outcome, finding->entry.iri);
+        kept->entry.title = fc_validate_keep(outcome, finding->entry.title);
+        kept->entry.class_name = fc_validate_keep(outcome, finding->entry.class_name);
+    } else {
+        fc_validate_fail(outcome, FC_E_NOMEM);
+    }
+}
+
+void fc_validate_notice(struct fc_validate_outcome *outcome, enum fc_validate_notice_kind kind,
+                        const char *format, ...)
+{
+    char *text = NULL;
+    va_list arguments;
+    va_start(arguments, format);
+    const int made = vasprintf(&text, format, arguments);
+    va_end(arguments);
+    if (made >= 0 && fc_list_room_of(outcome->notices, outcome->notice_count)) {
+        outcome->notices[outcome->notice_count++] = (struct fc_validate_notice){kind, text};
+        return;
+    }
+    if (made >= 0)
+        free(text);
+    fc_validate_fail(outcome, FC_E_NOMEM);
+}
+
+static void add_diagnostic(struct fc_validate_outcome *outcome, enum fc_rdf_diagnostic_kind kind,
+                           const struct fc_rdf_diagnostic *odd)
+{
+    char text[600], line[16] = "", times[40] = "";
+    fc_rdf_diagnostic_say(kind, fc_span_str(odd->text), fc_span_str(odd->instead), text,
+                          sizeof text);
+    if (odd->line > 0)
+        fc_rdf_format(line, sizeof line, ":%u", odd->line);
+    if (odd->count > 1)
+        fc_rdf_format(times, sizeof times, " (%" PRIu64 " times)", odd->count);
+    fc_validate_notice(
+        outcome, kind == FC_RDF_DIAGNOSTIC_UNREAD ? FC_VALIDATE_UNREADABLE : FC_VALIDATE_INPUT,
+        "%s%s: %s%s", odd->file ? odd->file : "input", line, text, times);
+}
+
+void fc_validate_diagnostics(struct fc_validate_outcome *outcome,
+                             const struct fc_rdf_diagnostics *odds)
+{
+    uint64_t more = 0;
+    for (enum fc_rdf_diagnostic_kind kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
+        /* An invalid date is kept as it is: judging it is up to the shapes. */
+        if (kind == FC_RDF_DIAGNOSTIC_DATE || kind == FC_RDF_DIAGNOSTIC_SKIPPED)
+            continue;
+        for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && odds->kept[kind][i].count > 0; i++)
+            add_diagnostic(outcome, kind, &odds->kept[kind][i]);
+        more += odds->more[kind];
+    }
+    if (more > 0)
+        fc_validate_notice(outcome, FC_VALIDATE_INPUT,
+                           "%s: %" PRIu64 " more values were repaired or skipped",
+                           odds->file ? odds->file : "input", more);
+}
+
+void fc_validate_outcome_finish(struct fc_validate_outcome *outcome)
+{
+    for (size_t i = 0; i < outcome->notice_count; i++)
+        free(outcome->notices[i].text);
+    free(outcome->notices);
+    free(outcome->findings);
+    fc_arena_finish(&outcome->arena);
+    *outcome = (struct fc_validate_outcome){0};
+}

@@ -1,0 +1,69 @@
+/* What validating one unit gave: findings and notices. A worker thread collects them for the
+ * report; on the report's own thread they can go there at once. */
+#ifndef FC_NODE_CMD_VALIDATE_OUTCOME_H
+#define FC_NODE_CMD_VALIDATE_OUTCOME_H
+
+#include "store/rdf/parse/lines.h"
+#include "store/validation/violation.h"
+
+struct fc_validate_entry { /* each may be NULL */
+    const char *iri, *title, *class_name;
+};
+struct fc_validate_finding {
+    struct fc_violation violation;
+    struct fc_validate_entry entry;
+    struct fc_rdf_location location;
+    bool first;         /* of its entry */
+    bool nested;        /* the focus node is not the entry itself */
+    const char *turtle; /* its properties in a SHACL report, if that is wanted; may be NULL */
+};
+
+/* Columns: the name in the JSON report; what the summary calls several of them. */
+#define FC_VALIDATE_NOTICE_TABLE(X)                                                                \
+    X(UNREADABLE, "unreadable", "inputs that cannot be read")                                      \
+    X(INCOMPLETE, "incomplete", "inputs that were not checked completely")                         \
+    X(NO_TARGET, "no_target", "inputs to which no shape applies")                                  \
+    X(INPUT, "input", "values in the input that were repaired or skipped")                         \
+    X(MISSING_IMPORT, "missing_import", "missing imports")                                         \
+    X(MALFORMED_SHAPE, "malformed_shape", "malformed shapes")                                      \
+    X(UNCHECKED, "unchecked", "constraints that were not checked")
+enum fc_validate_notice_kind {
+#define FC_VALIDATE_NOTICE_ENUM(name, ...) FC_VALIDATE_##name,
+    FC_VALIDATE_NOTICE_TABLE(FC_VALIDATE_NOTICE_ENUM)
+#undef FC_VALIDATE_NOTICE_ENUM
+        FC_VALIDATE_NOTICE_KINDS
+};
+struct fc_validate_notice {
+    enum fc_validate_notice_kind kind;
+    char *text; /* owned */
+};
+
+struct fc_validate_outcome { /* all zero is empty */
+    /* If set, it receives each finding instead of the list. */
+    void (*direct)(void *ctx, const struct fc_validate_finding *finding);
+    void *ctx;
+    uint64_t number;       /* of the unit; keeps the blank nodes of a Turtle report apart */
+    struct fc_arena arena; /* for the strings of the next finding, and of those in the list */
+    struct fc_validate_finding *findings;
+    size_t finding_count;
+    struct fc_validate_notice *notices;
+    size_t notice_count;
+    uint64_t checked; /* focus nodes; under the federation's rules, entries */
+    enum fc_err err;  /* the first failure that is not the input's fault */
+};
+
+/* These record their failures in `err`. NULL stays NULL. */
+const char *fc_validate_keep(struct fc_validate_outcome *outcome, const char *text);
+/* Its entry and file are copied; its other strings are in the arena, or constant. */
+void fc_validate_add(struct fc_validate_outcome *outcome,
+                     const struct fc_validate_finding *finding);
+void fc_validate_notice(struct fc_validate_outcome *outcome, enum fc_validate_notice_kind kind,
+                        const char *format, ...) __attribute__((format(printf, 3, 4)));
+void fc_validate_fail(struct fc_validate_outcome *outcome, enum fc_err err); /* FC_OK is fine */
+struct fc_rdf_diagnostics;
+/* Adds a notice for each of a parser's diagnostics. */
+void fc_validate_diagnostics(struct fc_validate_outcome *outcome,
+                             const struct fc_rdf_diagnostics *odds);
+void fc_validate_outcome_finish(struct fc_validate_outcome *outcome);
+
+#endif

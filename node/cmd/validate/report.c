@@ -1,0 +1,328 @@
+#include "node/cmd/validate/report.h"
+
+#include <inttypes.h>
+
+#include "node/cmd/validate/report_turtle.h"
+#include "store/base/append.h"
+
+enum {
+    NOTICES_SHOWN = 25, /* of each kind, except for unreadable inputs; the others are counted */
+    LONG_REPORT = 10,   /* findings from which a text report ends with the most frequent */
+    TITLE_BYTES = 100,
+    NAME_BYTES = 1000,
+};
+
+static const struct {
+    const char *name, *several;
+} notice_kinds[] = {
+#define NOTICE_ROW(kind, name, several) {name, several},
+    FC_VALIDATE_NOTICE_TABLE(NOTICE_ROW)
+#undef NOTICE_ROW
+};
+
+static uint64_t findings(const struct fc_validate_report *report)
+{
+    return report->counts[FC_SHACL_VIOLATION] + report->counts[FC_SHACL_WARNING] +
+           report->counts[FC_SHACL_INFO];
+}
+
+static void fail(struct fc_validate_report *report, enum fc_err err)
+{
+    if (report->err == FC_OK)
+        report->err = err;
+}
+
+static void flush(struct fc_validate_report *report)
+{
+    struct fc_buf *text = &report->out.text;
+    fail(report, fc_buf_check(text));
+    if (report->err == FC_OK && text->len > 0 &&
+        fwrite(text->data, 1, text->len, stdout) != text->len)
+        report->err = FC_E_IO;
+    fc_buf_clear(text);
+}
+
+static void begin(struct fc_validate_report *report)
+{
+    if (!report->begun && report->format == FC_VALIDATE_TURTLE)
+        fc_validate_turtle_begin(&report->out.text);
+    if (!report->begun && report->format == FC_VALIDATE_JSON) {
+        report->json = fc_json_create();
+        fc_phrase_add(&report->out, "{\"results\":[");
+    }
+    report->begun = true;
+}
+
+static void put_between(struct fc_phrase *out, const char *before, const char *text, size_t bytes,
+                        const char *after)
+{
+    if (!text)
+        return;
+    fc_phrase_add(out, before);
+    fc_phrase_plain(out, fc_span_str(text), bytes);
+    fc_phrase_add(out, after);
+}
+
+static void put_place(struct fc_phrase *out, const struct fc_rdf_location *location)
+{
+    put_between(out, "", location->file, NAME_BYTES, "");
+    if (location->line > 0) {
+        fc_phrase_add(out, location->row ? ", row " : ":");
+        fc_phrase_number(out, location->line);
+    }
+}
+
+static void put_heading(struct fc_validate_report *report, const struct fc_validate_entry *entry)
+{
+    struct fc_phrase *out = &report->out;
+    fc_phrase_add(out, findings(report) > 0 ? "\n" : "");
+    fc_phrase_add(out, fc_cli_bold(report->cli));
+    put_between(out, "", entry->class_name ? entry->class_name : "resource", NAME_BYTES, "");
+    put_between(out, " \"", entry->title, TITLE_BYTES, "\"");
+    put_between(out, " <", entry->iri, NAME_BYTES, ">");
+    fc_phrase_add(out, fc_cli_plain(report->cli));
+    fc_phrase_add(out, "\n");
+}
+
+static void put_text(struct fc_validate_report *report, const struct fc_validate_finding *finding)
+{
+    const struct fc_violation *violation = &finding->violation;
+    const bool grave = violation->severity == FC_SHACL_VIOLATION;
+    struct fc_phrase *out = &report->out;
+    if (finding->first)
+        put_heading(report, &finding->entry);
+    fc_phrase_add(out, "  ");
+    put_place(out, &finding->location);
+    fc_phrase_add(out, ": ");
+    fc_phrase_add(out, grave ? fc_cli_red(report->cli) : "");
+    fc_phrase_add(out, fc_violation_severity_name(violation->severity));
+    fc_phrase_add(out, grave ? fc_cli_plain(report->cli) : "");
+    put_between(out, ": ", violation->problem, SIZE_MAX, "\n");
+    if (finding->nested) {
+        put_between(out, "      in:      ",
+                    violation->focus_class ? violation->focus_class : "a resource", NAME_BYTES, "");
+        put_between(out, " <", violation->focus, NAME_BYTES, ">");
+        fc_phrase_add(out, "\n");
+    } else if (strcmp(violation->code, "credential") == 0 && violation->path[0]) {
+        put_between(out, "      in:      ", violation->path, NAME_BYTES, "\n");
+    }
+    put_between(out, "      rule:    ", violation->message, SIZE_MAX, "\n");
+    put_between(out, "      allowed: ", violation->expected, SIZE_MAX, "\n");
+    put_between(out, "      fix:     ", violation->fix, SIZE_MAX, "\n");
+}
+
+static void put_json(struct fc_validate_report *report, const struct fc_validate_finding *finding)
+{
+    struct fc_json *json = report->json;
+    fc_json_object(json, NULL);
+    fc_json_text(json, "entry", finding->entry.iri);
+    fc_json_text(json, "entry_title", finding->entry.title);
+    fc_json_text(json, "file", finding->location.file);
+    for (int row = 0; row < 2; row++) {
+        if (finding->location.line > 0 && (!row || finding->location.row))
+            fc_json_uint(json, row ? "row" : "line", finding->location.line);
+        else
+            fc_json_null(json, row ? "row" : "line");
+    }
+    fc_violation_members(json, &finding->violation);
+    fc_json_end(json);
+    fc_phrase_add(&report->out, findings(report) > 0 ? ",\n" : "\n");
+    fail(report, fc_json_write(json, &report->out.text));
+}
+
+void fc_validate_report_finding(void *ctx, const struct fc_validate_finding *finding)
+{
+    struct fc_validate_report *report = ctx;
+    begin(report);
+    switch (report->format) {
+    case FC_VALIDATE_TEXT:
+        put_text(report, finding);
+        fail(report, fc_validate_frequent_add(&report->frequent, &finding->violation));
+        break;
+    case FC_VALIDATE_TURTLE:
+        fc_buf_clear(&report->place.text);
+        put_place(&report->place, &finding->location);
+        fail(report, fc_buf_check(&report->place.text));
+        fc_validate_turtle_finding(&report->out.text, finding, fc_buf_span(&report->place.text));
+        break;
+    case FC_VALIDATE_JSON:
+        put_json(report, finding);
+        break;
+    }
+    report->counts[finding->violation.severity]++;
+    report->entries += finding->first;
+    flush(report);
+}
+
+static void show_notice(struct fc_validate_report *report, enum fc_validate_notice_kind kind,
+                        const char *text)
+{
+    struct fc_phrase line = {.names = NULL};
+    fc_phrase_plain(&line, fc_span_str(text), SIZE_MAX);
+    (void)fflush(stdout);
+    if (!line.text.failed && line.text.len > 0)
+        fc_cli_warn(report->cli, "%s%.*s",
+                    kind == FC_VALIDATE_UNREADABLE ? "" : "warning: ", (int)line.text.len,
+                    (const char *)line.text.data);
+    fc_buf_finish(&line.text);
+    fc_validate_notice(&report->shown, kind, "%s", text);
+}
+
+enum fc_err fc_validate_report_take(struct fc_validate_report *report,
+                                    struct fc_validate_outcome *outcome)
+{
+    fail(report, outcome->err);
+    for (size_t i = 0; i < outcome->finding_count && report->err == FC_OK; i++)
+        fc_validate_report_finding(report, &outcome->findings[i]);
+    for (size_t i = 0; i < outcome->notice_count; i++) {
+        const enum fc_validate_notice_kind kind = outcome->notices[i].kind;
+        if (report->notice_counts[kind]++ < NOTICES_SHOWN || kind == FC_VALIDATE_UNREADABLE)
+            show_notice(report, kind, outcome->notices[i].text);
+    }
+    report->checked += outcome->checked;
+    fc_validate_outcome_finish(outcome);
+    fail(report, report->shown.err);
+    return report->err;
+}
+
+static void put_count(struct fc_phrase *out, const char *lead, uint64_t count, const char *one,
+                      const char *several)
+{
+    fc_phrase_add(out, lead);
+    fc_phrase_number(out, count);
+    fc_phrase_add(out, " ");
+    fc_phrase_add(out, count == 1 ? one : several);
+}
+
+static uint64_t notices(const struct fc_validate_report *report)
+{
+    uint64_t count = 0;
+    for (size_t i = 0; i < FC_VALIDATE_NOTICE_KINDS; i++)
+        count += report->notice_counts[i];
+    return count;
+}
+
+static bool has_failed(const struct fc_validate_report *report)
+{
+    return report->allow_warnings ? report->counts[FC_SHACL_VIOLATION] > 0 : findings(report) > 0;
+}
+
+static bool is_open(const struct fc_validate_report *report)
+{
+    return report->notice_counts[FC_VALIDATE_UNREADABLE] > 0 ||
+           report->notice_counts[FC_VALIDATE_INCOMPLETE] > 0 ||
+           (report->strict && notices(report) > 0);
+}
+
+static void end_text(struct fc_validate_report *report, uint64_t files)
+{
+    static const char *const words[][2] = {
+        {"violation", "violations"}, {"warning", "warnings"}, {"info", "infos"}};
+    struct fc_phrase *out = &report->out;
+    const char *lead = ": ";
+    fc_phrase_add(out, findings(report) > 0 ? "\n" : "");
+    if (findings(report) >= LONG_REPORT)
+        fc_validate_frequent_put(&report->frequent, &out->text);
+    fc_phrase_add(out, has_failed(report)     ? "Does not conform"
+                       : report->checked == 0 ? "Nothing was checked"
+                       : is_open(report)      ? "Not everything was checked"
+                                              : "Conforms");
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        if (report->counts[i] > 0) {
+            put_count(out, lead, report->counts[i], words[i][0], words[i][1]);
+            lead = ", ";
+        }
+    }
+    if (findings(report) > 0)
+        put_count(out, " in ", report->entries, "entry", "entries");
+    if (report->checked > 0) {
+        put_count(out, ". Checked ", report->checked, report->rules ? "entry" : "resource",
+                  report->rules ? "entries" : "resources");
+        put_count(out, " in ", files, "file", "files");
+        fc_phrase_add(out, report->rules ? " against the federation's rules" : "");
+    }
+    if (notices(report) > 0 && report->checked > 0)
+        put_count(out, "; see the ", notices(report), "message about what was not checked",
+                  "messages about what was not checked");
+    fc_phrase_add(out, ".\n");
+    if (has_failed(report) && report->counts[FC_SHACL_VIOLATION] == 0)
+        fc_phrase_add(out, "There are no violations: --allow-warnings accepts such data.\n");
+}
+
+static void end_json(struct fc_validate_report *report, uint64_t files, bool conforms)
+{
+    struct fc_json *json = report->json;
+    struct fc_buf rest = {0};
+    fc_json_object(json, NULL);
+    fc_json_bool(json, "conforms", conforms);
+    fc_json_uint(json, "violations", report->counts[FC_SHACL_VIOLATION]);
+    fc_json_uint(json, "warnings", report->counts[FC_SHACL_WARNING]);
+    fc_json_uint(json, "infos", report->counts[FC_SHACL_INFO]);
+    fc_json_uint(json, "entries", report->entries);
+    fc_json_uint(json, "checked", report->checked);
+    fc_json_uint(json, "files", files);
+    fc_json_array(json, "notices");
+    for (size_t i = 0; i < report->shown.notice_count; i++) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "kind", notice_kinds[report->shown.notices[i].kind].name);
+        fc_json_text(json, "text", report->shown.notices[i].text);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    fail(report, fc_json_write(json, &rest));
+    fc_phrase_add(&report->out, findings(report) > 0 ? "\n]," : "],");
+    if (report->err == FC_OK) /* the members continue the object that begin() opened */
+        fc_buf_append(&report->out.text, rest.data + 1, rest.len - 1);
+    fc_phrase_add(&report->out, "\n");
+    fc_buf_finish(&rest);
+}
+
+static void show_omitted(struct fc_validate_report *report)
+{
+    for (enum fc_validate_notice_kind kind = 0; kind < FC_VALIDATE_NOTICE_KINDS; kind++) {
+        char text[120];
+        if (report->notice_counts[kind] <= NOTICES_SHOWN || kind == FC_VALIDATE_UNREADABLE)
+            continue;
+        (void)snprintf(text, sizeof text, "%" PRIu64 " more messages about %s are not shown",
+                       report->notice_counts[kind] - NOTICES_SHOWN, notice_kinds[kind].several);
+        show_notice(report, kind, text);
+    }
+}
+
+enum fc_exit fc_validate_report_end(struct fc_validate_report *report, uint64_t files)
+{
+    const bool conforms = !has_failed(report) && !is_open(report);
+    begin(report);
+    show_omitted(report);
+    switch (report->format) {
+    case FC_VALIDATE_TEXT:
+        end_text(report, files);
+        break;
+    case FC_VALIDATE_TURTLE:
+        for (size_t i = 0; i < report->shown.notice_count; i++)
+            fc_validate_turtle_comment(&report->out.text, report->shown.notices[i].text);
+        /* SHACL ties sh:conforms to the absence of results, whatever their severity. */
+        fc_validate_turtle_end(&report->out.text, conforms && findings(report) == 0);
+        break;
+    case FC_VALIDATE_JSON:
+        end_json(report, files, conforms);
+        break;
+    }
+    flush(report);
+    fail(report, fflush(stdout) == 0 ? FC_OK : FC_E_IO);
+    if (report->err != FC_OK)
+        return fc_cli_fail(report->cli, report->err, "cannot write the report");
+    if (report->notice_counts[FC_VALIDATE_UNREADABLE] > 0)
+        return FC_EXIT_USAGE;
+    return conforms ? FC_EXIT_OK : FC_EXIT_PARTLY;
+}
+
+void fc_validate_report_finish(struct fc_validate_report *report)
+{
+    fc_validate_outcome_finish(&report->shown);
+    fc_validate_frequent_finish(&report->frequent);
+    fc_buf_finish(&report->out.text);
+    fc_buf_finish(&report->place.text);
+    fc_json_destroy(report->json);
+}

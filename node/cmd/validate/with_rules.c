@@ -1,0 +1,270 @@
+#include "node/cmd/validate/with_rules.h"
+
+#include <inttypes.h>
+
+#include "node/cmd/validate/locate.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/formats/files/cause.h"
+#include "node/formats/schema_org/to_dcat.h"
+#include "store/base/append.h"
+#include "store/base/decode.h"
+#include "store/base/list.h"
+#include "store/document/statements.h"
+#include "store/rdf/graph/names.h"
+#include "store/record/part.h"
+
+struct part {
+    char *key;
+    struct fc_buf content;
+};
+struct judging {
+    struct fc_judge *judge;
+    const struct fc_validate_reading *reading;
+    struct fc_validate_outcome *outcome;
+    struct fc_validate_data *data;
+    bool selected;      /* the data's lines are ready for lookups */
+    struct part *parts; /* of the entry that comes next */
+    size_t part_count;
+};
+
+static struct fc_violation copy_violation(struct fc_validate_outcome *outcome,
+                                          const struct fc_violation *from)
+{
+    struct fc_violation to = *from;
+    const char **texts[] = {&to.code,  &to.shape,   &to.path,       &to.property, &to.label,
+                            &to.limit, &to.message, &to.expected,   &to.fix,      &to.focus,
+                            &to.value, &to.problem, &to.focus_class};
+    const char **allowed = fc_arena_take(&outcome->arena, (to.allowed_count + 1) * sizeof *allowed);
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+        *texts[i] = fc_validate_keep(outcome, *texts[i]);
+    for (size_t i = 0; allowed && i < to.allowed_count; i++)
+        allowed[i] = fc_validate_keep(outcome, from->allowed[i]);
+    to.allowed = allowed;
+    fc_validate_fail(outcome, allowed ? FC_OK : FC_E_NOMEM);
+    return to;
+}
+
+/* `iri` is the entry's, or NULL; `line` is where its document begins, or 0. */
+static void add_findings(struct judging *j, const struct fc_judgement *judgement, const char *iri,
+                         unsigned line)
+{
+    struct fc_validate_outcome *outcome = j->outcome;
+    struct fc_validate_entry entry;
+    struct fc_buf class_name = {0};
+    const fc_rdf_id node = iri ? fc_rdf_find_iri(j->data->catalogue.rdf, iri) : FC_RDF_NONE;
+    if (!j->selected)
+        fc_validate_fail(outcome, fc_rdf_lines_select(&j->data->lines, NULL));
+    j->selected = true;
+    fc_validate_fail(outcome, fc_validate_data_entry(j->data, node, NULL, &class_name, &entry));
+    entry.iri = iri;
+    entry.class_name = entry.class_name ? entry.class_name : judgement->kind;
+    for (uint32_t i = 0; i < judgement->result_count && outcome->err == FC_OK; i++) {
+        const struct fc_violation *violation = &judgement->results[i];
+        struct fc_validate_finding finding = {
+            .violation = copy_violation(outcome, violation),
+            .entry = entry,
+            .location = fc_validate_locate(j->data, node, violation),
+            .first = i == 0,
+            .nested = !iri || !violation->focus || strcmp(violation->focus, iri) != 0,
+        };
+        if (!finding.location.file)
+            finding.location = (struct fc_rdf_location){j->data->file, line, false};
+        fc_validate_add(outcome, &finding);
+    }
+    fc_buf_finish(&class_name);
+}
+
+static void add_notices(struct judging *j, const struct fc_judgement *judgement, const char *name)
+{
+    const uint32_t omitted = judgement->violations + judgement->warnings - judgement->result_count;
+    if (judgement->outcome == FC_JUDGED_NO_RULE)
+        fc_validate_notice(j->outcome, FC_VALIDATE_NO_TARGET,
+                           "%s: no rule applies to this entry (%s), so it was not checked", name,
+                           judgement->kind);
+    else if (judgement->outcome == FC_JUDGED_UNCHECKED)
+        fc_validate_notice(j->outcome,
+                           strcmp(judgement->reason, "unreadable") == 0 ? FC_VALIDATE_UNREADABLE
+                                                                        : FC_VALIDATE_INCOMPLETE,
+                           "%s: not checked: %s", name, judgement->detail);
+    else
+        j->outcome->checked++;
+    if (omitted > 0)
+        fc_validate_notice(j->outcome, FC_VALIDATE_UNCHECKED,
+                           "%s: %" PRIu32 " more results are not shown", name, omitted);
+}
+
+/* Documents. */
+
+/* The IRI of what a document is about, in the arena; NULL: it has none. */
+static const char *subject_of(struct fc_span document, struct fc_arena *arena)
+{
+    static const struct fc_statements_options options = {0};
+    struct fc_statements statements;
+    if (fc_statements_read(document, &options, arena, &statements, NULL) != FC_OK)
+        return NULL;
+    return statements.subject_count > 0 && statements.subjects[0].node->id
+               ? statements.subjects[0].node->id
+               : statements.key;
+}
+
+static enum fc_err judge_document(void *ctx, const struct fc_validate_unit *unit)
+{
+    const struct judging *outer = ctx;
+    struct fc_validate_data data = {.name = NULL};
+    struct judging j = {.judge = outer->judge, .outcome = outer->outcome, .data = &data};
+    const struct fc_judge_input input = {.content = unit->bytes};
+    struct fc_judgement judgement;
+    struct fc_arena arena = {0};
+    char name[1024];
+    fc_validate_credentials(unit, j.outcome);
+    enum fc_err err = fc_judge_document(j.judge, &input, &judgement);
+    if (err != FC_OK)
+        return err;
+    fc_rdf_format(name, sizeof name, "%s:%u", unit->file, unit->line);
+    add_notices(&j, &judgement, name);
+    if (judgement.result_count == 0)
+        return FC_OK;
+    /* The graph only serves to find lines, so what could be read is enough. */
+    err = fc_validate_data_add(&data, outer->reading, unit);
+    if (err != FC_E_NOMEM)
+        err = fc_rdf_join_graphs(data.catalogue.rdf);
+    if (err == FC_OK) {
+        fc_rdf_sort(data.catalogue.rdf);
+        add_findings(&j, &judgement, subject_of(unit->bytes, &arena), unit->line);
+    }
+    fc_arena_finish(&arena);
+    fc_validate_data_finish(&data);
+    return err;
+}
+
+static enum fc_err add_unreadable(void *ctx, const char *place, const char *text)
+{
+    const struct judging *j = ctx;
+    fc_validate_notice(j->outcome, FC_VALIDATE_UNREADABLE, "%s: %s", place, text);
+    return FC_OK;
+}
+
+/* Catalogues. */
+
+static enum fc_err find_part(void *ctx, struct fc_span key, struct fc_buf *content)
+{
+    const struct judging *j = ctx;
+    for (size_t i = 0; i < j->part_count; i++) {
+        if (fc_span_eq(fc_span_str(j->parts[i].key), key)) {
+            fc_buf_put(content, fc_buf_span(&j->parts[i].content));
+            return fc_buf_check(content);
+        }
+    }
+    return FC_E_MISSING;
+}
+
+static enum fc_err keep_part(struct judging *j, const char *key, struct fc_span content)
+{
+    if (!fc_list_room_of(j->parts, j->part_count))
+        return FC_E_NOMEM;
+    struct part *part = &j->parts[j->part_count++];
+    *part = (struct part){.key = strdup(key)};
+    fc_buf_put(&part->content, content);
+    return part->key ? fc_buf_check(&part->content) : FC_E_NOMEM;
+}
+
+static void drop_parts(struct judging *j)
+{
+    for (size_t i = 0; i < j->part_count; i++) {
+        free(j->parts[i].key);
+        fc_buf_finish(&j->parts[i].content);
+    }
+    free(j->parts);
+    j->parts = NULL;
+    j->part_count = 0;
+}
+
+static enum fc_err judge_entry(void *ctx, const char *iri, struct fc_span document)
+{
+    struct judging *j = ctx;
+    const struct fc_judge_input input = {document, fc_span_str(iri), find_part, j};
+    struct fc_judgement judgement;
+    if (fc_part_is(input.key))
+        return keep_part(j, iri, document);
+    enum fc_err err = fc_judge_document(j->judge, &input, &judgement);
+    drop_parts(j);
+    if (err != FC_OK)
+        return err;
+    add_notices(j, &judgement, iri);
+    if (judgement.result_count > 0)
+        add_findings(j, &judgement, iri, 0);
+    return j->outcome->err;
+}
+
+static void add_split_fault(void *ctx, const char *name, const char *text)
+{
+    const struct judging *j = ctx;
+    fc_validate_notice(j->outcome, FC_VALIDATE_INCOMPLETE, "%s: %s: %s", j->data->name, name, text);
+}
+
+static enum fc_err close_catalogue(struct fc_validate_data *data)
+{
+    enum fc_err err = fc_schema_org_to_dcat(&data->catalogue);
+    return err == FC_OK ? fc_catalogue_close(&data->catalogue) : err;
+}
+
+static void judge_catalogue(struct judging *j)
+{
+    const struct fc_catalogue *catalogue = &j->data->catalogue;
+    const struct fc_dcat_split split = {.ctx = j, .each = judge_entry, .fault = add_split_fault};
+    char cause[400];
+    fc_validate_data_notices(j->data, j->outcome);
+    if (fc_dcat_count(catalogue->rdf) == 0)
+        fc_validate_notice(j->outcome, FC_VALIDATE_UNREADABLE, "%s: %s", j->data->name,
+                           fc_cause_no_entries(catalogue, cause, sizeof cause));
+    fc_validate_fail(j->outcome, fc_dcat_split(catalogue->rdf, &split));
+    drop_parts(j);
+}
+
+void fc_validate_with_rules(struct fc_judge *judge, struct fc_validate_data *data,
+                            struct fc_validate_outcome *outcome)
+{
+    struct judging j = {.judge = judge, .outcome = outcome, .data = data};
+    fc_validate_fail(outcome, close_catalogue(data));
+    if (outcome->err == FC_OK)
+        judge_catalogue(&j);
+}
+
+static bool is_json(const struct fc_validate_unit *unit)
+{
+    struct fc_buf held = {0};
+    struct fc_span text;
+    const bool json =
+        fc_decode(unit->bytes, &held, &text) == FC_OK && fc_rdf_guess("", text) == FC_RDF_JSON_LD;
+    fc_buf_finish(&held);
+    return json;
+}
+
+/* JSON can be for either command. It is for `import` if it was converted or has a catalogue. */
+static bool is_for_import(const struct fc_validate_data *data, const struct fc_validate_unit *unit)
+{
+    const struct fc_rdf *rdf = data->catalogue.rdf;
+    return !is_json(unit) || data->catalogue.converted ||
+           fc_rdf_find_iri(rdf, FC_DCAT "Catalog") != FC_RDF_NONE ||
+           (memmem(unit->bytes.data, unit->bytes.len, "\"@graph\"", 8) &&
+            fc_rdf_find_iri(rdf, FC_DCAT "Dataset") != FC_RDF_NONE);
+}
+
+void fc_validate_unit_with_rules(struct fc_judge *judge, const struct fc_validate_reading *reading,
+                                 const struct fc_validate_unit *unit,
+                                 struct fc_validate_outcome *outcome)
+{
+    struct fc_validate_data data = {.name = NULL};
+    struct judging j = {.judge = judge, .reading = reading, .outcome = outcome};
+    struct fc_validate_inputs inputs = {.ctx = &j, .each = judge_document, .fault = add_unreadable};
+    if (unit->line > 0) {
+        fc_validate_fail(outcome, judge_document(&j, unit));
+        return;
+    }
+    const enum fc_err err = fc_validate_data_add(&data, reading, unit);
+    if (err != FC_E_NOMEM && !is_for_import(&data, unit))
+        fc_validate_fail(outcome, fc_validate_inputs_split(&inputs, unit));
+    else if (fc_validate_data_read(&data, err, outcome))
+        fc_validate_with_rules(judge, &data, outcome);
+    fc_validate_data_finish(&data);
+}

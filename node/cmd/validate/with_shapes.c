@@ -1,0 +1,301 @@
+#include "node/cmd/validate/with_shapes.h"
+
+#include <stdlib.h>
+
+#include "node/cmd/validate/owners.h"
+#include "node/cmd/validate/report_turtle.h"
+#include "node/formats/schema_org/to_dcat.h"
+#include "store/base/thread_pool.h"
+#include "store/os/spill.h"
+#include "store/rdf/graph/names.h"
+#include "store/shacl/fields.h"
+#include "store/validation/phrases.h"
+
+enum {
+    CLASSES_NAMED = 4,
+    LARGE_GRAPH = 50000, /* statements from which a graph is validated in slices */
+    SLICES = 8, /* not the number of cores, so that limits are reached alike on every machine */
+};
+
+struct placed { /* a result with its position in the report */
+    const struct fc_shacl_result *result;
+    fc_rdf_id entry;
+    struct fc_rdf_location location;
+    size_t index;
+};
+
+static int by_place(const void *a, const void *b)
+{
+    const struct placed *x = a, *y = b;
+    if (x->entry != y->entry)
+        return x->entry < y->entry ? -1 : 1;
+    if (x->location.line != y->location.line)
+        return x->location.line < y->location.line ? -1 : 1;
+    return (x->index > y->index) - (x->index < y->index);
+}
+
+static struct fc_rdf_location locate(const struct fc_validate_data *data,
+                                     const struct fc_shacl_result *result, fc_rdf_id entry)
+{
+    struct fc_rdf_triple triple = {result->focus_id, FC_RDF_NONE, result->value_id};
+    const enum fc_shacl_component component = result->constraint->component;
+    if (result->path && result->path->kind == FC_SHACL_PATH_PREDICATE &&
+        component != FC_SHACL_MIN_COUNT)
+        triple.p = fc_rdf_find(data->catalogue.rdf, &result->path->predicate);
+    struct fc_rdf_location location = fc_rdf_lines_find(&data->lines, triple);
+    if (!location.file) /* it is only referred to */
+        location = fc_rdf_lines_find(&data->lines,
+                                     (struct fc_rdf_triple){entry, FC_RDF_NONE, FC_RDF_NONE});
+    location.file = location.file ? location.file : data->file;
+    return location;
+}
+
+static void set_bit(uint8_t *bits, fc_rdf_id id)
+{
+    if (id != FC_RDF_NONE)
+        bits[id / 8] |= (uint8_t)(1u << (id % 8));
+}
+
+/* Finds each result's entry and line, and sorts by them. */
+static enum fc_err place_results(struct fc_validate_data *data, struct placed *list, size_t count)
+{
+    struct fc_validate_owners owners;
+    enum fc_err err = fc_validate_owners_find(data->catalogue.rdf, &owners);
+    uint8_t *subjects = err == FC_OK ? calloc(owners.count / 8 + 1, 1) : NULL;
+    for (size_t i = 0; i < count && subjects; i++) {
+        const fc_rdf_id focus = list[i].result->focus_id;
+        const bool owned = focus != FC_RDF_NONE && owners.of[focus] != FC_RDF_NONE;
+        list[i].entry = owned ? owners.of[focus] : focus;
+        set_bit(subjects, focus);
+        set_bit(subjects, list[i].entry);
+    }
+    fc_validate_owners_finish(&owners);
+    err = subjects ? fc_rdf_lines_select(&data->lines, subjects) : FC_E_NOMEM;
+    free(subjects);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        list[i].location = locate(data, list[i].result, list[i].entry);
+    qsort(list, count, sizeof *list, by_place);
+    return err;
+}
+
+static void add_findings(const struct fc_validate_shapes *shapes, struct fc_validate_data *data,
+                         const struct placed *list, size_t count,
+                         struct fc_validate_outcome *outcome)
+{
+    struct fc_buf class_name = {0};
+    struct fc_validate_entry entry = {0};
+    for (size_t i = 0; i < count && outcome->err == FC_OK; i++) {
+        const struct fc_shacl_result *result = list[i].result;
+        struct fc_validate_finding finding = {.location = list[i].location,
+                                              .first = i == 0 || list[i].entry != list[i - 1].entry,
+                                              .nested = list[i].entry != result->focus_id ||
+                                                        list[i].entry == FC_RDF_NONE};
+        if (finding.first)
+            fc_validate_fail(outcome, fc_validate_data_entry(data, list[i].entry, shapes->names,
+                                                             &class_name, &entry));
+        finding.entry = entry;
+        fc_validate_fail(outcome, fc_violation_describe(result, data->catalogue.rdf, shapes->names,
+                                                        &outcome->arena, &finding.violation));
+        if (shapes->turtle)
+            finding.turtle = fc_validate_turtle_result(result, outcome);
+        fc_validate_add(outcome, &finding);
+    }
+    fc_buf_finish(&class_name);
+}
+
+static void report_results(const struct fc_validate_shapes *shapes, struct fc_validate_data *data,
+                           const struct fc_shacl_report *reports, size_t report_count,
+                           struct fc_validate_outcome *outcome)
+{
+    size_t count = 0, filled = 0;
+    for (size_t i = 0; i < report_count; i++)
+        count += reports[i].result_count;
+    if (count == 0)
+        return;
+    struct placed *list = fc_spill_alloc(count * sizeof *list);
+    for (size_t i = 0; i < report_count && list; i++)
+        for (size_t k = 0; k < reports[i].result_count; k++, filled++)
+            list[filled] = (struct placed){.result = &reports[i].results[k], .index = filled};
+    fc_validate_fail(outcome, list ? place_results(data, list, count) : FC_E_NOMEM);
+    if (list)
+        add_findings(shapes, data, list, count, outcome);
+    fc_spill_free(list, count * sizeof *list);
+}
+
+/* Collects the first distinct classes of the data. */
+static size_t find_classes(const struct fc_rdf *rdf, fc_rdf_id classes[CLASSES_NAMED])
+{
+    size_t count, found = 0;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
+    for (size_t i = 0; i < count && found < CLASSES_NAMED; i++) {
+        size_t k = 0;
+        while (k < found && classes[k] != all[i].o)
+            k++;
+        if (all[i].p == type && k == found)
+            classes[found++] = all[i].o;
+    }
+    return found;
+}
+
+static const char *local_name(const char *iri)
+{
+    const char *hash = strrchr(iri, '#'), *slash = strrchr(iri, '/');
+    return hash ? hash + 1 : slash ? slash + 1 : iri;
+}
+
+/* Names a target class that differs from one of the data's only in its namespace, or else some. */
+static void put_targets(struct fc_phrase *phrase, const struct fc_shacl_shapes *shapes,
+                        const struct fc_rdf *rdf, const fc_rdf_id *classes, size_t found)
+{
+    size_t count;
+    const char *const *targets = fc_shacl_target_classes(shapes, &count);
+    for (size_t i = 0; i < count * found; i++) {
+        const struct fc_rdf_term target = fc_rdf_iri(targets[i % count]);
+        const char *own = (const char *)fc_rdf_term(rdf, classes[i / count]).text.data;
+        if (strcmp(local_name(own), local_name(targets[i % count])) == 0) {
+            fc_phrase_add(phrase, "; the shapes expect another namespace, as in <");
+            fc_phrase_plain(phrase, target.text, SIZE_MAX);
+            fc_phrase_add(phrase, ">");
+            return;
+        }
+    }
+    const size_t named = count < CLASSES_NAMED ? count : CLASSES_NAMED;
+    for (size_t i = 0; i < named; i++) {
+        const struct fc_rdf_term term = fc_rdf_iri(targets[i * count / named]);
+        fc_phrase_add(phrase, i > 0 ? ", " : "; the shapes are for classes such as ");
+        fc_phrase_term(phrase, &term);
+    }
+}
+
+/* Names the classes on both sides, because the usual cause is another namespace or version. */
+static void report_no_target(const struct fc_validate_shapes *shapes,
+                             const struct fc_validate_data *data,
+                             struct fc_validate_outcome *outcome)
+{
+    struct fc_phrase phrase = {.names = shapes->names};
+    fc_rdf_id classes[CLASSES_NAMED];
+    const size_t found = find_classes(data->catalogue.rdf, classes);
+    fc_phrase_add(&phrase, found > 0 ? "It has " : "Nothing in it has a class");
+    for (size_t i = 0; i < found; i++) {
+        const struct fc_rdf_term term = fc_rdf_term(data->catalogue.rdf, classes[i]);
+        fc_phrase_add(&phrase, i > 0 ? ", " : "");
+        fc_phrase_term(&phrase, &term);
+    }
+    put_targets(&phrase, shapes->shapes, data->catalogue.rdf, classes, found);
+    fc_validate_fail(outcome, fc_buf_check(&phrase.text));
+    fc_validate_notice(outcome,
+                       fc_catalogue_lacks_context(&data->catalogue) ? FC_VALIDATE_UNREADABLE
+                                                                    : FC_VALIDATE_NO_TARGET,
+                       "%s: no shape applies to anything in it, so nothing was checked. %.*s",
+                       data->name, (int)phrase.text.len,
+                       phrase.text.data ? (const char *)phrase.text.data : "");
+    fc_buf_finish(&phrase.text);
+}
+
+static bool targets_datasets(const struct fc_shacl_shapes *shapes)
+{
+    size_t count;
+    const char *const *targets = fc_shacl_target_classes(shapes, &count);
+    bool dcat = false;
+    for (size_t i = 0; i < count; i++) {
+        if (strstr(targets[i], "://schema.org/Dataset"))
+            return false;
+        dcat = dcat || strcmp(targets[i], FC_DCAT "Dataset") == 0;
+    }
+    return dcat;
+}
+
+static enum fc_err prepare(const struct fc_validate_shapes *shapes, struct fc_validate_data *data)
+{
+    enum fc_err err =
+        targets_datasets(shapes->shapes) ? fc_schema_org_to_dcat(&data->catalogue) : FC_OK;
+    if (err == FC_OK)
+        err = fc_rdf_join_graphs(data->catalogue.rdf);
+    if (err == FC_OK)
+        fc_rdf_sort(data->catalogue.rdf);
+    return err;
+}
+
+static void report_all(const struct fc_validate_shapes *shapes, struct fc_validate_data *data,
+                       const struct fc_shacl_report *reports, size_t count,
+                       struct fc_validate_outcome *outcome)
+{
+    uint64_t checked = 0;
+    const char *limit = NULL;
+    for (size_t i = 0; i < count; i++) {
+        checked += reports[i].focus_count;
+        if (!limit && reports[i].outcome == FC_SHACL_INCOMPLETE)
+            limit = reports[i].limit;
+    }
+    outcome->checked += checked;
+    report_results(shapes, data, reports, count, outcome);
+    if (limit)
+        fc_validate_notice(outcome, FC_VALIDATE_INCOMPLETE,
+                           "%s: validation stopped at a limit, so there may be more violations: %s",
+                           data->name, limit);
+    else if (checked == 0)
+        report_no_target(shapes, data, outcome);
+}
+
+/* Each slice of the focus nodes has a validator of its own, which holds its report. */
+struct slices {
+    const struct fc_rdf *rdf;
+    struct fc_shacl_validator *validators[SLICES];
+    struct fc_shacl_report reports[SLICES];
+    enum fc_err errors[SLICES];
+};
+
+static size_t validate_slice(void *ctx, void *tools, void *job)
+{
+    struct slices *s = ctx;
+    const uint32_t i = (uint32_t)((struct fc_shacl_report *)job - s->reports);
+    const struct fc_shacl_options options = {.part = i, .parts = SLICES};
+    (void)tools;
+    s->errors[i] = fc_shacl_validate(s->validators[i], s->rdf, &options, &s->reports[i]);
+    return 0;
+}
+
+static void validate_large(const struct fc_validate_shapes *shapes, struct fc_validate_data *data,
+                           struct fc_validate_outcome *outcome)
+{
+    struct slices s = {.rdf = data->catalogue.rdf};
+    const struct fc_thread_pool_plan plan = {.ctx = &s, .bytes_max = 1, .work = validate_slice};
+    struct fc_thread_pool *pool = NULL;
+    for (size_t i = 0; i < SLICES; i++)
+        fc_validate_fail(outcome, fc_shacl_validator_create(shapes->shapes, &s.validators[i]));
+    fc_validate_fail(outcome, fc_thread_pool_create(&plan, &pool));
+    for (size_t i = 0; i < SLICES && outcome->err == FC_OK; i++) {
+        fc_thread_pool_put(pool, &s.reports[i]);
+        (void)fc_thread_pool_add_thread(pool);
+    }
+    while (pool && fc_thread_pool_take(pool))
+        continue;
+    fc_thread_pool_destroy(pool);
+    for (size_t i = 0; i < SLICES; i++)
+        fc_validate_fail(outcome, s.errors[i]);
+    if (outcome->err == FC_OK)
+        report_all(shapes, data, s.reports, SLICES, outcome);
+    for (size_t i = 0; i < SLICES; i++)
+        fc_shacl_validator_destroy(s.validators[i]);
+}
+
+void fc_validate_with_shapes(const struct fc_validate_shapes *shapes,
+                             struct fc_shacl_validator *validator, struct fc_validate_data *data,
+                             struct fc_validate_outcome *outcome)
+{
+    struct fc_shacl_report report = {0};
+    size_t statements;
+    fc_validate_fail(outcome, prepare(shapes, data));
+    fc_validate_data_notices(data, outcome);
+    if (outcome->err != FC_OK)
+        return;
+    (void)fc_rdf_all(data->catalogue.rdf, &statements);
+    if (statements >= LARGE_GRAPH) {
+        validate_large(shapes, data, outcome);
+        return;
+    }
+    outcome->err = fc_shacl_validate(validator, data->catalogue.rdf, NULL, &report);
+    if (outcome->err == FC_OK)
+        report_all(shapes, data, &report, 1, outcome);
+}
