@@ -72,7 +72,7 @@ void fc_http_call_destroy(struct fc_http_call *call)
     free(call->media_copy);
     fc_buf_finish(&call->uri);
     fc_buf_finish(&call->decoded);
-    fc_buf_finish(&call->body);
+    fc_http_free_body(call);
     fc_buf_finish(&call->question);
     fc_buf_finish(&call->answer);
     fc_buf_finish(&call->chunk);
@@ -81,6 +81,10 @@ void fc_http_call_destroy(struct fc_http_call *call)
 
 void fc_http_call_leave(struct fc_http_call *call)
 {
+    if (call->has_views) {
+        fc_private_snapshot_end(&call->views);
+        call->has_views = false;
+    }
     if (call->replica) {
         fc_reader_end(call->tools->reader);
         call->replica = NULL;
@@ -136,30 +140,15 @@ static const struct {
                {"DELETE", FC_HTTP_DELETE, false}};
 enum { METHODS = sizeof methods / sizeof methods[0] };
 
-void fc_http_note_write(const struct fc_http_call *call)
-{
-    size_t at = 0;
-    if (!call->token.name[0] || call->method == FC_HTTP_GET || call->status / 100 != 2) {
-        return;
-    }
-    while (methods[at].method != call->method) {
-        at++;
-    }
-    fc_log_say(call->server->setup.log, FC_LOG_INFO, "http: with token %s: %s %.*s",
-               call->token.name, methods[at].name, (int)call->uri.len,
-               (const char *)call->uri.data);
-}
-
 static void allow_text(unsigned allowed, char text[64])
 {
-    text[0] = 0;
+    size_t len = 0;
     for (size_t i = 0; i < METHODS; i++) {
         if (allowed & methods[i].method) {
-            strcat(text, methods[i].name);
-            strcat(text, ", ");
+            len += (size_t)snprintf(text + len, 64 - len, "%s, ", methods[i].name);
         }
     }
-    strcat(text, "OPTIONS");
+    snprintf(text + len, 64 - len, "OPTIONS");
 }
 
 /* A browser's question before a request of another origin (Fetch, 3.2.2). */
@@ -171,26 +160,44 @@ static void answer_options(struct fc_http_call *call, unsigned allowed)
     if (fc_http_header(call, "Access-Control-Request-Method")) {
         fc_http_set(call, "Access-Control-Allow-Methods", text);
         fc_http_set(call, "Access-Control-Allow-Headers",
-                    "Accept, Authorization, Content-Type, If-Match, If-None-Match, Last-Event-ID");
+                    "Accept, Authorization, Content-Type, If-Match, If-None-Match, Last-Event-ID, "
+                    "MCP-Protocol-Version");
         fc_http_set(call, "Access-Control-Max-Age", "86400");
     }
     fc_http_reply_empty(call, 204);
 }
 
-/* The first that fits has the request; `*allowed` is of use where none does. */
+/* The number of segments of a pattern that are not parameters. */
+static size_t fixed_segments(const char *pattern)
+{
+    size_t count = 0;
+    for (; *pattern; pattern++) {
+        count += pattern[0] == '/' && pattern[1] != '{';
+    }
+    return count;
+}
+
+/* The first that fits has the request; `*allowed` is of use where none does. A pattern that ends in
+ * "{rest*}" does not get the other methods of a more specific one listed before it. */
 static bool find_route(struct fc_http_call *call, const struct fc_http_group *const *groups,
                        unsigned *allowed)
 {
     struct fc_pattern_param params[FC_PATTERN_PARAMS_MAX];
-    size_t count;
+    size_t count, most_fixed = 0;
     for (; *groups; groups++) {
         for (size_t i = 0; i < (*groups)->count; i++) {
             const struct fc_http_route *route = &(*groups)->routes[i];
             if (!fc_pattern_match(route->pattern, call->path, params, &count)) {
                 continue;
             }
+            size_t fixed = fixed_segments(route->pattern);
+            if (fixed < most_fixed && strchr(route->pattern, '*')) {
+                continue;
+            }
+            most_fixed = fixed > most_fixed ? fixed : most_fixed;
             *allowed |= route->method;
             if (route->method == call->method) {
+                call->group = *groups;
                 call->route = route;
                 memcpy(call->params, params, sizeof params);
                 call->param_count = count;
@@ -222,29 +229,6 @@ static bool find_below(struct fc_http_call *call, const struct fc_http_group *co
     return found;
 }
 
-enum fc_err fc_http_token(struct fc_http_call *call, struct fc_span text, struct fc_token *token)
-{
-    enum fc_err err = fc_token_check(fc_http_home(call), text, token);
-    if (err == FC_E_PERMISSION) {
-        fc_log_say(call->server->setup.log, FC_LOG_WARNING,
-                   "http: token rejected because other users can read its file; run: chmod 600 "
-                   "%s/tokens/%s.token",
-                   fc_http_home(call)->path, token->name);
-        *token = (struct fc_token){.any = false};
-        err = FC_E_DENIED;
-    }
-    return err;
-}
-
-/* Browsers name it; programs that take anything do not. */
-static bool wants_page(const struct fc_http_call *call)
-{
-    const char *accept = fc_http_header(call, "Accept");
-    unsigned page =
-        accept && strstr(accept, "text/html") ? fc_accept_weight(accept, "text/html") : 0;
-    return page > 0 && page >= fc_accept_weight(accept, "application/json");
-}
-
 /* A path that has a route but for the slash at its end leads there. False: it does not. */
 static bool redirect(struct fc_http_call *call, const struct fc_http_group *const *groups)
 {
@@ -272,30 +256,14 @@ static bool redirect(struct fc_http_call *call, const struct fc_http_group *cons
 
 static void find_nowhere(struct fc_http_call *call, const struct fc_http_group *const *groups)
 {
-    bool page = call->method == FC_HTTP_GET && wants_page(call);
+    bool page = fc_http_wants_page(call);
     for (; *groups && page && !call->route; groups++) {
         call->route = (*groups)->nowhere;
     }
-    if (!call->route) {
+    if (call->route) {
+        fc_http_check_access(call);
+    } else {
         fc_http_fail(call, 404, "PATH", "No such path; see /v1/openapi.json.");
-    }
-}
-
-static void check_token(struct fc_http_call *call)
-{
-    struct fc_span text = fc_bearer(fc_http_header(call, "Authorization"));
-    enum fc_err err = text.len ? fc_http_token(call, text, &call->token) : FC_E_DENIED;
-    if (err == FC_E_DENIED) {
-        fc_http_set(call, "WWW-Authenticate",
-                    text.len ? "Bearer realm=\"fedcat\", error=\"invalid_token\""
-                             : "Bearer realm=\"fedcat\"");
-        fc_http_fail(
-            call, 401, "TOKEN", "%s",
-            text.len
-                ? "The token is not valid on this node. List the valid ones with fedcat token list."
-                : "A bearer token is required. Create one with fedcat token new.");
-    } else if (err != FC_OK) {
-        fc_http_fail_err(call, err, "the tokens cannot be read");
     }
 }
 
@@ -330,9 +298,10 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
         } else {
             fc_http_fail(call, 400, "URI", "The path or query is not percent-encoded UTF-8.");
         }
-    } else if (!fc_http_restore_gate(call) && (call->route->flags & FC_HTTP_TOKEN)) {
-        check_token(call);
+    } else if (!fc_http_restore_gate(call)) {
+        fc_http_check_access(call);
     }
+    fc_http_call_leave(call); /* no snapshot is held while the body arrives */
 }
 
 /* -- running ----------------------------------------------------------------------------------- */
@@ -346,8 +315,11 @@ static void must_have_said(struct fc_http_call *call)
 
 void fc_http_call_run(struct fc_http_call *call, fc_http_handler *handler)
 {
+    bool waited = call->outcome == FC_HTTP_WAITING;
     call->outcome = FC_HTTP_NOTHING;
-    handler(call);
+    if (!waited || fc_http_may_continue(call)) {
+        handler(call);
+    }
     must_have_said(call);
     if (call->outcome == FC_HTTP_REPLY) {
         fc_http_reply_finish(call);

@@ -6,11 +6,13 @@
  * Handlers run on the server's few threads and must not block: they read the replica as of the last
  * commit (fc_http_replica), and what only the daemon can do they ask of it (fc_http_ask) and go on
  * in a function of their own when the answer has come. Every handler, and every such function, ends
- * in exactly one of: a reply, a question, a wait, a stream. */
+ * in exactly one of: a reply, a question, a wait, a job, a stream. */
 #ifndef FC_NODE_HTTP_SERVER_HTTP_H
 #define FC_NODE_HTTP_SERVER_HTTP_H
 
 #include "node/control/rpc/service.h"
+#include "node/state/access/caller.h"
+#include "node/state/config/config_sign_in.h"
 #include "store/json/json.h"
 #include "store/replica/replica.h"
 
@@ -20,8 +22,28 @@ enum fc_http_method {
     FC_HTTP_PUT = 4,
     FC_HTTP_DELETE = 8,
 };
+/* Who may use a route. The server checks this before the handler runs (access.c). */
+enum fc_http_access {
+    FC_HTTP_READER,    /* whoever may read the catalogue; the route changes nothing */
+    FC_HTTP_PUBLISHER, /* of the path's {participant}; without one, of any: see fc_http_may */
+    FC_HTTP_GOVERNOR,
+    FC_HTTP_APPLICANT,   /* signed in, but not with a publisher's token */
+    FC_HTTP_SIGNED_IN,   /* with any role or none */
+    FC_HTTP_SIGNED_BODY, /* anyone: the change carries its own signatures */
+    FC_HTTP_OPEN,        /* anyone, always: health checks and signing in */
+    FC_HTTP_JOINING,     /* anyone, but without fc_http_may_read only what joining needs */
+};
 enum {
-    FC_HTTP_TOKEN = 1, /* a route's flag: only with a valid bearer token; see fc_http_may */
+    FC_HTTP_ACCESS_MASK = 0xf,
+    /* The route exists only if one of the named switches of http.sign_in is on. */
+    FC_HTTP_IF_OFFERS = 0x10,
+    FC_HTTP_IF_APPLY = 0x20,
+    FC_HTTP_IF_REVIEW = 0x40,
+    FC_HTTP_IF_SIGN_IN = FC_HTTP_IF_OFFERS | FC_HTTP_IF_APPLY | FC_HTTP_IF_REVIEW,
+    FC_HTTP_NO_CHANGE = 0x80,    /* not a GET, but changes nothing: left out of the audit log */
+    FC_HTTP_MONITORING = 0x8000, /* shows no entry: open while a new node waits for the rules */
+    FC_HTTP_SECRET_BODY = 0x100, /* the server wipes its copies of the body */
+    FC_HTTP_VIEWS = 0x1000,      /* may show restricted offers: node/http/views/views.h */
 };
 
 struct fc_http_call; /* one request and its answer */
@@ -35,7 +57,7 @@ struct fc_http_route {
     const char *pattern;
     fc_http_handler *handle;
     size_t body_bytes_max; /* 0: takes none. A larger one is answered 413 */
-    unsigned flags;
+    unsigned flags;        /* one enum fc_http_access, and any of the flags after it */
 };
 struct fc_http_group {
     const char *name;
@@ -50,6 +72,8 @@ struct fc_http_group {
     const char *below;
     void (*fault)(struct fc_json *json, const char *detail);
     bool own_faults; /* they have of a problem no more than its code */
+    /* Words a 401 or 403 of the access check in the group's protocol; NULL: a problem. */
+    void (*refuse)(struct fc_http_call *call, unsigned status, const char *detail);
 };
 
 /* -- the request: spans are valid until the reply ---------------------------------------------- */
@@ -57,6 +81,8 @@ struct fc_http_group {
 bool fc_http_is_head(const struct fc_http_call *call);
 /* The path as it was sent, without the query. */
 struct fc_span fc_http_path(const struct fc_http_call *call);
+/* The query as it was sent, without the "?". */
+struct fc_span fc_http_query_string(const struct fc_http_call *call);
 /* A named segment, percent-decoded. */
 struct fc_span fc_http_param(const struct fc_http_call *call, const char *name);
 /* The first value of a query's field, percent-decoded ('+' is a space); false: it is not there. */
@@ -77,13 +103,24 @@ char *fc_http_base(const struct fc_http_call *call, char out[FC_HTTP_BASE_BYTES]
 const char *fc_http_root(const struct fc_http_call *call);
 /* http.catalogue_url: the catalogue's main page, if the operator named another node's; else "". */
 const char *fc_http_catalogue(const struct fc_http_call *call);
-/* Of a route with FC_HTTP_TOKEN: whether the token is good for this participant's feed. */
+/* Who made the request; never NULL. A route that needs no sign-in treats invalid credentials as
+ * none. The response to a signed-in caller is private and is not cached. */
+const struct fc_caller *fc_http_caller(struct fc_http_call *call);
+/* On an FC_HTTP_JOINING route: answers a caller who may not read, as the access check would. */
+void fc_http_refuse_reader(struct fc_http_call *call);
+/* http.sign_in of the configuration. */
+const struct fc_config_sign_in *fc_http_sign_in(const struct fc_http_call *call);
+/* Names what the request changes in the audit log, where the path does not. `participant` may be
+ * NULL. `key` is an entry's key, of which only the hash is logged, or a hash in hexadecimal, or
+ * empty. */
+void fc_http_audit(struct fc_http_call *call, const struct fc_hash *participant,
+                   struct fc_span key);
+/* The same with the hash of a key or a record. */
+void fc_http_audit_hash(struct fc_http_call *call, const struct fc_hash *participant,
+                        const struct fc_hash *hash);
+/* On a route that needs a sign-in: whether the caller may publish for this participant. */
 bool fc_http_may(const struct fc_http_call *call, const struct fc_hash *participant);
 
-/* fc_token_check; a token whose file others may read is FC_E_DENIED, and the log says so. */
-struct fc_token;
-FC_MUST_USE enum fc_err fc_http_token(struct fc_http_call *call, struct fc_span text,
-                                      struct fc_token *token);
 /* Takes one of what the client's address may leave at this node: 16 at once, then one an hour. One
  * on this machine may leave any number, unless it is a proxy that says for whom it asks. False: the
  * call has been answered 429. */
@@ -94,6 +131,12 @@ bool fc_http_share(struct fc_http_call *call);
 bool fc_http_query_uint(struct fc_http_call *call, const char *name, uint64_t max, uint64_t *out);
 /* The same of a number that is 1 at least. */
 bool fc_http_query_count(struct fc_http_call *call, const char *name, uint64_t max, uint64_t *out);
+/* The same of a boolean. */
+bool fc_http_query_bool(struct fc_http_call *call, const char *name, bool *out);
+/* What every boolean parameter accepts: true or 1, false or 0, in any letter case. For a protocol
+ * with its own error form. False: it is none of these, and `*out` is as it was. */
+bool fc_http_parse_bool(struct fc_span text, bool *out);
+#define FC_HTTP_BOOL_WORDS "true or false (or 1 or 0)"
 bool fc_http_param_hash(struct fc_http_call *call, const char *name, struct fc_hash *out);
 /* Whether the query has no field but these, the last of which is NULL. False: it has, and the call
  * has been answered 400. */
@@ -105,6 +148,8 @@ bool fc_http_query_only(struct fc_http_call *call, const char *const names[]);
  * replica.h what store/replica/reader.h lists. NULL: it cannot be had and the call has been
  * answered. */
 struct fc_replica *fc_http_replica(struct fc_http_call *call);
+/* The same for a handler that can do without: NULL leaves the call unanswered. */
+struct fc_replica *fc_http_replica_if_readable(struct fc_http_call *call);
 /* The request's time, Unix milliseconds. */
 uint64_t fc_http_now_ms(const struct fc_http_call *call);
 /* Whatever the server's owner set at its creation. */
@@ -115,6 +160,8 @@ const struct fc_roots *fc_http_roots(const struct fc_http_call *call);
 /* What the groups that speak others' protocols share (node/http/interop/interop.h). */
 struct fc_interop;
 struct fc_interop *fc_http_interop(const struct fc_http_call *call);
+struct fc_scanner; /* node/http/interop/scanner.h */
+struct fc_scanner *fc_http_scanner(const struct fc_http_call *call);
 
 struct fc_http_stats; /* node/http/server/server.h */
 void fc_http_stats_of(const struct fc_http_call *call, struct fc_http_stats *stats);
@@ -138,6 +185,10 @@ void fc_http_wait(struct fc_http_call *call, struct fc_arrival_mark after, uint6
  * moment. The replica was had. */
 enum { FC_HTTP_SLICE_US = 25 * 1000 };
 void fc_http_pause(struct fc_http_call *call, fc_http_handler *then);
+/* Runs `work` on a job thread with what fc_http_keep holds, and afterwards `then` as a handler.
+ * `work` may block, but must not use the call or the replica; the request's spans stay valid. If
+ * too many jobs wait, neither runs and the call is answered 503. */
+void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_handler *then);
 bool fc_http_stopping(const struct fc_http_call *call);
 /* Something of a handler's own that lives as long as the call; freed with `destroy`, if not NULL.
  */

@@ -4,12 +4,14 @@
 #define FC_NODE_HTTP_SERVER_INSIDE_H
 
 #include "node/http/limits/address.h"
+#include "node/http/limits/jobs.h"
 #include "node/http/limits/memory.h"
 #include "node/http/limits/queue.h"
 #include "node/http/limits/rate.h"
 #include "node/http/limits/response_cache.h"
 #include "node/http/limits/waiters.h"
 #include "node/http/limits/watch.h"
+#include "node/http/server/access.h"
 #include "node/http/server/http.h"
 #include "node/http/server/loops.h"
 #include "node/http/server/server.h"
@@ -17,8 +19,9 @@
 #include "node/http/server/text.h"
 #include "node/http/server/tools.h"
 #include "node/state/home/token.h"
+#include "node/state/views/views.h"
 
-enum { FC_HTTP_FIELDS_MAX = 32, FC_HTTP_HEADERS_MAX = 12 };
+enum { FC_HTTP_FIELDS_MAX = 32, FC_HTTP_HEADERS_MAX = 16 };
 
 struct fc_http {
     struct fc_http_setup setup;
@@ -28,6 +31,10 @@ struct fc_http {
     struct fc_response_cache *answers;
     struct fc_http_queue *queue;
     struct fc_http_waiters *waiters;
+    struct fc_http_jobs *jobs;
+    struct fc_sessions *sessions;
+    struct fc_oidc *oidc; /* NULL: there is no identity provider */
+    struct fc_hash oidc_settings;
     struct fc_http_rate *rate, *share; /* of requests; of what strangers may leave here */
     bool rate_loopback;                /* holds for clients of this machine as well */
     char url[FC_HTTP_BASE_BYTES - FC_HTTP_ROOT_BYTES];
@@ -60,6 +67,7 @@ enum fc_http_outcome {
     FC_HTTP_REPLY,
     FC_HTTP_QUESTION,
     FC_HTTP_WAITING,
+    FC_HTTP_WORKING,
     FC_HTTP_STREAMING,
 };
 
@@ -72,11 +80,13 @@ struct fc_http_call {
 
     /* the request */
     bool started, complete, head;
+    bool is_subrequest;         /* node/http/server/subrequest.h */
     enum fc_http_method method; /* 0: one that no route has */
     struct fc_buf uri, decoded, body;
     char root[FC_HTTP_ROOT_BYTES]; /* below which clients have this server; empty: below none */
     struct fc_span authority;      /* of a target that names it, instead of Host */
     struct fc_span path, query;
+    const struct fc_http_group *group;
     const struct fc_http_route *route;
     size_t body_bytes_max;
     struct fc_memory_claim claim;
@@ -84,17 +94,26 @@ struct fc_http_call {
     size_t param_count;
     struct fc_pattern_param fields[FC_HTTP_FIELDS_MAX]; /* of the query, both decoded */
     size_t field_count;
-    struct fc_token token;
+    struct fc_identity identity;
+    bool awaits_keys; /* the access check is repeated once the identity provider's keys are here */
+    struct {
+        struct fc_hash participant, key;
+        bool signs_in, logged;
+    } audit;
     struct fc_http_tools *tools; /* while a handler runs */
     struct fc_replica *replica;
+    struct fc_private_snapshot views; /* beside `replica`, if `has_views` */
+    bool has_views;
+    bool touched_views; /* at any time: the response is for this reader alone */
 
     /* what the handler decided */
     enum fc_http_outcome outcome;
-    fc_http_handler *next; /* after a wait */
+    fc_http_handler *next; /* after a wait or a job */
     fc_http_then *then;    /* after a question */
     struct fc_buf question;
     struct fc_http_queued *queued;
     struct fc_http_waiter waiter;
+    struct fc_http_job job;
     struct fc_arrival_mark after;
     uint64_t wait_ms;
     void *kept;
@@ -145,6 +164,8 @@ bool fc_http_is_throttled(struct fc_http *http, const struct fc_http_address *ad
 /* Reserves memory for `bytes` more of the request's body, or for the response. False: the call was
  * answered with 503. */
 bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t bytes);
+/* Frees the request's body, and wipes it first if the route says that it is secret. */
+void fc_http_free_body(struct fc_http_call *call);
 /* Frees the request's body and releases all reservations. */
 void fc_http_release(struct fc_http_call *call);
 
@@ -160,8 +181,6 @@ void fc_http_link_wake(void *sleeper); /* a call */
  */
 struct fc_http_call *fc_http_call_create(struct fc_http *server, const char *uri, uint64_t now_ms);
 void fc_http_call_destroy(struct fc_http_call *call);
-/* Who wrote what, in the log: of a call with a token that did. */
-void fc_http_note_write(const struct fc_http_call *call);
 void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *const *groups,
                         const char *method);
 /* Runs a handler; afterwards the outcome is not FC_HTTP_NOTHING. */

@@ -65,18 +65,21 @@ bool fc_http_share(struct fc_http_call *call)
     return false;
 }
 
+void fc_http_stats_of(const struct fc_http_call *call, struct fc_http_stats *stats)
+{
+    fc_http_get_stats(call->server, stats);
+}
+
 /* A caller is identified by its token, on any route, or by its IP address if it has no valid one.
  */
 static void identify(struct fc_http_call *call)
 {
     struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization")), client;
-    struct fc_token token = call->token;
     struct fc_http_address address = {.six = false}, forwarded;
-    bool known = token.name[0] || (bearer.len > 0 && fc_token_check(call->server->setup.home,
-                                                                    bearer, &token) == FC_OK);
-    call->claim.anonymous = !known;
-    if (known) {
-        call->claim.caller = fc_hash("fedcat.by-token", fc_span_str(token.name));
+    const struct fc_caller *caller = bearer.len > 0 ? fc_http_caller(call) : &call->identity.caller;
+    call->claim.anonymous = caller->method == FC_CALLER_ANONYMOUS;
+    if (!call->claim.anonymous) {
+        call->claim.caller = caller->id;
         return;
     }
     if (fc_http_connection_address(call->link, &address) &&
@@ -115,9 +118,17 @@ bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t byte
     return false;
 }
 
+void fc_http_free_body(struct fc_http_call *call)
+{
+    if (call->body.len > 0 && call->route && (call->route->flags & FC_HTTP_SECRET_BODY)) {
+        fc_wipe(call->body.data, call->body.len);
+    }
+    fc_buf_finish(&call->body);
+}
+
 void fc_http_release(struct fc_http_call *call)
 {
-    fc_buf_finish(&call->body);
+    fc_http_free_body(call);
     fc_memory_release(call->server->memory, &call->claim);
 }
 

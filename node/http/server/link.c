@@ -32,6 +32,7 @@
 
 #include "node/http/server/framing.h"
 #include "node/http/server/inside.h"
+#include "node/http/server/origin.h"
 #include "node/os/clock.h"
 
 enum {
@@ -162,32 +163,18 @@ static void too_large(struct fc_http_call *call)
 
 /* -- the answer's way out ---------------------------------------------------------------------- */
 
-static bool origin_fits(const struct fc_http *http, const char *origin)
-{
-    const struct fc_config_http *config = http->setup.config;
-    for (uint32_t i = 0; origin && i < config->cors_count; i++) {
-        const char *fits = config->cors[i];
-        size_t len = strlen(fits);
-        len -= len > 0 && fits[len - 1] == '/';
-        if (strncasecmp(fits, origin, len) == 0 && origin[len] == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void add_cors(struct fc_http_call *call, struct MHD_Response *response)
 {
     const struct fc_config_http *config = call->server->setup.config;
     const char *origin = fc_http_header(call, "Origin");
-    if (!origin || config->cors_count == 0) {
+    if (!origin || config->cors_count == 0 || call->identity.caller.session) {
         return;
     }
     bool all = strcmp(config->cors[0], "*") == 0;
     if (!all) {
         MHD_add_response_header(response, "Vary", "Origin");
     }
-    if (all || origin_fits(call->server, origin)) {
+    if (all || fc_http_origin_is_listed(call, origin)) {
         MHD_add_response_header(response, "Access-Control-Allow-Origin", all ? "*" : origin);
         MHD_add_response_header(response, "Access-Control-Expose-Headers",
                                 "ETag, Fedcat-Feed, Fedcat-Note, Fedcat-Sync, Link, "
@@ -199,6 +186,10 @@ static enum MHD_Result queue(struct fc_http_call *call, struct MHD_Response *res
 {
     if (!response) {
         return MHD_NO;
+    }
+    fc_http_audit_finish(call);
+    if (call->identity.caller.method != FC_CALLER_ANONYMOUS) {
+        fc_http_set(call, "Cache-Control", "private, no-store");
     }
     if (call->media_type) {
         MHD_add_response_header(response, "Content-Type", call->media_type);
@@ -296,6 +287,14 @@ static void put_question(struct fc_http_call *call)
     }
 }
 
+static void put_job(struct fc_http_call *call)
+{
+    MHD_suspend_connection(call->link);
+    if (fc_http_jobs_add(call->server->jobs, &call->job) != FC_OK) {
+        fc_http_link_wake(call);
+    }
+}
+
 /* -- streams ----------------------------------------------------------------------------------- */
 
 static ssize_t read_stream(void *cls, uint64_t pos, char *out, size_t max)
@@ -307,7 +306,11 @@ static ssize_t read_stream(void *cls, uint64_t pos, char *out, size_t max)
         call->chunk_sent = 0;
         call->stream_waits = false;
         if (!call->stream_ended && !fc_http_is_stopping(call->server)) {
-            call->produce(call, &call->chunk);
+            if (fc_http_may_continue(call)) {
+                call->produce(call, &call->chunk);
+            } else {
+                call->stream_ended = true;
+            }
             fc_http_call_leave(call);
         }
         if (call->chunk.failed) {
@@ -349,17 +352,26 @@ static void too_many_wait(struct fc_http_call *call)
         "Too many requests are waiting for changes. Retry later, or poll without waiting.");
 }
 
+static void job_not_started(struct fc_http_call *call)
+{
+    fc_http_set(call, "Retry-After", "5");
+    fc_http_fail(call, 503, "AGAIN", "The node is busy or stopping; the request was not started.");
+}
+
 static void run_next(struct fc_http_call *call)
 {
     switch (call->outcome) {
     case FC_HTTP_NOTHING:
-        fc_http_call_run(call, call->route->handle);
+        fc_http_call_run(call, fc_http_enter);
         break;
     case FC_HTTP_QUESTION:
         fc_http_call_answered(call);
         break;
     case FC_HTTP_WAITING:
         fc_http_call_run(call, call->next ? call->next : too_many_wait);
+        break;
+    case FC_HTTP_WORKING:
+        fc_http_call_run(call, call->job.done ? call->next : job_not_started);
         break;
     case FC_HTTP_REPLY:
         fc_http_reply_finish(call); /* decided before there was a handler */
@@ -379,6 +391,9 @@ static enum MHD_Result advance(struct fc_http_call *call)
         return MHD_YES;
     case FC_HTTP_WAITING:
         put_waiter(call);
+        return MHD_YES;
+    case FC_HTTP_WORKING:
+        put_job(call);
         return MHD_YES;
     case FC_HTTP_STREAMING:
         return queue(call, MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, STREAM_CHUNK_BYTES,
@@ -480,6 +495,19 @@ static enum MHD_Result take(struct fc_http_call *call, const char *bytes, size_t
     return call->body.failed ? MHD_NO : MHD_YES;
 }
 
+/* The buffer gets its full size at once, because growing would leave a copy behind. The library's
+ * own buffer is writable, and is not read again. */
+static enum MHD_Result take_secret(struct fc_http_call *call, const char *bytes, size_t *len)
+{
+    size_t size = *len;
+    if (call->body.len == 0 && fc_buf_extend(&call->body, call->body_bytes_max)) {
+        fc_buf_clear(&call->body);
+    }
+    enum MHD_Result result = take(call, bytes, len);
+    fc_wipe((void *)(uintptr_t)bytes, size);
+    return result;
+}
+
 static enum MHD_Result on_request(void *cls, struct MHD_Connection *connection, const char *url,
                                   const char *method, const char *version, const char *upload,
                                   size_t *upload_len, void **slot)
@@ -493,7 +521,8 @@ static enum MHD_Result on_request(void *cls, struct MHD_Connection *connection, 
         return start(call, connection, method, version);
     }
     if (*upload_len > 0) {
-        return take(call, upload, upload_len);
+        bool secret = call->route && (call->route->flags & FC_HTTP_SECRET_BODY);
+        return secret ? take_secret(call, upload, upload_len) : take(call, upload, upload_len);
     }
     if (!call->complete) {
         call->complete = true;
@@ -528,7 +557,7 @@ static void on_end(void *cls, struct MHD_Connection *connection, void **slot,
     if (!call->status) {
         fc_http_add(&http->stats.answers[0], 1);
     }
-    fc_http_note_write(call);
+    fc_http_audit_finish(call); /* if the client left before the response */
     fc_http_release(call);
     fc_http_call_destroy(call);
     *slot = NULL;

@@ -342,12 +342,13 @@ static enum fc_coding pack_answer(struct fc_http_call *call)
 }
 
 /* Beside what the handler said that its answer varies by. */
-static void vary_by_coding(struct fc_http_call *call)
+static void vary_by(struct fc_http_call *call, const char *headers)
 {
-    char text[128] = "Accept-Encoding";
+    char text[160];
+    snprintf(text, sizeof text, "%s", headers);
     for (size_t i = 0; i < call->header_count; i++) {
         if (strcmp(call->headers[i].name, "Vary") == 0) {
-            snprintf(text, sizeof text, "%s, Accept-Encoding", call->headers[i].value);
+            snprintf(text, sizeof text, "%s, %s", call->headers[i].value, headers);
         }
     }
     fc_http_set(call, "Vary", text);
@@ -382,7 +383,7 @@ bool fc_http_spared(struct fc_http_call *call)
     const char *none = fc_http_header(call, "If-None-Match");
     enum fc_coding coding = fc_coding_choose(fc_http_header(call, "Accept-Encoding"));
     char tag[sizeof call->tag + 8], quoted[sizeof tag + 2];
-    if (!none || strchr(none, '*') || coding == FC_CODING_NONE ||
+    if (!none || call->touched_views || strchr(none, '*') || coding == FC_CODING_NONE ||
         fc_http_header(call, "If-Match")) {
         return false;
     }
@@ -392,7 +393,7 @@ bool fc_http_spared(struct fc_http_call *call)
     }
     snprintf(quoted, sizeof quoted, "\"%s\"", tag);
     fc_http_set(call, "ETag", quoted);
-    vary_by_coding(call);
+    vary_by(call, "Accept-Encoding");
     call->tag[0] = 0;
     fc_http_reply_empty(call, 304);
     return true;
@@ -403,12 +404,21 @@ void fc_http_reply_finish(struct fc_http_call *call)
     enum fc_coding coding = FC_CODING_NONE;
     char text[sizeof call->tag + 8] = "";
     bool reading = call->method == FC_HTTP_GET && call->status == 200;
+    if (call->route && (call->route->flags & FC_HTTP_VIEWS)) {
+        /* Also of a public answer, which no cache may give to a reader. */
+        vary_by(call, "Authorization, Cookie");
+    }
+    if (call->touched_views) {
+        /* No validator, and no compression, whose length would reveal text (BREACH). */
+        fc_http_set(call, "Cache-Control", "private, no-store");
+        return;
+    }
     if (reading) {
         check_match(call);
     }
     if (packs(call->media_type)) {
         coding = call->again.given ? call->coding : pack_answer(call);
-        vary_by_coding(call);
+        vary_by(call, "Accept-Encoding");
     }
     call->coding = coding;
     if (call->tag[0]) {

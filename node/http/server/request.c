@@ -1,6 +1,7 @@
 /* Handler interface: request parameters, node state, and calls to the daemon. */
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "node/control/rpc/snapshot.h"
 #include "node/http/server/inside.h"
@@ -16,6 +17,11 @@ bool fc_http_is_head(const struct fc_http_call *call)
 struct fc_span fc_http_path(const struct fc_http_call *call)
 {
     return call->path;
+}
+
+struct fc_span fc_http_query_string(const struct fc_http_call *call)
+{
+    return call->query;
 }
 
 struct fc_span fc_http_param(const struct fc_http_call *call, const char *name)
@@ -48,12 +54,6 @@ bool fc_http_query(const struct fc_http_call *call, const char *name, struct fc_
 struct fc_span fc_http_body(const struct fc_http_call *call)
 {
     return fc_buf_span(&call->body);
-}
-
-bool fc_http_may(const struct fc_http_call *call, const struct fc_hash *participant)
-{
-    return call->token.name[0] &&
-           (call->token.any || fc_hash_eq(&call->token.participant, participant));
 }
 
 /* Parses an unsigned integer; false if it is invalid or above `max`. */
@@ -102,6 +102,29 @@ bool fc_http_query_uint(struct fc_http_call *call, const char *name, uint64_t ma
 bool fc_http_query_count(struct fc_http_call *call, const char *name, uint64_t max, uint64_t *out)
 {
     return query_number(call, name, 1, max, out);
+}
+
+bool fc_http_parse_bool(struct fc_span text, bool *out)
+{
+    static const char *const words[] = {"false", "true", "0", "1"};
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        if (text.len == strlen(words[i]) &&
+            strncasecmp((const char *)text.data, words[i], text.len) == 0) {
+            *out = i % 2 == 1;
+            return true;
+        }
+    }
+    return false;
+}
+
+bool fc_http_query_bool(struct fc_http_call *call, const char *name, bool *out)
+{
+    struct fc_span text;
+    if (!fc_http_query(call, name, &text) || fc_http_parse_bool(text, out)) {
+        return true;
+    }
+    fc_http_fail(call, 400, "QUERY", "\"%s\" must be " FC_HTTP_BOOL_WORDS ".", name);
+    return false;
 }
 
 static void refuse_name(struct fc_http_call *call, struct fc_span name, const char *const names[])
@@ -163,6 +186,11 @@ enum fc_err fc_http_begin_reading(struct fc_http_call *call)
     return err;
 }
 
+struct fc_replica *fc_http_replica_if_readable(struct fc_http_call *call)
+{
+    return fc_http_begin_reading(call) == FC_OK ? call->replica : NULL;
+}
+
 struct fc_replica *fc_http_replica(struct fc_http_call *call)
 {
     enum fc_err err = fc_http_begin_reading(call);
@@ -178,6 +206,11 @@ uint64_t fc_http_now_ms(const struct fc_http_call *call)
     return call->now_ms;
 }
 
+struct fc_scanner *fc_http_scanner(const struct fc_http_call *call)
+{
+    return call->server->setup.scanner;
+}
+
 const struct fc_roots *fc_http_roots(const struct fc_http_call *call)
 {
     return call->server->setup.roots;
@@ -186,11 +219,6 @@ const struct fc_roots *fc_http_roots(const struct fc_http_call *call)
 const struct fc_home *fc_http_home(const struct fc_http_call *call)
 {
     return call->server->setup.home;
-}
-
-void fc_http_stats_of(const struct fc_http_call *call, struct fc_http_stats *stats)
-{
-    fc_http_get_stats(call->server, stats);
 }
 
 struct fc_interop *fc_http_interop(const struct fc_http_call *call)
@@ -270,6 +298,13 @@ void fc_http_wait(struct fc_http_call *call, struct fc_arrival_mark after, uint6
 void fc_http_pause(struct fc_http_call *call, fc_http_handler *then)
 {
     fc_http_wait(call, fc_replica_arrival_mark(call->replica), 1, then);
+}
+
+void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_handler *then)
+{
+    call->job = (struct fc_http_job){.work = work, .argument = call->kept, .link = call};
+    call->next = then;
+    call->outcome = FC_HTTP_WORKING;
 }
 
 bool fc_http_stopping(const struct fc_http_call *call)

@@ -29,6 +29,12 @@ static struct fc_hash question_of(const struct fc_http_call *call)
     return fc_hasher_end(&hasher);
 }
 
+/* The handler, or the access check, knows who asks. */
+static bool is_personal(const struct fc_http_call *call)
+{
+    return call->identity.caller.method != FC_CALLER_ANONYMOUS;
+}
+
 static bool find(struct fc_http_call *call, struct fc_buf *body)
 {
     struct fc_buf kept = {0};
@@ -52,7 +58,7 @@ bool fc_http_again(struct fc_http_call *call, const char *media_type)
     struct fc_buf body = {0};
     if (!fc_http_replica(call))
         return true;
-    if (control && strcasestr(control, "no-cache"))
+    if ((control && strcasestr(control, "no-cache")) || is_personal(call) || call->is_subrequest)
         return false;
     call->again.question = question_of(call);
     call->again.given = find(call, &body);
@@ -68,7 +74,8 @@ void fc_http_again_keep(const struct fc_http_call *call)
 {
     struct fc_buf packed = {0};
     bool plain = call->coding == FC_CODING_NONE;
-    if (!call->again.keeps || call->status != 200 || call->answer.len > FC_ANSWER_BYTES_MAX)
+    if (!call->again.keeps || is_personal(call) || call->status != 200 ||
+        call->answer.len > FC_ANSWER_BYTES_MAX)
         return;
     if (!plain || fc_block_pack(call->tools->codec, fc_buf_span(&call->answer), &packed) == FC_OK)
         fc_response_cache_keep(call->server->answers, &call->again.question, fc_clock_mono_us(),

@@ -8,10 +8,10 @@
 /* Routes that show no entry. A new route waits unless it is listed. */
 static bool is_open(const char *pattern)
 {
-    static const char *const prefixes[] = {"/healthz",         "/readyz",         "/metrics",
-                                           "/assets/",         "/v1/status",      "/v1/peers",
-                                           "/v1/nodes",        "/v1/charter",     "/v1/records",
-                                           "/v1/applications", "/v1/openapi.json"};
+    static const char *const prefixes[] = {"/healthz",         "/readyz",          "/metrics",
+                                           "/assets/",         "/v1/status",       "/v1/peers",
+                                           "/v1/nodes",        "/v1/charter",      "/v1/records",
+                                           "/v1/applications", "/v1/openapi.json", "/v1/session"};
     for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
         if (strncmp(pattern, prefixes[i], strlen(prefixes[i])) == 0)
             return true;

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/http/oidc/provider.h"
 #include "node/http/server/inside.h"
 #include "node/http/server/listen.h"
 #include "node/http/server/tls_expiry.h"
@@ -112,6 +113,9 @@ static enum fc_err make_parts(struct fc_http *http)
         err = fc_http_queue_create(fc_http_link_wake, &http->queue);
     }
     if (err == FC_OK) {
+        err = fc_http_jobs_create(fc_http_link_wake, &http->jobs);
+    }
+    if (err == FC_OK) {
         err = fc_http_limits_start(http);
     }
     return err == FC_OK ? fc_http_waiters_create(&waiters, &http->waiters) : err;
@@ -132,6 +136,9 @@ enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **o
     enum fc_err err = read_pems(http, fault, fault_bytes);
     if (err == FC_OK) {
         err = fc_logo_load(setup->home, setup->config->site.logo, &http->logo, fault, fault_bytes);
+    }
+    if (err == FC_OK) {
+        err = fc_http_access_start(http, fault, fault_bytes);
     }
     if (err == FC_OK) {
         err = make_parts(http);
@@ -166,6 +173,8 @@ void fc_http_stop(struct fc_http *http, uint64_t wait_ms)
     __atomic_store_n(&http->stopping, true, __ATOMIC_RELEASE);
     fc_http_queue_close(http->queue);
     fc_http_waiters_end(http->waiters);
+    fc_oidc_stop(http->oidc);
+    fc_http_jobs_end(http->jobs);
     uint64_t start_us = fc_clock_mono_us(), now_us = start_us;
     while (__atomic_load_n(&http->active, __ATOMIC_ACQUIRE) > 0 &&
            now_us - start_us < wait_ms * 1000) {
@@ -187,6 +196,9 @@ void fc_http_destroy(struct fc_http *http)
     }
     fc_http_link_end(http);
     fc_http_waiters_destroy(http->waiters);
+    fc_http_jobs_destroy(http->jobs);
+    fc_oidc_destroy(http->oidc);
+    fc_sessions_destroy(http->sessions);
     fc_http_queue_destroy(http->queue);
     fc_response_cache_destroy(http->answers);
     fc_toolbox_destroy(http->toolbox);

@@ -10,7 +10,10 @@
 struct fc_http;
 struct fc_http_group;
 struct fc_interop;
+struct fc_privacy_shared;
+struct fc_private_views;
 struct fc_roots;
+struct fc_scanner;
 struct fc_snapshots;
 
 struct fc_http_setup {
@@ -18,9 +21,12 @@ struct fc_http_setup {
     const struct fc_home *home;
     const struct fc_log *log;
     struct fc_readers *readers;
-    struct fc_snapshots *snapshots; /* what the daemon says of itself; NULL: it is asked */
+    struct fc_private_views *private_views; /* NULL: none */
+    struct fc_snapshots *snapshots;         /* what the daemon says of itself; NULL: it is asked */
     const struct fc_http_group *const *groups; /* ends with NULL */
+    const struct fc_privacy_shared *privacy;   /* NULL: the ledger alone decides */
     struct fc_interop *interop;
+    struct fc_scanner *scanner;
     const struct fc_roots *roots; /* that credentials' certificates may rest on; NULL: none */
     uint64_t ask_us;              /* how long the daemon may take to answer a question; 0: 20 s */
     struct fc_http *before; /* a server whose place this one takes: once it listens, that one takes

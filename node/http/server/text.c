@@ -289,3 +289,28 @@ bool fc_form_file(const char *content_type, struct fc_span body, struct fc_span 
     }
     return found;
 }
+
+enum fc_syntax fc_syntax_of(struct fc_span type)
+{
+    static const struct {
+        const char *suffix;
+        enum fc_syntax syntax;
+    } rows[] = {{"json", FC_SYNTAX_JSON}, {"jwt", FC_SYNTAX_JWT}, {"sd-jwt", FC_SYNTAX_JWT}};
+    static const char *const credentials[] = {"application/vc",
+                                              "application/vp"}; /* as FC_SYNTAX_JSON-LD */
+    for (size_t i = 0; i < sizeof credentials / sizeof credentials[0]; i++) {
+        if (type.len == strlen(credentials[i]) &&
+            strncasecmp((const char *)type.data, credentials[i], type.len) == 0) {
+            return FC_SYNTAX_JSON;
+        }
+    }
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        size_t len = strlen(rows[i].suffix);
+        if (type.len > len + 1 &&
+            strncasecmp((const char *)type.data + type.len - len, rows[i].suffix, len) == 0 &&
+            strchr("+/", type.data[type.len - len - 1])) {
+            return rows[i].syntax;
+        }
+    }
+    return FC_SYNTAX_OTHER;
+}

@@ -40,6 +40,10 @@ unsigned fc_accept_weight(const char *accept, const char *media_type);
 /* Whether it takes it at all. */
 bool fc_accepts(const char *accept, const char *media_type);
 
+/* What a document is written in, by its media type (RFC 6839). */
+enum fc_syntax { FC_SYNTAX_OTHER, FC_SYNTAX_JSON, FC_SYNTAX_JWT };
+enum fc_syntax fc_syntax_of(struct fc_span type);
+
 /* Whether a Content-Type says that the body is a form with files (RFC 7578); NULL is none. */
 bool fc_is_form(const char *content_type);
 /* The part of such a body that is called "file", else the first. False: there is none. */

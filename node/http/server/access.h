@@ -1,0 +1,58 @@
+/* Authentication and access control, for the server and the sign-in routes. Handlers use
+ * fc_http_caller of node/http/server/http.h instead. */
+#ifndef FC_NODE_HTTP_SERVER_ACCESS_H
+#define FC_NODE_HTTP_SERVER_ACCESS_H
+
+#include "node/http/server/http.h"
+#include "node/state/access/sessions.h"
+
+enum fc_identity_state {
+    FC_IDENTITY_UNREAD,
+    FC_IDENTITY_NONE, /* no credentials, or an expired session */
+    FC_IDENTITY_VALID,
+    FC_IDENTITY_INVALID,
+    FC_IDENTITY_INSECURE,   /* sent over plain HTTP */
+    FC_IDENTITY_CROSS_SITE, /* a session's write without its CSRF token and origin */
+    FC_IDENTITY_NEEDS_KEYS, /* of the identity provider */
+    FC_IDENTITY_FAILED,
+};
+/* What a request's credentials come to. The caller is anonymous unless they are valid. */
+struct fc_identity {
+    enum fc_identity_state state;
+    struct fc_caller caller;
+    struct fc_hash session_secret;
+    const char *reason; /* of INVALID (NULL: an unknown token) and FAILED */
+    enum fc_err err;    /* of FAILED */
+};
+
+/* identify.c */
+/* Creates the session table, and the identity provider's client if one is configured. */
+struct fc_http;
+FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, char *fault, size_t fault_bytes);
+/* Reads the request's credentials, once. */
+const struct fc_identity *fc_http_identify(struct fc_http_call *call);
+/* Makes the holder of a token the call's caller, and returns the token's hash in `basis`. */
+const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, struct fc_span text,
+                                                 struct fc_hash *basis);
+/* Starts a session, sets its cookie, and makes its user the call's caller. */
+FC_MUST_USE enum fc_err fc_http_start_session(struct fc_http_call *call,
+                                              const struct fc_session *session);
+void fc_http_csrf_token(const struct fc_http_call *call, char token[65]);
+
+/* access.c */
+/* The one access check, for a call that has a route. If the call is still unanswered afterwards,
+ * fc_http_enter runs it once its body is there. */
+void fc_http_check_access(struct fc_http_call *call);
+/* Repeats the check of a private node for a call that has waited, with the credentials as they are
+ * now. False: the call has been answered. */
+bool fc_http_may_continue(struct fc_http_call *call);
+/* Whether the client is a browser that asks for a page. */
+bool fc_http_wants_page(const struct fc_http_call *call);
+void fc_http_enter(struct fc_http_call *call);
+/* Answers a call whose credentials are in this state, which is not VALID. */
+void fc_http_refuse_identity(struct fc_http_call *call, enum fc_identity_state state);
+
+/* audit.c: logs the call if it is a change, once. */
+void fc_http_audit_finish(struct fc_http_call *call);
+
+#endif

@@ -1,0 +1,146 @@
+/* Records every change over HTTP in the audit log, and in the node's log. */
+#include <stdio.h>
+
+#include "node/http/server/access.h"
+#include "node/http/server/inside.h"
+#include "node/state/access/audit_log.h"
+#include "store/base/append.h"
+
+static bool read_hash(struct fc_span text, struct fc_hash *out)
+{
+    char digits[65] = "";
+    struct fc_hash hash;
+    if (text.len != 64)
+        return false;
+    memcpy(digits, text.data, 64);
+    if (fc_unhex(digits, hash.b, sizeof hash.b) != FC_OK)
+        return false;
+    *out = hash;
+    return true;
+}
+
+void fc_http_audit(struct fc_http_call *call, const struct fc_hash *participant, struct fc_span key)
+{
+    if (participant)
+        call->audit.participant = *participant;
+    if (key.len > 0 && !read_hash(key, &call->audit.key))
+        call->audit.key = fc_key_hash(key);
+}
+
+void fc_http_audit_hash(struct fc_http_call *call, const struct fc_hash *participant,
+                        const struct fc_hash *hash)
+{
+    fc_http_audit(call, participant, fc_span(NULL, 0));
+    call->audit.key = *hash;
+}
+
+/* A provider's request that did not succeed may have named a restricted offer. */
+static bool is_unconfirmed(const struct fc_http_call *call)
+{
+    return (call->route->flags & FC_HTTP_ACCESS_MASK) == FC_HTTP_PUBLISHER &&
+           (call->status == 0 || call->status >= 400);
+}
+
+/* The hash of a restricted offer's real key would confirm a guess. So the hash of a key is logged
+ * only if the handler has named it for the log. */
+static bool may_log_hash(const struct fc_http_call *call, struct fc_span name,
+                         const struct fc_hash *hash)
+{
+    if (fc_span_eq(name, fc_span_str("participant")))
+        return true;
+    return !is_unconfirmed(call) && (!fc_span_eq(name, fc_span_str("key")) ||
+                                     memcmp(hash->b, call->audit.key.b, sizeof hash->b) == 0);
+}
+
+/* Hashes, numbers and the names of sources are logged. Other segments may be text of an entry,
+ * which erasure could not reach in a log. */
+static bool may_log(const struct fc_http_call *call, struct fc_span name, struct fc_span value)
+{
+    struct fc_hash hash;
+    char text[FC_HOME_NAME_BYTES_MAX + 1] = "";
+    if (value.len == 0 || value.len >= sizeof text || fc_span_eq(name, fc_span_str("group")))
+        return false;
+    if (read_hash(value, &hash))
+        return may_log_hash(call, name, &hash);
+    memcpy(text, value.data, value.len);
+    return strspn(text, "0123456789.") == value.len ||
+           (fc_span_eq(name, fc_span_str("name")) && fc_home_name_fits(text));
+}
+
+/* The route's pattern with the segments that may be logged, and a NUL. */
+static void put_path(const struct fc_http_call *call, struct fc_buf *out)
+{
+    const char *at = call->route->pattern;
+    for (size_t i = 0; i < call->param_count; i++) {
+        const struct fc_pattern_param *param = &call->params[i];
+        size_t literal = strcspn(at, "{"), whole = strcspn(at, "}") + 1;
+        bool shown = may_log(call, param->name, param->value);
+        fc_buf_append(out, at, shown ? literal : whole);
+        if (shown)
+            fc_buf_put(out, param->value);
+        at += whole;
+    }
+    fc_buf_append(out, at, strlen(at) + 1);
+}
+
+static const char *method_name(enum fc_http_method method)
+{
+    switch (method) {
+    case FC_HTTP_POST:
+        return "POST";
+    case FC_HTTP_PUT:
+        return "PUT";
+    case FC_HTTP_DELETE:
+        return "DELETE";
+    case FC_HTTP_GET:
+        break;
+    }
+    return "GET";
+}
+
+static bool is_change(const struct fc_http_call *call)
+{
+    unsigned flags = call->route->flags;
+    return call->audit.signs_in ||
+           (call->method != FC_HTTP_GET && (flags & FC_HTTP_ACCESS_MASK) != FC_HTTP_READER &&
+            !(flags & FC_HTTP_NO_CHANGE));
+}
+
+static void write_event(const struct fc_http_setup *setup, const struct fc_audit_event *event)
+{
+    const struct fc_caller *caller = event->caller;
+    enum fc_err err = event->path ? fc_audit_append(setup->home, event) : FC_E_NOMEM;
+    if (err != FC_OK)
+        fc_log_say(setup->log, FC_LOG_ERROR, "http: cannot write to %s/audit: %s",
+                   setup->home->path, fc_err_text(err));
+    if (event->path && caller->method != FC_CALLER_ANONYMOUS)
+        fc_log_say(setup->log, FC_LOG_INFO, "http: %s %s: %s %s: %u",
+                   caller->method == FC_CALLER_TOKEN ? "with token" : "as user", caller->subject,
+                   event->method, event->path, event->status);
+}
+
+void fc_http_audit_finish(struct fc_http_call *call)
+{
+    if (call->audit.logged || !call->route || !call->server->setup.home || !is_change(call))
+        return;
+    call->audit.logged = true;
+    /* Once the client has left, the request's headers are gone. */
+    const struct fc_caller *caller = call->status ? fc_http_caller(call) : &call->identity.caller;
+    /* Anonymous attempts that changed nothing would only let anyone fill the log. */
+    bool may_have_changed = call->status < 400 || call->status == 504;
+    if (caller->method == FC_CALLER_ANONYMOUS && (!call->complete || !may_have_changed))
+        return;
+    struct fc_buf path = {0};
+    put_path(call, &path);
+    struct fc_audit_event event = {.time_ms = call->now_ms,
+                                   .caller = caller,
+                                   .method = method_name(call->method),
+                                   .path = path.failed ? NULL : (const char *)path.data,
+                                   .participant = call->audit.participant,
+                                   .key = is_unconfirmed(call) ? (struct fc_hash){{0}}
+                                                               : call->audit.key,
+                                   .status = call->status};
+    (void)read_hash(fc_http_param(call, "participant"), &event.participant);
+    write_event(&call->server->setup, &event);
+    fc_buf_finish(&path);
+}

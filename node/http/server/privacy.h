@@ -1,0 +1,24 @@
+/* Whether this node is private, and who may then read it. The access check (access.c) enforces it.
+ */
+#ifndef FC_NODE_HTTP_SERVER_PRIVACY_H
+#define FC_NODE_HTTP_SERVER_PRIVACY_H
+
+#include "node/http/server/http.h"
+
+enum fc_http_privacy {
+    FC_HTTP_PUBLIC,
+    FC_HTTP_PRIVATE,
+    FC_HTTP_UNDECIDED,  /* the node has not heard its federation's rules yet */
+    FC_HTTP_UNREADABLE, /* the store cannot be read at the moment */
+};
+/* As of the call's snapshot of the replica, which this begins. */
+enum fc_http_privacy fc_http_privacy(struct fc_http_call *call);
+/* access.c: whether the node is public, or the caller is a governor, a reader, or acts for a
+ * current member. */
+bool fc_http_may_read(struct fc_http_call *call);
+/* Whether browsers can sign in: a page of http.sign_in is on, or the node is private. */
+bool fc_http_offers_sign_in(struct fc_http_call *call);
+/* This node's key; NULL if the server was not told. */
+const struct fc_key *fc_http_node_key(const struct fc_http_call *call);
+
+#endif

@@ -1,0 +1,165 @@
+/* /v1/session: who is signed in, signing in with a token, and signing out. */
+#include <stdlib.h>
+
+#include "node/http/server/access.h"
+#include "node/http/server/browser.h"
+#include "node/http/server/inside.h"
+#include "node/http/server/privacy.h"
+#include "node/state/home/keyfile.h"
+
+static void put_participant(struct fc_json *json, const struct fc_ledger *ledger,
+                            const struct fc_hash *id)
+{
+    struct fc_participant participant;
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "participant", id);
+    if (fc_ledger_participant(ledger, id, &participant) == FC_OK)
+        fc_json_span(json, "name", participant.certificate->certificate.name);
+    else
+        fc_json_null(json, "name"); /* not admitted yet */
+    fc_json_end(json);
+}
+
+static int by_key(const void *a, const void *b)
+{
+    return fc_key_cmp(a, b);
+}
+
+/* The participants whose feed key is in the node's home. */
+static enum fc_err put_hosted(struct fc_json *json, const struct fc_home *home,
+                              const struct fc_ledger *ledger)
+{
+    char **names = NULL;
+    size_t count = 0, found = 0;
+    enum fc_err err = fc_home_keys(home, "feed", &names, &count);
+    struct fc_key *keys = calloc(count + 1, sizeof *keys);
+    for (size_t i = 0; keys && i < count; i++) {
+        struct fc_keyfile file;
+        char *path = NULL;
+        if (fc_home_key_path(home, "feed", names[i], &path) == FC_OK &&
+            fc_keyfile_read(path, &file) == FC_OK)
+            keys[found++] = file.public_key;
+        fc_wipe(&file, sizeof file);
+        free(path);
+    }
+    fc_home_names_free(names, count);
+    if (!keys)
+        return FC_E_NOMEM;
+    qsort(keys, found, sizeof *keys, by_key);
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant participant;
+        fc_ledger_participant_at(ledger, i, &participant);
+        if (bsearch(&participant.certificate->certificate.feed_key, keys, found, sizeof *keys,
+                    by_key))
+            put_participant(json, ledger, &participant.id);
+    }
+    free(keys);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static void put_settings(struct fc_json *json, const struct fc_http_call *call)
+{
+    const struct fc_config_sign_in *config = fc_http_sign_in(call);
+    fc_json_bool(json, "oidc", config->oidc.issuer != NULL);
+    fc_json_bool(json, "secure", fc_http_is_secure(call));
+    fc_json_object(json, "pages");
+    fc_json_bool(json, "offers", config->offers);
+    fc_json_bool(json, "apply", config->apply);
+    fc_json_bool(json, "review", config->review);
+    fc_json_end(json);
+}
+
+static void get_session(struct fc_http_call *call)
+{
+    char csrf[65];
+    const struct fc_caller *caller = fc_http_caller(call);
+    const struct fc_replica *replica = fc_http_replica(call);
+    if (!replica)
+        return;
+    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
+    bool signed_in = caller->method != FC_CALLER_ANONYMOUS;
+    struct fc_json *json = fc_json_create();
+    fc_http_csrf_token(call, csrf);
+    fc_json_object(json, NULL);
+    fc_json_bool(json, "signed_in", signed_in);
+    put_settings(json, call);
+    if (signed_in)
+        fc_json_hash(json, "user", &caller->id);
+    else
+        fc_json_null(json, "user");
+    fc_json_text(json, "name", signed_in ? caller->name : NULL);
+    fc_json_text(json, "email", caller->email[0] ? caller->email : NULL);
+    fc_json_text(json, "csrf", caller->session ? csrf : NULL);
+    fc_json_bool(json, "private", fc_http_privacy(call) != FC_HTTP_PUBLIC);
+    fc_json_bool(json, "may_read", fc_http_may_read(call));
+    fc_json_bool(json, "reader", caller->reader || caller->reads_for_count > 0);
+    fc_json_bool(json, "governor", caller->governor);
+    fc_json_bool(json, "may_apply", caller->may_apply);
+    fc_json_array(json, "participants");
+    for (uint32_t i = 0; i < caller->participant_count; i++)
+        put_participant(json, ledger, &caller->participants[i]);
+    enum fc_err err =
+        caller->any_participant ? put_hosted(json, fc_http_home(call), ledger) : FC_OK;
+    fc_json_end(json);
+    fc_json_end(json);
+    fc_http_set(call, "Cache-Control", "private, no-store");
+    if (err == FC_OK) {
+        fc_http_reply_json(call, 200, json);
+        return;
+    }
+    fc_json_destroy(json);
+    fc_http_fail_err(call, err, "the node's keys cannot be listed");
+}
+
+static void sign_in(struct fc_http_call *call, const char *token)
+{
+    struct fc_session session;
+    const struct fc_identity *identity =
+        fc_http_identify_token(call, fc_span_str(token), &session.basis);
+    if (identity->state != FC_IDENTITY_VALID) {
+        fc_http_refuse_identity(call, identity->state);
+        return;
+    }
+    session.caller = identity->caller;
+    enum fc_err err = fc_http_start_session(call, &session);
+    if (err == FC_OK)
+        get_session(call);
+    else
+        fc_http_fail_err(call, err, "the session cannot be started");
+}
+
+/* There is no CSRF token yet, but no other site can send its header with any value. */
+static void post_session(struct fc_http_call *call)
+{
+    struct fc_json_value *body = NULL;
+    if (!fc_http_is_secure(call))
+        fc_http_refuse_identity(call, FC_IDENTITY_INSECURE);
+    else if (!fc_http_is_same_origin(call) || !fc_http_header(call, FC_CSRF_HEADER))
+        fc_http_refuse_identity(call, FC_IDENTITY_CROSS_SITE);
+    else if (fc_json_parse(fc_http_body(call), &body, NULL) != FC_OK ||
+             !fc_json_get_text(body, "token"))
+        fc_http_fail(call, 400, "BODY", "The body must be {\"token\": \"fedcat_...\"}.");
+    else
+        sign_in(call, fc_json_get_text(body, "token"));
+    fc_json_free(body);
+}
+
+static void delete_session(struct fc_http_call *call)
+{
+    const struct fc_identity *identity = fc_http_identify(call);
+    if (identity->caller.session) {
+        fc_sessions_end(call->server->sessions, &identity->session_secret);
+        fc_cookie_set(call, FC_COOKIE_SESSION, NULL);
+    }
+    fc_http_reply_empty(call, 204);
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/v1/session", get_session, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
+    /* A sign-in is logged when it starts a session. */
+    {FC_HTTP_POST, "/v1/session", post_session, 1024,
+     FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN | FC_HTTP_NO_CHANGE},
+    {FC_HTTP_DELETE, "/v1/session", delete_session, 0, FC_HTTP_SIGNED_IN | FC_HTTP_IF_SIGN_IN},
+};
+const struct fc_http_group fc_session_routes = {"session", routes,
+                                                sizeof routes / sizeof routes[0]};

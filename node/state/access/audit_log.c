@@ -1,0 +1,152 @@
+#include "node/state/access/audit_log.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "store/json/json.h"
+#include "store/os/file.h"
+
+static const char *const series_names[] = {"signed-in", "anonymous"};
+
+/* Generation 0 is the newest file. */
+static void path_of(const struct fc_home *home, const char *series, int generation,
+                    char path[PATH_MAX])
+{
+    if (generation == 0)
+        (void)snprintf(path, PATH_MAX, "%s/audit/%s.log", home->path, series);
+    else
+        (void)snprintf(path, PATH_MAX, "%s/audit/%s.log.%d", home->path, series, generation);
+}
+
+static void put_hash(struct fc_json *json, const char *name, const struct fc_hash *hash)
+{
+    if (fc_hash_is_zero(hash))
+        fc_json_null(json, name);
+    else
+        fc_json_hash(json, name, hash);
+}
+
+static enum fc_err format_event(const struct fc_audit_event *event, struct fc_buf *line)
+{
+    static const char *const methods[] = {[FC_CALLER_ANONYMOUS] = "anonymous",
+                                          [FC_CALLER_TOKEN] = "token",
+                                          [FC_CALLER_OIDC] = "oidc"};
+    const struct fc_caller *caller = event->caller;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_time(json, "time", event->time_ms); /* first: fc_audit_read merges by it */
+    fc_json_text(json, "by", methods[caller->method]);
+    fc_json_bool(json, "session", caller->session);
+    put_hash(json, "user", &caller->id);
+    fc_json_text(json, "issuer", caller->issuer[0] ? caller->issuer : NULL);
+    fc_json_text(json, "subject", caller->subject[0] ? caller->subject : NULL);
+    fc_json_text(json, "name", caller->name[0] ? caller->name : NULL);
+    fc_json_text(json, "method", event->method);
+    fc_json_text(json, "path", event->path);
+    put_hash(json, "participant", &event->participant);
+    put_hash(json, "key_hash", &event->key);
+    fc_json_uint(json, "status", event->status);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, line);
+    fc_json_destroy(json);
+    fc_buf_append(line, "\n", 1);
+    return err == FC_OK ? fc_buf_check(line) : err;
+}
+
+static void rotate(const struct fc_home *home, const char *series)
+{
+    char from[PATH_MAX], to[PATH_MAX];
+    for (int generation = FC_AUDIT_FILES_KEPT - 1; generation > 0; generation--) {
+        path_of(home, series, generation - 1, from);
+        path_of(home, series, generation, to);
+        (void)rename(from, to); /* older generations may not exist yet */
+    }
+}
+
+/* A line that a full disk cut short is removed, so that it does not spoil the next one. */
+static enum fc_err append_line(const struct fc_home *home, const char *series, struct fc_span line)
+{
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s/audit", home->path);
+    (void)mkdir(path, 0700);
+    path_of(home, series, 0, path);
+    int fd = open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
+    if (fd < 0)
+        return fc_file_error(errno);
+    off_t size = lseek(fd, 0, SEEK_END);
+    enum fc_err err = fc_file_write_all(fd, line);
+    if (err != FC_OK && size >= 0 && ftruncate(fd, size) != 0)
+        err = FC_E_IO;
+    close(fd);
+    if (size >= FC_AUDIT_FILE_BYTES_MAX)
+        rotate(home, series);
+    return err;
+}
+
+enum fc_err fc_audit_append(const struct fc_home *home, const struct fc_audit_event *event)
+{
+    static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+    struct fc_buf line = {0};
+    enum fc_err err = format_event(event, &line);
+    if (err == FC_OK) {
+        pthread_mutex_lock(&mutex);
+        err = append_line(home, series_names[event->caller->method == FC_CALLER_ANONYMOUS],
+                          fc_buf_span(&line));
+        pthread_mutex_unlock(&mutex);
+    }
+    fc_buf_finish(&line);
+    return err;
+}
+
+struct cursor {
+    const char *series;
+    int generation;
+    FILE *file;
+    char *line;
+    size_t capacity;
+    ssize_t len; /* negative: the series has ended */
+};
+
+static enum fc_err advance(const struct fc_home *home, struct cursor *cursor)
+{
+    char path[PATH_MAX];
+    for (;;) {
+        cursor->len = cursor->file ? getline(&cursor->line, &cursor->capacity, cursor->file) : -1;
+        if (cursor->len > 0 || cursor->generation == 0)
+            return cursor->file && ferror(cursor->file) ? FC_E_IO : FC_OK;
+        if (cursor->file)
+            (void)fclose(cursor->file);
+        path_of(home, cursor->series, --cursor->generation, path);
+        cursor->file = fopen(path, "re");
+        if (!cursor->file && errno != ENOENT)
+            return FC_E_IO;
+    }
+}
+
+enum fc_err fc_audit_read(const struct fc_home *home, void (*each)(void *ctx, struct fc_span line),
+                          void *ctx)
+{
+    struct cursor both[2] = {{.series = series_names[0], .generation = FC_AUDIT_FILES_KEPT},
+                             {.series = series_names[1], .generation = FC_AUDIT_FILES_KEPT}};
+    enum fc_err err = advance(home, &both[0]);
+    if (err == FC_OK)
+        err = advance(home, &both[1]);
+    while (err == FC_OK && (both[0].len > 0 || both[1].len > 0)) {
+        bool second =
+            both[0].len <= 0 || (both[1].len > 0 && strcmp(both[1].line, both[0].line) < 0);
+        struct cursor *older = &both[second];
+        each(ctx, fc_span(older->line, strcspn(older->line, "\n")));
+        err = advance(home, older);
+    }
+    for (size_t i = 0; i < 2; i++) {
+        if (both[i].file)
+            (void)fclose(both[i].file);
+        free(both[i].line);
+    }
+    return err;
+}

@@ -1,0 +1,40 @@
+/* Browser sessions, in memory: they outlive a reload of the configuration, but not a restart. Only
+ * hashes of their secrets are kept. Thread-safe. */
+#ifndef FC_NODE_STATE_ACCESS_SESSIONS_H
+#define FC_NODE_STATE_ACCESS_SESSIONS_H
+
+#include "node/state/access/caller.h"
+
+enum { FC_SESSIONS_MAX = 4096, FC_SESSIONS_PER_USER_MAX = 16 };
+
+struct fc_session {
+    struct fc_caller caller; /* without grants, which are read on every request */
+    /* The session is valid only while this is: the hash of its token, or of the identity
+     * provider's settings. */
+    struct fc_hash basis;
+};
+struct fc_session_limits {
+    uint64_t idle_ms, lifetime_ms;
+};
+
+struct fc_sessions;
+/* FC_E_NOMEM, FC_E_IO. */
+FC_MUST_USE enum fc_err fc_sessions_create(struct fc_sessions **sessions);
+/* Adds an owner; each owner destroys it. Returns `sessions`. */
+struct fc_sessions *fc_sessions_share(struct fc_sessions *sessions);
+void fc_sessions_destroy(struct fc_sessions *sessions); /* NULL is fine */
+/* A hash of `bytes` that only this table's owners can compute. */
+struct fc_hash fc_sessions_derive(const struct fc_sessions *sessions, const char *purpose,
+                                  struct fc_span bytes);
+
+/* Starts a session and returns its secret. At a limit, it replaces the least recently used one: of
+ * the same user, else of those without a role, else of all. FC_E_NOMEM, FC_E_IO. */
+FC_MUST_USE enum fc_err fc_sessions_start(struct fc_sessions *sessions,
+                                          const struct fc_session *session, uint64_t now_ms,
+                                          struct fc_hash *secret);
+/* Copies a session and counts that as activity. False: it is unknown or has expired. */
+bool fc_sessions_find(struct fc_sessions *sessions, const struct fc_hash *secret,
+                      struct fc_session_limits limits, uint64_t now_ms, struct fc_session *out);
+void fc_sessions_end(struct fc_sessions *sessions, const struct fc_hash *secret);
+
+#endif

@@ -1,0 +1,71 @@
+/* What sign-in parses: the input as a JWT, a key set, claims, a Cookie header and a URL. No input
+ * yields a JWT that a fixed key verifies, or a name with a line break. */
+#include <stdlib.h>
+
+#include "node/http/oidc/claims.h"
+#include "node/http/oidc/jws.h"
+#include "node/http/server/browser.h"
+
+static void read_claims(const struct fc_json_view *claims)
+{
+    static char issuer[] = "https://id.example", client[] = "fedcat", listed[] = "participants";
+    static char nested[] = "realm_access.roles", email[] = "email", scope[] = "scope";
+    static char board[] = "board", domain[] = "@example.org";
+    static struct fc_config_role roles[] = {{.claim = nested, .value = board, .governor = true},
+                                            {.claim = email, .value = domain},
+                                            {.claim = scope, .value = board}};
+    const struct fc_config_oidc config = {.issuer = issuer,
+                                          .client_id = client,
+                                          .participants_claim = listed,
+                                          .roles = roles,
+                                          .role_count = sizeof roles / sizeof roles[0]};
+    struct fc_caller caller;
+    (void)fc_claims_check(&config, claims, "nonce", 1000);
+    (void)fc_claims_complete(&config, claims);
+    fc_claims_identify(&config, claims, &caller);
+    if (fc_claims_apply(&config, claims, &caller) == FC_OK && strchr(caller.name, '\n'))
+        abort();
+}
+
+static void read_jwt(struct fc_span input)
+{
+    static const char key_set[] = "{\"keys\":[{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"x\":"
+                                  "\"11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo\"}]}";
+    struct fc_jwks keys = {0};
+    struct fc_jws jws;
+    if (fc_jws_open(input, &jws) == FC_OK) {
+        read_claims(jws.claims);
+        if (fc_jwks_read(fc_span_str(key_set), &keys) != FC_OK ||
+            fc_jws_verify(&jws, &keys) == FC_OK)
+            abort();
+    }
+    fc_jws_finish(&jws);
+    fc_jwks_finish(&keys);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    const struct fc_span input = fc_span(data, size);
+    struct fc_jwks keys = {0};
+    struct fc_arena arena = {0};
+    struct fc_json_fault fault;
+    struct fc_hash cookie;
+    const struct fc_json_view *claims = NULL;
+    char *text = (char *)fc_span_dup(input);
+    if (!text || fc_crypto_init() != FC_OK)
+        abort();
+    read_jwt(input);
+    if (fc_jwks_read(input, &keys) == FC_OK && keys.count == 0)
+        abort();
+    if (fc_json_view_read(&arena, input, NULL, &claims, &fault) == FC_OK)
+        read_claims(claims);
+    if (fc_cookie_parse(text, "session", &cookie) && !strstr(text, "session="))
+        abort();
+    if (fc_url_is_secure(text) && strncmp(text, "http", 4) != 0)
+        abort();
+    fc_jwks_finish(&keys);
+    fc_arena_finish(&arena);
+    free(text);
+    return 0;
+}
