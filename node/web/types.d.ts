@@ -19,6 +19,9 @@ export type Participant = Schemas["Participant"];
 export type Problem = Schemas["Problem"];
 export type SearchPage = Schemas["SearchPage"];
 export type Status = Schemas["Status"];
+export type Violation = Schemas["Violation"];
+export type EntryVerdict = Schemas["EntryVerdict"];
+export type ViolationReport = Schemas["ViolationReport"];
 export type Negotiation = NonNullable<Entry["negotiation"]>;
 
 /** What a document says of itself, and what the page adds from a search hit or from the provider's entry. */

@@ -1,16 +1,16 @@
 /* The page below a path: of its public address, and of a proxy that takes the path away and says so. */
 import http from "node:http";
-import { base, browser, fc, ok } from "./reader.mjs";
+import { base, browser, fc, loaded, ok, until } from "./reader.mjs";
 
 /* Every link and every question of a page below a path stays there. */
 async function stays(at, canonical) {
   const context = await browser.newContext(), page = await context.newPage(), faults = [];
   page.on("response", (answer) => { if (answer.status() >= 400 || !answer.url().startsWith(`${at}/`)) faults.push(`${answer.status()} ${answer.url()}`); });
   page.on("console", (message) => { if (message.type() === "error") faults.push(message.text()); });
-  const ready = () => page.locator("main:not(:has([data-served])) h1").first().waitFor({ state: "attached" });
   await page.goto(`${at}/`);
   await page.locator("main:not(:has([data-served])) .hit a").first().click();
   await page.waitForURL(`${at}/entry/**`);
+  await loaded(page);
   ok((await page.locator("link[rel=canonical]").count()) === 0, "an address that was left is still the canonical one");
   await page.reload();
   ok((await page.locator("link[rel=canonical]").getAttribute("href")).startsWith(`${canonical}/entry/`), "no canonical link");
@@ -23,15 +23,17 @@ async function stays(at, canonical) {
   await page.locator(`a[href='${new URL(at).pathname}/v1/search.atom?q=gpu']`).waitFor();
   ok((await (await fetch(new URL(await feed.getAttribute("href"), at))).text()).includes("<entry>"), "no feed of the search");
   await page.goto(`${at}/changes`);
-  await ready();
+  await loaded(page);
   await page.goBack();
   await page.locator("main:not(:has([data-served])) .hit").first().waitFor();
-  for (const link of await page.locator("#top nav a, #foot a:not([href*='/v1/'])").all()) {
+  for (const link of await page.locator("#top nav a:not([data-section=part]), #foot a:not([href*='/v1/'])").all()) {
     if (!await link.isVisible()) await page.locator(".menu summary").click();
     await link.click();
-    await ready();
+    await loaded(page);
     ok(page.url().startsWith(`${at}/`), `${page.url()} is elsewhere`);
   }
+  await page.locator("#top nav a[data-section=part]").click(); /* only the server renders it */
+  await page.waitForURL(`${at}/take-part`);
   ok(faults.length === 0, faults.join("; "));
   await context.close();
 }
@@ -63,11 +65,11 @@ export async function proxied() {
     await stays(at, at);
     const context = await browser.newContext(), page = await context.newPage();
     await page.goto(`${at}/changes`); // its stream of news passes the proxy
-    await page.locator("main:not(:has([data-served])) h1").waitFor();
+    await page.getByText("Live", { exact: true }).waitFor();
     const before = await page.locator("main").innerText();
     fc("fr", "set-status", "deprecated", "https://nimbus-cloud.example/credentials/gpu-lyon");
     fc("fr", "set-status", "active", "https://nimbus-cloud.example/credentials/gpu-lyon");
-    await page.waitForFunction((had) => document.querySelector("main").innerText !== had, before);
+    await until(async () => await page.locator("main").innerText() !== before, "no change arrives through the proxy");
     await context.close();
   } finally {
     close();

@@ -2,7 +2,7 @@
  * from the first screen to each thing that he asks, and that he need not scroll for it. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { ok, reader } from "./reader.mjs";
+import { loaded, ok, reader } from "./reader.mjs";
 
 const seen = async (it, what) => {
   await it.waitFor();
@@ -24,6 +24,7 @@ async function buyer({ locale, words, offer }) {
   await open("/");
   await page.keyboard.type(words);
   await page.waitForURL((url) => url.searchParams.get("q") === words);
+  await loaded(page);
   await click(page.locator(".hit h2 a", { hasText: offer }));
   await page.getByRole("heading", { level: 1, name: offer }).waitFor();
   for (const name of ["price", "terms", "labels", "locations", "contact", "endpoint"]) await seen(fact(name), name);
@@ -38,6 +39,7 @@ async function buyer({ locale, words, offer }) {
   await open("/");
   await page.keyboard.type(words);
   await page.waitForURL((url) => url.searchParams.get("q") === words);
+  await loaded(page);
   await page.locator(".hit h2 a", { hasText: offer }).waitFor();
   for (const i of [0, 1]) await click(hits.nth(i).locator(".compare"));
   await click(page.getByRole("link", { name: t["compare.go"] }));

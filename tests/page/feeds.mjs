@@ -3,16 +3,9 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { placeOf } from "./entries.mjs";
-import { api, fc, ok, participants, reader, scratch, sound } from "./reader.mjs";
+import { api, fc, ok, participants, reader, scratch, sound, until } from "./reader.mjs";
 
 /* -- what governors and two signatures for one version make of a feed ------------------------------ */
-
-export async function until(good, what) {
-  for (let left = 200; !(await good()); left--) {
-    ok(left > 0, what);
-    await new Promise((done) => setTimeout(done, 100));
-  }
-}
 
 function offer(hub, name) {
   const file = path.join(scratch, `${name}.json`), id = `https://hub-${hub}.example/${name}`;

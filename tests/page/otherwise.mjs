@@ -1,7 +1,7 @@
 /* The page for those who do not look at its own colours on a screen: on paper, in colours that the system
  * forces, and read aloud. */
 import assert from "node:assert/strict";
-import { entry, ok, reader } from "./reader.mjs";
+import { entry, loaded, ok, reader } from "./reader.mjs";
 
 export const compared = `/compare?${["/gpu-lyon", "/traduction"].map((it) => `e=${entry(it).slice(7).replace("/", ".")}`).join("&")}`;
 const provider = "/provider?id=https%3A%2F%2Fnimbus-cloud.example%2Fparticipant";
@@ -68,12 +68,15 @@ export async function heard() {
   const said = page.locator("#said"), focused = (selector) => page.locator(`${selector}:focus`).waitFor({ state: "attached" });
   await open("/");
   await page.keyboard.type("krankenhuas");
+  await page.waitForURL(/q=krankenhuas/);
+  await loaded(page);
   await said.filter({ hasText: /^\d+ entries found\. .*Searched for krankenhaus\..*Also searched for: / }).waitFor({ state: "attached" });
   await page.locator("[data-facet=kind] input").first().press("Space");
   const chosen = page.locator(".chip[aria-label*=Kind]");
   await chosen.waitFor();
   await focused("[data-facet=kind] input:checked");
   await chosen.press("Enter");
+  await loaded(page);
   await focused(".count"); /* what had the focus is gone: on with what came of it */
   await page.locator(".hit h2 a").first().press("Enter");
   await focused("h1");

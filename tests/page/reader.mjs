@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { chromium } from "playwright-core";
+import "../support/stale_connections.mjs";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 export const [base, proofFile, shots] = process.argv.slice(2);
@@ -20,6 +21,17 @@ export const ok = (good, what) => { assert.ok(good, what); checks++; };
 export const checked = () => checks;
 
 /* -- a reader ------------------------------------------------------------------------------------ */
+
+/* Waits until no view and no results are loading. What is shown before that belongs to the previous address. */
+export const loaded = (page) => page.locator("main:not([aria-busy], :has([data-served], [aria-busy])) h1").first().waitFor({ state: "attached" });
+
+/* Use this, not page.waitForFunction, which the page's content security policy stops unless its first try succeeds. */
+export async function until(good, what) {
+  for (let left = 300; !(await good()); left--) {
+    ok(left > 0, what);
+    await new Promise((done) => setTimeout(done, 100));
+  }
+}
 
 export async function reader({ size = "wide", colorScheme = "light", locale = "en-GB", ...more } = {}) {
   const context = await browser.newContext({ viewport: sizes[size], colorScheme, locale, reducedMotion: "reduce", acceptDownloads: true, ...more });
@@ -39,7 +51,7 @@ export const cutOff = (page) => page.evaluate((allowed) => [...document.querySel
 
 export async function sound(page, name) {
   // Results that are being replaced are shown faintly: what counts is the page at rest.
-  await page.locator("[aria-busy]").waitFor({ state: "detached" });
+  await page.locator("[aria-busy]").first().waitFor({ state: "detached" });
   await page.evaluate(() => Promise.all(document.getAnimations().map((it) => it.finished.catch(() => {})) /* one that was called off is at rest, too */));
   await page.evaluate(axe);
   const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"] }));

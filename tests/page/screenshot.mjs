@@ -18,6 +18,6 @@ const page = await browser.newPage({
 await page.goto(url);
 await page.locator(top).evaluate((element) => element.scrollIntoView());
 await page.locator(ready).first().waitFor();
-await page.locator("[aria-busy]").waitFor({ state: "detached" });
+await page.locator("[aria-busy]").first().waitFor({ state: "detached" });
 await page.screenshot({ path });
 await browser.close();

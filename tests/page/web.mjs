@@ -12,7 +12,8 @@ import { copies, directions, entryAndProof, offers, proofFiles, signatures, stat
 import { contested, frozen, manyNodes } from "./feeds.mjs";
 import { likeness } from "./likeness.mjs";
 import { compared, heard, inForcedColours, onPaper } from "./otherwise.mjs";
-import { api, base, browser, checked, cutOff, entries, entry, fc, fedcat, loire, ok, reader, scratch, sound, status } from "./reader.mjs";
+import { api, base, browser, checked, cutOff, entries, entry, fc, fedcat, loaded, loire, ok, reader, scratch, sound, status, until } from "./reader.mjs";
+import { slowResponses } from "./slow_responses.mjs";
 
 const { NODE_PID: firstPid } = process.env;
 
@@ -30,11 +31,13 @@ async function searching() {
   ok(await page.evaluate(() => document.activeElement.id === "query"), "/ does not lead to the field");
   await page.keyboard.type("gpu ly", { delay: 40 });
   await page.waitForURL(/q=gpu\+ly/);
+  await loaded(page);
   await page.locator(".count", { hasText: "1 entry found" }).waitFor();
   ok((await page.locator(".hit mark").allTextContents()).some((it) => /gpu/i.test(it)), "nothing is marked");
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
   await page.waitForURL(/\/entry\//);
+  await loaded(page);
   await page.getByRole("heading", { level: 1, name: /GPU/ }).waitFor();
   await page.goBack();
   await page.locator(".count", { hasText: "1 entry found" }).waitFor();
@@ -45,11 +48,13 @@ async function searching() {
   await page.locator("#query").fill("");
   await page.locator("[data-facet=kind] label", { hasText: "Data set" }).locator("input").press("Space");
   await page.waitForURL(/kind=dataset/);
+  await loaded(page);
   const sets = await api("/v1/search?kind=dataset&limit=0");
   await page.locator(".count", { hasText: String(sets.total) }).waitFor();
   ok((await page.locator(".hit .badge.kind").allTextContents()).every((it) => it === "Data set"), "the facet does not narrow down");
   await page.locator("[data-facet=kind] label", { hasText: "Service" }).first().locator("input").press("Space"); /* a second value */
   await page.waitForURL(/kind=dataset&kind=service/);
+  await loaded(page);
   const both = await api("/v1/search?kind=dataset&kind=service&limit=0&facets=kind");
   ok(both.total > sets.total && both.facets.kind.values.length > 2, "a facet's other values are not counted");
   await page.locator(".count", { hasText: String(both.total) }).waitFor();
@@ -57,8 +62,10 @@ async function searching() {
   await page.locator(".count", { hasText: String(sets.total) }).waitFor();
   await page.locator("[data-facet=participant] label", { hasText: "Hub Loire" }).click();
   await page.waitForURL(/participant=/);
+  await loaded(page);
   await page.locator(".chip", { hasText: "Data set" }).press("Enter");
   await page.waitForURL((url) => !url.searchParams.has("kind"));
+  await loaded(page);
   await page.locator(".chip", { hasText: "Hub Loire" }).waitFor();
   await page.getByRole("button", { name: /Show more/ }).press("Enter");
   await page.locator(".hit").nth(20).waitFor();
@@ -66,21 +73,22 @@ async function searching() {
   ok((await page.locator(".hit", { hasText: "Revoked" }).count()) + Number(await page.locator("[data-facet=state] label", { hasText: "Revoked" }).count()) > 0, "a revoked entry does not say so");
 
   await page.locator("#query").fill('"gpu kind:card');
-  await page.getByText("is not one of service, data-service").waitFor();
+  await page.locator("main").getByText("is not one of service, data-service").waitFor();
   await page.locator("#query").fill('5G/6G & "gpu ly');
-  await page.getByText("No entry matches all of your words").waitFor();
-  await page.waitForFunction(() => document.querySelector(".hit")?.offsetWidth > 600); /* not squeezed into the place for the facets */
-  ok(!(await page.getByText("0 entries found").count()), "nothing is said to be found above a list of it");
+  await page.locator("main").getByText("No entry matches all of your words").waitFor();
+  await until(() => page.evaluate(() => document.querySelector(".hit")?.offsetWidth > 600), "hits are squeezed into the place for the facets");
+  ok(!(await page.locator("main").getByText("0 entries found").count()), "nothing is said to be found above a list of it");
   await page.locator("#query").fill("krankenhuas");
-  await page.getByText("Searched for krankenhaus").waitFor();
+  await page.locator("main").getByText("Searched for krankenhaus").waitFor();
   await page.locator(".also summary").click();
   const dropped = await page.locator(".also .chip").first().innerText();
   await page.locator(".also .chip").first().press("Enter");
   await page.waitForURL((url) => url.searchParams.getAll("without").join() === dropped.trim());
+  await loaded(page);
   await page.locator("#query").fill('"gpu & ly');
   await page.locator(".count", { hasText: "1 entry found" }).waitFor();
   await page.locator("#query").fill("Bekanntmachung über den Ort der Auslegung. ".repeat(400));
-  await page.getByText("Your query is too long").waitFor();
+  await page.locator("main").getByText("Your query is too long").waitFor();
   await page.locator("#query").fill("zzzzqqq");
   await page.getByRole("heading", { name: "Nothing matches" }).waitFor();
   await sound(page, "search-none");
@@ -247,22 +255,30 @@ async function looks() {
 }
 
 function messages() {
-  const read = (name) => JSON.parse(readFileSync(`node/web/i18n/${name}.json`, "utf8"));
+  const pages = readdirSync("node/web/account", { withFileTypes: true }).filter((it) => it.isDirectory() && it.name !== "i18n");
+  for (const folder of ["", "account/", ...pages.map((it) => `account/${it.name}/`)]) messagesOf(`node/web/${folder}i18n`);
+}
+
+function messagesOf(folder) {
+  const read = (name) => JSON.parse(readFileSync(`${folder}/${name}.json`, "utf8"));
   const names = (text) => [...new Set(text.match(/\{\w+\}/g))].sort();
   const en = read("en"), official = "bg cs da de el en es et fi fr ga hr hu it lt lv mt nl pl pt ro sk sl sv".split(" ");
   const formOf = (key) => /^(.*)\.(zero|one|two|few|many|other)$/.exec(key);
+  const plural = /\{\w+\} (neighbouring )?(entries|feeds|hashes|governors|participants|peers|offers|results|changes|are needed)\b/;
+  for (const [key, text] of Object.entries(en)) ok(formOf(key) || !plural.test(text), `${key} is wrong for a count of 1`);
   for (const language of official) {
     const other = read(language), rules = new Intl.PluralRules(language), forms = new Set(Array.from({ length: 201 }, (_, n) => rules.select(n)));
     for (const key of Object.keys(en)) {
       const [, stem, form] = formOf(key) ?? [];
       const counted = stem && `${stem}.one` in en && `${stem}.other` in en;
       if (counted && form === "one") continue;
-      for (const wanted of counted ? [...forms, "other"].map((it) => `${stem}.${it}`) : [key]) {
+      const variants = counted && stem in other ? [stem] : [...forms, "other"].map((it) => `${stem}.${it}`);
+      for (const wanted of counted ? variants : [key]) {
         ok(typeof other[wanted] === "string" && other[wanted] !== "", `${language} lacks ${wanted}`);
         if (!/\.(one|two)$/.test(wanted)) assert.deepEqual(names(other[wanted]), names(en[key]), `${language} ${wanted}`);
       }
     }
-    for (const key of Object.keys(other)) ok(key in en || formOf(key)?.[1] + ".other" in en, `${language} has ${key} too many`);
+    for (const key of Object.keys(other)) ok(key in en || `${formOf(key)?.[1] ?? key}.other` in en, `${language} has ${key} too many`);
   }
 }
 
@@ -323,7 +339,7 @@ async function tongues() {
 
 try {
   const only = process.env.ONLY?.split(",");
-  for (const run of [messages, below, searching, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, frame, others, tongues, likeness, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
+  for (const run of [messages, below, searching, slowResponses, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, frame, others, tongues, likeness, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
   console.log(`${checked()} checks of the page`);
 } catch (error) {
   for (const context of browser.contexts()) for (const page of context.pages()) console.error(page.url(), (await page.locator("main").innerText()).slice(0, 500));

@@ -10,14 +10,18 @@
 #include "node/http/html/schema_org.h"
 #include "node/http/html/times.h"
 #include "node/http/html/title.h"
+#include "node/http/html/verdicts.h"
 #include "node/http/i18n/names.h"
+#include "node/http/views/views.h"
+#include "store/record/restricted.h"
 #include "store/search/run/query.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 
 struct shown {
     struct fc_page page;
-    struct fc_replica *replica;
+    struct fc_readable readable;
+    struct fc_replica *from; /* one of `readable`, which has the entry */
     struct fc_hash participant, key_hash;
     struct fc_span member, country; /* from its certificate */
     struct fc_buf hold;
@@ -37,33 +41,54 @@ static void finish(struct shown *shown)
 
 /* -- loading ----------------------------------------------------------------------------------- */
 
+static bool read_hash(struct fc_http_call *call, const char *name, struct fc_hash *hash)
+{
+    struct fc_span text = fc_http_param(call, name);
+    char digits[65] = "";
+    if (text.len == 64) {
+        memcpy(digits, text.data, 64);
+    }
+    return fc_unhex(digits, hash->b, 32) == FC_OK;
+}
+
 /* False: there is no such entry. */
-static bool find(struct fc_http_call *call, struct shown *shown)
+static bool find(struct shown *shown)
 {
     struct fc_participant participant;
-    struct fc_span id = fc_http_param(call, "participant"), key = fc_http_param(call, "key");
-    char digits[2][65] = {"", ""};
-    if (id.len != 64 || key.len != 64) {
-        return false;
-    }
-    memcpy(digits[0], id.data, 64);
-    memcpy(digits[1], key.data, 64);
-    if (fc_unhex(digits[0], shown->participant.b, 32) != FC_OK ||
-        fc_unhex(digits[1], shown->key_hash.b, 32) != FC_OK ||
-        fc_ledger_participant(fc_replica_ledger(shown->replica), &shown->participant,
+    if (fc_ledger_participant(fc_replica_ledger(shown->readable.replica), &shown->participant,
                               &participant) != FC_OK) {
         return false;
     }
     shown->member = participant.certificate->certificate.name;
     shown->country = participant.certificate->certificate.country;
-    return fc_replica_entry(shown->replica, &shown->participant, &shown->key_hash, &shown->hold,
-                            &shown->entry) == FC_OK;
+    return fc_readable_entry(&shown->readable, &shown->participant, &shown->key_hash, &shown->hold,
+                             &shown->entry, &shown->from) == FC_OK;
+}
+
+/* Sends a reader from an encrypted entry to its offer. True: the call has been answered. */
+static bool redirect_to_offer(struct fc_http_call *call, struct shown *shown)
+{
+    struct fc_hash key_hash;
+    char path[FC_API_PAGE_PATH_BYTES];
+    if (fc_restricted_kind(shown->entry.key) != FC_RESTRICTED_OFFER) {
+        return false;
+    }
+    if (!fc_http_readable(call, &shown->readable)) {
+        return true;
+    }
+    if (!fc_readable_decrypted(&shown->readable, &shown->participant, &shown->key_hash,
+                               &key_hash)) {
+        return false;
+    }
+    fc_http_set(call, "Location", fc_api_page_path(&shown->participant, &key_hash, path));
+    fc_http_reply_empty(call, 303);
+    return true;
 }
 
 static void read_about(struct shown *shown)
 {
-    if (fc_replica_content(shown->replica, &shown->participant, &shown->key_hash,
-                           &shown->content) == FC_OK) {
+    if (fc_replica_content(shown->from, &shown->participant, &shown->key_hash, &shown->content) ==
+        FC_OK) {
         if (fc_document_describe(fc_buf_span(&shown->content), &shown->document, NULL) != FC_OK) {
             shown->document = (struct fc_document){0};
         }
@@ -82,7 +107,7 @@ static struct fc_span provider_of(struct shown *shown)
         err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL, fc_span_str(digits));
     }
     if (err == FC_OK) {
-        err = fc_query_run(shown->replica, &query, &shown->result);
+        err = fc_readable_search(&shown->readable, &query, &shown->result);
     }
     for (uint32_t i = 0; err == FC_OK && i < shown->result->hit_count; i++) {
         const struct fc_query_hit *hit = &shown->result->hits[i];
@@ -136,13 +161,28 @@ static void put_state(struct shown *shown, bool hidden)
     }
 }
 
+static void put_restricted(struct shown *shown)
+{
+    struct fc_page *page = &shown->page;
+    const char *text = fc_word(page->words, "restricted.notice");
+    const char *gap = text ? strstr(text, "{name}") : NULL;
+    page->restricted = true;
+    fc_markup(&page->main, page->words,
+              "<p><span class=\"badge restricted\">{state.restricted}</span>");
+    if (gap) {
+        fc_markup(&page->main, NULL, " %.*s<bdi>%.*s</bdi>%s", (int)(gap - text), text,
+                  TEXT(shown->member), gap + strlen("{name}"));
+    }
+    fc_markup(&page->main, NULL, "</p>\n");
+}
+
 static void put_negotiation(struct shown *shown)
 {
     struct fc_buf text = {0};
     struct fc_json_value *negotiation = NULL;
     struct fc_interop *interop = fc_http_interop(shown->page.call);
-    if (fc_dsp_negotiation(interop, shown->replica, &shown->participant, &shown->entry, &text) ==
-            FC_OK &&
+    if (fc_dsp_negotiation(interop, &shown->readable, shown->from, &shown->participant,
+                           &shown->entry, &text) == FC_OK &&
         text.len > 0 && fc_json_parse(fc_buf_span(&text), &negotiation, NULL) != FC_OK) {
         negotiation = NULL;
     }
@@ -170,7 +210,7 @@ static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_sp
 {
     struct fc_page *page = &shown->page;
     const struct fc_description *about = &shown->document.about;
-    struct fc_files_feed feed = {shown->replica, &shown->participant};
+    struct fc_files_feed feed = {shown->from, &shown->participant};
     bool dataset = about->kind && strcmp(about->kind, "dataset") == 0;
     fc_markup(&page->main, NULL, "<div class=\"split\"><div class=\"stack loose\">\n");
     if (text.text) {
@@ -220,6 +260,11 @@ static void put_entry(struct shown *shown, bool hidden)
               TEXT(page->title), page->root, id, TEXT(shown->member),
               TEXT(fc_name_of_country(page->words, shown->country)));
     put_state(shown, hidden);
+    if (shown->from == shown->readable.replica) {
+        fc_page_entry_verdict(page, shown->from, &shown->participant, &shown->key_hash);
+    } else {
+        put_restricted(shown);
+    }
     fc_buf_append(&page->path, path, strlen(path));
     if (text.text) {
         fc_buf_append(&page->about, text.text, strlen(text.text));
@@ -232,7 +277,7 @@ static void put_entry(struct shown *shown, bool hidden)
             .catalogue = page->catalogue,
             .address = address,
             .key = key,
-            .changed_ms = fc_entry_changed_ms(&times, shown->replica, &shown->participant,
+            .changed_ms = fc_entry_changed_ms(&times, shown->readable.replica, &shown->participant,
                                               shown->entry.version),
         };
         put_body(shown, text, provider);
@@ -246,18 +291,28 @@ static void put_entry(struct shown *shown, bool hidden)
 
 void fc_page_entry(struct fc_http_call *call)
 {
-    struct shown shown = {.replica = fc_http_replica(call)};
-    if (!shown.replica) {
+    struct shown shown = {0};
+    bool named = read_hash(call, "participant", &shown.participant) &&
+                 read_hash(call, "key", &shown.key_hash);
+    if (named &&
+        !fc_http_readable_for(call, &shown.participant, &shown.key_hash, &shown.readable)) {
         return;
     }
-    if (!find(call, &shown)) {
+    if (!named || !find(&shown)) {
         finish(&shown);
         fc_page_nowhere(call);
         return;
     }
-    bool hidden = fc_replica_hidden(shown.replica, &shown.participant, shown.entry.version);
+    if (redirect_to_offer(call, &shown)) {
+        finish(&shown);
+        return;
+    }
+    bool hidden =
+        fc_replica_hidden(shown.readable.replica, &shown.participant, shown.entry.version);
     fc_page_begin(call, &shown.page);
-    if (!hidden) {
+    if (fc_restricted_is(shown.entry.key)) {
+        shown.page.unlisted = true;
+    } else if (!hidden) {
         read_about(&shown);
     }
     put_entry(&shown, hidden);

@@ -11,6 +11,7 @@
 #include "node/http/v1/search_form.h"
 #include "store/base/date.h"
 #include "store/base/percent.h"
+#include "store/record/restricted.h"
 #include "store/replica/news.h"
 
 enum {
@@ -255,7 +256,8 @@ static uint64_t arrived_ms(const struct feed *feed)
 static void note_state(const struct feed *feed, struct fc_span body)
 {
     struct fc_http_call *call = feed->call;
-    uint64_t arrived = arrived_ms(feed), since_ms;
+    /* Verdicts change without any arrival. */
+    uint64_t arrived = feed->result->by_verdict ? 0 : arrived_ms(feed), since_ms;
     char tag[33], date[FC_DATE_TEXT_BYTES];
     const char *since = fc_http_header(call, "If-Modified-Since");
     fc_hex(fc_hash("fedcat.asset.1", body).b, 16, tag);
@@ -302,7 +304,8 @@ static bool run(struct feed *feed)
         fc_http_fail_err(call, err, "the search failed");
     }
     while (err == FC_OK && feed->count < feed->result->hit_count &&
-           !feed->result->hits[feed->count].partial) {
+           !feed->result->hits[feed->count].partial &&
+           !fc_restricted_is(feed->result->hits[feed->count].key)) {
         feed->count++;
     }
     put_address(feed, &feed->self, query.cursor);

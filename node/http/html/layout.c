@@ -5,6 +5,7 @@
 
 #include "node/http/html/branding.h"
 #include "node/http/i18n/files.h"
+#include "node/http/server/privacy.h"
 #include "node/http/server/site.h"
 #include "store/base/append.h"
 #include "store/base/crypto.h"
@@ -109,6 +110,12 @@ static void put_head(struct fc_buf *out, const struct fc_page *page)
     struct fc_span about = fc_text_begin(fc_buf_span(&page->about), ABOUT_BYTES, &cut);
     struct fc_span site = fc_site_name(page->call);
     const char *more = cut ? "…" : "";
+    if (page->restricted) {
+        fc_markup(out, NULL,
+                  "<title>%.*s</title>\n<meta name=\"robots\" content=\"noindex\" data-here>\n",
+                  TEXT(site));
+        return;
+    }
     fc_markup(out, NULL,
               "<title>%.*s · %.*s</title>\n"
               "<meta property=\"og:title\" content=\"%.*s\" data-here>\n"
@@ -137,6 +144,16 @@ static void put_head(struct fc_buf *out, const struct fc_page *page)
 
 /* -- the document ------------------------------------------------------------------------------ */
 
+static void put_account_link(struct fc_buf *out, const struct fc_page *page)
+{
+    const struct fc_caller *caller = fc_http_caller(page->call);
+    fc_markup(out, page->words, "<li><a href=\"%s/account\">{nav.account}", page->root);
+    if (caller->session) {
+        fc_markup(out, NULL, " <bdi class=\"user\">%s</bdi>", caller->name);
+    }
+    fc_markup(out, NULL, "</a></li>\n");
+}
+
 /* Expands a "{key}" placeholder of node/web/index.html: a part of the page, else a message. */
 static void put_part(struct fc_buf *out, const struct fc_page *page, struct fc_span key)
 {
@@ -154,6 +171,10 @@ static void put_part(struct fc_buf *out, const struct fc_page *page, struct fc_s
         fc_page_brand(out, page);
     } else if (strcmp(name, "site_links") == 0) {
         fc_page_site_links(out, page);
+    } else if (strcmp(name, "account_link") == 0) {
+        if (fc_http_offers_sign_in(page->call)) {
+            put_account_link(out, page);
+        }
     } else if (strcmp(name, "skip_link") == 0) {
         fc_markup(out, NULL, "<a class=\"skip\" href=\"#%s\">%s</a>",
                   page->has_results ? "results" : "main",

@@ -19,6 +19,7 @@ struct fc_page {
     bool has_feed;
     bool has_results; /* an element with the id "results", for the skip link */
     bool unlisted;    /* search engines skip it but follow its links */
+    bool restricted;  /* shows a restricted offer: the head reveals nothing of the page */
     bool own_words;   /* the text is our own and exists in all languages */
 };
 /* The canonical base URL of entries: http.catalogue_url, else this server's. Returns `base`, or a

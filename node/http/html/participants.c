@@ -3,6 +3,8 @@
 
 #include "node/control/render/show.h"
 #include "node/http/html/pages.h"
+#include "node/http/html/title.h"
+#include "node/http/html/verdicts.h"
 #include "node/http/i18n/names.h"
 #include "store/base/append.h"
 #include "store/description/document.h"
@@ -99,10 +101,13 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
     }
     list->left--;
     list->last = entry->key_hash;
+    const char *label = fc_title_restricted(list->page->words, entry->key);
     bool read =
+        !label &&
         fc_replica_content(list->replica, list->participant, &entry->key_hash, &content) == FC_OK &&
         fc_document_read(fc_buf_span(&content), &document, NULL) == FC_OK;
-    struct fc_span name = read && document.name ? fc_span_str(document.name) : entry->key;
+    const char *called = read ? document.name : label;
+    struct fc_span name = called ? fc_span_str(called) : entry->key;
     fc_markup(&list->page->main, NULL, "<li><a href=\"%s%s\"><bdi>%.*s</bdi></a></li>\n",
               list->page->root, fc_api_page_path(list->participant, &entry->key_hash, path),
               TEXT(name));
@@ -144,16 +149,19 @@ void fc_page_participant(struct fc_http_call *call)
     fc_markup(&page.path, NULL, "/participants/%s", id);
     fc_buf_append(&page.title, certificate->name.data, certificate->name.len);
     fc_markup(&page.main, page.words,
-              "<h1><bdi>%.*s</bdi></h1>\n<p class=\"lead\">%.*s · %.*s</p>\n"
-              "<h2>{participant.entries}</h2>\n<ul class=\"lines\">\n",
+              "<h1><bdi>%.*s</bdi></h1>\n<p class=\"lead\">%.*s · %.*s</p>\n",
               TEXT(certificate->name), TEXT(fc_name_of_country(page.words, certificate->country)),
               TEXT(certificate->url));
+    if (!resumed) {
+        fc_page_participant_violations(&page, replica, &it.id);
+    }
+    fc_markup(&page.main, page.words, "<h2>{participant.entries}</h2>\n<ul class=\"lines\">\n");
     fc_markup(&page.feed, NULL, "participant=%s", id);
     page.has_feed = true;
     page.unlisted = resumed;
     size_t before = page.main.len;
     enum fc_err err =
-        fc_replica_entries(replica, &it.id, resumed ? &after : NULL, put_entry, &list);
+        fc_replica_entries_listed(replica, &it.id, resumed ? &after : NULL, put_entry, &list);
     if (page.main.len == before) {
         fc_markup(&page.main, page.words, "<li>{participant.no_entries}</li>\n");
     }

@@ -2,6 +2,7 @@
  * describe themselves and ask for JavaScript. */
 #include "node/http/html/branding.h"
 #include "node/http/html/pages.h"
+#include "store/base/append.h"
 
 /* Sends a view that only describes itself and asks for JavaScript. */
 static void reply_view(struct fc_http_call *call, const char *path, const char *title,
@@ -34,10 +35,22 @@ static void get_compare(struct fc_http_call *call)
     reply_view(call, "/compare", "compare.title", "compare.lead");
 }
 
+/* The same empty frame for everyone; what it shows comes from routes that need a sign-in. */
+static void get_account(struct fc_http_call *call)
+{
+    struct fc_page page;
+    fc_page_begin(call, &page);
+    page.unlisted = true;
+    fc_buf_text(&page.title, fc_word(page.words, "nav.account"));
+    fc_markup(&page.main, page.words,
+              "<h1>{nav.account}</h1>\n<noscript><p>{plain.script}</p></noscript>\n");
+    fc_page_reply(&page, 200);
+}
+
 static const struct fc_http_route routes[] = {
-    {FC_HTTP_GET, "/", fc_page_search, 0, 0},
-    {FC_HTTP_GET, "/search", fc_page_search, 0, 0},
-    {FC_HTTP_GET, "/entry/{participant}/{key}", fc_page_entry, 0, 0},
+    {FC_HTTP_GET, "/", fc_page_search, 0, FC_HTTP_VIEWS},
+    {FC_HTTP_GET, "/search", fc_page_search, 0, FC_HTTP_VIEWS},
+    {FC_HTTP_GET, "/entry/{participant}/{key}", fc_page_entry, 0, FC_HTTP_VIEWS},
     {FC_HTTP_GET, "/participants", fc_page_participants, 0, 0},
     {FC_HTTP_GET, "/participants/{participant}", fc_page_participant, 0, 0},
     {FC_HTTP_GET, "/sources", fc_page_sources, 0, 0},
@@ -46,9 +59,12 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/changes", get_changes, 0, 0},
     {FC_HTTP_GET, "/check", get_check, 0, 0},
     {FC_HTTP_GET, "/help", get_help, 0, 0},
-    {FC_HTTP_GET, "/provider", fc_page_provider, 0, 0},
-    {FC_HTTP_GET, "/logo", fc_page_logo, 0, 0},
+    {FC_HTTP_GET, "/take-part", fc_page_take_part, 0, 0},
+    {FC_HTTP_GET, "/provider", fc_page_provider, 0, FC_HTTP_VIEWS},
+    {FC_HTTP_GET, "/logo", fc_page_logo, 0, FC_HTTP_OPEN},
     {FC_HTTP_GET, "/compare", get_compare, 0, 0},
+    {FC_HTTP_GET, "/account", get_account, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
+    {FC_HTTP_GET, "/account/{rest*}", get_account, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
 };
 static const struct fc_http_route nowhere = {FC_HTTP_GET, "/{rest*}", fc_page_nowhere, 0, 0};
 const struct fc_http_group fc_page_routes = {"page", routes, sizeof routes / sizeof routes[0],

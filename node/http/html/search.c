@@ -11,8 +11,10 @@
 #include "node/http/html/search_reasons.h"
 #include "node/http/html/title.h"
 #include "node/http/html/values.h"
+#include "node/http/html/verdicts.h"
 #include "node/http/i18n/names.h"
 #include "node/http/server/text.h"
+#include "node/http/views/views.h"
 #include "store/base/append.h"
 #include "store/base/percent.h"
 #include "store/search/read/card.h"
@@ -82,6 +84,12 @@ static void put_hit(struct fc_page *page, const struct fc_query_hit *hit)
         fc_markup(&page->main, NULL, ">%.*s</p>", TEXT(hit->snippet.text));
     }
     put_card_facts(page, hit->card);
+    if (hit->view != 0) {
+        fc_markup(&page->main, page->words,
+                  "<p><span class=\"badge restricted\">{state.restricted}</span></p>");
+        page->restricted = true;
+    }
+    fc_page_verdict_badge(page, hit->verdict);
     /* The publishing participant's country says nothing about another provider. */
     bool foreign = hit->country_from == FC_SAID_MEMBER && !fc_span_eq(hit->provider, hit->member);
     struct fc_span country = foreign ? fc_span_str("") : hit->country;
@@ -179,7 +187,7 @@ static void speak(struct fc_query *query, const struct fc_page *page)
     snprintf(query->language, sizeof query->language, "%s", fc_words_language(page->words));
 }
 
-static void run(struct fc_page *page, struct fc_replica *replica, struct fc_query *query)
+static void run(struct fc_page *page, const struct fc_readable *readable, struct fc_query *query)
 {
     struct fc_query_result *result = NULL;
     struct fc_span sort;
@@ -194,18 +202,19 @@ static void run(struct fc_page *page, struct fc_replica *replica, struct fc_quer
     if (fc_http_query(page->call, "sort", &sort)) {
         (void)fc_query_sort_find(sort, &query->sort); /* the form sends none for the default */
     }
-    enum fc_err err = fc_query_run(replica, query, &result);
+    enum fc_err err = fc_readable_search(readable, query, &result);
     if (err != FC_OK && !first) { /* the index was rebuilt: restart at the first page */
         query->cursor = fc_span(NULL, 0);
-        err = fc_query_run(replica, query, &result);
+        err = fc_readable_search(readable, query, &result);
     }
     end_form(page, result);
     if (err == FC_OK && page->feed.len == 0) {
         put_themes(page, &result->facets[0]);
     }
     if (err == FC_OK) {
+        fc_page_verdict_note(page, result);
         put_result(page, result);
-        fc_page_search_notes(page, replica, query, result);
+        fc_page_search_notes(page, readable, query, result);
     } else if (err == FC_E_MISSING) { /* not 503, which proxies may replace with their own page */
         fc_markup(&page->main, page->words,
                   "<h2>{fault.INDEX.title}</h2>\n<p>{fault.INDEX.text}</p>\n");
@@ -221,8 +230,8 @@ void fc_page_search(struct fc_http_call *call)
     struct fc_page page;
     struct fc_query query;
     struct fc_span text = fc_span(NULL, 0), cursor;
-    struct fc_replica *replica = fc_http_replica(call);
-    if (!replica) {
+    struct fc_readable readable;
+    if (!fc_http_readable(call, &readable)) {
         return;
     }
     fc_page_begin(call, &page);
@@ -242,7 +251,7 @@ void fc_page_search(struct fc_http_call *call)
     page.own_words = !any;
     put_form(&page, text);
     if (good) {
-        run(&page, replica, &query);
+        run(&page, &readable, &query);
     } else {
         end_form(&page, NULL);
         fc_markup(&page.main, page.words, "<h2>{search.unclear}</h2>\n<p lang=\"en\">%s</p>\n",
@@ -261,8 +270,8 @@ void fc_page_provider(struct fc_http_call *call)
     struct fc_query query;
     struct fc_query_result *result = NULL;
     struct fc_span id = fc_span(NULL, 0);
-    struct fc_replica *replica = fc_http_replica(call);
-    if (!replica) {
+    struct fc_readable readable;
+    if (!fc_http_readable(call, &readable)) {
         return;
     }
     fc_page_begin(call, &page);
@@ -270,7 +279,7 @@ void fc_page_provider(struct fc_http_call *call)
     speak(&query, &page);
     bool asked = fc_http_query(call, "id", &id) && fc_query_choice(&query) == FC_OK &&
                  fc_query_term(&query, FC_QUERY_PROVIDER, FC_QUERY_EQUAL, id) == FC_OK;
-    enum fc_err err = asked ? fc_query_run(replica, &query, &result) : FC_E_ARG;
+    enum fc_err err = asked ? fc_readable_search(&readable, &query, &result) : FC_E_ARG;
     if (err == FC_E_MISSING) {
         fc_page_finish(&page);
         fc_page_later(call);

@@ -19,8 +19,14 @@ static struct fc_span label_of(const struct fc_page *page, enum fc_facet facet,
                                const struct fc_query_value *value)
 {
     char key[32];
-    snprintf(key, sizeof key, "open.%.*s", TEXT(value->value));
-    const char *word = facet == FC_FACET_OPEN ? fc_word(page->words, key) : NULL;
+    if (facet == FC_FACET_RESTRICTED) {
+        bool yes = fc_span_eq(value->value, fc_span_str("yes"));
+        return fc_span_str(fc_word(page->words, yes ? "access.RESTRICTED" : "access.PUBLIC"));
+    }
+    snprintf(key, sizeof key, "%s.%.*s", facet == FC_FACET_OPEN ? "open" : "verdict",
+             TEXT(value->value));
+    const char *word =
+        facet == FC_FACET_OPEN || facet == FC_FACET_CONFORMS ? fc_word(page->words, key) : NULL;
     if (word) {
         return fc_span_str(word);
     }
@@ -168,7 +174,7 @@ static bool put_hidden(struct fc_page *page)
 {
     static const char *const names[] = {FC_SEARCH_FILTER_NAMES};
     static const char shown[] = " open license format place place_name modified_from modified_to "
-                                "time_from time_to ";
+                                "time_from time_to conforms restricted ";
     bool any = false;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         char word[32];
@@ -192,10 +198,12 @@ void fc_page_filter_form(struct fc_page *page, const struct fc_query_result *res
               "<details class=\"plain-filters\"%s><summary>{search.narrow}</summary>"
               "<div class=\"facets\">\n",
               filtered ? " open" : "");
+    put_facet(page, result, FC_FACET_RESTRICTED);
     put_facet(page, result, FC_FACET_FORMAT);
     put_facet(page, result, FC_FACET_OPEN);
     put_facet(page, result, FC_FACET_LICENSE);
     put_facet(page, result, FC_FACET_PLACE);
+    put_facet(page, result, FC_FACET_CONFORMS);
     put_dates(page, "field.modified", "modified_from", "modified_to");
     put_dates(page, "field.period", "time_from", "time_to");
     put_sort(page);

@@ -7,8 +7,8 @@
 
 enum {
     /* The facets that the form lists. */
-    FC_FORM_FACETS =
-        1 << FC_FACET_OPEN | 1 << FC_FACET_LICENSE | 1 << FC_FACET_FORMAT | 1 << FC_FACET_PLACE,
+    FC_FORM_FACETS = 1 << FC_FACET_OPEN | 1 << FC_FACET_LICENSE | 1 << FC_FACET_FORMAT |
+                     1 << FC_FACET_PLACE | 1 << FC_FACET_CONFORMS | 1 << FC_FACET_RESTRICTED,
 };
 
 /* Appends the fields, filled in from the request, whose other filters become hidden fields.

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-static bool has_hits_without(struct fc_replica *replica, const struct fc_query *query,
+static bool has_hits_without(const struct fc_readable *readable, const struct fc_query *query,
                              uint16_t clause)
 {
     struct fc_query wider = *query;
@@ -15,12 +15,12 @@ static bool has_hits_without(struct fc_replica *replica, const struct fc_query *
     wider.limit = 0;
     wider.facets = 0;
     wider.cursor = fc_span(NULL, 0);
-    bool has = fc_query_run(replica, &wider, &result) == FC_OK && result->total > 0;
+    bool has = fc_readable_search(readable, &wider, &result) == FC_OK && result->total > 0;
     fc_query_result_destroy(result);
     return has;
 }
 
-static void put_blocking(struct fc_page *page, struct fc_replica *replica,
+static void put_blocking(struct fc_page *page, const struct fc_readable *readable,
                          const struct fc_query *query)
 {
     enum { TRIED = 8 }; /* each costs a search */
@@ -31,7 +31,7 @@ static void put_blocking(struct fc_page *page, struct fc_replica *replica,
             continue;
         }
         tried++;
-        if (!has_hits_without(replica, query, i)) {
+        if (!has_hits_without(readable, query, i)) {
             continue;
         }
         const struct fc_query_term *term = &query->terms[clause->first];
@@ -46,13 +46,13 @@ static void put_blocking(struct fc_page *page, struct fc_replica *replica,
     }
 }
 
-void fc_page_search_notes(struct fc_page *page, struct fc_replica *replica,
+void fc_page_search_notes(struct fc_page *page, const struct fc_readable *readable,
                           const struct fc_query *query, const struct fc_query_result *result)
 {
     const char *text = fc_word(page->words, "search.truncated");
     const char *gap = text ? strstr(text, "{count}") : NULL;
     if (result->hit_count == 0) {
-        put_blocking(page, replica, query);
+        put_blocking(page, readable, query);
     }
     if (result->loose > 0) {
         char count[24];

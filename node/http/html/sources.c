@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/http/html/pages.h"
+#include "node/http/html/verdicts.h"
 #include "node/http/v1/sources.h"
 #include "store/base/append.h"
 #include "store/base/date.h"
@@ -34,7 +35,7 @@ void fc_page_sources(struct fc_http_call *call)
     struct fc_source *list = NULL;
     size_t count = 0;
     struct fc_page page;
-    enum fc_err err = fc_source_list(fc_http_home(call), &list, &count);
+    enum fc_err err = fc_api_sources(call, &list, &count);
     if (err != FC_OK) {
         fc_http_fail_err(call, err, "sources");
         return;
@@ -147,6 +148,9 @@ void fc_page_source(struct fc_http_call *call)
         fc_page_nowhere(call);
         return;
     }
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica)
+        return;
     fc_page_begin(call, &page);
     fc_markup(&page.path, NULL, "/sources/%s", source.name);
     fc_buf_text(&page.title, source.name);
@@ -161,5 +165,6 @@ void fc_page_source(struct fc_http_call *call)
         fc_markup(&page.main, NULL, "<p lang=\"en\">%s</p>\n", source.text);
     put_facts(&page, &source);
     put_report(&page, &source);
+    fc_page_source_violations(&page, replica, &source);
     fc_page_reply(&page, 200);
 }

@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/record/restricted.h"
+
 struct fc_span fc_title_host(struct fc_span id)
 {
     static const char *const schemes[] = {"https://", "http://", "did:web:"};
@@ -19,6 +21,15 @@ struct fc_span fc_title_host(struct fc_span id)
     return id;
 }
 
+const char *fc_title_restricted(const struct fc_words *words, struct fc_span key)
+{
+    static const char *const messages[] = {[FC_RESTRICTED_OFFER] = "restricted.offer",
+                                           [FC_RESTRICTED_GROUP] = "restricted.group",
+                                           [FC_RESTRICTED_READING_KEY] = "restricted.reading_key"};
+    const char *message = messages[fc_restricted_kind(key)];
+    return message ? fc_word(words, message) : NULL;
+}
+
 void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct fc_title *title)
 {
     static const char between[] = " · ";
@@ -29,7 +40,10 @@ void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct
         *at = (char)(*at == ' ' ? '_' : *at);
     }
     const char *kind = fc_word(words, key);
-    if (title->name.len > 0) {
+    const char *label = fc_title_restricted(words, title->key);
+    if (label) {
+        fc_buf_append(out, label, strlen(label));
+    } else if (title->name.len > 0) {
         fc_buf_append(out, title->name.data, title->name.len);
     } else if (kind && title->provider.len > 0) {
         struct fc_span provider = fc_title_host(title->provider);

@@ -70,6 +70,6 @@ static void get_asset(struct fc_http_call *call)
 }
 
 static const struct fc_http_route routes[] = {
-    {FC_HTTP_GET, "/assets/" FC_WEB_VERSION "/{name*}", get_asset, 0, 0},
+    {FC_HTTP_GET, "/assets/" FC_WEB_VERSION "/{name*}", get_asset, 0, FC_HTTP_OPEN},
 };
 const struct fc_http_group fc_page_assets = {"assets", routes, sizeof routes / sizeof routes[0]};

@@ -5,14 +5,14 @@
 #include <string.h>
 
 #include "node/http/i18n/files.h"
+#include "node/http/i18n/lazy_json.h"
 #include "store/base/date.h"
-#include "store/json/json.h"
 
 /* Read once for the whole process, and never freed. */
 enum { LANGUAGES_MAX = 64 };
 static struct {
     char language[4];
-    struct fc_json_value *names;
+    struct fc_lazy_json names;
 } all[LANGUAGES_MAX];
 static size_t count;
 static pthread_once_t once = PTHREAD_ONCE_INIT;
@@ -24,7 +24,8 @@ static void add_file(void *ctx, const char *name, struct fc_span bytes)
     const char *tag = name + sizeof folder - 1;
     (void)ctx;
     if (strncmp(name, folder, sizeof folder - 1) == 0 && strcspn(tag, ".") == 2 &&
-        count < LANGUAGES_MAX && fc_json_parse(bytes, &all[count].names, NULL) == FC_OK) {
+        count < LANGUAGES_MAX) {
+        all[count].names.bytes = bytes;
         memcpy(all[count++].language, tag, 2);
     }
 }
@@ -39,7 +40,7 @@ static const struct fc_json_value *names_in(const struct fc_words *words)
     pthread_once(&once, read_all);
     for (size_t i = 0; i < count; i++) {
         if (strcmp(all[i].language, fc_words_language(words)) == 0) {
-            return all[i].names;
+            return fc_lazy_json_get(&all[i].names);
         }
     }
     return NULL;

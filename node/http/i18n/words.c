@@ -6,12 +6,12 @@
 #include <strings.h>
 
 #include "node/http/i18n/files.h"
-#include "store/json/json.h"
+#include "node/http/i18n/lazy_json.h"
 
 enum { LANGUAGES_MAX = 64 };
 struct fc_words {
     char language[4];
-    struct fc_json_value *messages;
+    struct fc_lazy_json messages;
 };
 
 /* Read once for the whole process, and never freed. */
@@ -31,9 +31,8 @@ static void add_file(void *ctx, const char *name, struct fc_span bytes)
     }
     struct fc_words *words = &all[count];
     memcpy(words->language, tag, 2);
-    if (fc_json_parse(bytes, &words->messages, NULL) == FC_OK) {
-        count++;
-    }
+    words->messages.bytes = bytes;
+    count++;
 }
 
 static void read_all(void)
@@ -93,9 +92,14 @@ const struct fc_words *fc_words_choose(struct fc_span asked, const char *accept_
     return best ? best : find(fc_span_str("en"));
 }
 
+static const char *message(const struct fc_words *words, const char *key)
+{
+    return fc_json_get_text(fc_lazy_json_get(&all[words - all].messages), key);
+}
+
 const char *fc_word(const struct fc_words *words, const char *key)
 {
-    const char *text = fc_json_get_text(words->messages, key);
+    const char *text = message(words, key);
     const struct fc_words *english = text ? NULL : find(fc_span_str("en"));
-    return english ? fc_json_get_text(english->messages, key) : text;
+    return english ? message(english, key) : text;
 }

@@ -16,7 +16,9 @@ const struct fc_hash_folder fc_folder_applications = {"applications", ".fcr"},
                             fc_folder_dropped = {"forwarding/dropped", ""},
                             fc_folder_drafts = {"forwarding/drafts", ".fcr"},
                             fc_folder_outbox = {"forwarding/outbox", ""},
-                            fc_folder_destinations = {"forwarding/destinations", ".json"};
+                            fc_folder_destinations = {"forwarding/destinations", ".json"},
+                            fc_folder_declines = {"forwarding/declines", ".json"},
+                            fc_folder_hosting = {"hosting", ".json"};
 
 static bool parse_name(const char *text, const char *suffix, struct fc_hash *name)
 {
@@ -112,6 +114,31 @@ enum fc_err fc_hash_folder_write(const struct fc_home *home, const struct fc_has
                                  const struct fc_hash *name, struct fc_span bytes)
 {
     return write_path(home, fc_hash_folder_path(home, folder, name), bytes);
+}
+
+struct fc_json_value *fc_hash_folder_read_json(const struct fc_home *home,
+                                               const struct fc_hash_folder *folder,
+                                               const struct fc_hash *name)
+{
+    struct fc_buf bytes = {0};
+    struct fc_json_value *value = NULL;
+    bool read = fc_hash_folder_read(home, folder, name, &bytes) == FC_OK &&
+                fc_json_parse(fc_buf_span(&bytes), &value, NULL) == FC_OK;
+    fc_buf_finish(&bytes);
+    return read ? value : NULL;
+}
+
+enum fc_err fc_hash_folder_write_json(const struct fc_home *home,
+                                      const struct fc_hash_folder *folder,
+                                      const struct fc_hash *name, struct fc_json *json)
+{
+    struct fc_buf bytes = {0};
+    enum fc_err err = fc_json_write(json, &bytes);
+    if (err == FC_OK)
+        err = fc_hash_folder_write(home, folder, name, fc_buf_span(&bytes));
+    fc_buf_finish(&bytes);
+    fc_json_destroy(json);
+    return err;
 }
 
 enum fc_err fc_home_write_nested(const struct fc_home *home, const char *name, struct fc_span bytes)

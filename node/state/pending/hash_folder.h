@@ -4,12 +4,14 @@
 
 #include "node/state/home/home.h"
 #include "store/base/crypto.h"
+#include "store/json/json.h"
 
 struct fc_hash_folder {
     const char *path, *suffix; /* `path` is relative to the home */
 };
 extern const struct fc_hash_folder fc_folder_applications, fc_folder_receipts, fc_folder_dropped,
-    fc_folder_drafts, fc_folder_outbox, fc_folder_destinations;
+    fc_folder_drafts, fc_folder_outbox, fc_folder_destinations, fc_folder_declines,
+    fc_folder_hosting;
 
 struct fc_hash_files {
     struct fc_hash_file {
@@ -36,6 +38,14 @@ FC_MUST_USE enum fc_err fc_hash_folder_read(const struct fc_home *home,
 FC_MUST_USE enum fc_err fc_hash_folder_write(const struct fc_home *home,
                                              const struct fc_hash_folder *folder,
                                              const struct fc_hash *name, struct fc_span bytes);
+/* The file's JSON value, which the caller frees; NULL if it is missing or damaged. */
+struct fc_json_value *fc_hash_folder_read_json(const struct fc_home *home,
+                                               const struct fc_hash_folder *folder,
+                                               const struct fc_hash *name);
+/* As fc_hash_folder_write. Destroys `json`. */
+FC_MUST_USE enum fc_err fc_hash_folder_write_json(const struct fc_home *home,
+                                                  const struct fc_hash_folder *folder,
+                                                  const struct fc_hash *name, struct fc_json *json);
 void fc_hash_folder_remove(const struct fc_home *home, const struct fc_hash_folder *folder,
                            const struct fc_hash *name);
 /* Like fc_hash_folder_write, for any path relative to the home. */

@@ -1,11 +1,25 @@
 #include "node/state/pending/intake.h"
 
+#include <pthread.h>
+
 #include "node/state/home/applications.h"
 #include "node/state/home/cosigned.h"
 #include "node/state/pending/hash_folder.h"
 
 static const uint64_t skew_ms = 5ull * 60 * 1000,
                       lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600 * 1000;
+
+static pthread_mutex_t queue_lock = PTHREAD_MUTEX_INITIALIZER;
+
+void fc_intake_lock(void)
+{
+    pthread_mutex_lock(&queue_lock);
+}
+
+void fc_intake_unlock(void)
+{
+    pthread_mutex_unlock(&queue_lock);
+}
 
 bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_intake *intake,
                           const struct fc_hash *application)

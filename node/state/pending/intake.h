@@ -12,6 +12,11 @@ struct fc_intake {
     uint64_t now_ms;
 };
 
+/* Merging reads and rewrites a file, so a node's threads hold this lock while they check and store
+ * an item. Otherwise two at once could lose a signature. */
+void fc_intake_lock(void);
+void fc_intake_unlock(void);
+
 /* Whether a member in good standing has signed the receipt. */
 bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_intake *intake,
                           const struct fc_hash *application);

@@ -12,14 +12,10 @@ enum { TEXT_BYTES = 96 };
 bool fc_receipt_read(const struct fc_home *home, const struct fc_hash *application,
                      struct fc_receipt *out)
 {
-    struct fc_buf bytes = {0};
-    struct fc_json_value *value = NULL;
-    bool read = fc_hash_folder_read(home, &fc_folder_receipts, application, &bytes) == FC_OK &&
-                fc_json_parse(fc_buf_span(&bytes), &value, NULL) == FC_OK &&
-                fc_json_get_uint(value, "received_ms", &out->received_ms) == FC_OK &&
+    struct fc_json_value *value = fc_hash_folder_read_json(home, &fc_folder_receipts, application);
+    bool read = value && fc_json_get_uint(value, "received_ms", &out->received_ms) == FC_OK &&
                 fc_json_get_uint(value, "generation", &out->generation) == FC_OK;
     fc_json_free(value);
-    fc_buf_finish(&bytes);
     return read;
 }
 

@@ -272,6 +272,7 @@ enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *
     walk(&scan, &fc_folder_outbox, visit_finished);
     walk(&scan, &fc_folder_receipts, visit_receipt);
     walk(&scan, &fc_folder_dropped, NULL);
+    walk(&scan, &fc_folder_declines, NULL);
     if (out->count > 1)
         qsort(out->items, out->count, sizeof *out->items, by_urgency);
     return scan.err;

@@ -4,7 +4,7 @@ import { h } from "./dom.js";
 import { list, t } from "./i18n.js";
 import { toHex } from "./proof/bytes.js";
 import { hash } from "./proof/crypto.js";
-import { stateBadges } from "./states.js";
+import { restrictedLabel, stateBadges } from "./states.js";
 
 const SHOWN = 6;
 
@@ -20,6 +20,7 @@ export function changeSummary(ops) {
 function line(op, participant) {
   return h("li", {}, h("span", { class: `op ${op.op}`, "aria-hidden": "true" }, { put: "+", status: "~", delete: "−" }[op.op]), h("span", { class: "unseen" }, t(`op.${op.op}`)),
     op.op === "delete" ? h("s", { class: "hash muted" }, op.key) : h("a", { class: "hash", href: entryLink(participant, keyHash(op.key)) }, op.key),
+    op.restricted && h("span", { class: "badge" }, restrictedLabel(op.key)),
     op.op === "status" && stateBadges(op.status, { all: true }));
 }
 

@@ -16,6 +16,8 @@ function stored() {
 }
 
 let chosen = stored();
+/** @type {Set<string>} restricted offers, which are never stored */
+const unstored = new Set();
 /** @type {(ids: string[]) => string} */
 export const compareLink = (ids) => `/compare?${ids.map((it) => `e=${it}`).join("&")}`;
 
@@ -34,7 +36,7 @@ function bar(full = false) {
 /** @param {string[]} list */
 function change(list) {
   chosen = list;
-  try { sessionStorage.setItem(KEY, JSON.stringify(list)); } catch { /* it lasts as long as the page */ }
+  try { sessionStorage.setItem(KEY, JSON.stringify(list.filter((it) => !unstored.has(it)))); } catch { /* it lasts as long as the page */ }
   for (const button of document.querySelectorAll("button[data-compare]")) button.setAttribute("aria-pressed", String(list.includes(button.getAttribute("data-compare") ?? "")));
   bar();
 }
@@ -46,13 +48,13 @@ export const forget = (id) => change(chosen.filter((it) => it !== id));
 export const showBar = () => { if (chosen.length || document.getElementById("comparing")) bar(); };
 
 /**
- * @param {string} participant
- * @param {string} keyHash
+ * @param {{ participant: string, key_hash: string, restricted?: boolean }} offer
  * @param {string} name
  * @returns {HTMLElement}
  */
-export function compareButton(participant, keyHash, name) {
-  const id = `${participant}.${keyHash}`;
+export function compareButton(offer, name) {
+  const id = `${offer.participant}.${offer.key_hash}`;
+  if (offer.restricted) unstored.add(id);
   return h("button", { class: "button quiet small compare", type: "button", "data-compare": id, "aria-pressed": String(chosen.includes(id)), "aria-label": t("compare.choose", { name }), on: { click: () => {
     if (chosen.includes(id)) forget(id);
     else if (chosen.length < MOST) change([...chosen, id]);

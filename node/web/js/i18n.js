@@ -32,6 +32,22 @@ export async function start() {
   document.documentElement.lang = language;
 }
 
+/** @type {Map<string, Promise<void>>} */
+const added = new Map();
+/**
+ * Adds the messages of a folder that only some pages need.
+ * @param {string} folder such as "account/i18n"
+ */
+export function addMessages(folder) {
+  if (!added.has(folder)) {
+    added.set(folder, load(`${folder}/${language}`).then((more) => { Object.assign(messages, more); }, (error) => {
+      added.delete(folder);
+      throw error;
+    }));
+  }
+  return added.get(folder);
+}
+
 export const current = () => language;
 export function choose(name) {
   kept.set("language", name);
@@ -44,8 +60,8 @@ export const known = (key) => key in messages || key in fallback;
 
 function template(key, values) {
   const counted = values?.n === undefined ? key : `${key}.${plural.select(values.n)}`;
-  const found = [counted, `${key}.other`, key].find(known);
-  return found === undefined ? key : messages[found] ?? fallback[found];
+  const keys = [counted, `${key}.other`, key]; /* a language may have one form where English has two */
+  return [messages, fallback].flatMap((all) => keys.map((name) => all[name])).find((text) => text !== undefined) ?? key;
 }
 
 const shown = (value) => typeof value === "number" ? number(value) : String(value ?? "");

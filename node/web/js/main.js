@@ -2,7 +2,8 @@
 import { get, Problem } from "./api.js";
 import { showBar } from "./comparing.js";
 import { h, icon, kept, leave, move, plain, replace, rooted, say, unrooted } from "./dom.js";
-import { choose, current, languages, number, start, t } from "./i18n.js";
+import { choose, current, languages, start, t } from "./i18n.js";
+import { checkUser, userName } from "./signed_in.js";
 import { busy, fault } from "./states.js";
 import * as search from "./view_search.js";
 
@@ -17,10 +18,13 @@ const routes = [
   [/^\/provider$/, "", () => import("./view_provider.js")],
   [/^\/compare$/, "", () => import("./view_compare.js")],
   [/^\/help$/, "help", () => import("./view_help.js")],
+  [/^\/account(?:\/(.*))?$/, "account", () => import("../account/shell.js")],
 ];
 /* What the server sends is all there is to see. */
-const served = /^\/sources(?:\/[^/]+)?$/;
-const sections = [["/", "search"], ["/participants", "participants"]];
+const served = /^\/(?:take-part|sources(?:\/[^/]+)?)$/;
+const sections = [["/", "search"], ["/participants", "participants"], ["/take-part", "part"]];
+const hasSignIn = Boolean(document.querySelector("#top nav a[href$='/account']"));
+if (hasSignIn) sections.push(["/account", "account"]);
 const technical = [["/federation", "federation"], ["/changes", "changes"], ["/check", "check"]];
 const main = document.getElementById("main");
 /* The server renders the federation's name, the logo and the operator's links from its configuration. */
@@ -39,10 +43,12 @@ function settle(view, section, focus) {
     if (link.dataset.section === section) link.setAttribute("aria-current", "page");
     else link.removeAttribute("aria-current");
   }
-  if (view.begin && typing.matches) view.begin.focus({ preventScroll: true });
+  /* A user who opened the menu while the view was loading keeps the focus there. */
+  const isInMenu = Boolean(document.querySelector("#top .menu[open]:focus-within"));
+  if (view.begin && typing.matches && !isInMenu) view.begin.focus({ preventScroll: true });
   if (!focus) return;
   say(view.title ?? "");
-  if (document.activeElement === view.begin) return;
+  if (document.activeElement === view.begin || isInMenu) return;
   const heading = main.querySelector("h1");
   heading?.setAttribute("tabindex", "-1");
   (heading ?? main).focus({ preventScroll: true });
@@ -50,6 +56,7 @@ function settle(view, section, focus) {
 
 async function show(focus) {
   const path = unrooted(location.pathname), found = routes.find(([pattern]) => pattern.test(path));
+  if (hasSignIn && (!shown || userName.textContent)) checkUser();
   if (shown?.path === path && shown.view?.update) {
     shown.view.update();
     return;
@@ -63,12 +70,14 @@ async function show(focus) {
       return;
     }
     shown = undefined;
-    settle({ title: main.querySelector("h1")?.textContent }, "", false);
+    main.removeAttribute("aria-busy");
+    settle({ title: main.querySelector("h1")?.textContent }, path === "/take-part" ? "part" : "", false);
     return;
   }
   const controller = new AbortController();
   const mine = { path, controller, view: undefined };
   shown = mine;
+  main.setAttribute("aria-busy", "true");
   const place = h("div", { class: "wide view" });
   const waiting = setTimeout(() => { if (shown === mine && !main.querySelector("[data-served]")) replace(main, h("div", { class: "wide" }, busy())); }, 250);
   try {
@@ -83,11 +92,16 @@ async function show(focus) {
   } catch (problem) {
     if (shown !== mine || problem.name === "AbortError") return;
     mine.path = undefined;
+    if (problem.code === "PRIVATE" && found?.[1] !== "account") { /* the server leads to the sign-in, and back */
+      location.reload();
+      return;
+    }
     replace(main, h("div", { class: "wide view" }, h("h1", { class: "unseen" }, t("fault.heading")), fault(problem, () => problem.code === "PART" ? location.reload() : show(true))));
     settle({ title: t("fault.heading") }, found?.[1], focus);
     if (problem.status === 0) footer();
   } finally {
     clearTimeout(waiting);
+    if (shown === mine) main.removeAttribute("aria-busy");
   }
 }
 
@@ -148,7 +162,7 @@ function skip(event) {
   target.focus();
 }
 
-const navItem = ([href, name]) => h("li", {}, h("a", { href, "data-section": name }, t(`nav.${name}`)));
+const navItem = ([href, name]) => h("li", {}, h("a", { href, "data-section": name }, t(`nav.${name}`), name === "account" && [" ", userName]));
 
 /* A disclosure, which also works without this script. It closes on Escape and when it is left. */
 function technicalMenu() {
@@ -185,9 +199,9 @@ async function footer() {
     const word = status.sync.replaceAll(" ", "_");
     state = h("span", { class: "row" },
       h("span", { class: `badge ${syncTones[status.sync] ?? ""}` }, h("span", { class: "dot" }), t(`sync.${word}`)),
-      h("span", {}, t("foot.holds", { charter: status.charter, entries: number(status.entries) })));
-  } catch {
-    state = h("span", { class: "badge bad" }, h("span", { class: "dot" }), t("sync.away"));
+      h("span", {}, t("foot.holds", { charter: status.charter, n: status.public_entries ?? status.entries })));
+  } catch (problem) {
+    state = problem.code !== "PRIVATE" && h("span", { class: "badge bad" }, h("span", { class: "dot" }), t("sync.away"));
   }
   replace(foot, h("div", { class: "wide" }, state, links));
 }
@@ -201,7 +215,7 @@ try {
   document.addEventListener("keydown", keys);
   addEventListener("popstate", () => { leave(); show(true); });
   show(false).then(() => { /* so that going elsewhere needs no more than the answers */
-    for (const [, , load] of routes) load().catch(() => {});
+    for (const [, section, load] of routes) if (section !== "account") load().catch(() => {});
   });
   footer();
   setInterval(() => { if (document.visibilityState === "visible") footer(); }, 20000);

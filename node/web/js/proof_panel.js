@@ -1,12 +1,12 @@
 /* Checks a proof in this browser and tells each step with its outcome. */
 import { h, icon, kept, replace, say } from "./dom.js";
 import { read } from "./document_view.js";
-import { bytes as size, country, number, t, time } from "./i18n.js";
+import { bytes as size, country, t, time } from "./i18n.js";
 import { Fault, fromHex } from "./proof/bytes.js";
 import { checkSteps } from "./proof/check.js";
 import { statuses } from "./proof/ops.js";
 import { isProvider } from "./same_party.js";
-import { notice } from "./states.js";
+import { notice, restrictedLabel } from "./states.js";
 
 const order = ["read", "charters", "certificate", "head", "state", "content", "checkpoints"];
 const breath = () => new Promise((done) => setTimeout(done, matchMedia("(prefers-reduced-motion: reduce)").matches ? 0 : 90));
@@ -16,8 +16,8 @@ function words(fact) {
   case "read": return t("proof.read", { bytes: size(fact.bytes), n: fact.charters });
   case "charters": return t(fact.version === 1 ? "proof.charter_first" : "proof.charter_next", { name: fact.name, version: fact.version, signatures: fact.signatures, quorum: fact.quorum, governors: fact.governors });
   case "certificate": return t(fact.recovered ? "proof.certificate_recovered" : "proof.certificate", { name: fact.name, country: country(fact.country), n: fact.signatures, admit: fact.admit, governors: fact.governors });
-  case "head": return t("proof.head", { name: fact.name, time: time(fact.timeMs), entries: number(fact.entries), seq: fact.seq });
-  case "state": return t(fact.present ? "proof.present" : "proof.absent", { key: fact.key, siblings: fact.siblings });
+  case "head": return t("proof.head", { name: fact.name, time: time(fact.timeMs), n: Number(fact.entries), seq: fact.seq });
+  case "state": return t(fact.present ? "proof.present" : "proof.absent", { key: fact.key, n: fact.siblings });
   case "content": return t(fact.shown ? "proof.content" : "proof.content_hidden", { bytes: size(fact.size) });
   default: return t("proof.checkpoint", { name: fact.name, time: time(fact.timeMs) });
   }
@@ -48,13 +48,15 @@ function providerIn(value, depth = 6) {
 }
 
 function aboutProvider(shown, expected) {
+  if (restrictedLabel(shown.key)) return undefined; /* the proof does not show whom it names */
   const named = expected?.provider ?? (shown.content && providerIn(read(shown.content, shown.leaf?.mediaType).value));
   if (!named?.id && !named?.name) return shown.content || expected?.provider ? t("proof.no_provider") : undefined;
   return isProvider(shown, named) ? t("proof.by_provider", { name: shown.name }) : t("proof.by_other", { name: shown.name, provider: named.name ?? named.id });
 }
 
 function verdict(shown, expected) {
-  const state = shown.leaf && t(`state.${statuses[shown.leaf.status]}`);
+  /* An encrypted entry is always active, whatever its offer's status. */
+  const state = shown.leaf && t(`state.${shown.key.startsWith("urn:fedcat:restricted:") ? "restricted" : statuses[shown.leaf.status]}`);
   return notice("good", h("strong", {}, t(shown.present ? "proof.unchanged" : "proof.is_absent", { name: shown.name })),
     shown.present && h("p", {}, aboutProvider(shown, expected)),
     h("p", {}, t(shown.present ? "proof.unchanged_text" : "proof.is_absent_text", { name: shown.name, key: shown.key, time: time(shown.timeMs), state, charter: shown.charterName })),

@@ -7,7 +7,8 @@ import { offers, providerCountry } from "./offer_facts.js";
 import { country, t } from "./i18n.js";
 import { hostOf } from "./search_facets.js";
 import { reasons } from "./search_reasons.js";
-import { calledBy, kindBadge, stateBadges } from "./states.js";
+import { calledBy, kindBadge, restrictedBadge, stateBadges } from "./states.js";
+import { verdictBadge } from "./verdict_view.js";
 
 /* Marks count bytes of the text's UTF-8. */
 export function marked(text, marks = []) {
@@ -36,7 +37,7 @@ export function card(hit, names) {
   const via = names.get(hit.participant)?.name, provider = hit.provider && hostOf(hit.provider);
   const origin = [provider, providerCountry(hit) && country(hit.country), via && via !== provider && t("hit.via", { name: via })].filter(Boolean);
   return h("li", { class: "card hit" },
-    h("div", { class: "row" }, kindBadge(hit.kind), stateBadges(states), offers.includes(hit.kind) && compareButton(hit.participant, hit.key_hash, called)),
+    h("div", { class: "row" }, kindBadge(hit.kind), restrictedBadge(hit), stateBadges(states), verdictBadge(hit.conforms), offers.includes(hit.kind) && compareButton(hit, called)),
     h("h2", {}, h("a", { href: entryLink(hit.participant, hit.key_hash) }, h("bdi", { lang: hit.name?.language }, name))),
     !hit.name?.text && called !== hit.key && h("p", { class: "hash muted key-line" }, hit.key),
     hit.snippet?.text && h("p", { class: "snippet", lang: hit.snippet.language }, marked(hit.snippet.text, hit.snippet.marks), goesOn(hit.snippet.text) ? "…" : ""),

@@ -5,7 +5,7 @@ import { dateForm, placeForm, rangeChip, rangeNames } from "./search_ranges.js";
 
 const SHOWN = 6;
 /* The order on the page. A facet that is not named here comes last. */
-const ORDER = ["kind", "theme", "format", "open", "license", "place", "date", "language", "access", "hvd", "legislation", "price", "label", "hosting", "country"];
+const ORDER = ["kind", "restricted", "theme", "format", "open", "license", "place", "date", "language", "access", "hvd", "legislation", "price", "label", "hosting", "country", "conforms"];
 const open = new Set(); /* lists that were unfolded */
 
 const inWords = (prefix) => (value) => {
@@ -29,8 +29,9 @@ const orOther = (prefix) => (value) => value === "other" ? t("kind.other") : inW
 
 const sayers = {
   open: inWords("open"), price: inWords("price"), access: orOther("access"), hvd: orOther("hvd"), place: placeWord, hosting: placeWord,
+  restricted: (value) => t(value === "yes" ? "access.RESTRICTED" : "access.PUBLIC"),
   license: (value) => value === "open" ? t("open.yes") : undefined,
-  country: country, kind: inWords("kind"), state: inWords("state"),
+  country: country, kind: inWords("kind"), state: inWords("state"), conforms: inWords("verdict"),
   language: (value) => /^[a-z]{2,3}(-|$)/i.test(value) ? tongue(value) : undefined,
   provider: (value, name) => name && name !== value ? name : hostOf(value),
   theme: (value) => themeWord(value) ?? (/^https?:/.test(value) ? value.split(/[/#]/).filter(Boolean).at(-1) : undefined),

@@ -23,8 +23,28 @@ function kindName(kind) {
 }
 export const kindBadge = (kind) => kind ? h("span", { class: "badge kind" }, kindName(kind)) : undefined;
 
+/**
+ * The label of an encrypted offer, a group or a reading key; undefined for all other keys.
+ * @param {string} key
+ * @returns {string | undefined}
+ */
+export function restrictedLabel(key) {
+  if (/^urn:fedcat:restricted:[\w-]{22}$/.test(key)) return t("restricted.offer");
+  if (/^urn:fedcat:group:[\w-]{22}$/.test(key)) return t("restricted.group");
+  return key === "urn:fedcat:reading-key" ? t("restricted.reading_key") : undefined;
+}
+
+/** @typedef {{ restricted?: boolean, restricted_kind?: string }} Marked an entry or a hit */
+/**
+ * Whether it is a restricted offer that the node has decrypted for this reader.
+ * @param {Marked} [it]
+ */
+export const isDecrypted = (it) => Boolean(it?.restricted && !it.restricted_kind);
+/** @param {Marked} [it] */
+export const restrictedBadge = (it) => isDecrypted(it) ? h("span", { class: "badge restricted" }, icon("lock"), t("state.restricted")) : undefined;
+
 /* What an entry without a name is called: an address says nothing to people. */
-export const calledBy = (kind, provider, key) => kind && provider ? `${kindName(kind)} · ${hostOf(provider)}` : key;
+export const calledBy = (kind, provider, key) => kind && provider ? `${kindName(kind)} · ${hostOf(provider)}` : restrictedLabel(key) ?? key;
 
 const marks = { good: "check", warn: "warn", bad: "cross", info: "info" };
 export const notice = (tone, ...body) => h("div", { class: `notice ${tone}` }, icon(marks[tone] ?? "info"), h("div", { class: "body" }, body));

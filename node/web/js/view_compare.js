@@ -6,7 +6,7 @@ import { textFor } from "./facts_text.js";
 import { t } from "./i18n.js";
 import { answers, contact, located, providerCountry, providerOf } from "./offer_facts.js";
 import { providerSays } from "./provider_says.js";
-import { calledBy, empty, kindBadge, stateBadges } from "./states.js";
+import { calledBy, empty, kindBadge, restrictedBadge, stateBadges } from "./states.js";
 /** @import { About, Agent, Content, Description, Entry, Hit, View, ViewContext } from "../types.js" */
 
 /** @typedef {{ id: string, participant: string, key: string, meta?: Entry, about: About, description: Description, says?: Agent }} Offer */
@@ -36,7 +36,7 @@ async function read(id, signal) {
  */
 function heading(it, ids, go) {
   const { text, language } = textFor(it.description.titles, it.description.language), name = text ?? (it.meta ? calledBy(it.about.kind, it.about.provider_name ?? it.about.provider, it.meta.key) : t("compare.gone"));
-  return h("th", { scope: "col" }, h("div", { class: "row" }, kindBadge(it.about.kind), stateBadges(it.meta?.status ?? "")),
+  return h("th", { scope: "col" }, h("div", { class: "row" }, kindBadge(it.about.kind), restrictedBadge(it.meta), stateBadges(it.meta?.status ?? "")),
     it.meta ? h("a", { href: entryLink(it.participant, it.key), lang: language }, h("bdi", {}, name)) : name,
     h("button", { class: "button quiet small", type: "button", "aria-label": t("compare.drop", { name }), on: { click: () => { forget(it.id); go(compareLink(ids.filter((id) => id !== it.id))); } } }, icon("cross")));
 }

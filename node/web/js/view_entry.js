@@ -10,12 +10,14 @@ import { copied, factList, glance, keyFacts, located, offers, providerCountry, p
 import { providerSays } from "./provider_says.js";
 import { runCheck, trustedId, trustField } from "./proof_panel.js";
 import { isProvider } from "./same_party.js";
-import { calledBy, fault, kindBadge, notice, revokedNotice, stateBadges, told, whyWithheld } from "./states.js";
+import { calledBy, fault, isDecrypted, kindBadge, notice, restrictedBadge, revokedNotice, stateBadges, told, whyWithheld } from "./states.js";
+import { verdictBadge, verdictSection } from "./verdict_view.js";
 
 /* -- flags --------------------------------------------------------------------------------------- */
 
 function flags(meta, participant) {
   const list = [];
+  if (isDecrypted(meta) || meta.restricted_kind === "offer") list.push(notice("info", h("p", {}, t("restricted.notice", { name: participant.name }))));
   if (meta.content === "refused") list.push(notice("warn", h("strong", {}, t("withheld.title")), h("p", {}, t("withheld.text")), meta.withheld && h("p", {}, whyWithheld(meta.withheld))));
   if (meta.status !== "active") list.push(notice(meta.status === "revoked" ? "bad" : "warn", h("p", {}, t(`flag.${meta.status}`, { name: participant.name }))));
   if (participant.contested) list.push(notice("bad", h("strong", {}, t("flag.contested")), h("p", {}, t("flag.contested_text", { name: participant.name }))));
@@ -53,7 +55,8 @@ function signatureStatus(signature) {
 /* Why it is not simply right; a code that this page does not know in the node's own words. */
 function signatureWhy(signature) {
   const key = `signature.why.${signature.why_code}`;
-  if (known(key)) return h("div", { class: "small" }, t(key, signature.why_about));
+  const remedy = /^PROOF_(CONTEXT|APPROXIMATION)/.test(signature.why_code) && ` ${t("signature.supply_context")}`;
+  if (known(key)) return h("div", { class: "small" }, t(key, signature.why_about), remedy);
   return signature.why && h("div", { class: "small", lang: "en" }, signature.why);
 }
 
@@ -117,7 +120,7 @@ function copyButton(source, label) {
 /* -- the proof ----------------------------------------------------------------------------------- */
 
 function proofSection(meta, about, path, status, signal) {
-  const place = h("div"), name = `${fileName(meta)}.proof`, trust = trustField(status?.federation);
+  const proved = meta.encrypted ?? meta, place = h("div"), name = `${fileName(proved)}.proof`, trust = trustField(status?.federation);
   const command = h("code"), tell = () => { command.textContent = `fedcat check-proof ${name} --federation ${trust.input.value.trim() || "ID"}`; };
   trust.input.addEventListener("input", tell);
   tell();
@@ -130,12 +133,13 @@ function proofSection(meta, about, path, status, signal) {
   };
   const check = h("button", { class: "button main", type: "button", on: { click: async () => {
     check.disabled = true;
-    await fetchProof((proof) => runCheck(place, proof, trust.input.value, { participant: meta.participant, key: meta.key, provider: meta.about ? { id: about.provider, name: about.provider_name } : undefined }));
+    await fetchProof((proof) => runCheck(place, proof, trust.input.value, { participant: meta.participant, key: proved.key, provider: meta.about && !meta.encrypted ? { id: about.provider, name: about.provider_name } : undefined }));
     check.disabled = false;
   } } }, icon("shield"), t("proof.check"));
   const download = h("button", { class: "button", type: "button", on: { click: () => fetchProof((proof) => save(proof, name, "application/vnd.fedcat.proof")) } }, icon("down"), t("proof.download"));
   return h("section", { class: "card stack", "aria-labelledby": "proof" },
     h("h2", { id: "proof" }, t("proof.title")), h("p", { class: "muted" }, t("proof.lead")),
+    meta.encrypted && notice("info", h("p", {}, t("restricted.proof"))),
     h("div", { class: "row" }, check, download), place,
     h("details", { open: Boolean(trustedId()) }, h("summary", {}, t("trust.label")), trust.element),
     h("details", {}, h("summary", {}, t("proof.offline")), h("div", { class: "stack" }, h("p", { class: "small muted" }, t("proof.about")), h("p", { class: "small muted" }, t("proof.offline_text")), h("div", { class: "command" }, h("pre", { class: "code" }, command), copyButton(command)))));
@@ -233,7 +237,7 @@ function othersSection(about, { hits, total }) {
   return hits.length > 0 && h("section", { class: "card stack", "aria-labelledby": "others" }, h("h2", { id: "others" }, t("offer.others", { name: providerName(about) })),
     h("ul", { class: "lines" }, hits.map((it) => {
       const name = it.name?.text || calledBy(it.kind, it.provider, it.key);
-      return h("li", { class: "stack" }, h("div", { class: "row" }, h("a", { href: entryLink(it.participant, it.key_hash), lang: it.name?.language }, h("bdi", {}, name)), compareButton(it.participant, it.key_hash, name)), decidingList(it));
+      return h("li", { class: "stack" }, h("div", { class: "row" }, h("a", { href: entryLink(it.participant, it.key_hash), lang: it.name?.language }, h("bdi", {}, name)), restrictedBadge(it), compareButton(it, name)), decidingList(it));
     })),
     total > hits.length + 1 && h("p", {}, h("a", { href: providerLink(about.provider ?? about.provider_name) }, t("offer.all_of_provider", { n: total }))));
 }
@@ -260,17 +264,36 @@ function blocks(meta, description, about, participant, signal) {
   return offers.includes(about.kind) ? [[text, facts, files], [way, who], []] : [[text, who, way, facts, files], [], []];
 }
 
-export async function open({ place, signal, parts: [participantId, keyHash] }) {
+/**
+ * A document that is not published yet, as its page would show it. Its links lead nowhere.
+ * @param {{ description: any, about?: any }} described as in an entry's meta
+ * @param {any} participant
+ * @param {AbortSignal} signal
+ */
+export function previewOf({ description, about }, participant, signal) {
+  const { text, language } = textFor(description.titles, description.language);
+  const preview = h("div", { class: "stack" }, h("div", { class: "row" }, kindBadge(about?.kind)),
+    text && h("h2", { class: "title", lang: language }, h("bdi", {}, text)), blocks({}, description, about ?? {}, participant, signal));
+  for (const link of preview.querySelectorAll("a:not([target])")) link.removeAttribute("href");
+  return preview;
+}
+
+export async function open({ place, signal, go, parts: [participantId, keyHash] }) {
   const path = entryPath(participantId, keyHash);
   const [meta, participant, status] = await Promise.all([get(`${path}/meta`, { signal }), get(`/v1/participants/${participantId}`, { signal }), get("/v1/status", { signal }).catch(() => undefined)]);
-  const [content, about] = await Promise.all([contentOf(path, meta, signal), aboutOf(meta, signal)]);
+  if (meta.decrypted) {
+    go(entryLink(participantId, meta.decrypted.key_hash), { instead: true });
+    return {};
+  }
+  const judged = meta.conforms && meta.conforms !== "no_rule" ? get(`${path}/verdict`, { signal }).catch(() => undefined) : undefined;
+  const [content, about, verdict] = await Promise.all([contentOf(path, meta, signal), aboutOf(meta, signal), judged]);
   const description = meta.description ?? { files: [] }, others = await othersOf(about, meta, signal);
   const { text, language } = textFor(description.titles, description.language), title = text || calledBy(about.kind, providerName(about), meta.key);
   const offered = offers.includes(about.kind), [first, beside, rest] = blocks(meta, description, about, participant, signal);
   replace(place, h("article", { class: "entry" },
     h("header", { class: "stack" },
-      h("div", { class: "row" }, kindBadge(about.kind), stateBadges([meta.status, participant.contested && "contested", meta.hidden ? "hidden" : meta.content !== "present" && meta.content].filter(Boolean), { all: true }),
-        offered && compareButton(meta.participant, meta.key_hash, title)),
+      h("div", { class: "row" }, kindBadge(about.kind), restrictedBadge(meta), stateBadges([meta.status, participant.contested && "contested", meta.hidden ? "hidden" : meta.content !== "present" && meta.content].filter(Boolean), { all: true }),
+        verdictBadge(verdict?.conforms ?? meta.conforms), offered && compareButton(meta, title)),
       h("h1", { lang: language }, h("bdi", {}, title)),
       h("p", { class: "lead" }, providerName(about) && !publishesItself(about, participant) ? rich("entry.offered", { provider: providerOf(about), participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)) })
         : rich("entry.published", { participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)), country: country(participant.country) }))),
@@ -278,6 +301,7 @@ export async function open({ place, signal, parts: [participantId, keyHash] }) {
     h("div", { class: "split" },
       h("div", { class: "stack loose" }, first),
       h("div", { class: "beside stack loose" }, beside, provenance(meta, participant, about)),
-      h("div", { class: "stack loose" }, rest, othersSection(about, others), proofSection(meta, about, path, status, signal), original(meta, content)))));
-  return { title };
+      h("div", { class: "stack loose" }, rest, verdictSection(verdict), othersSection(about, others), proofSection(meta, about, path, status, signal), original(meta, content)))));
+  /* Browsers keep titles in their history, and put them into shared links. */
+  return { title: isDecrypted(meta) ? t("restricted.offer") : title };
 }

@@ -63,7 +63,7 @@ function tiles(status) {
   const tone = status.sync === "in sync" ? "good" : "warn";
   return h("dl", { class: "tiles" },
     tile(t("status.sync"), h("span", { class: `badge ${tone}` }, h("span", { class: "dot" }), t(`sync.${status.sync.replaceAll(" ", "_")}`)), status.synced ? t("status.synced", { ago: ago(status.synced) }) : undefined),
-    tile(t("status.entries"), number(status.entries), t("status.entries_more", { bytes: size(status.bytes), feeds: number(status.feeds) })),
+    tile(t("status.entries"), number(status.entries), t("status.entries_more", { bytes: size(status.bytes), n: status.feeds })),
     tile(t("status.peers"), number(status.peers_open), t("status.peers_more", { n: status.peers_in_sync })),
     tile(t("status.missing"), number(status.contents_missing), t("status.newest", { ago: status.newest_signed ? ago(status.newest_signed) : t("never") })),
     tile(t("status.digest"), h("span", { class: "hash" }, status.digest), t("status.digest_more")));

@@ -5,12 +5,13 @@ import { arrows, h, replace } from "./dom.js";
 import { changeOps } from "./change_text.js";
 import { inLanguage, providerLink } from "./facts_text.js";
 import { ago, bytes as size, country, date, number, t, time } from "./i18n.js";
-import { endNotice, fault, notice, revokedNotice, stateBadges } from "./states.js";
+import { endNotice, fault, notice, restrictedLabel, revokedNotice, stateBadges } from "./states.js";
+import { reportView, verdictBadge } from "./verdict_view.js";
 
 function certificate(it) {
   const rows = [
     ["country", country(it.country)], ["url", /^https?:/.test(it.url) ? h("a", { href: it.url, rel: "noreferrer noopener", target: "_blank" }, it.url) : it.url],
-    ["valid", `${date(it.not_before)} – ${date(it.not_after)}`], ["entries", `${number(it.entries)} · ${size(it.bytes)}`],
+    ["valid", `${date(it.not_before)} – ${date(it.not_after)}`], ["entries", `${number(it.public_entries ?? it.entries)} · ${size(it.bytes)}`],
     ["signed", it.signed ? [h("time", { datetime: it.signed }, time(it.signed)), ` (${ago(it.signed)})`] : t("never")],
     ["version", it.version ?? t("never")], ["id", h("span", { class: "hash" }, it.participant)], ["feed_key", h("span", { class: "hash" }, it.feed_key)],
     ["root", h("span", { class: "hash" }, it.root)],
@@ -20,7 +21,7 @@ function certificate(it) {
 
 function named(it) {
   const { text, language } = inLanguage(it.about?.names, it.about?.name);
-  return h("a", { href: entryLink(it.participant, it.key_hash), lang: language }, h("bdi", {}, text || it.key));
+  return h("a", { href: entryLink(it.participant, it.key_hash), lang: language }, h("bdi", {}, text || restrictedLabel(it.key) || it.key));
 }
 
 function entries(path, signal) {
@@ -29,7 +30,7 @@ function entries(path, signal) {
     try {
       const page = await get(`${path}/entries`, { signal, query: [["limit", "50"], ["about", "1"], ...(after ? [["after", after]] : [])] });
       const before = list.children.length;
-      list.append(...page.entries.map((it) => h("li", {}, named(it), " ", stateBadges([it.status, it.hidden ? "hidden" : it.content]))));
+      list.append(...page.entries.map((it) => h("li", {}, named(it), " ", stateBadges([it.status, it.hidden ? "hidden" : it.content]), it.conforms === "no" && verdictBadge(it.conforms))));
       if (after) list.children[before]?.querySelector("a").focus();
       if (list.children.length === 0) replace(foot, h("p", { class: "muted" }, t("participant.no_entries")));
       else replace(foot, page.next && h("button", { class: "button", type: "button", on: { click: () => add(page.next) } }, t("participant.more")));
@@ -46,7 +47,7 @@ const head = (it, participant) => h("li", {}, h("div", { class: "row" }, h("stro
 
 export async function open({ place, signal, parts: [id] }) {
   const path = `/v1/participants/${id}`;
-  const [it, history] = await Promise.all([get(path, { signal }), get(`${path}/history`, { signal })]);
+  const [it, history, report] = await Promise.all([get(path, { signal }), get(`${path}/history`, { signal }), get(`${path}/violations`, { signal }).catch(() => undefined)]);
   const listed = entries(path, signal);
   await listed.ready;
   replace(place, h("div", { class: "stack loose" },
@@ -58,6 +59,7 @@ export async function open({ place, signal, parts: [id] }) {
     h("div", { class: "split" },
       h("div", { class: "stack loose" },
         h("section", { class: "card stack", "aria-labelledby": "entries" }, h("h2", { id: "entries" }, t("participant.entries")), listed.element),
+        reportView(report),
         h("section", { class: "card stack", "aria-labelledby": "history" }, h("h2", { id: "history" }, t("participant.history")), h("p", { class: "small muted" }, t("participant.history_text")),
           history.heads.length ? h("ol", { class: "lines" }, history.heads.map((each) => head(each, id))) : h("p", { class: "muted" }, t("participant.no_history"))),
         absence(it, signal)),

@@ -11,7 +11,7 @@ const columns = () => [
   { title: t("participant.name"), show: (it) => h("a", { href: `/participants/${it.participant}` }, it.name) },
   { title: t("participant.country"), show: (it) => country(it.country) },
   { title: t("participant.state"), show: (it) => h("span", { class: "row" }, stateBadges(it.state, { all: true })) },
-  { title: t("participant.entries"), number: true, show: (it) => number(it.entries) },
+  { title: t("participant.entries"), number: true, show: (it) => number(it.public_entries ?? it.entries) },
   { title: t("participant.signed"), show: (it) => it.signed ? h("time", { datetime: it.signed, title: time(it.signed), class: "nowrap" }, ago(it.signed)) : t("never") },
 ];
 

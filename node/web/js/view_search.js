@@ -12,6 +12,7 @@ import { suggestedFilters } from "./search_reasons.js";
 import { also, note } from "./search_told.js";
 import { takeAlong } from "./take_along.js";
 import { empty, fault } from "./states.js";
+import { verdictNote } from "./verdict_view.js";
 
 const TYPING_MS = 160; /* of silence before a letter is searched with */
 const QUIET_MS = 600; /* without a new result until it is read out */
@@ -187,12 +188,14 @@ class Search {
     replace(this.themes, this.first && mainThemes(page.facets.theme?.values ?? []).map((it) => h("li", {}, h("button", { type: "button", class: "chip", on: { click: () => this.toggle("theme", it.value, true) } },
       valueName("theme", it.value, it.name), " ", h("span", { class: "muted" }, number(it.count))))));
     this.lead.hidden = !nothing;
+    const focusedHit = focus.matches(".hit h2 a") && focus.href;
     replace(this.results, this.cards(page));
+    [...this.results.querySelectorAll("h2 a")].find((link) => link.href === focusedHit)?.focus({ preventScroll: true });
     const near = page.total === 0 && page.hits.length > 0; /* "0 found" above a list would be no help */
     const told = near ? t("search.nearest") : t(nothing ? "search.all" : page.at_most ? "search.at_most" : "search.found", { n: page.total });
     replace(this.count, h("strong", {}, told));
     replace(this.note, note(page, this.asked.text));
-    replace(this.also, also(page, (word) => this.change({ without: [...this.asked.without, word] }), unfolded),
+    replace(this.also, verdictNote(page), also(page, (word) => this.change({ without: [...this.asked.without, word] }), unfolded),
       suggestedFilters(page, (field, value) => this.toggle(field, value, true)),
       page.loose_matches > 0 && h("p", {}, h("button", { type: "button", class: "chip", on: { click: () => this.change({ text: `match:all ${this.asked.text}` }) } },
         `${t("search.loose")} (${number(page.loose_matches)})`)),

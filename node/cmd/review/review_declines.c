@@ -1,0 +1,103 @@
+#include "node/cmd/review/review_declines.h"
+
+#include "node/cmd/quorum/signing.h"
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+#include "node/state/pending/progress.h"
+
+static void read_declines(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                          const struct fc_review_item *item, struct fc_declines *out)
+{
+    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
+    struct fc_hash subject = fc_decline_subject(&item->parsed, NULL);
+    out->count = 0;
+    if (held && cli->home.path)
+        fc_declines_read(&cli->home, &held->charter, &subject, &item->parsed, out);
+}
+
+static enum fc_exit decline_item(struct fc_cli *cli, const struct fc_keyfile *key,
+                                 const char *reason, const struct fc_review_item *item)
+{
+    struct fc_decline decline = {.subject = fc_decline_subject(&item->parsed, NULL),
+                                 .governor = key->public_key,
+                                 .time_ms = fc_clock_wall_ms()};
+    if (fc_record_signed_by(&item->parsed, &key->public_key)) {
+        fc_cli_warn(cli, "this key has signed the item already, and a signature cannot be undone");
+        return FC_EXIT_REFUSED;
+    }
+    (void)snprintf(decline.reason, sizeof decline.reason, "%s", reason);
+    enum fc_err err = fc_decline_sign(&cli->home, &key->sign, &decline);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot store the decline");
+}
+
+enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own,
+                               const struct fc_ledger *ledger, const char *reason,
+                               struct fc_review *review)
+{
+    struct fc_signing signing;
+    size_t declined = 0;
+    enum fc_exit status = fc_signing_open(cli, own->names, own->count, &signing);
+    for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
+        struct fc_review_item *item = &review->items[i];
+        for (uint32_t j = 0; item->chosen && j < signing.count && status == FC_EXIT_OK; j++)
+            status = decline_item(cli, &signing.keys[j], reason, item);
+        declined += item->chosen;
+        item->chosen = false;
+    }
+    fc_signing_close(&signing);
+    if (status != FC_EXIT_OK)
+        return status;
+    fc_cli_note(cli, "%zu declined", declined);
+    enum fc_err err = fc_progress_drop_rejected(&cli->home, ledger);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot drop declined applications");
+}
+
+void fc_review_find_declined(const struct fc_cli *cli, const struct fc_own_keys *own,
+                             const struct fc_ledger *ledger, struct fc_review *review)
+{
+    struct fc_declines declines;
+    for (size_t i = 0; i < review->count; i++) {
+        read_declines(cli, ledger, &review->items[i], &declines);
+        for (uint32_t j = 0; j < declines.count; j++)
+            for (uint32_t k = 0; k < own->count; k++)
+                if (fc_key_eq(&declines.items[j].governor, &own->keys[k]))
+                    review->items[i].declined_here = true;
+    }
+}
+
+void fc_review_skip_declined(const struct fc_cli *cli, struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        char hex[65];
+        if (!item->declined_here || !item->chosen)
+            continue;
+        item->chosen = false;
+        fc_hex(item->id.b, sizeof item->id.b, hex);
+        fc_cli_note(cli, "%.8s was not signed, because you declined it; use --only %.8s", hex, hex);
+    }
+}
+
+void fc_review_declines_print(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                              const struct fc_review_item *item)
+{
+    struct fc_declines declines;
+    read_declines(cli, ledger, item, &declines);
+    for (uint32_t i = 0; i < declines.count; i++) {
+        printf("    declined by ");
+        fc_terminal_put(stdout, declines.names[i], FC_TEXT_BYTES_MAX, false);
+        printf(": ");
+        fc_terminal_put(stdout, fc_span_str(declines.items[i].reason), FC_TEXT_BYTES_MAX, false);
+        printf("\n");
+    }
+}
+
+void fc_review_declines_json(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                             const struct fc_review_item *item, struct fc_json *json)
+{
+    struct fc_declines declines;
+    read_declines(cli, ledger, item, &declines);
+    fc_json_array(json, "declines");
+    fc_declines_json(json, &declines);
+    fc_json_end(json);
+}

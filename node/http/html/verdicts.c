@@ -1,0 +1,186 @@
+#include "node/http/html/verdicts.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "node/control/rpc/verdicts.h"
+#include "node/http/i18n/violation.h"
+#include "store/ruleset/cache.h"
+
+#define TEXT(span) (int)(span).len, (const char *)(span).data
+
+static const char section[] = "<section class=\"card stack\" aria-labelledby=\"verdict\"><h2 "
+                              "id=\"verdict\">{facet.name.conforms}</h2>\n";
+
+static const char *verdict_word(const struct fc_page *page, enum fc_verdict verdict)
+{
+    char key[32];
+    snprintf(key, sizeof key, "verdict.%s", fc_verdict_name(verdict));
+    return fc_word(page->words, key);
+}
+
+static const char *tone_of(enum fc_verdict verdict)
+{
+    if (verdict == FC_VERDICT_YES)
+        return " good";
+    if (verdict == FC_VERDICT_NO)
+        return " bad";
+    return verdict == FC_VERDICT_UNCHECKED ? " warn" : "";
+}
+
+void fc_page_verdict_badge(struct fc_page *page, enum fc_verdict verdict)
+{
+    if (verdict != FC_VERDICT_NONE && verdict != FC_VERDICT_NO_RULE)
+        fc_markup(&page->main, NULL, "<p><span class=\"badge verdict%s\">%s</span></p>\n",
+                  tone_of(verdict), verdict_word(page, verdict));
+}
+
+/* A paragraph with a message that has {count}; nothing for 0. */
+static void put_counted(struct fc_page *page, const char *key, int64_t count)
+{
+    const char *text = fc_word(page->words, key), *gap = text ? strstr(text, "{count}") : NULL;
+    char digits[24];
+    snprintf(digits, sizeof digits, "%" PRId64, count);
+    if (count > 0 && gap)
+        fc_markup(&page->main, NULL, "<p class=\"small\">%.*s%s%s</p>\n", (int)(gap - text), text,
+                  digits, gap + strlen("{count}"));
+}
+
+void fc_page_verdict_note(struct fc_page *page, const struct fc_query_result *result)
+{
+    if (result->by_verdict && !result->has_rules)
+        fc_markup(&page->main, page->words, "<p class=\"small\">{verdict.no_rules}</p>\n");
+    put_counted(page, "verdict.incomplete", (int64_t)result->pending_verdicts);
+}
+
+static int64_t number_of(const struct fc_json_value *object, const char *member)
+{
+    return fc_json_as_int(fc_json_get(object, member));
+}
+
+static void put_violation(struct fc_page *page, const struct fc_json_value *violation)
+{
+    const char *severity = fc_json_get_text(violation, "severity");
+    const char *message = fc_json_get_text(violation, "message");
+    struct fc_violation_words text;
+    fc_violation_words(page->words, violation, &text);
+    fc_markup(&page->main, NULL, "<p><strong><bdi>%.*s</bdi></strong> ", TEXT(text.subject));
+    if (severity && strcmp(severity, "violation") != 0)
+        fc_markup(&page->main, page->words, "<span class=\"badge warn\">{verdict.warning}</span>");
+    fc_markup(&page->main, NULL, "</p><p>%.*s %.*s", TEXT(text.problem), TEXT(text.fix));
+    if (text.detail)
+        fc_markup(&page->main, NULL, " <span lang=\"en\">%s</span>", text.detail);
+    fc_markup(&page->main, NULL, "</p>");
+    if (message && message[0])
+        fc_markup(&page->main, NULL, "<p class=\"small muted\"><q>%s</q></p>", message);
+    fc_violation_words_finish(&text);
+}
+
+/* Frees the text. NULL: it could not be made, or there are no rules. */
+static struct fc_json_value *parse(enum fc_err err, struct fc_buf *text)
+{
+    struct fc_json_value *value = NULL;
+    if (err == FC_OK && fc_json_parse(fc_buf_span(text), &value, NULL) == FC_OK &&
+        !fc_json_get_text(value, "rules")) {
+        fc_json_free(value);
+        value = NULL;
+    }
+    fc_buf_finish(text);
+    return value;
+}
+
+void fc_page_entry_verdict(struct fc_page *page, struct fc_replica *replica,
+                           const struct fc_hash *participant, const struct fc_hash *key_hash)
+{
+    struct fc_buf text = {0};
+    struct fc_json_value *answer =
+        parse(fc_verdict_explain(replica, participant, key_hash, true, &text), &text);
+    if (!answer)
+        return;
+    const struct fc_json_value *results = fc_json_get(answer, "results");
+    const char *detail = fc_json_get_text(answer, "detail");
+    bool listed = fc_json_count(results) > 0 || detail;
+    if (listed)
+        fc_markup(&page->main, page->words, section);
+    fc_page_verdict_badge(page, fc_verdict_find(fc_span_str(fc_json_get_text(answer, "conforms"))));
+    if (detail)
+        fc_markup(&page->main, NULL, "<p lang=\"en\">%s</p>\n", detail);
+    for (size_t i = 0; i < fc_json_count(results); i++) {
+        if (i == 0)
+            fc_markup(&page->main, NULL, "<ul class=\"lines violations\">\n");
+        fc_markup(&page->main, NULL, "<li>");
+        put_violation(page, fc_json_at(results, i));
+        fc_markup(&page->main, NULL, i + 1 < fc_json_count(results) ? "</li>\n" : "</li></ul>\n");
+    }
+    put_counted(page, "verdict.more",
+                number_of(answer, "violations") + number_of(answer, "warnings") -
+                    (int64_t)fc_json_count(results));
+    if (listed)
+        fc_markup(&page->main, NULL, "</section>\n");
+    fc_json_free(answer);
+}
+
+static void put_row(struct fc_page *page, const char *participant, const struct fc_json_value *row)
+{
+    const struct fc_json_value *examples = fc_json_get(row, "examples");
+    fc_markup(&page->main, NULL, "<li>");
+    put_violation(page, fc_json_get(row, "violation"));
+    put_counted(page, "verdict.affected", number_of(row, "count"));
+    fc_markup(&page->main, page->words, "<p class=\"small muted\">{verdict.examples}: ");
+    for (size_t i = 0; i < fc_json_count(examples); i++) {
+        const struct fc_json_value *example = fc_json_at(examples, i);
+        const char *key = fc_json_get_text(example, "key");
+        fc_markup(&page->main, NULL, "%s<a href=\"%s/entry/%s/%s\"><bdi>%s</bdi></a>",
+                  i > 0 ? ", " : "", page->root, participant, fc_json_get_text(example, "key_hash"),
+                  key ? key : "");
+    }
+    fc_markup(&page->main, NULL, "</p></li>\n");
+}
+
+static void put_report(struct fc_page *page, struct fc_json_value *report)
+{
+    if (!report)
+        return;
+    const struct fc_json_value *rows = fc_json_get(report, "violations");
+    const struct fc_json_value *entries = fc_json_get(report, "entries");
+    fc_markup(&page->main, page->words, section);
+    fc_markup(&page->main, NULL, "<p class=\"row\">");
+    for (enum fc_verdict verdict = FC_VERDICT_YES; verdict < FC_VERDICT_PENDING; verdict++) {
+        int64_t count = number_of(entries, fc_verdict_name(verdict));
+        char digits[24];
+        snprintf(digits, sizeof digits, "%" PRId64, count);
+        if (count > 0 || verdict == FC_VERDICT_YES)
+            fc_markup(&page->main, NULL, "<span class=\"badge verdict%s\">%s: %s</span> ",
+                      tone_of(verdict), verdict_word(page, verdict), digits);
+    }
+    fc_markup(&page->main, NULL, "</p>\n");
+    put_counted(page, "verdict.incomplete", number_of(entries, "pending"));
+    if (fc_json_count(rows) > 0) {
+        fc_markup(&page->main, NULL, "<ol class=\"lines violations\">\n");
+        for (size_t i = 0; i < fc_json_count(rows); i++)
+            put_row(page, fc_json_get_text(report, "participant"), fc_json_at(rows, i));
+        fc_markup(&page->main, NULL, "</ol>\n");
+    }
+    put_counted(page, "verdict.more", number_of(report, "others"));
+    fc_markup(&page->main, NULL, "</section>\n");
+    fc_json_free(report);
+}
+
+void fc_page_participant_violations(struct fc_page *page, struct fc_replica *replica,
+                                    const struct fc_hash *participant)
+{
+    const struct fc_verdict_scope scope = {*participant, NULL, FC_VERDICT_REPORT_ROWS};
+    struct fc_buf text = {0};
+    put_report(page, parse(fc_verdict_report(replica, &scope, true, &text), &text));
+}
+
+void fc_page_source_violations(struct fc_page *page, struct fc_replica *replica,
+                               const struct fc_source *source)
+{
+    struct fc_ruleset_ruling ruling;
+    struct fc_buf text = {0};
+    if (fc_ruleset_ruling(fc_replica_ledger(replica), &ruling))
+        put_report(page, parse(fc_source_violations(replica, fc_http_home(page->call), source,
+                                                    FC_VERDICT_REPORT_ROWS, true, &text),
+                               &text));
+}

@@ -1,0 +1,121 @@
+#include "node/http/i18n/violation.h"
+
+#include <string.h>
+
+#include "store/base/append.h"
+
+static const struct remedy {
+    const char *code, *problem, *fix, *sign;
+} remedies[] = {
+    {"min_count", "too_few", "count", "≥"},
+    {"max_count", "too_many", "count", "≤"},
+    {"class", NULL, "class", NULL},
+    {"datatype", NULL, "datatype", NULL},
+    {"min_exclusive", NULL, "range", ">"},
+    {"min_inclusive", NULL, "range", "≥"},
+    {"max_exclusive", NULL, "range", "<"},
+    {"max_inclusive", NULL, "range", "≤"},
+    {"min_length", NULL, "length", "≥"},
+    {"max_length", NULL, "length", "≤"},
+    {"pattern", NULL, "pattern", NULL},
+    {"language_in", NULL, "language", NULL},
+    {"unique_lang", "too_many", "unique_lang", NULL},
+    {"equals", NULL, "range", "="},
+    {"disjoint", NULL, "range", "≠"},
+    {"less_than", NULL, "range", "<"},
+    {"less_than_or_equals", NULL, "range", "≤"},
+    {"closed", NULL, "closed", NULL},
+    {"has_value", "missing", "in", NULL},
+    {"in", NULL, "in", NULL},
+};
+
+static const char *text_of(const struct fc_json_value *violation, const char *member)
+{
+    const char *text = fc_json_get_text(violation, member);
+    return text && text[0] ? text : NULL;
+}
+
+static struct remedy remedy_of(const struct fc_json_value *violation, const char *parameter)
+{
+    const char *code = text_of(violation, "code");
+    if (code && strcmp(code, "min_count") == 0 && strcmp(parameter, "1") == 0)
+        return (struct remedy){.problem = "missing", .fix = "add"};
+    if (code && strcmp(code, "node_kind") == 0 && !strcasestr(parameter, "literal"))
+        return (struct remedy){.fix = strstr(parameter, "IRI") ? "link" : "see"};
+    if (code && strcmp(code, "node_kind") == 0 && !strstr(parameter, "IRI"))
+        return (struct remedy){.fix = "text"};
+    for (size_t i = 0; code && i < sizeof remedies / sizeof remedies[0]; i++)
+        if (strcmp(code, remedies[i].code) == 0)
+            return remedies[i];
+    return (struct remedy){.fix = "see"};
+}
+
+/* The limit, or else the allowed values; NUL-terminated. */
+static void put_parameter(const struct fc_json_value *violation, struct fc_buf *out)
+{
+    const struct fc_json_value *allowed = fc_json_get(violation, "allowed");
+    const char *limit = text_of(violation, "limit");
+    for (size_t i = 0; !limit && i < fc_json_count(allowed); i++) {
+        const char *value = fc_json_as_text(fc_json_at(allowed, i));
+        fc_buf_text(out, i > 0 ? ", " : "");
+        fc_buf_text(out, value ? value : "");
+    }
+    if (limit)
+        fc_buf_text(out, limit);
+    else if (fc_json_as_int(fc_json_get(violation, "allowed_more")) > 0)
+        fc_buf_text(out, ", …");
+    fc_buf_append(out, "", 1);
+}
+
+/* A message has at most one placeholder. */
+static void put_message(const struct fc_words *words, const char *prefix, const char *name,
+                        const char *sign, const char *value, struct fc_buf *out)
+{
+    char key[64];
+    snprintf(key, sizeof key, "%s.%s", prefix, name);
+    const char *text = fc_word(words, key);
+    const char *open = text ? strchr(text, '{') : NULL, *close = open ? strchr(open, '}') : NULL;
+    if (!close) {
+        fc_buf_text(out, text ? text : key);
+        return;
+    }
+    fc_buf_append(out, text, (size_t)(open - text));
+    fc_buf_text(out, sign ? sign : "");
+    fc_buf_text(out, sign ? " " : "");
+    fc_buf_text(out, value ? value : "");
+    fc_buf_text(out, close + 1);
+}
+
+static void put_subject(const struct fc_json_value *violation, struct fc_buf *out)
+{
+    const char *focus = text_of(violation, "focus_class"), *label = text_of(violation, "label");
+    const char *property = label ? label : text_of(violation, "property");
+    fc_buf_text(out, focus ? focus : "");
+    fc_buf_text(out, focus && property ? " › " : "");
+    fc_buf_text(out, property ? property : "");
+}
+
+void fc_violation_words(const struct fc_words *words, const struct fc_json_value *violation,
+                        struct fc_violation_words *out)
+{
+    const char *value = text_of(violation, "value");
+    struct fc_buf list = {0};
+    *out = (struct fc_violation_words){0};
+    put_parameter(violation, &list);
+    const char *parameter = list.failed ? "" : (const char *)list.data;
+    struct remedy remedy = remedy_of(violation, parameter);
+    if (!remedy.problem)
+        remedy.problem = value ? "value" : "unmet";
+    put_subject(violation, &out->subject);
+    put_message(words, "violation", remedy.problem, NULL, value, &out->problem);
+    put_message(words, "remedy", remedy.fix, remedy.sign, parameter, &out->fix);
+    out->detail = strcmp(remedy.fix, "see") == 0 ? text_of(violation, "expected") : NULL;
+    fc_buf_finish(&list);
+}
+
+void fc_violation_words_finish(struct fc_violation_words *text)
+{
+    fc_buf_finish(&text->subject);
+    fc_buf_finish(&text->problem);
+    fc_buf_finish(&text->fix);
+}

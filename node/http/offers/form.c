@@ -1,0 +1,256 @@
+#include "node/http/offers/form.h"
+
+#include <stdlib.h>
+
+#include "node/http/offers/built_in_shapes.h"
+#include "store/description/document.h"
+
+#define LANG_STRING "http://www.w3.org/1999/02/22-rdf-syntax-ns#langString"
+
+struct fields {
+    struct fc_shacl_field *items;
+    size_t count;
+};
+
+static const struct fc_shacl_field *find(const struct fields *fields, const char *predicate)
+{
+    for (size_t i = 0; i < fields->count; i++) {
+        if (strcmp(fields->items[i].predicate, predicate) == 0) {
+            return &fields->items[i];
+        }
+    }
+    return NULL;
+}
+
+static enum fc_err class_fields(const struct fc_shacl_shapes *shapes, const char *class_iri,
+                                struct fields *out)
+{
+    *out = (struct fields){NULL, 0};
+    return shapes && class_iri ? fc_shacl_class_fields(shapes, class_iri, &out->items, &out->count)
+                               : FC_OK;
+}
+
+static bool has_fields(const struct fc_shacl_shapes *shapes, const char *class_iri)
+{
+    struct fields fields;
+    const bool has = class_fields(shapes, class_iri, &fields) == FC_OK && fields.count > 0;
+    free(fields.items);
+    return has;
+}
+
+/* The first datatype that a node shape allows, as in DCAT-AP's "date or date and time". */
+static const char *datatype_of(const struct fc_shacl_shape *shape)
+{
+    for (int depth = 0; shape && depth < 3; depth++) {
+        const struct fc_shacl_shape *next = NULL;
+        for (size_t i = 0; i < shape->constraint_count; i++) {
+            const struct fc_shacl_constraint *constraint = &shape->constraints[i];
+            if (constraint->component == FC_SHACL_DATATYPE) {
+                return (const char *)constraint->parameter.text.data;
+            }
+            if (constraint->component == FC_SHACL_OR && constraint->shape_count > 0) {
+                next = constraint->shapes[0];
+            }
+        }
+        shape = next;
+    }
+    return NULL;
+}
+
+/* Completes a field of the rules with the built-in one, unless they contradict each other. */
+static struct fc_shacl_field merge(struct fc_shacl_field field, const struct fc_shacl_field *usual)
+{
+    if (!field.datatype) {
+        field.datatype = datatype_of(field.node);
+    }
+    if (!usual) {
+        return field;
+    }
+    field.recommended |= usual->recommended;
+    field.unique_language |= usual->unique_language;
+    if (field.min_count < usual->min_count && field.max_count > 0) {
+        field.min_count = usual->min_count;
+    }
+    if (field.datatype || field.class_iri) {
+        return field;
+    }
+    if (usual->datatype && (field.node_kinds & FC_SHACL_KIND_LITERAL) && !field.node) {
+        field.datatype = usual->datatype;
+    } else if (!usual->datatype && field.node_kinds != FC_SHACL_KIND_LITERAL) {
+        field.class_iri = usual->class_iri;
+        field.node_kinds &= ~(unsigned)FC_SHACL_KIND_LITERAL;
+    }
+    return field;
+}
+
+/* A typed reference is validated as an instance of its class, so it needs the label that the rules
+ * require of that class, such as a concept's skos:prefLabel. */
+static void label_property_json(struct fc_json *json, const struct fc_form_source *source,
+                                const char *class_iri)
+{
+    struct fields fields;
+    if (class_fields(source->rules.shapes, class_iri, &fields) != FC_OK) {
+        return;
+    }
+    for (size_t i = 0; i < fields.count; i++) {
+        if (fields.items[i].min_count > 0 && fields.items[i].node_kinds == FC_SHACL_KIND_LITERAL) {
+            fc_json_text(json, "label_property", fields.items[i].predicate);
+            break;
+        }
+    }
+    free(fields.items);
+}
+
+static void input_json(struct fc_json *json, const struct fc_form_source *source,
+                       const struct fc_shacl_field *field)
+{
+    const bool nested_shape = field->node && field->node->property_count > 0;
+    if (fc_choices_json(json, &source->rules, field)) {
+        fc_json_text(json, "input", "choice");
+        label_property_json(json, source, field->class_iri);
+    } else if (field->datatype && strcmp(field->datatype, LANG_STRING) != 0) {
+        fc_json_text(json, "input", "literal");
+        fc_json_text(json, "datatype", field->datatype);
+    } else if (nested_shape || has_fields(source->rules.shapes, field->class_iri) ||
+               has_fields(source->built_in, field->class_iri)) {
+        fc_json_text(json, "input", "node");
+        fc_json_bool(json, "needs_id", !(field->node_kinds & FC_SHACL_KIND_BLANK));
+        if (nested_shape) {
+            fc_json_uint(json, "shape", field->node->index);
+        }
+    } else if (field->datatype ||
+               (!field->class_iri && (field->node_kinds & FC_SHACL_KIND_LITERAL))) {
+        fc_json_text(json, "input", "text");
+        fc_json_bool(json, "tagged",
+                     field->datatype || field->unique_language || field->language_in);
+    } else {
+        fc_json_text(json, "input", "iri");
+    }
+}
+
+static void field_json(struct fc_json *json, const struct fc_form_source *source,
+                       const struct fc_shacl_field *field)
+{
+    if (field->max_count == 0) {
+        return;
+    }
+    fc_json_object(json, NULL);
+    fc_json_text(json, "property", field->predicate);
+    fc_json_text(json, "name", fc_shacl_text(field->names, source->rules.language));
+    fc_json_text(json, "description", fc_shacl_text(field->descriptions, source->rules.language));
+    fc_json_text(json, "level",
+                 field->min_count > 0 ? "required"
+                 : field->recommended ? "recommended"
+                                      : "optional");
+    if (field->max_count != UINT64_MAX) {
+        fc_json_uint(json, "max", field->max_count);
+    }
+    if (field->class_iri) {
+        fc_json_text(json, "class", field->class_iri);
+    }
+    input_json(json, source, field);
+    fc_json_end(json);
+}
+
+/* Built-in fields come first, in their order, then those that only the rules have. */
+static void fields_json(struct fc_json *json, const struct fc_form_source *source,
+                        const struct fields *usual, const struct fields *of_class,
+                        const struct fields *of_shape)
+{
+    fc_json_array(json, "fields");
+    for (size_t i = 0; i < usual->count; i++) {
+        const struct fc_shacl_field *field = &usual->items[i];
+        const struct fc_shacl_field *ruled = find(of_shape, field->predicate);
+        ruled = ruled ? ruled : find(of_class, field->predicate);
+        const struct fc_shacl_field merged = ruled ? merge(*ruled, field) : *field;
+        field_json(json, source, &merged);
+    }
+    for (size_t i = 0; i < of_shape->count + of_class->count; i++) {
+        const bool first = i < of_shape->count;
+        const struct fc_shacl_field *field =
+            first ? &of_shape->items[i] : &of_class->items[i - of_shape->count];
+        if (!find(usual, field->predicate) && (first || !find(of_shape, field->predicate))) {
+            const struct fc_shacl_field merged = merge(*field, NULL);
+            field_json(json, source, &merged);
+        }
+    }
+    fc_json_end(json);
+}
+
+enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *source,
+                         const char *class_iri, const struct fc_shacl_shape *shape)
+{
+    struct fields usual, of_class = {NULL, 0}, of_shape = {NULL, 0};
+    enum fc_err err = class_fields(source->built_in, class_iri, &usual);
+    if (err == FC_OK) {
+        err = class_fields(source->rules.shapes, class_iri, &of_class);
+    }
+    if (err == FC_OK && shape) {
+        err = fc_shacl_shape_fields(source->rules.shapes, shape, &of_shape.items, &of_shape.count);
+    }
+    if (err == FC_OK) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "class", class_iri);
+        fc_json_bool(json, "built_in", usual.count > 0);
+        fields_json(json, source, &usual, &of_class, &of_shape);
+        fc_json_end(json);
+    }
+    free(usual.items);
+    free(of_class.items);
+    free(of_shape.items);
+    return err;
+}
+
+/* Asks the document reader, which is what decides the kind of the published entry. */
+static enum fc_err is_of_kind(const char *class_iri, const char *kind, bool *is)
+{
+    struct fc_buf text = {0};
+    struct fc_document document;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "@id", "urn:example:offer");
+    fc_json_text(json, "@type", class_iri);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, &text);
+    fc_json_destroy(json);
+    *is = false;
+    if (err == FC_OK && fc_document_read(fc_buf_span(&text), &document, NULL) == FC_OK) {
+        *is = document.kind && strcmp(document.kind, kind) == 0;
+        fc_document_finish(&document);
+    }
+    fc_buf_finish(&text);
+    return err;
+}
+
+static void class_json(struct fc_json *json, const char *class_iri, const char *kind)
+{
+    const char *usual = fc_built_in_class(kind);
+    fc_json_object(json, NULL);
+    fc_json_text(json, "kind", kind);
+    fc_json_text(json, "class", class_iri);
+    fc_json_bool(json, "built_in", usual && strcmp(usual, class_iri) == 0);
+    fc_json_end(json);
+}
+
+enum fc_err fc_form_classes_json(struct fc_json *json, const struct fc_form_source *source,
+                                 const char *kind)
+{
+    size_t count = 0, found = 0;
+    const char *const *classes =
+        source->rules.shapes ? fc_shacl_target_classes(source->rules.shapes, &count) : NULL;
+    for (size_t i = 0; i < count; i++) {
+        bool is = false;
+        enum fc_err err = is_of_kind(classes[i], kind, &is);
+        if (err != FC_OK) {
+            return err;
+        }
+        if (is && strcmp(classes[i], "http://www.w3.org/ns/dcat#Catalog") != 0) {
+            class_json(json, classes[i], kind);
+            found++;
+        }
+    }
+    if (found == 0 && fc_built_in_class(kind)) {
+        class_json(json, fc_built_in_class(kind), kind);
+    }
+    return FC_OK;
+}

@@ -1,0 +1,113 @@
+/* GET /v1/account/forms and /v1/account/form. Large rule sets make both slow, so they are built on
+ * a job thread. */
+#include <stdlib.h>
+
+#include "node/http/offers/built_in_shapes.h"
+#include "node/http/offers/form.h"
+#include "node/http/offers/offers.h"
+#include "node/http/rules/rules.h"
+
+struct job {
+    struct fc_ruleset *rules; /* NULL: none are in force */
+    char kind[24], language[16], class_iri[1024];
+    uint64_t shape; /* UINT64_MAX: none */
+    struct fc_json *json;
+    enum fc_err err;
+};
+
+static void destroy(void *kept)
+{
+    struct job *job = kept;
+    fc_ruleset_release(job->rules);
+    fc_json_destroy(job->json);
+    free(job);
+}
+
+static struct fc_form_source source_of(const struct job *job, const char *kind)
+{
+    struct fc_form_source source = {.rules.language = job->language[0] ? job->language : "en"};
+    const int index = fc_ruleset_kind_index(fc_span_str(kind));
+    if (job->rules && index >= 0) {
+        source.rules.shapes = fc_ruleset_shapes(job->rules, (unsigned)index);
+        source.rules.vocabulary = fc_ruleset_vocabulary_graph(job->rules, (unsigned)index);
+    }
+    return source;
+}
+
+static void list_forms(void *kept)
+{
+    static const char *const kinds[] = {"dataset", "data service", "service", "resource"};
+    struct job *job = kept;
+    fc_json_object(job->json, NULL);
+    fc_json_array(job->json, "forms");
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0] && job->err == FC_OK; i++) {
+        const struct fc_form_source source = source_of(job, kinds[i]);
+        job->err = fc_form_classes_json(job->json, &source, kinds[i]);
+    }
+    fc_json_end(job->json);
+    fc_json_end(job->json);
+}
+
+static void describe_form(void *kept)
+{
+    struct job *job = kept;
+    struct fc_built_in_shapes built_in;
+    struct fc_form_source source = source_of(job, job->kind);
+    const struct fc_shacl_shapes *shapes = source.rules.shapes;
+    const struct fc_shacl_shape *shape = NULL;
+    if (job->shape != UINT64_MAX) {
+        if (!shapes || job->shape >= fc_shacl_shape_count(shapes)) {
+            job->err = FC_E_MISSING;
+            return;
+        }
+        shape = fc_shacl_shape_at(shapes, job->shape);
+    }
+    job->err = fc_built_in_shapes_init(&built_in);
+    source.built_in = built_in.shapes;
+    if (job->err == FC_OK) {
+        job->err =
+            fc_form_json(job->json, &source, job->class_iri[0] ? job->class_iri : NULL, shape);
+    }
+    fc_built_in_shapes_finish(&built_in);
+}
+
+static void reply(struct fc_http_call *call)
+{
+    struct job *job = fc_http_kept(call);
+    struct fc_json *json = job->json;
+    if (job->err != FC_OK) {
+        fc_http_fail_err(call, job->err, "the form cannot be described");
+        return;
+    }
+    job->json = NULL;
+    fc_http_reply_json(call, 200, json);
+}
+
+static void start(struct fc_http_call *call, void (*work)(void *kept))
+{
+    struct job *job = calloc(1, sizeof *job);
+    if (!job) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return;
+    }
+    job->shape = UINT64_MAX;
+    job->json = fc_json_create();
+    fc_http_keep(call, job, destroy);
+    if (fc_offers_query(call, "kind", job->kind, sizeof job->kind) &&
+        fc_offers_query(call, "language", job->language, sizeof job->language) &&
+        fc_offers_query(call, "class", job->class_iri, sizeof job->class_iri) &&
+        fc_http_query_uint(call, "shape", UINT32_MAX, &job->shape) &&
+        fc_http_ruleset(call, &job->rules)) {
+        fc_http_work(call, work, reply);
+    }
+}
+
+void fc_offers_get_forms(struct fc_http_call *call)
+{
+    start(call, list_forms);
+}
+
+void fc_offers_get_form(struct fc_http_call *call)
+{
+    start(call, describe_form);
+}

@@ -1,0 +1,25 @@
+/* The handlers behind "My offers", and what they share. routes.c lists them. */
+#ifndef FC_NODE_HTTP_OFFERS_OFFERS_H
+#define FC_NODE_HTTP_OFFERS_OFFERS_H
+
+#include "node/http/server/http.h"
+#include "store/record/record.h"
+
+enum {
+    FC_OFFERS_SHEET_BYTES_MAX = 8 * 1024 * 1024,
+    FC_OFFERS_SOURCES_MAX = 10, /* that one participant adds in the browser */
+};
+
+fc_http_handler fc_offers_get_forms, fc_offers_get_form;
+fc_http_handler fc_offers_get_entry, fc_offers_post_preview, fc_offers_get_groups;
+fc_http_handler fc_offers_get_template, fc_offers_get_sheet;
+fc_http_handler fc_offers_preview_sheet, fc_offers_publish_sheet;
+fc_http_handler fc_offers_get_sources, fc_offers_get_source, fc_offers_add_source,
+    fc_offers_run_source, fc_offers_remove_source, fc_offers_get_source_violations;
+
+/* The certificate of the participant in the path, valid during this handler. NULL: answered. */
+const struct fc_certificate *fc_offers_certificate(struct fc_http_call *call);
+/* Copies a field of the query; "" if it is absent. False: it is too long, and was answered. */
+bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, size_t size);
+
+#endif

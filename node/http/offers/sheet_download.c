@@ -1,0 +1,151 @@
+/* Downloading the template, and a participant's offers as a sheet. */
+#include <stdlib.h>
+
+#include "node/http/offers/offers.h"
+#include "node/http/offers/sheet_plan.h"
+#include "node/os/clock.h"
+
+struct download {
+    enum fc_sheet_format format;
+    char language[16];
+    struct fc_sheet_export *export; /* NULL: the template */
+    struct fc_hash participant, last;
+    size_t count, bytes;
+    struct fc_replica *replica; /* during one slice */
+    uint64_t until_us;
+    struct fc_buf file;
+    enum fc_err err;
+};
+
+static void destroy(void *kept)
+{
+    struct download *download = kept;
+    fc_sheet_export_destroy(download->export);
+    fc_buf_finish(&download->file);
+    free(download);
+}
+
+static void write_file(void *kept)
+{
+    struct download *download = kept;
+    const char *language = download->language[0] ? download->language : NULL;
+    download->err =
+        download->export
+            ? fc_sheet_export_write(download->export, download->format, language, &download->file)
+            : fc_sheet_template(download->format, language, &download->file);
+}
+
+static void reply(struct fc_http_call *call)
+{
+    struct download *download = fc_http_kept(call);
+    const bool csv = download->format == FC_SHEET_CSV;
+    if (download->err == FC_E_ARG) {
+        fc_http_fail(call, 400, "QUERY", "\"language\" must be one of the EU's, such as pl.");
+    } else if (download->err == FC_E_BOUND) {
+        fc_http_fail(call, 422, "TOO_MANY",
+                     "A download may have up to %d offers and %d MiB of descriptions. Ask the "
+                     "operator to use fedcat export.",
+                     FC_PLAN_OFFERS_MAX, FC_PLAN_BYTES_MAX >> 20);
+    } else if (download->err != FC_OK) {
+        fc_http_fail_err(call, download->err, "the sheet cannot be written");
+    } else {
+        fc_http_set(call, "Content-Disposition",
+                    csv ? "attachment; filename=\"offers.csv\""
+                        : "attachment; filename=\"offers.xlsx\"");
+        fc_http_reply(call, 200,
+                      csv ? "text/csv; charset=utf-8"
+                          : "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+                      &download->file);
+    }
+}
+
+static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
+{
+    struct download *download = ctx;
+    struct fc_buf content = {0};
+    if (++download->count > FC_PLAN_OFFERS_MAX || download->bytes > FC_PLAN_BYTES_MAX) {
+        return FC_E_BOUND;
+    }
+    download->last = entry->key_hash;
+    char *key = strndup((const char *)entry->key.data, entry->key.len);
+    enum fc_err err = FC_E_NOMEM;
+    if (key) {
+        err = fc_replica_hidden(download->replica, &download->participant, entry->version)
+                  ? FC_E_WITHHELD
+                  : fc_replica_content(download->replica, &download->participant, &entry->key_hash,
+                                       &content);
+    }
+    if (err == FC_OK) {
+        download->bytes += content.len;
+        err = fc_sheet_export_add(download->export, key, fc_buf_span(&content));
+    }
+    free(key);
+    fc_buf_finish(&content);
+    if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD) {
+        return err;
+    }
+    return fc_clock_mono_us() > download->until_us ? FC_E_AGAIN : FC_OK;
+}
+
+static void collect(struct fc_http_call *call)
+{
+    struct download *download = fc_http_kept(call);
+    const struct fc_hash after = download->last;
+    download->replica = fc_http_replica(call);
+    if (!download->replica) {
+        return;
+    }
+    download->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
+    download->err = fc_replica_entries(download->replica, &download->participant,
+                                       download->count > 0 ? &after : NULL, add_entry, download);
+    if (download->err == FC_E_AGAIN) {
+        fc_http_pause(call, collect);
+    } else if (download->err == FC_OK || download->err == FC_E_MISSING) {
+        fc_http_work(call, write_file, reply);
+    } else {
+        reply(call);
+    }
+}
+
+/* NULL: answered. */
+static struct download *start(struct fc_http_call *call)
+{
+    char format[8];
+    struct download *download = calloc(1, sizeof *download);
+    if (!download) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return NULL;
+    }
+    fc_http_keep(call, download, destroy);
+    if (!fc_offers_query(call, "format", format, sizeof format) ||
+        !fc_offers_query(call, "language", download->language, sizeof download->language)) {
+        return NULL;
+    }
+    if (format[0] && strcmp(format, "csv") != 0 && strcmp(format, "xlsx") != 0) {
+        fc_http_fail(call, 400, "QUERY", "\"format\" must be xlsx or csv.");
+        return NULL;
+    }
+    download->format = strcmp(format, "csv") == 0 ? FC_SHEET_CSV : FC_SHEET_XLSX;
+    return download;
+}
+
+void fc_offers_get_template(struct fc_http_call *call)
+{
+    if (start(call)) {
+        fc_http_work(call, write_file, reply);
+    }
+}
+
+void fc_offers_get_sheet(struct fc_http_call *call)
+{
+    struct download *download = start(call);
+    if (!download || !fc_http_param_hash(call, "participant", &download->participant)) {
+        return;
+    }
+    download->err = fc_sheet_export_create(&download->export);
+    if (download->err == FC_OK) {
+        collect(call);
+    } else {
+        reply(call);
+    }
+}

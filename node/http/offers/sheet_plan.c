@@ -1,0 +1,358 @@
+#include "node/http/offers/sheet_plan.h"
+
+#include <stdlib.h>
+
+#include "store/base/append.h"
+#include "store/base/list.h"
+
+/* All are counted, but only the first are described. */
+enum { PROBLEMS_LISTED = 200, JUDGEMENTS_LISTED = 50 };
+
+static const char *const change_names[] = {"added", "changed", "unchanged", "failed"};
+
+/* The copy ends with a NUL. Its data is NULL if the arena is full. */
+static struct fc_span copy(struct fc_arena *arena, struct fc_span bytes)
+{
+    uint8_t *data = fc_arena_take(arena, bytes.len + 1);
+    if (!data) {
+        return (struct fc_span){0};
+    }
+    if (bytes.len > 0) {
+        memcpy(data, bytes.data, bytes.len);
+    }
+    data[bytes.len] = 0;
+    return fc_span(data, bytes.len);
+}
+
+static const char *copy_text(struct fc_arena *arena, const char *text)
+{
+    return (const char *)copy(arena, fc_span_str(text ? text : "")).data;
+}
+
+static int by_key_hash(const void *a, const void *b)
+{
+    return fc_hash_cmp(&((const struct fc_plan_entry *)a)->key_hash,
+                       &((const struct fc_plan_entry *)b)->key_hash);
+}
+
+static const struct fc_plan_entry *find(const struct fc_sheet_plan *plan, const char *key)
+{
+    const struct fc_plan_entry wanted = {.key_hash = fc_key_hash(fc_span_str(key))};
+    return plan->sorted > 0
+               ? bsearch(&wanted, plan->entries, plan->sorted, sizeof wanted, by_key_hash)
+               : NULL;
+}
+
+static enum fc_err current(void *ctx, const char *key, struct fc_buf *document)
+{
+    struct fc_sheet_plan *plan = ctx;
+    const struct fc_plan_entry *entry = find(plan, key);
+    if (entry) {
+        fc_buf_put(document, entry->document);
+        return entry->document.len > 0 ? fc_buf_check(document) : FC_E_MISSING;
+    }
+    if (!fc_list_room(plan->entries, plan->entry_count, plan->entry_cap)) {
+        return FC_E_NOMEM;
+    }
+    plan->entries[plan->entry_count++] =
+        (struct fc_plan_entry){.key_hash = fc_key_hash(fc_span_str(key))};
+    return FC_E_MISSING;
+}
+
+static enum fc_err each_listed(void *ctx, const char *prefix,
+                               enum fc_err (*each)(void *arg, const char *key,
+                                                   struct fc_span document),
+                               void *arg)
+{
+    struct fc_sheet_plan *plan = ctx;
+    enum fc_err err = FC_OK;
+    plan->wants_list = true;
+    for (size_t i = 0; i < plan->listed_count && err == FC_OK; i++) {
+        if (strncmp(plan->listed[i].key, prefix, strlen(prefix)) == 0) {
+            err = each(arg, plan->listed[i].key, plan->listed[i].document);
+        }
+    }
+    return err;
+}
+
+static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
+{
+    struct fc_sheet_plan *plan = ctx;
+    struct fc_json *json = plan->problems;
+    if (plan->problem_count++ >= PROBLEMS_LISTED) {
+        return;
+    }
+    fc_json_object(json, NULL);
+    fc_json_text(json, "code", problem->code);
+    fc_json_bool(json, "warning", problem->warning);
+    fc_json_text(json, "worksheet", problem->worksheet);
+    fc_json_uint(json, "row", problem->row);
+    fc_json_text(json, "column", problem->column);
+    fc_json_text(json, "heading", problem->heading);
+    fc_json_text(json, "value", problem->value);
+    fc_json_text(json, "message", problem->message);
+    fc_json_end(json);
+}
+
+/* The next harvest would undo a change to a source's entry. */
+static enum fc_sheet_change change_of(struct fc_sheet_plan *plan,
+                                      const struct fc_sheet_offer *offer)
+{
+    if (offer->change != FC_SHEET_CHANGED) {
+        return offer->change;
+    }
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
+    const struct fc_source *source = fc_feed_sources_owner(plan->sources, &key_hash);
+    if (!source) {
+        return offer->change;
+    }
+    add_problem(plan, &(struct fc_sheet_problem){
+                          .code = "from_source",
+                          .worksheet = offer->worksheet,
+                          .row = offer->row,
+                          .column = "",
+                          .heading = "",
+                          .value = source->name,
+                          .message = "this offer is harvested from a source: change it there"});
+    return FC_SHEET_FAILED;
+}
+
+static const char *join_fields(struct fc_arena *arena, const struct fc_sheet_offer *offer)
+{
+    struct fc_buf text = {0};
+    for (size_t i = 0; i < offer->field_count; i++) {
+        fc_buf_text(&text, i > 0 ? ", " : "");
+        fc_buf_text(&text, offer->fields[i]);
+    }
+    const uint8_t *joined = text.failed ? NULL : copy(arena, fc_buf_span(&text)).data;
+    fc_buf_finish(&text);
+    return (const char *)joined;
+}
+
+static void hash_change(struct fc_sheet_plan *plan, const struct fc_planned_offer *offer)
+{
+    const struct fc_plan_entry *before = find(plan, offer->key);
+    const struct fc_hash parts[] = {
+        fc_key_hash(fc_span_str(offer->key)),
+        fc_sha256(before && before->document.len > 0 ? before->document : fc_span_str("")),
+        fc_sha256(offer->document),
+    };
+    fc_hasher_add(&plan->hasher, fc_span(parts, sizeof parts));
+}
+
+static enum fc_err plan_offer(struct fc_sheet_plan *plan, const struct fc_sheet_offer *offer)
+{
+    if (plan->offer_count == FC_PLAN_OFFERS_MAX) {
+        return FC_E_BOUND;
+    }
+    if (!fc_list_room(plan->offers, plan->offer_count, plan->offer_cap)) {
+        return FC_E_NOMEM;
+    }
+    const enum fc_sheet_change change = change_of(plan, offer);
+    const bool publishes = change == FC_SHEET_ADDED || change == FC_SHEET_CHANGED;
+    const struct fc_planned_offer planned = {
+        .change = change,
+        .key = copy_text(&plan->arena, offer->key),
+        .title = copy_text(&plan->arena, offer->title),
+        .worksheet = copy_text(&plan->arena, offer->worksheet),
+        .row = offer->row,
+        .document = copy(&plan->arena, publishes ? offer->document : fc_span_str("")),
+        .fields = join_fields(&plan->arena, offer),
+    };
+    plan->offers[plan->offer_count++] = planned;
+    if (!planned.key || !planned.title || !planned.worksheet || !planned.document.data ||
+        !planned.fields) {
+        return fc_arena_fault(&plan->arena);
+    }
+    plan->counts[change]++;
+    if (publishes) {
+        hash_change(plan, &planned);
+    }
+    return FC_OK;
+}
+
+/* If the group was forgotten, the sheet's new offers must not become public either. */
+static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
+{
+    struct fc_sheet_plan *plan = ctx;
+    const struct fc_plan_entry *before = offer->key ? find(plan, offer->key) : NULL;
+    const bool specified = plan->audience.group[0] || plan->audience.is_public;
+    struct fc_sheet_offer moved = *offer;
+    if (before && before->restricted && (before->unreadable || !specified)) {
+        return FC_E_DENIED;
+    }
+    if (before && before->moves && offer->change == FC_SHEET_UNCHANGED) {
+        moved.change = FC_SHEET_CHANGED;
+        moved.document = before->document;
+    }
+    return plan_offer(plan, &moved);
+}
+
+enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
+{
+    const struct fc_sheet_sink sink = {.ctx = plan,
+                                       .current = current,
+                                       .entries = each_listed,
+                                       .offer = add_offer,
+                                       .problem = add_problem};
+    if (plan->entry_count > 1) {
+        qsort(plan->entries, plan->entry_count, sizeof *plan->entries, by_key_hash);
+    }
+    plan->sorted = plan->entry_count;
+    plan->stale = false;
+    plan->offer_count = plan->problem_count = 0;
+    memset(plan->counts, 0, sizeof plan->counts);
+    fc_arena_finish(&plan->arena);
+    plan->arena.bound = plan->entry_arena.bound = FC_PLAN_BYTES_MAX;
+    fc_json_destroy(plan->problems);
+    plan->problems = fc_json_create();
+    fc_json_array(plan->problems, NULL);
+    fc_hasher_init(&plan->hasher, "fedcat sheet");
+    if (plan->audience.group[0] || plan->audience.is_public) {
+        fc_hasher_add(&plan->hasher, fc_span(&plan->audience, sizeof plan->audience));
+    }
+    enum fc_err err = fc_sheet_read(plan->bytes, &plan->options, &sink);
+    plan->hash = fc_hasher_end(&plan->hasher);
+    plan->refused = (err == FC_E_FORMAT || err == FC_E_BOUND) && plan->offer_count == 0;
+    return plan->refused ? FC_OK : err;
+}
+
+/* Appends the document of a public entry or a restricted offer, and sets the entry's flags. */
+static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct fc_own_feed *feed,
+                                 struct fc_plan_entry *entry, struct fc_buf *content)
+{
+    struct fc_buf hold = {0};
+    struct fc_own_offer offer;
+    enum fc_err err =
+        fc_replica_content(feed->replica, &feed->participant, &entry->key_hash, content);
+    if (err != FC_E_MISSING) {
+        entry->moves = err == FC_OK && plan->audience.group[0];
+        return err;
+    }
+    err = fc_own_feed_offer(feed, &entry->key_hash, &hold, &offer);
+    if (err == FC_OK) {
+        entry->restricted = true;
+        entry->moves = !fc_span_eq(offer.group, fc_span_str(plan->audience.group));
+        entry->unreadable = !feed->readable;
+        fc_buf_put(content, feed->readable ? offer.document : fc_span_str(""));
+        err = fc_buf_check(content);
+    }
+    fc_buf_finish(&hold);
+    return err;
+}
+
+enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_feed *feed)
+{
+    struct fc_plan_entry *entry = &plan->entries[plan->fetched++];
+    struct fc_buf content = {0};
+    enum fc_err err = read_document(plan, feed, entry, &content);
+    if (err == FC_OK) {
+        entry->document = copy(&plan->entry_arena, fc_buf_span(&content));
+        err = entry->document.data ? FC_OK : fc_arena_fault(&plan->entry_arena);
+        plan->stale = true;
+    }
+    fc_buf_finish(&content);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+}
+
+enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_feed *feed,
+                               const struct fc_entry *entry)
+{
+    struct fc_plan_entry found = {.key_hash = entry->key_hash};
+    struct fc_buf content = {0};
+    if (!fc_span_begins(entry->key, fc_span_str(plan->options.base))) {
+        return FC_OK;
+    }
+    if (!fc_list_room(plan->listed, plan->listed_count, plan->listed_cap)) {
+        return FC_E_NOMEM;
+    }
+    struct fc_plan_listed listed = {.key = (const char *)copy(&plan->entry_arena, entry->key).data};
+    enum fc_err err = read_document(plan, feed, &found, &content);
+    if (err == FC_OK) {
+        listed.document = copy(&plan->entry_arena, fc_buf_span(&content));
+        err = listed.key && listed.document.data ? FC_OK : fc_arena_fault(&plan->entry_arena);
+    }
+    if (err == FC_OK) {
+        plan->listed[plan->listed_count++] = listed;
+        plan->stale = true;
+    }
+    fc_buf_finish(&content);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+}
+
+static enum fc_err verdict_json(struct fc_json *json, struct fc_judge *judge,
+                                const struct fc_planned_offer *offer, size_t *violating)
+{
+    struct fc_judgement judgement;
+    const struct fc_judge_input input = {.content = offer->document};
+    enum fc_err err = fc_judge_document(judge, &input, &judgement);
+    if (err != FC_OK) {
+        return err;
+    }
+    if (judgement.outcome == FC_JUDGED_VIOLATES && (*violating)++ < JUDGEMENTS_LISTED) {
+        fc_judgement_json(json, &judgement);
+    } else {
+        fc_json_text(json, "verdict", fc_judged_name(judgement.outcome));
+    }
+    return FC_OK;
+}
+
+static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan *plan,
+                               struct fc_ruleset *rules)
+{
+    struct fc_judge *judge = NULL;
+    size_t violating = 0;
+    enum fc_err err = rules ? fc_judge_create(rules, &judge) : FC_OK;
+    fc_json_array(json, "offers");
+    for (size_t i = 0; i < plan->offer_count && err == FC_OK; i++) {
+        const struct fc_planned_offer *offer = &plan->offers[i];
+        if (offer->document.len == 0) {
+            continue;
+        }
+        fc_json_object(json, NULL);
+        fc_json_text(json, "change", change_names[offer->change]);
+        fc_json_text(json, "key", offer->key);
+        fc_json_text(json, "title", offer->title);
+        fc_json_text(json, "worksheet", offer->worksheet);
+        fc_json_uint(json, "row", offer->row);
+        fc_json_text(json, "fields", offer->fields);
+        err = judge ? verdict_json(json, judge, offer, &violating) : FC_OK;
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_uint(json, "violating", violating);
+    fc_judge_destroy(judge);
+    return err;
+}
+
+enum fc_err fc_sheet_plan_json(struct fc_json *json, struct fc_sheet_plan *plan,
+                               struct fc_ruleset *rules)
+{
+    struct fc_buf problems = {0};
+    fc_json_end(plan->problems);
+    enum fc_err err = fc_json_write(plan->problems, &problems);
+    if (err == FC_OK) {
+        fc_json_object(json, NULL);
+        fc_json_hash(json, "plan", &plan->hash);
+        fc_json_bool(json, "refused", plan->refused);
+        for (size_t i = 0; i <= FC_SHEET_FAILED; i++) {
+            fc_json_uint(json, change_names[i], plan->counts[i]);
+        }
+        fc_json_uint(json, "problem_count", plan->problem_count);
+        fc_json_made(json, "problems", fc_buf_span(&problems));
+        err = offers_json(json, plan, rules);
+        fc_json_end(json);
+    }
+    fc_buf_finish(&problems);
+    return err;
+}
+
+void fc_sheet_plan_finish(struct fc_sheet_plan *plan)
+{
+    free(plan->offers);
+    free(plan->entries);
+    free(plan->listed);
+    fc_json_destroy(plan->problems);
+    fc_arena_finish(&plan->arena);
+    fc_arena_finish(&plan->entry_arena);
+}

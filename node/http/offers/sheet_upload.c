@@ -1,0 +1,375 @@
+/* Uploading a sheet. The node stores nothing between the preview and the confirmation: the client
+ * sends the file again with the preview's hash, and it is published only if that still holds. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/http/offers/offers.h"
+#include "node/http/offers/sheet_plan.h"
+#include "node/http/rules/rules.h"
+#include "node/http/v1/v1.h"
+#include "node/os/clock.h"
+#include "store/base/pack.h"
+#include "store/base/text.h"
+#include "store/rdf/graph/rdf.h"
+
+enum {
+    BATCH_OFFERS = 256,
+    BATCH_BYTES = FC_REQUEST_BYTES_MAX / 2,
+    RESTRICTED_BATCH_BYTES = 1024 * 1024
+};
+
+struct upload {
+    struct fc_sheet_plan plan;
+    const struct fc_home *home;
+    struct fc_hash participant;
+    struct fc_key feed_key;
+    uint32_t batch_offers;
+    char base[FC_SHEET_BASE_BYTES], language[16], confirmed[65];
+    char *publisher;
+    struct fc_feed_sources sources;
+    bool publishing, listing, listing_restricted;
+    struct fc_hash last_listed;
+    struct fc_ruleset *rules;
+    struct fc_json *preview;
+    size_t next, sent, published; /* an index of offers; those in the last batch; those before */
+    enum fc_err err;
+};
+
+static void destroy(void *kept)
+{
+    struct upload *upload = kept;
+    fc_sheet_plan_finish(&upload->plan);
+    fc_feed_sources_finish(&upload->sources);
+    fc_ruleset_release(upload->rules);
+    fc_json_destroy(upload->preview);
+    free(upload->publisher);
+    free(upload);
+}
+
+/* False: answered. */
+static bool has_succeeded(struct fc_http_call *call, enum fc_err err)
+{
+    if (err == FC_E_BOUND) {
+        fc_http_fail(call, 413, "TOO_MANY",
+                     "An upload may have up to %d offers and %d MiB of descriptions. Split the "
+                     "sheet, or ask the operator to use fedcat import.",
+                     FC_PLAN_OFFERS_MAX, FC_PLAN_BYTES_MAX >> 20);
+    } else if (err == FC_E_DENIED) {
+        fc_http_fail(call, 403, "RESTRICTED",
+                     "The sheet has offers that are restricted. To change them you need the right "
+                     "to read, and \"for\" or \"public\".");
+    } else if (err != FC_OK) {
+        fc_http_fail_err(call, err, "the sheet cannot be read");
+    }
+    return err == FC_OK;
+}
+
+/* Packs the arguments of FC_VERB_AUTHOR for the next offers; returns how many. */
+static size_t pack_batch(struct upload *upload, struct fc_buf *arguments)
+{
+    struct fc_op ops[BATCH_OFFERS];
+    struct fc_content contents[BATCH_OFFERS];
+    const struct fc_api_audience *audience = &upload->plan.audience;
+    const size_t bytes_max = audience->group[0] ? RESTRICTED_BATCH_BYTES : BATCH_BYTES;
+    uint32_t count = 0;
+    for (size_t bytes = 0; upload->next < upload->plan.offer_count &&
+                           count < upload->batch_offers && bytes < bytes_max;) {
+        const struct fc_planned_offer *offer = &upload->plan.offers[upload->next++];
+        const struct fc_span key = fc_span_str(offer->key);
+        if (offer->document.len == 0) {
+            continue;
+        }
+        ops[count] = (struct fc_op){.kind = FC_OP_PUT,
+                                    .key = key,
+                                    .key_hash = fc_key_hash(key),
+                                    .media_type = fc_span_str("application/ld+json"),
+                                    .size = offer->document.len,
+                                    .status = FC_STATUS_ACTIVE};
+        contents[count] =
+            (struct fc_content){.key_hash = ops[count].key_hash, .bytes = offer->document};
+        bytes += offer->document.len;
+        count++;
+    }
+    fc_pack_array(arguments, fc_api_author_arguments(audience, false));
+    fc_message_put_hash(arguments, &upload->participant);
+    fc_pack_array(arguments, count);
+    for (uint32_t i = 0; i < count; i++) {
+        fc_message_put_op(arguments, &ops[i]);
+    }
+    fc_message_put_contents(arguments, count > 0 ? contents : NULL, count);
+    fc_api_put_audience(arguments, audience, NULL);
+    return count;
+}
+
+/* Earlier batches stay published, and another upload finds their offers unchanged. */
+static void reply_stopped(struct fc_http_call *call, enum fc_err code, struct fc_span text)
+{
+    const struct upload *upload = fc_http_kept(call);
+    const size_t total =
+        upload->plan.counts[FC_SHEET_ADDED] + upload->plan.counts[FC_SHEET_CHANGED];
+    const struct fc_span cause = text.len > 0 ? text : fc_span_str(fc_err_text(code));
+    const unsigned status = fc_http_status_of(code);
+    struct fc_buf body = {0};
+    char detail[512];
+    (void)snprintf(detail, sizeof detail,
+                   "%zu of %zu offers were published, then it stopped: %.*s. Once that is "
+                   "resolved, upload the same file again to publish the rest.",
+                   upload->published, total, (int)fc_utf8_fit(cause, 300),
+                   (const char *)cause.data);
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "type", "about:blank");
+    fc_json_text(json, "title", "Publishing stopped");
+    fc_json_uint(json, "status", status);
+    fc_json_text(json, "code", fc_err_name(code));
+    fc_json_text(json, "detail", detail);
+    fc_json_uint(json, "published", upload->published);
+    fc_json_end(json);
+    if (code == FC_E_AGAIN) {
+        fc_http_set(call, "Retry-After", "3");
+    }
+    if (fc_json_write(json, &body) == FC_OK) {
+        fc_http_reply(call, status, "application/problem+json", &body);
+    } else {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    }
+    fc_json_destroy(json);
+    fc_buf_finish(&body);
+}
+
+/* Also starts the first batch. */
+static void after_batch(struct fc_http_call *call, enum fc_err code, struct fc_span text,
+                        struct fc_span body)
+{
+    struct upload *upload = fc_http_kept(call);
+    struct fc_buf arguments = {0};
+    (void)body;
+    if (code != FC_OK) {
+        reply_stopped(call, code, text);
+        return;
+    }
+    upload->published += upload->sent;
+    upload->sent = pack_batch(upload, &arguments);
+    if (fc_buf_check(&arguments) != FC_OK) {
+        reply_stopped(call, FC_E_NOMEM, fc_span_str(""));
+    } else if (upload->sent > 0) {
+        fc_http_ask(call, fc_api_author_verb(&upload->plan.audience), fc_buf_span(&arguments),
+                    after_batch);
+    } else {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_json_uint(json, "published", upload->published);
+        fc_json_end(json);
+        fc_http_reply_json(call, 200, json);
+    }
+    fc_buf_finish(&arguments);
+}
+
+static void publish(struct fc_http_call *call, const struct upload *upload)
+{
+    char hash[65];
+    fc_hex(upload->plan.hash.b, sizeof upload->plan.hash.b, hash);
+    if (upload->plan.refused || strcmp(hash, upload->confirmed) != 0) {
+        fc_http_fail(call, 412, "CONDITION",
+                     "\"plan\" is not that of a preview of this file, or its offers have changed "
+                     "since. Nothing was published; preview it again.");
+        return;
+    }
+    after_batch(call, FC_OK, fc_span_str(""), fc_span_str(""));
+}
+
+static void write_preview(void *kept)
+{
+    struct upload *upload = kept;
+    upload->preview = fc_json_create();
+    upload->err = fc_sheet_plan_json(upload->preview, &upload->plan, upload->rules);
+}
+
+static void reply_preview(struct fc_http_call *call)
+{
+    struct upload *upload = fc_http_kept(call);
+    struct fc_json *json = upload->preview;
+    if (has_succeeded(call, upload->err)) {
+        upload->preview = NULL;
+        fc_http_reply_json(call, 200, json);
+    }
+}
+
+static void read_sheet(void *kept)
+{
+    struct upload *upload = kept;
+    if (!upload->plan.sources) {
+        upload->err = fc_feed_sources_read(upload->home, &upload->feed_key, true, &upload->sources);
+        upload->plan.sources = &upload->sources;
+    }
+    if (upload->err == FC_OK) {
+        upload->err = fc_sheet_plan_read(&upload->plan);
+    }
+}
+
+struct slice {
+    struct upload *upload;
+    const struct fc_own_feed *feed;
+    uint64_t until_us;
+};
+
+static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
+{
+    const struct slice *slice = ctx;
+    struct upload *upload = slice->upload;
+    upload->listing = true;
+    upload->last_listed = entry->key_hash;
+    enum fc_err err = fc_sheet_plan_list(&upload->plan, slice->feed, entry);
+    return err == FC_OK && fc_clock_mono_us() > slice->until_us ? FC_E_AGAIN : err;
+}
+
+static enum fc_err list_restricted(void *ctx, const struct fc_own_offer *offer)
+{
+    const struct slice *slice = ctx;
+    enum fc_err err = list_entry(ctx, &offer->entry.entry);
+    slice->upload->last_listed = offer->stored;
+    return err;
+}
+
+/* The public entries, and then the restricted offers if the caller may read them. */
+static enum fc_err list_slice(struct slice *slice)
+{
+    struct upload *upload = slice->upload;
+    const struct fc_hash after = upload->last_listed;
+    if (!upload->listing_restricted) {
+        enum fc_err err = fc_replica_entries(slice->feed->replica, &upload->participant,
+                                             upload->listing ? &after : NULL, list_entry, slice);
+        if (err != FC_OK && err != FC_E_MISSING) {
+            return err;
+        }
+        upload->listing_restricted = true;
+        upload->listing = false;
+    }
+    return slice->feed->readable ? fc_own_feed_offers(slice->feed, upload->listing ? &after : NULL,
+                                                      list_restricted, slice)
+                                 : FC_OK;
+}
+
+/* FC_E_AGAIN: the slice is used up. */
+static enum fc_err fetch_slice(struct upload *upload, const struct fc_own_feed *feed)
+{
+    struct fc_sheet_plan *plan = &upload->plan;
+    struct slice slice = {upload, feed, fc_clock_mono_us() + FC_HTTP_SLICE_US};
+    enum fc_err err = FC_OK;
+    if (plan->wants_list && !plan->has_list) {
+        err = list_slice(&slice);
+        plan->has_list = err == FC_OK;
+    }
+    while (err == FC_OK && plan->fetched < plan->entry_count) {
+        err = fc_sheet_plan_fetch(plan, feed);
+        err = err == FC_OK && fc_clock_mono_us() > slice.until_us ? FC_E_AGAIN : err;
+    }
+    return err;
+}
+
+static void fetch_entries(struct fc_http_call *call)
+{
+    struct upload *upload = fc_http_kept(call);
+    struct fc_sheet_plan *plan = &upload->plan;
+    struct fc_own_feed feed;
+    if (!has_succeeded(call, upload->err) || !fc_own_feed_open(call, &upload->participant, &feed)) {
+        return;
+    }
+    const enum fc_err err = fetch_slice(upload, &feed);
+    if (err == FC_E_AGAIN) {
+        fc_http_pause(call, fetch_entries);
+        return;
+    }
+    if (!has_succeeded(call, err)) {
+        return;
+    }
+    if (plan->stale) {
+        fc_http_work(call, read_sheet, fetch_entries);
+    } else if (upload->publishing) {
+        publish(call, upload);
+    } else {
+        fc_http_work(call, write_preview, reply_preview);
+    }
+}
+
+/* Sets `*out` to 1 or 2 for the first or second word, and to 0 for none. False: answered. */
+static bool query_either(struct fc_http_call *call, const char *name, const char *first,
+                         const char *second, int *out)
+{
+    char word[16];
+    if (!fc_offers_query(call, name, word, sizeof word)) {
+        return false;
+    }
+    *out = (strcmp(word, first) == 0) + 2 * (strcmp(word, second) == 0);
+    if (word[0] && *out == 0) {
+        fc_http_fail(call, 400, "QUERY", "\"%s\" must be %s or %s.", name, first, second);
+        return false;
+    }
+    return true;
+}
+
+static bool read_options(struct fc_http_call *call, struct upload *upload)
+{
+    int dates = 0, decimal = 0;
+    if (!fc_api_read_audience(call, &upload->plan.audience) ||
+        !fc_offers_query(call, "language", upload->language, sizeof upload->language) ||
+        !fc_offers_query(call, "plan", upload->confirmed, sizeof upload->confirmed) ||
+        !query_either(call, "dates", "day-first", "month-first", &dates) ||
+        !query_either(call, "decimal", "point", "comma", &decimal)) {
+        return false;
+    }
+    if (upload->language[0] && !fc_rdf_language_ok(fc_span_str(upload->language))) {
+        fc_http_fail(call, 400, "QUERY", "\"language\" must be a language tag, such as pl.");
+        return false;
+    }
+    if (upload->plan.audience.group[0] || upload->plan.audience.is_public) {
+        /* A move is two operations, and the group may need two more. */
+        upload->batch_offers = upload->batch_offers > 6 ? upload->batch_offers / 2 - 2 : 1;
+    }
+    upload->plan.options = (struct fc_sheet_options){
+        .base = fc_sheet_base(&upload->participant, upload->base),
+        .publisher = upload->publisher,
+        .language = upload->language[0] ? upload->language : NULL,
+        .dates = (enum fc_sheet_dates)dates,
+        .decimal = (enum fc_sheet_decimal)decimal,
+    };
+    return true;
+}
+
+static void start(struct fc_http_call *call, bool publishing)
+{
+    const struct fc_certificate *certificate = fc_offers_certificate(call);
+    if (!certificate) {
+        return;
+    }
+    struct upload *upload = calloc(1, sizeof *upload);
+    char *publisher = strndup((const char *)certificate->name.data, certificate->name.len);
+    if (!upload || !publisher) {
+        free(upload);
+        free(publisher);
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return;
+    }
+    const uint32_t quota = certificate->quota_ops;
+    upload->plan.bytes = fc_http_body(call);
+    upload->home = fc_http_home(call);
+    upload->participant = certificate->participant;
+    upload->feed_key = certificate->feed_key;
+    upload->batch_offers = quota > 0 && quota < BATCH_OFFERS ? quota : BATCH_OFFERS;
+    upload->publisher = publisher;
+    upload->publishing = publishing;
+    fc_http_keep(call, upload, destroy);
+    if (read_options(call, upload) && (publishing || fc_http_ruleset(call, &upload->rules))) {
+        fc_http_work(call, read_sheet, fetch_entries);
+    }
+}
+
+void fc_offers_preview_sheet(struct fc_http_call *call)
+{
+    start(call, false);
+}
+
+void fc_offers_publish_sheet(struct fc_http_call *call)
+{
+    start(call, true);
+}

@@ -1,0 +1,368 @@
+/* A participant's own sources. These handlers only read and write the sources' files, on a job
+ * thread; the scheduler's child process makes the requests, confined by
+ * node/ingest/harvest/provider_source.h. */
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <strings.h>
+
+#include "node/control/rpc/verdicts.h"
+#include "node/http/offers/offers.h"
+#include "node/http/v1/own_offers.h"
+#include "node/os/confinement.h"
+#include "node/state/config/config.h"
+#include "node/state/sources/feed_sources.h"
+#include "store/base/ascii.h"
+
+enum { EVERY_MS = 24 * 60 * 60 * 1000 };
+
+struct refusal {
+    unsigned status;
+    const char *code, *text;
+};
+static const struct refusal missing = {404, "MISSING", "You have no source with this name."};
+static const struct refusal bad_address = {
+    400, "SOURCE_ADDRESS",
+    "The body must be {\"url\": \"https://...\"}: an http or https URL without a "
+    "user name or password."};
+static const struct refusal private_address = {
+    400, "SOURCE_PRIVATE",
+    "The host is on this machine or in a private network. The operator can "
+    "allow it with http.sign_in.source_networks."};
+static const struct refusal no_group = {400, "SOURCE_GROUP",
+                                        "\"for\" must be the name of one of your groups."};
+static const struct refusal known = {409, "SOURCE_KNOWN",
+                                     "This URL is already one of your sources."};
+static const struct refusal too_many = {409, "SOURCE_LIMIT",
+                                        "You have reached the limit of sources; remove one first."};
+static const struct refusal no_key = {403, "NO_KEY", "This node does not hold your feed key."};
+static const struct refusal not_own = {403, "SOURCE_OPERATOR", "The operator manages this source."};
+static const struct refusal busy = {
+    409, "SOURCE_BUSY",
+    "The source is being read, or was read less than a minute ago. Try again later."};
+
+struct job {
+    void (*act)(struct job *job);
+    const struct fc_home *home;
+    struct fc_key feed_key;
+    uint64_t now_ms;
+    struct fc_span name, body;
+    struct fc_feed_sources sources;
+    struct fc_source added;
+    struct fc_json *json;
+    const struct refusal *refusal;
+    enum fc_err err;
+};
+
+/* Held while the sources are read and changed, so that two requests cannot both pass a limit. */
+static pthread_mutex_t changing = PTHREAD_MUTEX_INITIALIZER;
+
+static void destroy(void *kept)
+{
+    struct job *job = kept;
+    fc_feed_sources_finish(&job->sources);
+    fc_json_destroy(job->json);
+    free(job);
+}
+
+static struct fc_source *find(struct job *job)
+{
+    for (size_t i = 0; i < job->sources.count; i++) {
+        if (fc_span_eq(job->name, fc_span_str(job->sources.list[i].name))) {
+            return &job->sources.list[i];
+        }
+    }
+    job->refusal = &missing;
+    return NULL;
+}
+
+static void list(struct job *job)
+{
+    fc_json_array(job->json, "sources");
+    for (size_t i = 0; i < job->sources.count; i++) {
+        fc_source_json_own(job->json, NULL, &job->sources.list[i]);
+    }
+    fc_json_end(job->json);
+}
+
+static void show(struct job *job)
+{
+    const struct fc_source *source = find(job);
+    struct fc_buf report = {0};
+    if (!source) {
+        return;
+    }
+    fc_source_json_own(job->json, "source", source);
+    if (fc_source_report(job->home, source->name, &report) == FC_OK) {
+        fc_json_embed(job->json, "report", fc_buf_span(&report));
+    } else {
+        fc_json_null(job->json, "report");
+    }
+    fc_buf_finish(&report);
+}
+
+/* A pasted address may have blanks around it and lack its scheme. */
+static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
+{
+    struct fc_json_value *value = NULL;
+    const char *text =
+        fc_json_parse(body, &value, NULL) == FC_OK ? fc_json_get_text(value, "url") : NULL;
+    text = text ? text + strspn(text, " \t\r\n") : "";
+    size_t len = strlen(text);
+    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1])) {
+        len--;
+    }
+    const int written = snprintf(url, FC_SOURCE_URL_BYTES_MAX + 1, "%s%.*s",
+                                 strstr(text, "://") ? "" : "https://", (int)len, text);
+    fc_json_free(value);
+    for (const char *at = url; *at; at++) {
+        if ((uint8_t)*at <= ' ' || *at == '\\') {
+            return false;
+        }
+    }
+    return written <= FC_SOURCE_URL_BYTES_MAX && fc_source_host(url).len > 0 &&
+           !fc_login_in(url).data &&
+           (strncasecmp(url, "http://", 7) == 0 || strncasecmp(url, "https://", 8) == 0);
+}
+
+/* Only for a prompt message: every connection of the harvest is checked again. */
+static bool is_refused_host(const struct fc_home *home, const char *url)
+{
+    struct fc_config *config = NULL;
+    char fault[200];
+    if (fc_config_load(home, &config, fault, sizeof fault) != FC_OK) {
+        return false;
+    }
+    const struct fc_config_sign_in *sign_in = &config->http.sign_in;
+    const struct fc_confinement confinement = {.networks = sign_in->source_networks,
+                                               .network_count = sign_in->source_networks_count};
+    const bool refused = fc_confinement_refuses_host(&confinement, fc_source_host(url));
+    fc_config_free(config);
+    return refused;
+}
+
+static const struct refusal *check_new(struct job *job)
+{
+    size_t own = 0;
+    if (!read_url(job->body, job->added.url)) {
+        return &bad_address;
+    }
+    if (is_refused_host(job->home, job->added.url)) {
+        return &private_address;
+    }
+    for (size_t i = 0; i < job->sources.count; i++) {
+        const struct fc_source *source = &job->sources.list[i];
+        if (strcmp(source->url, job->added.url) == 0 ||
+            strcmp(source->catalogue, job->added.url) == 0) {
+            return &known;
+        }
+        own += source->provider_added;
+    }
+    if (own >= FC_OFFERS_SOURCES_MAX) {
+        return &too_many;
+    }
+    return job->sources.key_name[0] ? NULL : &no_key;
+}
+
+static void add(struct job *job)
+{
+    struct fc_source *source = &job->added;
+    job->refusal = check_new(job);
+    if (job->refusal) {
+        return;
+    }
+    source->provider_added = true;
+    source->every_ms = EVERY_MS;
+    source->access = source->group[0] ? FC_SOURCE_RESTRICTED : FC_SOURCE_ANONYMOUS;
+    memcpy(source->catalogue, source->url, sizeof source->catalogue);
+    memcpy(source->as, job->sources.key_name, sizeof source->as);
+    job->err =
+        fc_source_name(job->home, source->group[0] ? FC_SOURCE_UNNAMED : source->url, source->name);
+    if (job->err == FC_OK) {
+        job->err = fc_source_write(job->home, source, true);
+    }
+    fc_source_json_own(job->json, "source", source);
+}
+
+static void run(struct job *job)
+{
+    struct fc_source *source = find(job);
+    if (!source) {
+        return;
+    }
+    if (source->paused) {
+        job->refusal = &not_own;
+    } else if (source->reading || (source->started_ms <= job->now_ms &&
+                                   job->now_ms - source->started_ms < FC_SOURCE_EVERY_MS_MIN)) {
+        job->refusal = &busy;
+    } else if (source->next_ms > job->now_ms) { /* otherwise a harvest may be starting */
+        source->next_ms = 0;
+        job->err = fc_source_write_state(job->home, source);
+    }
+    fc_source_json_own(job->json, "source", source);
+}
+
+static void remove_source(struct job *job)
+{
+    const struct fc_source *source = find(job);
+    if (!source) {
+        return;
+    }
+    if (!source->provider_added || source->paused) {
+        job->refusal = &not_own;
+    } else if (source->reading) {
+        job->refusal = &busy;
+    } else {
+        job->err = fc_source_remove(job->home, source->name);
+        fc_json_text(job->json, "removed", source->name);
+    }
+}
+
+static void work(void *kept)
+{
+    struct job *job = kept;
+    pthread_mutex_lock(&changing);
+    job->err = fc_feed_sources_read(job->home, &job->feed_key, false, &job->sources);
+    if (job->err == FC_OK) {
+        fc_json_object(job->json, NULL);
+        job->act(job);
+        fc_json_end(job->json);
+    }
+    pthread_mutex_unlock(&changing);
+}
+
+static void reply(struct fc_http_call *call)
+{
+    struct job *job = fc_http_kept(call);
+    struct fc_json *json = job->json;
+    if (job->refusal) {
+        fc_http_fail(call, job->refusal->status, job->refusal->code, "%s", job->refusal->text);
+    } else if (job->err != FC_OK) {
+        fc_http_fail_err(call, job->err, "sources");
+    } else {
+        if (job->added.name[0] && !job->added.group[0]) {
+            fc_http_audit(call, NULL, fc_span_str(job->added.url));
+        }
+        job->json = NULL;
+        fc_http_reply_json(call, 200, json);
+    }
+}
+
+static void look_up(struct job *job)
+{
+    (void)find(job);
+}
+
+static void reply_violations(struct fc_http_call *call)
+{
+    struct job *job = fc_http_kept(call);
+    struct fc_buf body = {0};
+    if (job->refusal || job->err != FC_OK) {
+        reply(call);
+        return;
+    }
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica) {
+        return;
+    }
+    enum fc_err err =
+        fc_source_violations(replica, job->home, find(job), FC_VERDICT_REPORT_ROWS, false, &body);
+    if (err == FC_OK) {
+        fc_http_reply(call, 200, "application/json", &body);
+    } else {
+        fc_http_fail_err(call, err, "the verdicts cannot be read");
+    }
+    fc_buf_finish(&body);
+}
+
+struct group_search {
+    const char *wanted;
+    struct fc_source *source;
+};
+
+static void match_group(void *ctx, struct fc_span name)
+{
+    const struct group_search *search = ctx;
+    if (fc_span_eq(name, fc_span_str(search->wanted))) {
+        (void)snprintf(search->source->group, sizeof search->source->group, "%s", search->wanted);
+    }
+}
+
+/* Sets the group of a new source from "for" in the body or the query. False: answered. */
+static bool read_group(struct fc_http_call *call, const struct fc_hash *participant,
+                       struct job *job)
+{
+    struct fc_api_audience audience;
+    struct fc_own_feed feed;
+    struct fc_json_value *body = NULL;
+    if (!fc_api_read_audience(call, &audience) || !fc_own_feed_open(call, participant, &feed)) {
+        return false;
+    }
+    job->err = fc_json_parse(job->body, &body, NULL) == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
+    const struct fc_json_value *named = fc_json_get(body, "for");
+    struct group_search search = {named ? fc_json_as_text(named) : audience.group, &job->added};
+    if (job->err == FC_OK && (named || audience.group[0])) {
+        job->err = search.wanted ? fc_own_feed_groups(&feed, match_group, &search) : FC_OK;
+        job->refusal = job->err == FC_OK && !job->added.group[0] ? &no_group : NULL;
+    }
+    fc_json_free(body);
+    if (job->err != FC_OK || job->refusal) {
+        reply(call);
+        return false;
+    }
+    return true;
+}
+
+static void start(struct fc_http_call *call, void (*act)(struct job *job), bool named)
+{
+    const struct fc_certificate *certificate = fc_offers_certificate(call);
+    if (!certificate) {
+        return;
+    }
+    struct job *job = calloc(1, sizeof *job);
+    if (!job) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return;
+    }
+    job->act = act;
+    job->home = fc_http_home(call);
+    job->feed_key = certificate->feed_key;
+    job->now_ms = fc_http_now_ms(call);
+    job->name = named ? fc_http_param(call, "name") : fc_span_str("");
+    job->body = fc_http_body(call);
+    job->json = fc_json_create();
+    fc_http_keep(call, job, destroy);
+    if (act != add || read_group(call, &certificate->participant, job)) {
+        fc_http_work(call, work, act == look_up ? reply_violations : reply);
+    }
+}
+
+void fc_offers_get_sources(struct fc_http_call *call)
+{
+    start(call, list, false);
+}
+
+void fc_offers_get_source(struct fc_http_call *call)
+{
+    start(call, show, true);
+}
+
+void fc_offers_get_source_violations(struct fc_http_call *call)
+{
+    start(call, look_up, true);
+}
+
+void fc_offers_add_source(struct fc_http_call *call)
+{
+    start(call, add, false);
+}
+
+void fc_offers_run_source(struct fc_http_call *call)
+{
+    start(call, run, true);
+}
+
+void fc_offers_remove_source(struct fc_http_call *call)
+{
+    start(call, remove_source, true);
+}

@@ -1,0 +1,47 @@
+/* Progress of pending decisions: who has signed an admission, and who has declined anything. A node
+ * asks the nodes that it forwards to (POST /v1/applications/progress), because they need not know
+ * it. All that it learns is signed by governors. */
+#ifndef FC_NODE_STATE_PENDING_PROGRESS_H
+#define FC_NODE_STATE_PENDING_PROGRESS_H
+
+#include "node/state/pending/declines.h"
+
+enum { FC_PROGRESS_SUBJECTS_MAX = 128 };
+
+/* The records in applications/ and to-sign.fcr, as they were when they were read. */
+struct fc_pending_records {
+    struct fc_pending_record {
+        struct fc_buf bytes;
+        struct fc_record record; /* points into `bytes` */
+        struct fc_hash subject;  /* fc_decline_subject */
+        bool admission;
+    } * items;
+    size_t count;
+};
+/* Changes no file. The caller finishes `out` either way. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_pending_records_read(const struct fc_home *home,
+                                                struct fc_pending_records *out);
+void fc_pending_records_finish(struct fc_pending_records *records);
+
+struct fc_decision_progress {
+    const struct fc_record *certificate; /* the copy with the most signatures, or NULL */
+    uint32_t signatures;
+    struct fc_declines declines;
+};
+void fc_progress_of(const struct fc_home *home, const struct fc_charter *charter,
+                    const struct fc_pending_records *records, const struct fc_hash *subject,
+                    struct fc_decision_progress *out);
+
+/* Writes {"certificates": [hex...], "declines": [...]} for these subjects. Errors as above. */
+FC_MUST_USE enum fc_err fc_progress_answer(const struct fc_home *home,
+                                           const struct fc_charter *charter,
+                                           const struct fc_hash *subjects, size_t count,
+                                           struct fc_json *json);
+/* Stores what is new and valid in another node's answer, and ignores the rest. */
+void fc_progress_keep(const struct fc_home *home, const struct fc_ledger *ledger,
+                      const struct fc_json_value *answer, uint64_t now_ms);
+/* Drops the admissions that too many governors have declined. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_progress_drop_rejected(const struct fc_home *home,
+                                                  const struct fc_ledger *ledger);
+
+#endif

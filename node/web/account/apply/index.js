@@ -1,0 +1,169 @@
+/* "Take part": the form to apply to be hosted by this node, and the state of the application. */
+import { h, icon, replace, say } from "../../js/dom.js";
+import { base, country, current, date, rich, t } from "../../js/i18n.js";
+import { notice, typed } from "../../js/states.js";
+import { field, problemText } from "../form.js";
+import { currentSession, refresh, send, signInWithToken } from "../session.js";
+
+/**
+ * @typedef {object} Application The "application" of /v1/account/application.
+ * @property {"waiting" | "admitted" | "declined" | "expired"} state
+ * @property {string} participant
+ * @property {string} name
+ * @property {string} country
+ * @property {string} url
+ * @property {string} feed_key
+ * @property {string} recovery_key
+ * @property {string} applied
+ * @property {number} signatures
+ * @property {number} needed
+ * @property {{governor: string, reason: string}[]} declines
+ */
+
+const PATH = "/v1/account/application";
+const TEXT_LENGTH = 170; /* UTF-16 units that always fit into the 512 bytes of a record's text */
+const POLL_FIRST_MS = 1000, POLL_LAST_MS = 30_000;
+const tones = { waiting: "warn", admitted: "good", declined: "bad", expired: "bad" };
+
+/** @returns {Promise<[string, string][]>} codes and names, in the reader's alphabetical order */
+async function countries() {
+  const names = await (await fetch(new URL("names/en.json", base))).json(), { compare } = new Intl.Collator(current());
+  return Object.keys(names.countries).map((code) => /** @type {[string, string]} */ ([code, country(code)])).sort((a, b) => compare(a[1], b[1]));
+}
+
+/**
+ * Completes "example.org" to a URL.
+ * @param {string} text
+ * @returns {string} empty if it is neither a web address nor a DID
+ */
+function address(text) {
+  if (/^did:\w+:\S+$/.test(text)) return text;
+  const url = /^https?:\/\//i.test(text) ? text.replace(/^\w+/, (scheme) => scheme.toLowerCase()) : `https://${text}`;
+  return /^https?:\/\/[^\s/@.:]+\.[^\s/@]+(\/\S*)?$/.test(url) ? url : "";
+}
+
+/** @param {(response: {application: Application, token?: string}) => Promise<void>} done */
+async function applicationForm(done) {
+  const name = h("input", { name: "name", required: true, maxlength: TEXT_LENGTH, autocomplete: "organization" });
+  const place = h("select", { name: "country", required: true, autocomplete: "country" }, h("option", { value: "" }),
+    (await countries()).map(([code, text]) => h("option", { value: code }, text)));
+  const url = h("input", { name: "url", required: true, maxlength: TEXT_LENGTH, inputmode: "url", autocomplete: "url", autocapitalize: "none", spellcheck: "false" });
+  const consent = h("input", { name: "consent", type: "checkbox", required: true });
+  const checks = [
+    { code: "NAME", control: name, label: "apply.name", valid: () => name.value.trim(), error: "apply.required" },
+    { code: "COUNTRY", control: place, label: "apply.country", valid: () => place.value, error: "apply.required" },
+    { code: "URL", control: url, label: "apply.url", valid: () => address(url.value.trim()), error: "apply.bad_url" },
+    { code: "", control: consent, label: "apply.consent", valid: () => consent.checked, error: "apply.required" },
+  ].map((it) => ({ ...it, box: field({ label: t(it.label), control: it.control }) }));
+  checks[3].box.classList.add("apply-consent");
+  const failure = h("p", { class: "error", role: "alert" });
+  /** @param {typeof checks} wrong */
+  const mark = (wrong) => {
+    for (const it of checks) it.box.setError(wrong.includes(it) ? t(it.error) : "");
+    wrong[0]?.control.focus();
+    return wrong.length > 0;
+  };
+  let sending = false;
+  /** @param {Event} event */
+  async function submit(event) {
+    event.preventDefault();
+    if (sending || mark(checks.filter((it) => !it.valid()))) return;
+    sending = true;
+    replace(failure);
+    try {
+      const json = { name: name.value.replace(/\s+/g, " "), country: place.value, url: address(url.value.trim()) };
+      await done(await send("POST", currentSession()?.signed_in ? PATH : "/v1/hosting/applications", { json }));
+    } catch (/** @type {any} */ problem) {
+      if (problem.code === "WAITING") await done(await send("GET", PATH));
+      else if (!mark(checks.filter((it) => it.code && it.code === problem.code))) replace(failure, ["APPLICATIONS", "SHARE"].includes(problem.code) ? t("apply.busy") : problemText(problem));
+    }
+    sending = false;
+  }
+  return h("form", { class: "form card", novalidate: true, on: { submit } }, h("h2", {}, t("part.apply")), notice("info", h("p", {}, t("part.hosted.text"))),
+    checks.map((it) => it.box), h("div", { class: "actions" }, h("button", { class: "button main" }, t("apply.send")), failure));
+}
+
+/** @param {string} token */
+function tokenNotice(token) {
+  const label = h("span", {}, t("copy"));
+  const copy = () => navigator.clipboard.writeText(token).then(() => {
+    replace(label, t("copied"));
+    say(t("copied"));
+  });
+  return notice("warn", h("p", {}, h("strong", {}, t("apply.token"))), h("div", { class: "command" }, h("pre", { class: "code apply-token" }, token),
+    navigator.clipboard && h("button", { class: "button", type: "button", on: { click: copy } }, icon("copy"), label)));
+}
+
+/** @param {Application} it */
+const stateText = (it) => t(`apply.${it.state}`);
+/** @param {Application} it */
+const signatureText = (it) => t("apply.signatures", { have: it.signatures, need: it.needed });
+
+/** @param {Application} it @param {() => void} applyAgain */
+function applicationCard(it, applyAgain) {
+  const waiting = it.state === "waiting", admitted = it.state === "admitted";
+  const fact = (/** @type {string} */ label, /** @type {string | Node} */ value) => [h("dt", {}, t(label)), h("dd", {}, value)];
+  return [
+    h("div", { class: "row" }, h("h2", {}, t("apply.yours")), h("span", { class: `badge ${tones[it.state]}`, "data-state": it.state }, stateText(it)),
+      h("span", { class: "hint" }, date(it.applied))),
+    waiting && h("p", { class: "row" }, h("progress", { value: it.signatures, max: it.needed, "aria-hidden": "true" }), signatureText(it)),
+    it.declines.map(({ governor, reason }) => notice(waiting ? "warn" : "bad", h("p", {}, rich("apply.declined_by", { name: governor, reason: typed(reason) })))),
+    h("dl", { class: "facts" }, fact("apply.name", admitted ? h("a", { href: `/participants/${it.participant}` }, it.name) : it.name),
+      fact("apply.country", country(it.country)), fact("apply.url", it.url),
+      waiting && [fact("apply.feed_key", h("span", { class: "hash" }, it.feed_key)), fact("apply.recovery_key", h("span", { class: "hash" }, it.recovery_key))]),
+    h("p", { class: "hint" }, t(waiting || admitted ? "part.hosted.text" : "apply.removed")),
+    !waiting && h("div", { class: "actions" },
+      admitted && currentSession()?.pages.offers && h("a", { class: "button main", href: "/account/offers" }, t("part.publish.browser")),
+      h("button", { class: "button", type: "button", on: { click: applyAgain } }, t("apply.again"))),
+  ];
+}
+
+/**
+ * Shows the application, and keeps it up to date while it waits.
+ * @param {Application} first @param {AbortSignal} signal @param {() => void} applyAgain
+ */
+function follow(first, signal, applyAgain) {
+  const card = h("section", { class: "card stack" }, applicationCard(first, applyAgain)), started = Date.now();
+  /** @param {Application} shown */
+  function later(shown) {
+    if (shown.state !== "waiting" || signal.aborted) return;
+    setTimeout(async () => {
+      const next = (!document.hidden && await send("GET", PATH, { signal }).catch(() => undefined))?.application ?? shown;
+      if (JSON.stringify(next) !== JSON.stringify(shown)) {
+        if (next.state === "admitted") await refresh().catch(() => undefined);
+        replace(card, applicationCard(next, applyAgain));
+        say(next.state === "waiting" ? signatureText(next) : stateText(next));
+      }
+      later(next);
+    }, Math.min(POLL_FIRST_MS + (Date.now() - started) / 20, POLL_LAST_MS));
+  }
+  later(first);
+  return card;
+}
+
+/**
+ * @param {{place: HTMLElement, signal: AbortSignal, session?: import("../request.js").Session}} context
+ * @returns {Promise<{title: string}>}
+ */
+export async function open({ place, signal, session }) {
+  const title = t("nav.part"), heading = h("h1", { tabindex: "-1" }, title), token = h("div", { hidden: true }), content = h("div", { class: "stack" });
+  /** @param {{application: Application, token?: string}} response */
+  async function showApplication(response) {
+    if (response.token) { /* shown first: it must not be lost if signing in fails */
+      replace(token, tokenNotice(response.token));
+      token.hidden = false;
+      await signInWithToken(response.token).catch(() => undefined);
+    }
+    if (response.application.state === "admitted") await refresh();
+    replace(content, follow(response.application, signal, () => showForm().then(() => content.querySelector("input")?.focus())));
+    heading.focus();
+    if (response.token) say(t("apply.token"));
+  }
+  async function showForm() {
+    replace(content, await applicationForm(showApplication), !currentSession()?.signed_in && h("p", {}, h("a", { href: "/account" }, t("account.sign_in"))));
+  }
+  const response = session && await send("GET", PATH, { signal });
+  await (response?.application ? showApplication(response) : showForm());
+  replace(place, h("div", { class: "stack apply" }, heading, h("p", { class: "lead" }, t("part.lead")), token, content));
+  return { title };
+}

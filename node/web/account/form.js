@@ -1,0 +1,48 @@
+/* Parts of the forms on the signed-in pages. */
+import { h } from "../js/dom.js";
+import { t } from "../js/i18n.js";
+import { told } from "../js/states.js";
+
+let fieldCount = 0;
+
+/**
+ * A control with its label, its hint and a place for an error. `setError("")` clears the error.
+ * @param {{label: string | Node, hint?: string | Node, control: HTMLElement}} parts
+ * @returns {HTMLElement & {setError: (text?: string) => void}}
+ */
+export function field({ label, hint, control }) {
+  control.id ||= `field-${++fieldCount}`;
+  const hintId = `${control.id}-hint`, errorId = `${control.id}-error`;
+  const error = h("p", { class: "error", id: errorId, hidden: true });
+  /** @param {string} [text] */
+  const setError = (text) => {
+    error.textContent = text ?? "";
+    error.hidden = !text;
+    control.setAttribute("aria-invalid", String(Boolean(text)));
+    const described = [hint && hintId, text && errorId].filter(Boolean).join(" ");
+    if (described) control.setAttribute("aria-describedby", described);
+    else control.removeAttribute("aria-describedby");
+  };
+  setError();
+  const element = h("div", { class: "field" }, h("label", { for: control.id }, label),
+    hint && h("p", { class: "hint", id: hintId }, hint), control, error);
+  return Object.assign(element, { setError });
+}
+
+/** @type {Record<string, string>} */
+const messageOfCode = {
+  CSRF: "account.error.retry", DENIED: "account.error.role", INSECURE: "account.error.insecure",
+  PROVIDER: "account.error.provider", REFUSED: "account.error.retry", ROLE: "account.error.role",
+  STATE: "account.error.retry", TOKEN: "account.expired.text",
+};
+
+/**
+ * Words an error that any request can meet, in the reader's language.
+ * @param {{status?: number, code?: string}} problem
+ * @returns {string}
+ */
+export function problemText({ status, code = "" }) {
+  if (Object.hasOwn(messageOfCode, code)) return t(messageOfCode[code]);
+  const { title, text } = told({ status, code });
+  return `${title}. ${text}`;
+}

@@ -1,0 +1,118 @@
+/* A draft: the part of an entry that a form shows, as groups of slots with values. Each value
+ * remembers where the document has it, so that patch.js changes nothing else. */
+import { parse, stringOf } from "./json_tree.js";
+import { localName, prefixes } from "./values.js";
+/** @import { Draft, Entry, Field, Form, Group, Json, LoadForm, OutlineNode, OutlineValue, Subject, Value } from "./types.js" */
+
+export function newId() {
+  const hex = [...crypto.getRandomValues(new Uint8Array(16))].map((it) => it.toString(16).padStart(2, "0")).join("");
+  return `urn:uuid:${hex.replace(/(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-")}`;
+}
+
+/**
+ * The subject of each node of an outline; nodes with one id share theirs.
+ * @type {(outline: OutlineNode[]) => Subject[]}
+ */
+function subjectsOf(outline) {
+  const named = new Map();
+  return outline.map((node) => {
+    /** @type {Subject} */
+    const subject = named.get(node.id) ?? { id: node.id, types: [], values: [], places: [] };
+    if (node.id) named.set(node.id, subject);
+    for (const type of node.types) subject.types.push(type);
+    for (const value of node.values) subject.values.push(value);
+    subject.places.push(node);
+    return subject;
+  });
+}
+
+/**
+ * For a node that no shape describes: a field for each property that it has.
+ * @type {(subject: Subject) => Form}
+ */
+function ownForm({ values }) {
+  const firsts = [...new Map(values.map((it) => [it.property, it])).values()];
+  return { built_in: true, fields: firsts.map(({ property, node, datatype, language }) =>
+    ({ property, level: "recommended", input: node !== undefined ? "iri" : datatype ? "literal" : "text", datatype, tagged: Boolean(language) })) };
+}
+
+/** @typedef {{ subjects: Subject[], at: Map<number | undefined, Json>, shown: Set<Subject>, loadForm: LoadForm }} Reader */
+
+/** @type {(reader: Reader, field: Field, stored: OutlineValue) => Promise<Value>} */
+async function readValue(reader, field, stored) {
+  const language = stored.language ?? "", target = reader.subjects[stored.node ?? -1];
+  /** @type {(input: Value["input"], text: string, group?: Group) => Value} */
+  const value = (input, text, group) => ({ input, text, language, group, before: { text, language, stored } });
+  const json = reader.at.get(target ? stored.at : stored.text_at);
+  if (!json || !reader.at.has(stored.at)) return value("kept", stored.text ?? "");
+  if (!target) {
+    if (stored.text === undefined || (stringOf(json) ?? json.raw) !== stored.text) return value("kept", stored.text ?? "");
+    return value(field.input === "node" ? "text" : field.input, stored.text);
+  }
+  const named = target.id && !target.id.startsWith("_:") ? target.id : undefined;
+  const isLink = named && (target.values.length === 0 || field.input === "choice" || reader.shown.has(target));
+  if (isLink) return value(field.input === "choice" ? "choice" : "iri", named);
+  if (reader.shown.has(target) || json.kind !== "object" && target.values.length === 0) return value("kept", "");
+  const form = field.input === "node" ? await reader.loadForm(field) : ownForm(target);
+  return value("node", "", await readGroup(reader, target, form));
+}
+
+/** @type {(reader: Reader, subject: Subject, form: Form) => Promise<Group>} */
+async function readGroup(reader, subject, form) {
+  const slots = [];
+  reader.shown.add(subject);
+  for (const field of form.fields) {
+    const values = [];
+    for (const stored of subject.values) if (stored.property === field.property) values.push(await readValue(reader, field, stored));
+    slots.push({ field, values });
+  }
+  return { id: subject.id?.startsWith("_:") ? "" : subject.id ?? "", class: subject.types[0], builtIn: form.built_in, slots, subject };
+}
+
+/** @type {(entry: Entry, loadForm: LoadForm) => Promise<Draft>} */
+export async function readDraft(entry, loadForm) {
+  const subjects = subjectsOf(entry.outline);
+  const byId = (/** @type {unknown} */ id) => subjects.find((it) => id && it.id === id && it.values.length > 0);
+  const subject = byId(entry.subject) ?? byId(entry.key) ?? subjects[subjects.length - 1];
+  const forms = await Promise.all(subject.types.slice(0, 8).map((type) => loadForm({ class: type })));
+  const [best] = forms.sort((a, b) => b.fields.length - a.fields.length);
+  const reader = { subjects, at: parse(entry.text).at, shown: new Set(), loadForm };
+  const root = await readGroup(reader, subject, best?.fields.length ? best : ownForm(subject));
+  return { entry, root, subjects, renamed: new Map(), loadForm };
+}
+
+/**
+ * An entry that states only its id and its class.
+ * @type {(type: string) => Entry}
+ */
+export function emptyEntry(type) {
+  const key = newId(), isDcat = type.startsWith(prefixes.dcat);
+  const context = Object.entries(prefixes).filter(([name]) => name === "xsd" || (name === "schema") !== isDcat);
+  const [prefix, namespace] = context.find(([, iri]) => type.startsWith(iri)) ?? [];
+  const text = JSON.stringify({ "@context": Object.fromEntries(context), "@id": key, "@type": namespace ? `${prefix}:${type.slice(namespace.length)}` : type });
+  return { key, text, outline: [{ at: 0, id: key, types: [type], values: [] }] };
+}
+
+/**
+ * Gives the offer and its own parts new ids, and drops the identifiers that name the original.
+ * @type {(draft: Draft) => void}
+ */
+export function makeCopy({ entry, root, subjects, renamed }) {
+  const id = newId(), old = root.id || entry.key;
+  if (!root.id) renamed.set(old, id);
+  for (const { id: own, types, values } of subjects) {
+    const isPart = values.length > 0 && (own?.startsWith(`${old}#`) || own?.startsWith(`${old}/`) || types.includes(`${prefixes.dcat}Distribution`));
+    if (!own || own.startsWith("_:") || renamed.has(own)) continue;
+    if (own === old) renamed.set(own, id);
+    else if (own === entry.key || isPart) renamed.set(own, `${id}#${renamed.size + 1}`);
+  }
+  for (const slot of root.slots) if (localName(slot.field.property) === "identifier") for (const value of slot.values) value.removed = true;
+}
+
+/** @type {(draft: Draft, field: Field, language: string) => Promise<Value>} */
+export async function newValue({ loadForm }, field, language) {
+  const value = { input: field.input, text: "", language: field.tagged ? language : "" };
+  if (field.input !== "node") return value;
+  const form = await loadForm(field), slots = form.fields.map((it) => ({ field: it, values: [] }));
+  return { ...value, group: { id: "", class: field.class, builtIn: form.built_in, slots, fallbackId: field.needs_id ? newId() : undefined } };
+}

@@ -1,0 +1,193 @@
+/* The pages that create, edit and copy an offer. */
+import { entryLink, entryPath, get } from "../../js/api.js";
+import { h, replace } from "../../js/dom.js";
+import { current, t } from "../../js/i18n.js";
+import { notice } from "../../js/states.js";
+import { previewOf } from "../../js/view_entry.js";
+import { send } from "../session.js";
+import { chooseAudience } from "./audience.js";
+import { emptyEntry, makeCopy, newValue, readDraft } from "./draft.js";
+import { findingsOf } from "./findings.js";
+import { FormView } from "./form_view.js";
+import { classLabel } from "./labels.js";
+import { accountPath, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
+import { documentOf } from "./patch.js";
+import { isFilled, localName } from "./values.js";
+/** @import { Audience, Draft, Entry, Finding, LoadForm, Page } from "./types.js" */
+
+const PAUSE_MS = 400, JSON_LD = "application/ld+json";
+
+/** @type {(page: Page, kind: string) => LoadForm} */
+function formLoader({ signal }, kind) {
+  const forms = new Map();
+  return async ({ class: type = "", shape }) => {
+    const query = [["kind", kind], ["class", type], ["language", current()], ...shape === undefined ? [] : [["shape", String(shape)]]];
+    const key = `${shape} ${type}`;
+    if (!forms.has(key)) forms.set(key, await send("GET", "/v1/account/form", { query, signal }));
+    return forms.get(key);
+  };
+}
+
+/**
+ * Asks before a link or the browser leaves a page with unsaved changes.
+ * @type {(signal: AbortSignal, isDirty: () => boolean) => void}
+ */
+function protect(signal, isDirty) {
+  addEventListener("beforeunload", (event) => { if (isDirty()) event.preventDefault(); }, { signal });
+  addEventListener("click", (/** @type {any} */ event) => {
+    const link = event.target.closest?.("a[href]:not([href^='#'], [target])");
+    if (!link || event.ctrlKey || event.metaKey || !isDirty() || confirm(t("offers.leave"))) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }, { signal, capture: true });
+}
+
+class Editor {
+  /** @type {Finding[]} */
+  findings = [];
+  timer = 0;
+  turn = 0;
+  saved = false;
+  summary = h("div", { class: "summary" });
+  state = h("p", { class: "small muted state" });
+  preview = h("div", { class: "stack" });
+
+  /**
+   * @param {Page} page
+   * @param {Draft} draft
+   * @param {Audience} audience
+   * @param {string} [keyHash] of the entry to replace
+   */
+  constructor(page, draft, audience, keyHash) {
+    this.page = page;
+    this.draft = draft;
+    this.audience = audience;
+    this.initialGroup = audience.group();
+    this.keyHash = keyHash;
+    this.showAll = Boolean(keyHash);
+    this.initial = documentOf(draft);
+    this.view = new FormView(draft, () => this.schedule());
+    this.publisher = get(`/v1/participants/${page.participant.participant}`, { signal: page.signal }).catch(() => page.participant);
+    this.publish = guarded(this.summary, (_, anyway) => this.submit(anyway));
+  }
+
+  schedule() {
+    clearTimeout(this.timer);
+    this.timer = window.setTimeout(() => this.check(), PAUSE_MS);
+  }
+
+  /** @param {string} body */
+  async showPreview(body) {
+    const { turn, page } = this;
+    const described = await send("POST", accountPath(page, "preview"), { body, type: JSON_LD, signal: page.signal }).catch(() => undefined);
+    const publisher = await this.publisher;
+    if (turn === this.turn && described?.description) replace(this.preview, previewOf(described, publisher, page.signal));
+  }
+
+  /* Returns the findings; the page shows only those of the latest check. */
+  async check() {
+    clearTimeout(this.timer);
+    const turn = ++this.turn, body = documentOf(this.draft), { signal } = this.page;
+    this.showPreview(body);
+    const verdict = await send("POST", "/v1/validate", { body, type: JSON_LD, signal }).catch(() => ({ verdict: "unchecked" }));
+    const findings = findingsOf(this.draft, verdict.results ?? []);
+    if (verdict.verdict === "unchecked") findings.push({ text: t("offers.unchecked") });
+    if (turn !== this.turn) return findings;
+    const count = findings.filter((it) => !it.warning).length;
+    this.view.show(findings, this.showAll);
+    this.state.textContent = count > 0 ? t("offers.problems", { count }) : t("offers.fine");
+    if (count === 0 && this.summary.querySelector("ul")) replace(this.summary);
+    return findings;
+  }
+
+  /** @param {boolean} [anyway] publish although the rules are not met */
+  async submit(anyway) {
+    const body = documentOf(this.draft);
+    if (this.keyHash && body === this.draft.entry.text && this.audience.group() === this.initialGroup) return this.leave(t("offers.unchanged"));
+    this.showAll = true;
+    const wrong = (await this.check()).filter((it) => !it.warning), blocked = wrong.some((it) => it.blocks);
+    if (wrong.length === 0 || (anyway && !blocked)) return this.write(body);
+    const force = h("button", { class: "button", type: "button", on: { click: (/** @type {Event} */ event) => this.publish(event, true) } }, t("offers.anyway"));
+    return report(this.summary, "bad", h("strong", {}, t("offers.summary")), h("ul", {}, wrong.map((it) => this.view.item(it))), !blocked && h("p", {}, force));
+  }
+
+  /** @param {string} body */
+  async write(body) {
+    const { entry } = this.draft, id = this.page.participant.participant, { keyHash } = this;
+    const query = keyHash && entry.group && !this.audience.group() ? [["public", "true"]] : this.audience.query();
+    try {
+      const written = keyHash
+        ? await send("PUT", entryPath(id, keyHash), { body, query, type: entry.media_type, headers: { "If-Match": `"${entry.etag}"` } })
+        : await send("POST", `/v1/participants/${id}/entries`, { body, query, type: JSON_LD, headers: { "If-None-Match": "*" } });
+      this.leave(t("offers.published"), " ", h("a", { href: entryLink(id, written.key_hash) }, t("files.open")));
+    } catch (problem) {
+      if (!keyHash || /** @type {any} */ (problem).status !== 412) throw problem;
+      report(this.summary, "bad", h("p", {}, errorText(problem)),
+        h("p", {}, h("a", { href: `${HOME}/edit/${id}/${keyHash}`, target: "_blank" }, t("offers.reopen"))));
+    }
+  }
+
+  /** @param {unknown[]} message */
+  leave(...message) {
+    this.saved = true;
+    tellNext(...message);
+    this.page.go(HOME);
+  }
+
+  /** @param {string} title */
+  async open(title) {
+    const { page } = this, fields = await this.view.group(this.draft.root, []);
+    const form = h("form", { class: "stack loose", novalidate: true, on: { input: () => this.schedule(), submit: this.publish } },
+      this.summary, fields, this.draft.entry.etag && h("p", { class: "small muted" }, t("offers.kept")), this.audience.element,
+      h("div", { class: "row" }, h("button", { class: "button main", type: "submit" }, t("offers.publish")), h("a", { class: "button", href: HOME }, t("account.cancel")), this.state));
+    protect(page.signal, () => !this.saved && (documentOf(this.draft) !== this.initial || this.audience.group() !== this.initialGroup));
+    page.signal.addEventListener("abort", () => clearTimeout(this.timer));
+    this.check();
+    return frame(page, undefined, title, h("div", { class: "editor" }, form,
+      h("section", { class: "preview stack", "aria-labelledby": "preview" }, h("h2", { id: "preview", class: "muted" }, t("offers.preview")), this.preview)));
+  }
+}
+
+/** @type {(page: Page, keyHash: string, copy: boolean) => Promise<{ title: string }>} */
+export async function openEntry(page, keyHash, copy) {
+  /** @type {Entry} */
+  const entry = await send("GET", accountPath(page, `entries/${encodeURIComponent(keyHash)}`), { signal: page.signal });
+  const title = `${t(copy ? "copy" : "offers.edit")}: ${entry.name ?? entry.key}`;
+  const locked = entry.outline?.length === 0 || (copy && entry.has_parts) ? "unreadable" : copy && entry.locked === "source" ? undefined : entry.locked;
+  if (locked) {
+    return frame(page, undefined, title, notice("info", h("p", {}, t(`offers.locked.${locked}`, { name: entry.source })),
+      h("p", {}, h("a", { href: entryLink(page.participant.participant, keyHash) }, t("files.open")))));
+  }
+  const draft = await readDraft(entry, formLoader(page, entry.kind ?? ""));
+  if (copy) makeCopy(draft);
+  return new Editor(page, draft, await chooseAudience(page, entry.group), copy ? undefined : keyHash).open(title);
+}
+
+/** @type {(draft: Draft, name: string) => Promise<void>} */
+async function namePublisher(draft, name) {
+  const slot = draft.root.slots.find(({ field }) => field.input === "node" && /^(publisher|provider)$/.test(localName(field.property)));
+  if (!slot) return;
+  const value = await newValue(draft, slot.field, ""), named = value.group?.slots.find(({ field }) => localName(field.property) === "name");
+  named?.values.push({ input: named.field.input, text: name, language: named.field.tagged ? current() : "" });
+  if (isFilled(value)) slot.values.push(value);
+}
+
+/** @typedef {{ kind: string, class: string, built_in: boolean }} Kind */
+/** @type {(form: Kind) => string} */
+const nameOf = (form) => !form.built_in ? classLabel(form.class) : `${t(`kind.${form.kind.replace(" ", "_")}`)}${form.kind === "data service" ? " (API)" : ""}`;
+
+/** @type {(page: Page, kind: string | undefined, type: string | null) => Promise<{ title: string }>} */
+export async function openNew(page, kind, type) {
+  /** @type {{ forms: Kind[] }} */
+  const { forms } = await send("GET", "/v1/account/forms", { signal: page.signal });
+  const slug = (/** @type {Kind} */ it) => it.kind.replace(" ", "-");
+  forms.sort((a, b) => Number(b.built_in) - Number(a.built_in));
+  const form = forms.find((it) => slug(it) === kind && (!type || it.class === type));
+  if (!form) {
+    const link = (/** @type {Kind} */ it) => h("li", {}, h("a", { class: "card", href: `${HOME}/new/${slug(it)}${it.built_in ? "" : `?class=${encodeURIComponent(it.class)}`}` }, nameOf(it)));
+    return frame(page, "/new", t("offers.new"), h("h2", {}, t("offers.choose")), h("ul", { class: "kinds" }, forms.map(link)));
+  }
+  const draft = await readDraft(emptyEntry(form.class), formLoader(page, form.kind));
+  await namePublisher(draft, page.participant.name);
+  return new Editor(page, draft, await chooseAudience(page)).open(`${t("offers.new")}: ${nameOf(form)}`);
+}

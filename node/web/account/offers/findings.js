@@ -1,0 +1,54 @@
+/* What is wrong with a draft, by slot: the page's own checks and the violations of the rules. */
+import { t } from "../../js/i18n.js";
+import { violationText } from "../../js/violation_text.js";
+import { isDescribed, isFilled, isIri, isUnchanged, itemsOf, localName, stated } from "./values.js";
+/** @import { Draft, Finding, Group, Slot, Violation } from "./types.js" */
+
+/**
+ * All slots of the groups that the document has.
+ * @type {(group: Group) => { group: Group, slot: Slot }[]}
+ */
+const slotsOf = (group) => group.slots.flatMap((slot) =>
+  [{ group, slot }, ...slot.values.flatMap((it) => it.group && isFilled(it) && isDescribed(it.group) ? slotsOf(it.group) : [])]);
+
+/** @type {(draft: Draft, group: Group, slot: Slot) => Finding | undefined} */
+function check(draft, group, slot) {
+  const filled = slot.values.filter(isFilled);
+  for (const value of filled) {
+    const error = value.group ? !value.before && value.group.id && !isIri(value.group.id) && "url" : !isUnchanged(value) && stated(slot.field, value).error;
+    if (error) return { slot, text: t(`offers.error.${error}`), blocks: true };
+  }
+  if (slot.field.level !== "required" || filled.length > 0) return undefined;
+  return { slot, text: t("offers.error.required"), blocks: group === draft.root && !draft.entry.etag };
+}
+
+/**
+ * A blank node has no name in a violation, so it is recognised by its class and its values.
+ * @type {(draft: Draft, violation: Violation, group: Group, slot: Slot) => boolean}
+ */
+function concerns(draft, { code, focus, focus_class: type, path, value }, group, slot) {
+  const filled = slot.values.flatMap((it) => itemsOf(slot.field, it)).filter(isFilled), id = draft.renamed.get(group.id) ?? (group.id || group.fallbackId);
+  const has = (/** @type {string} */ text) => filled.some((it) => !it.group && stated(slot.field, it).text === text);
+  if (focus && !focus.startsWith("_:")) return focus === id ? path === slot.field.property : has(focus) && Boolean(slot.field.class);
+  if (id || path !== slot.field.property || (type && group.class && localName(type) !== localName(group.class))) return false;
+  return code === "min_count" ? filled.length === 0 : filled.length > 0 && (!value || has(value) || filled.some((it) => it.group));
+}
+
+/** @type {(draft: Draft, violations: Violation[]) => Finding[]} */
+export function findingsOf(draft, violations) {
+  const slots = slotsOf(draft.root);
+  const own = slots.flatMap(({ group, slot }) => check(draft, group, slot) ?? []), flagged = new Set(own.map((it) => it.slot));
+  const findings = [...own];
+  for (const violation of violations) {
+    const { subject, problem, fix, detail } = violationText(violation), advice = [problem, fix, detail].filter(Boolean).join(" ");
+    const places = slots.filter(({ group, slot }) => concerns(draft, violation, group, slot)).map((it) => it.slot);
+    for (const slot of places.length > 0 ? places : [undefined]) {
+      const text = slot || !subject ? advice : `${subject}: ${advice}`;
+      if (flagged.has(slot) || findings.some((it) => it.slot === slot && it.text === text)) continue;
+      findings.push({ slot, text, warning: violation.severity !== "violation" });
+    }
+  }
+  const order = new Map(slots.map((it, i) => [it.slot, i]));
+  const rank = (/** @type {Finding} */ it) => it.slot ? order.get(it.slot) ?? 0 : slots.length;
+  return findings.sort((a, b) => rank(a) - rank(b));
+}

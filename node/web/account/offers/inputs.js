@@ -1,0 +1,65 @@
+/* The control for one value. Each writes to the value only when the person changes it. */
+import { h } from "../../js/dom.js";
+import { current, languages, t } from "../../js/i18n.js";
+import { choiceLabel, common } from "./labels.js";
+import { isEmail, localName, typeOf } from "./values.js";
+/** @import { Choice, Field, Value } from "./types.js" */
+
+const OTHER = "\0other";
+/** @type {(options: string[][], chosen: string) => HTMLElement[]} */
+export const optionsOf = (options, chosen) => options.map(([value, text]) => h("option", { value, selected: value === chosen }, text));
+
+/** @type {(value: Value, tag: string, attributes: object, text?: string) => HTMLInputElement} */
+function typed(value, tag, attributes, text = value.text) {
+  const input = h(tag, { class: "control", autocomplete: "off", ...attributes, on: { input: () => { value.text = input.value; } } });
+  input.value = text;
+  return input;
+}
+
+/** @type {(value: Value, label: string, options: (HTMLElement | HTMLElement[])[]) => HTMLSelectElement} */
+function selection(value, label, options) {
+  const select = h("select", { class: "control", "aria-label": label, on: { input: () => { value.text = select.value === OTHER ? "" : select.value; } } }, h("option", { value: "" }, "–"), options);
+  return select;
+}
+
+/** @type {(field: Field, value: Value, label: string) => HTMLElement[]} */
+function choice(field, value, label) {
+  const choices = field.choices ?? [], first = common[field.list ?? ""] ?? [];
+  const pair = (/** @type {Choice} */ it) => [it.value, choiceLabel(field, it)];
+  const usual = first.flatMap((code) => choices.filter((it) => it.code === code)), rest = choices.filter((it) => !usual.includes(it)).map(pair);
+  if (rest.length > 12 && field.list !== "frequency") rest.sort((a, b) => a[1].localeCompare(b[1], current()));
+  const own = value.text && !choices.some((it) => it.value === value.text) ? [[value.text, value.text]] : [];
+  const select = selection(value, label, [optionsOf([...own, ...usual.map(pair)], value.text), usual.length > 0 ? h("hr") : [],
+    optionsOf([...rest, ...field.closed ? [] : [[OTHER, t("offers.other")]]], value.text)]);
+  const address = typed(value, "input", { type: "text", inputmode: "url", hidden: true, placeholder: "https://", "aria-label": `${label}: ${t("offers.other")}` }, "");
+  select.addEventListener("input", () => {
+    address.hidden = select.value !== OTHER;
+    address.value = "";
+  });
+  return [select, address];
+}
+
+/** @type {(field: Field, value: Value, label: string) => HTMLElement[]} */
+function text(field, value, label) {
+  const long = /description|notes/i.test(localName(field.property)) || /[\r\n]/.test(value.text);
+  const input = typed(value, long ? "textarea" : "input", { "aria-label": label, lang: value.language || undefined, ...long ? { rows: 5 } : { type: "text" } });
+  const own = value.language && !(value.language in languages) ? [[value.language, value.language]] : [];
+  const choose = () => { input.lang = value.language = language.value; };
+  const language = h("select", { class: "language", "aria-label": `${label}: ${t("language")}`, on: { input: choose } },
+    optionsOf([["", "–"], ...own, ...Object.entries(languages)], value.language));
+  return field.tagged || value.language || field.name !== undefined ? [input, language] : [input];
+}
+
+/** @type {(field: Field, value: Value, label: string) => HTMLElement[]} */
+export function controlsFor(field, value, label) {
+  if (value.input === "kept") return [h("span", { class: "control muted" }, value.text || t("offers.kept"))];
+  if (value.input === "choice") return choice(field, value, label);
+  if (value.input === "text") return text(field, value, label);
+  if (value.input !== "literal" && isEmail(field)) return [typed(value, "input", { type: "text", inputmode: "email", "aria-label": label }, value.text.replace(/^mailto:/, ""))];
+  const type = value.input === "literal" ? typeOf(field) : "url";
+  if (type === "boolean") return [selection(value, label, optionsOf([["true", t("offers.yes")], ["false", t("offers.no")]], value.text))];
+  const picker = type === "date" && /^(\d{4}-\d\d-\d\d)?$/.test(value.text);
+  const inputmode = { url: "url", integer: "numeric", decimal: "decimal", date: undefined }[type ?? "date"];
+  const placeholder = type === "url" ? "https://" : { duration: "P1D", dateTime: "2030-12-31T12:00:00Z" }[localName(field.datatype ?? "")];
+  return [typed(value, "input", { type: picker ? "date" : "text", inputmode, placeholder, "aria-label": label })];
+}

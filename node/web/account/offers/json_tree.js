@@ -1,0 +1,78 @@
+/* JSON as a tree that keeps the order of members and the spelling of numbers and strings. */
+/** @import { Json } from "./types.js" */
+
+const tokens = /\s*("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"{}[\],:]+|\S)/gy;
+const encoder = new TextEncoder();
+
+/**
+ * Parses valid JSON. Positions count bytes of UTF-8 from the first token, as the server's do.
+ * @param {string} text
+ * @returns {{ root: Json, at: Map<number | undefined, Json> }}
+ */
+export function parse(text) {
+  /** @type {Json} */
+  const top = { at: -1, kind: "array", raw: "", children: [] }, at = new Map();
+  let open = top, end = 0, name;
+  for (const [whole, token] of text.trimStart().matchAll(tokens)) {
+    const start = end + whole.length - token.length;
+    end = start + (token[0] === '"' ? encoder.encode(token).length : token.length);
+    if (token === "}" || token === "]") open = open.parent ?? top;
+    else if (token === "," || token === ":") continue;
+    else if (open.kind === "object" && name === undefined) name = token;
+    else {
+      /** @type {Json} */
+      const value = { at: start, kind: token === "{" ? "object" : token === "[" ? "array" : "scalar", raw: token, children: [], name, parent: open };
+      open.children.push(value);
+      at.set(start, value);
+      name = undefined;
+      if (value.kind !== "scalar") open = value;
+    }
+  }
+  return { root: top.children[0], at };
+}
+
+/** @type {(json: Json) => string} */
+export function stringify(json) {
+  if (json.kind === "scalar") return json.raw;
+  const inside = json.children.map((it) => (json.kind === "object" ? `${it.name}:` : "") + stringify(it)).join(",");
+  return json.kind === "object" ? `{${inside}}` : `[${inside}]`;
+}
+
+/** @type {(json?: Json) => string | undefined} */
+export const stringOf = (json) => json?.raw[0] === '"' ? JSON.parse(json.raw) : undefined;
+/** @type {(object: Json, name: string) => Json | undefined} */
+export const member = (object, name) => object.children.find((it) => JSON.parse(it.name ?? "null") === name);
+
+/**
+ * Gives `json` the content of `other`, under its own name.
+ * @type {(json: Json, other: Json) => void}
+ */
+export function assign(json, { kind, raw, children }) {
+  Object.assign(json, { kind, raw, children });
+  for (const child of children) child.parent = json;
+}
+
+/**
+ * Adds a value to a member, which becomes an array if it has one already.
+ * @type {(object: Json, name: string, value: unknown) => void}
+ */
+export function append(object, name, value) {
+  const added = parse(JSON.stringify(value)).root, there = member(object, name);
+  let parent = there ?? object;
+  if (there && there.kind !== "array") {
+    parent = { at: -1, kind: "array", raw: "[", children: [there], name: there.name, parent: object };
+    object.children[object.children.indexOf(there)] = there.parent = parent;
+  }
+  parent.children.push(Object.assign(added, { name: JSON.stringify(name), parent }));
+}
+
+/**
+ * Removes a value, and then the containers that it leaves empty, except those to `keep`.
+ * @type {(json: Json, keep: Set<Json | undefined>) => void}
+ */
+export function remove(json, keep) {
+  const { parent } = json;
+  if (!parent?.parent) return;
+  parent.children = parent.children.filter((it) => it !== json);
+  if (parent.children.length === 0 && !keep.has(parent)) remove(parent, keep);
+}

@@ -1,0 +1,104 @@
+/* The list of a participant's offers, and the actions on them. */
+import { entryLink, entryPath, get, Problem } from "../../js/api.js";
+import { h, replace } from "../../js/dom.js";
+import { t } from "../../js/i18n.js";
+import { calledBy, fault, kindBadge, restrictedBadge, stateBadges } from "../../js/states.js";
+import { table } from "../../js/table.js";
+import { reportView, verdictBadge } from "../../js/verdict_view.js";
+import { send } from "../session.js";
+import { optionsOf } from "./inputs.js";
+import { labelledReport } from "./labels.js";
+import { accountPath, confirmed, frame, guarded, HOME, report } from "./parts.js";
+/** @import { Page } from "./types.js" */
+/** @typedef {{ key: string, key_hash: string, version: string, status: string, kind: string, name?: { text: string, language?: string }, conforms?: string, restricted?: boolean }} Hit */
+
+const PAGE_SIZE = 20, PAUSE_MS = 300;
+/** @type {(hit: Hit) => string} */
+const nameOf = (hit) => hit.name?.text || calledBy(hit.kind, undefined, hit.key);
+
+/**
+ * Deletes an offer or sets its status, unless it changed since it was listed. False: cancelled.
+ * @type {(page: Page, hit: Hit, status?: string) => Promise<boolean>}
+ */
+async function change(page, hit, status) {
+  const path = entryPath(page.participant.participant, hit.key_hash);
+  const entry = await send("GET", accountPath(page, `entries/${hit.key_hash}`));
+  if (entry.version !== hit.version) throw new Problem(412, "CONDITION", "");
+  const headers = { "If-Match": `"${entry.etag}"` };
+  const warning = entry.source ? ` ${t("offers.locked.source", { name: entry.source })}` : "";
+  if (status !== "active" && !await confirmed(t(status ? "offers.deprecate_ask" : "offers.delete_ask", { name: nameOf(hit) }) + warning, t(status ? "offers.deprecate" : "offers.delete"))) return false;
+  await (status ? send("PUT", `${path}/status`, { json: { status }, headers }) : send("DELETE", path, { headers }));
+  return true;
+}
+
+/** @type {(page: Page, hits: Hit[], act: (hit: Hit, status?: string) => void) => HTMLElement} */
+function tableOf(page, hits, act) {
+  const id = page.participant.participant;
+  /** @type {(hit: Hit, key: string, how: object) => HTMLElement} */
+  const action = (hit, key, how) => h("href" in how ? "a" : "button", { class: "button quiet", "aria-label": `${t(key)}: ${nameOf(hit)}`, ...how }, t(key));
+  const click = (/** @type {Hit} */ hit, /** @type {string | undefined} */ status) => ({ type: "button", on: { click: () => act(hit, status) } });
+  /** @type {({ title: string, show: (hit: Hit) => unknown } | false)[]} */
+  const columns = [
+    { title: t("field.name"), show: (hit) => h("a", { href: entryLink(id, hit.key_hash), lang: hit.name?.language }, h("bdi", {}, nameOf(hit))) },
+    { title: t("field.kind"), show: (hit) => kindBadge(hit.kind) },
+    { title: t("facet.name.state"), show: (hit) => [stateBadges([hit.status], { all: true }), restrictedBadge(hit)] },
+    hits.some((it) => it.conforms) && { title: t("facet.name.conforms"), show: (hit) => verdictBadge(hit.conforms) },
+    { title: t("offers.actions"), show: (hit) => h("span", { class: "row-actions" },
+      action(hit, "offers.edit", { href: `${HOME}/edit/${id}/${hit.key_hash}` }), action(hit, "copy", { href: `${HOME}/copy/${id}/${hit.key_hash}` }),
+      hit.status === "active" ? action(hit, "offers.deprecate", click(hit, "deprecated")) : action(hit, "offers.activate", click(hit, "active")),
+      action(hit, "offers.delete", click(hit, undefined))) },
+  ];
+  return table(t("account.offers"), columns.filter(Boolean), hits);
+}
+
+/** @type {(page: Page) => Promise<{ title: string }>} */
+export async function openList(page) {
+  const { signal } = page, id = page.participant.participant;
+  const outcome = h("div"), count = h("p", { class: "muted", role: "status" }), results = h("div", { class: "stack" });
+  const getViolations = () => get(`/v1/participants/${id}/violations`, { signal }).catch(() => undefined), problems = h("div");
+  let violations = await getViolations();
+  const words = h("input", { type: "search", name: "q" });
+  const states = h("select", { name: "state" }, optionsOf([["", t("offers.all")], ...["active", "deprecated", "ended", "revoked"].map((it) => [it, t(`state.${it}`)])], ""));
+  const verdicts = h("select", { name: "conforms" }, optionsOf([["", t("offers.all")], ...["yes", "no"].map((it) => [it, verdictBadge(it)?.textContent ?? it])], ""));
+  let /** @type {Hit[]} */ hits = [], turn = 0, timer = 0;
+
+  /** @type {(cursor?: string) => Promise<void>} */
+  const load = async (cursor) => {
+    const own = ++turn, filters = [words, states, verdicts].map((it) => [it.name, it.value.trim()]).filter(([, value]) => value);
+    const query = [...filters, ["participant", id], ["limit", String(PAGE_SIZE)], ["sort", words.value.trim() ? "best" : "newest"], ...cursor ? [["cursor", cursor]] : []];
+    try {
+      const found = await get("/v1/search", { query, signal });
+      if (own !== turn) return;
+      const shown = cursor ? hits.length : -1;
+      hits = [...cursor ? hits : [], ...found.hits];
+      count.textContent = hits.length > 0 ? t("search.found", { n: Math.max(found.total, hits.length) }) : t(filters.length > 0 ? "search.none" : "offers.none");
+      replace(results, hits.length > 0 && tableOf(page, hits, act),
+        found.next && h("p", {}, h("button", { class: "button", type: "button", on: { click: () => load(found.next) } }, t("participant.more"))));
+      const named = (/** @type {string} */ keyHash) => hits.find((it) => it.key_hash === keyHash)?.name?.text;
+      replace(problems, violations?.violations?.length > 0 && reportView(labelledReport(violations), named));
+      results.querySelectorAll("tbody th a")[shown]?.focus();
+    } catch (problem) {
+      if (!signal.aborted && own === turn) replace(results, fault(problem, () => load()));
+    }
+  };
+  const act = guarded(outcome, async (hit, status) => {
+    const done = await change(page, hit, status).catch(async (problem) => {
+      await load();
+      throw problem;
+    });
+    if (!done) return;
+    violations = await getViolations();
+    await load();
+    report(outcome, "good", h("p", {}, `${nameOf(hit)}: ${t(status ? `state.${status}` : "source.deleted")}`));
+  });
+  const later = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    clearTimeout(timer);
+    timer = window.setTimeout(load, PAUSE_MS);
+  };
+  await load();
+  return frame(page, "", t("account.offers"), outcome,
+    h("form", { class: "filters", role: "search", on: { input: later, submit: later } },
+      h("label", {}, t("nav.search"), words), h("label", {}, t("facet.name.state"), states), violations?.rules && h("label", {}, t("facet.name.conforms"), verdicts)),
+    h("div", { class: "stack" }, count, results), problems);
+}

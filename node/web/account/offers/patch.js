@@ -1,0 +1,165 @@
+/* Applies a draft's changes to the text of its entry. New values are written with explicit
+ * keywords, and with full IRIs unless the context is known to be harmless, so they mean the same
+ * under any context. Everything else keeps its spelling. */
+import { append, assign, member, parse, remove, stringify, stringOf } from "./json_tree.js";
+import { isDescribed, isFilled, isUnchanged, itemsOf, stated } from "./values.js";
+/** @import { Draft, Field, Group, Json, OutlineValue, Subject, Value } from "./types.js" */
+
+/**
+ * The prefixes of a document whose only context defines nothing else; otherwise undefined.
+ * @type {(root: Json, text: string) => [string, string][] | undefined}
+ */
+function onlyPrefixes(root, text) {
+  const context = root.kind === "object" ? member(root, "@context") : undefined;
+  if (context?.kind !== "object" || text.split('"@context"').length !== 2) return undefined;
+  const terms = Object.entries(JSON.parse(stringify(context)));
+  return terms.every(([name, iri]) => /^\w+$/.test(name) && typeof iri === "string" && /^https?:\/\/.*[/#]$/.test(iri)) ? terms : undefined;
+}
+
+class Patch {
+  changed = false;
+  /** @type {Set<OutlineValue>} */
+  dropped = new Set();
+
+  /** @param {Draft} draft */
+  constructor(draft) {
+    const { root, at } = parse(draft.entry.text);
+    this.draft = draft;
+    this.root = root;
+    this.at = at;
+    this.prefixes = onlyPrefixes(root, draft.entry.text);
+    this.nodes = new Set(draft.entry.outline.map((it) => at.get(it.at)));
+  }
+
+  /** @type {(iri: string) => string} */
+  short(iri) {
+    const found = this.prefixes?.find(([, namespace]) => iri.startsWith(namespace) && /^[\w-]+$/.test(iri.slice(namespace.length)));
+    return found ? `${found[0]}:${iri.slice(found[1].length)}` : iri;
+  }
+
+  /** @type {(group: Group) => object} */
+  groupJson(group) {
+    const members = group.slots.map(({ field, values }) => {
+      const all = values.filter(isFilled).map((it) => this.valueJson(field, it));
+      return [this.short(field.property), all.length > 1 ? all : all[0]];
+    });
+    return { "@id": group.id || group.fallbackId, "@type": group.class && this.short(group.class), ...Object.fromEntries(members) };
+  }
+
+  /** @type {(field: Field, value: Value) => unknown} */
+  valueJson(field, value) {
+    if (value.group) return isDescribed(value.group) ? this.groupJson(value.group) : { "@id": value.group.id };
+    const { text, iri, datatype, language, label } = stated(field, value);
+    if (!field.property.includes(":") && !language) return text; /* plain JSON */
+    if (!iri) return this.prefixes && !datatype && !language ? text : { "@value": text, "@language": language, "@type": datatype && this.short(datatype) };
+    const type = field.input === "node" ? undefined : field.class;
+    return { "@id": text, "@type": type && this.short(type), ...(label && field.label_property ? { [this.short(field.label_property)]: { "@value": label } } : {}) };
+  }
+
+  /**
+   * Changes the text where it stands, if that changes nothing else about the value.
+   * @type {(field: Field, value: Value, stored: OutlineValue) => boolean}
+   */
+  rewrite(field, value, stored) {
+    const { text, iri, datatype, language } = stated(field, value), target = this.draft.subjects[stored.node ?? -1];
+    const json = this.at.get(target ? stored.at : stored.text_at);
+    if (json?.kind !== "scalar") return false;
+    if (stringOf(json) === undefined) { /* a number or a boolean */
+      if (language || !/^(true|false|-?(0|[1-9]\d*)(\.\d+)?)$/.test(text)) return false;
+      json.raw = text;
+      return true;
+    }
+    const same = target ? iri && target.places.length === 1 && !field.class : !iri && language === stored.language && datatype === stored.datatype;
+    if (same) json.raw = JSON.stringify(text);
+    return Boolean(same);
+  }
+
+  /** @type {(group: Group) => void} */
+  apply(group) {
+    const places = [...group.subject?.places ?? []].sort((a, b) => b.values.length - a.values.length);
+    const object = places.map((it) => this.at.get(it.at)).find((it) => it?.kind === "object");
+    for (const { field, values } of group.slots) {
+      for (const value of values.flatMap((it) => itemsOf(field, it))) {
+        const stored = value.before?.stored, filled = isFilled(value);
+        if (stored && filled && value.group) this.apply(value.group);
+        if (stored ? filled && isUnchanged(value) : !filled) continue;
+        this.changed = true;
+        if (stored && filled && this.rewrite(field, value, stored)) continue;
+        if (stored) this.dropped.add(stored);
+        if (filled && object) append(object, this.short(field.property), this.valueJson(field, value));
+      }
+    }
+  }
+
+  /**
+   * The subjects that the document still leads to, without the dropped values.
+   * @returns {Set<Subject | undefined>}
+   */
+  reachable() {
+    const { subjects, root } = this.draft, all = new Set(subjects);
+    const from = (/** @type {Set<Subject | undefined>} */ found, /** @type {Set<OutlineValue>} */ skipped) => {
+      for (const subject of found) for (const it of subject?.values ?? []) if (it.node !== undefined && !skipped.has(it)) found.add(subjects[it.node]);
+      return found;
+    };
+    const before = from(new Set([root.subject]), new Set());
+    return from(new Set([root.subject, ...[...all].filter((it) => !before.has(it))]), this.dropped);
+  }
+
+  /** @type {(json?: Json) => boolean} */
+  isAttached(json) {
+    return json === this.root || Boolean(json?.parent?.children.includes(json) && this.isAttached(json.parent));
+  }
+
+  /* A node that nothing refers to any more goes too, wherever it is described. One that was
+   * described inside a removed value, and is still referred to, moves to such a reference. */
+  removeDropped() {
+    const kept = this.reachable(), subjects = new Set(this.draft.subjects);
+    const gone = [...this.dropped, ...[...subjects].filter((it) => !kept.has(it)).flatMap((it) => it.places)];
+    for (const json of gone.map((it) => this.at.get(it.at))) if (json) remove(json, this.nodes);
+    for (const subject of [...subjects].reverse()) {
+      const described = (/** @type {Subject["places"][0]} */ it) => it.values.length + it.types.length > 0;
+      const lost = kept.has(subject) && subject.places.filter(described).map((it) => this.at.get(it.at)).find((it) => it && !this.isAttached(it));
+      const reference = lost && subject.places.filter((it) => !described(it)).map((it) => this.at.get(it.at)).find((it) => this.isAttached(it));
+      if (reference) assign(reference, lost);
+    }
+  }
+
+  /* A document without an id has its key from a value that may be edited, so it gets the key as its id. */
+  identify() {
+    const { entry: { key }, root, subjects, renamed } = this.draft, id = renamed.get(key) ?? key;
+    if (root.id || subjects.some((it) => it.id === key) || (!this.changed && id === key)) return;
+    for (const { at, id: blank } of root.subject?.places ?? []) {
+      const json = this.at.get(at), own = json?.kind === "object" ? member(json, "@id") ?? (blank && member(json, "id")) : json;
+      if (own) own.raw = JSON.stringify(id);
+      else if (json) append(json, "@id", id);
+    }
+    this.changed = true;
+  }
+
+  /* An import deletes the entries that begin as a sheet's do, once their row is gone. A copy has
+   * no row, so its context moves to the end. */
+  rename() {
+    if (this.draft.renamed.size > 0 && this.root.kind === "object") this.root.children.push(...this.root.children.splice(0, 1));
+    for (const { id = "", at } of this.draft.entry.outline) {
+      const fresh = this.draft.renamed.get(id), json = this.at.get(at);
+      if (!fresh || !json) continue;
+      const spells = (/** @type {Json} */ it) => id.endsWith(stringOf(it)?.replace(/^[\w-]+:/, "") || "\0");
+      const own = json.kind === "scalar" ? json : member(json, "@id") ?? member(json, "id") ?? json.children.find(spells);
+      if (own) own.raw = JSON.stringify(fresh);
+      this.changed = true;
+    }
+  }
+}
+
+/**
+ * The document with the draft's changes; the entry's own text if there are none.
+ * @type {(draft: Draft) => string}
+ */
+export function documentOf(draft) {
+  const patch = new Patch(draft);
+  patch.rename();
+  patch.apply(draft.root);
+  if (patch.dropped.size > 0) patch.removeDropped();
+  patch.identify();
+  return patch.changed ? stringify(patch.root) : draft.entry.text;
+}

@@ -1,0 +1,124 @@
+/* Uploading a spreadsheet: its problems and a preview of the changes, then publishing. */
+import { h, icon, replace } from "../../js/dom.js";
+import { current, known, languages, number, t } from "../../js/i18n.js";
+import { busy } from "../../js/states.js";
+import { table } from "../../js/table.js";
+import { verdictBadge, violationList } from "../../js/verdict_view.js";
+import { send } from "../session.js";
+import { chooseAudience } from "./audience.js";
+import { optionsOf } from "./inputs.js";
+import { labelled } from "./labels.js";
+import { accountPath, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
+/** @import { Page } from "./types.js" */
+/** @typedef {{ code: string, warning: boolean, worksheet: string, row: number, column: string, heading: string, value: string, message: string }} CellProblem */
+
+const BYTES_MAX = 8 * 1024 * 1024, ROWS_SHOWN = 200;
+/** @type {Record<string, string | undefined>} */
+const messages = {
+  missing_value: "error.required", invalid_url: "error.url", invalid_email: "error.email", invalid_number: "error.number", invalid_date: "error.date",
+  too_large: "error.TOO_MANY", old_excel: "cell.unreadable", encoding: "cell.unreadable", ambiguous_date: "cell.ambiguous", ambiguous_number: "cell.ambiguous",
+  from_source: "locked.source",
+};
+
+/** @type {(problem: CellProblem) => unknown} */
+function wording({ code, value, message }) {
+  const key = `offers.${messages[code] ?? `cell.${code}`}`;
+  if (!known(key) || current() === "en") return h("span", { lang: "en" }, message);
+  return [value && code !== "from_source" && [h("q", {}, value), ": "], t(key, { name: value })];
+}
+
+/** @type {(place: { worksheet: string, row: number }) => string} */
+const rowOf = ({ worksheet, row }) => [worksheet, row || ""].filter(Boolean).join(", ") || t("files.file");
+
+/** @type {(plan: any) => unknown} */
+function problemsOf({ problems, problem_count: count }) {
+  /** @type {{ title: string, show: (problem: CellProblem) => unknown }[]} */
+  const columns = [
+    { title: t("offers.row"), show: rowOf },
+    { title: t("offers.column"), show: ({ column, heading }) => [column, heading && ` (${heading})`] },
+    { title: t("field.description"), show: (it) => h("span", { class: it.warning ? "advice" : "wrong" }, icon(it.warning ? "info" : "warn"), h("span", {}, wording(it))) },
+  ];
+  const title = t("offers.problems", { count });
+  return count > 0 && [h("h2", {}, title), table(title, columns, problems), count > problems.length && h("p", { class: "muted" }, t("change.rest", { n: count - problems.length }))];
+}
+
+/** @type {(plan: any) => unknown} */
+function changesOf({ offers }) {
+  const violates = (/** @type {any} */ it) => Number(it.verdict === "violates");
+  const shown = [...offers].sort((a, b) => violates(b) - violates(a)).slice(0, ROWS_SHOWN);
+  /** @type {({ title: string, show: (offer: any) => unknown } | false)[]} */
+  const columns = [
+    { title: t("field.name"), show: (it) => h("bdi", {}, it.title || it.key) },
+    { title: t("offers.row"), show: rowOf },
+    { title: t("nav.changes"), show: (it) => it.change === "added" ? t("source.new") : `${t("source.changed")}: ${it.fields}` },
+    shown.some((it) => it.verdict) && { title: t("facet.name.conforms"), show: (it) =>
+      [verdictBadge(it.verdict === "conforms" ? "yes" : it.verdict === "violates" ? "no" : it.verdict), it.results && violationList(it.results.map(labelled))] },
+  ];
+  return shown.length > 0 && [h("h2", {}, t("offers.preview")), table(t("offers.preview"), columns.filter(Boolean), shown),
+    offers.length > shown.length && h("p", { class: "muted" }, t("change.rest", { n: offers.length - shown.length }))];
+}
+
+/** @type {(plan: any) => string} */
+const countsOf = (plan) => [["source.new", plan.added], ["source.changed", plan.changed], ["offers.same", plan.unchanged], ["offers.failed", plan.failed]]
+  .map(([key, count]) => `${t(key)}: ${number(count)}`).join(" · ");
+
+/** @type {(title: string, path: string) => HTMLElement} */
+const downloads = (title, path) => h("div", { class: "row" }, h("span", { class: "name" }, title), ["xlsx", "csv"].map((format) =>
+  h("a", { class: "button", href: `${path}?format=${format}&language=${current()}`, download: true, "aria-label": `${title}: ${format.toUpperCase()}` }, icon("down"), format.toUpperCase())));
+
+/** @type {(page: Page) => Promise<{ title: string }>} */
+export async function openSheet(page) {
+  const audience = await chooseAudience(page);
+  const outcome = h("div"), details = h("div", { class: "stack" }), file = h("input", { type: "file", accept: ".csv,.xlsx,.ods,.tsv,.txt" });
+  const language = h("select", { name: "language" }, optionsOf(Object.entries(languages), current()));
+  const dates = h("select", { name: "dates" }, optionsOf([["", "–"], ["day-first", "31/12/2030"], ["month-first", "12/31/2030"]], ""));
+  const decimal = h("select", { name: "decimal" }, optionsOf([["", "–"], ["point", "1,234.5"], ["comma", "1.234,5"]], ""));
+  const formats = h("div", { class: "filters", hidden: true }, h("label", {}, t("offers.dates"), dates), h("label", {}, t("offers.numbers"), decimal));
+  let /** @type {ArrayBuffer | undefined} */ body, turn = 0;
+
+  /** @type {(path: string, query: string[][]) => Promise<any>} */
+  const upload = (path, query) => send("POST", accountPath(page, path), { body, type: "application/octet-stream", query, signal: page.signal });
+  /* Without a response from the node, it is not known how many were published. */
+  const stopped = (/** @type {any} */ problem) => {
+    const n = problem.body?.published;
+    if (n === undefined && problem.status !== 0 && !(problem.status >= 500)) throw problem;
+    replace(details);
+    report(outcome, "bad", n !== undefined && h("p", {}, h("strong", {}, t("change.put", { n }))), h("p", {}, errorText(problem)), h("p", {}, t("offers.stopped")));
+  };
+  const preview = async () => {
+    const own = ++turn, query = [...[language, dates, decimal].map((it) => [it.name, it.value]), ...audience.query()];
+    replace(outcome, busy());
+    replace(details);
+    const plan = await upload("sheet/preview", query);
+    if (own !== turn) return;
+    const click = guarded(outcome, async () => {
+      try {
+        const { published } = await upload("sheet", [...query, ["plan", plan.plan]]);
+        tellNext(t("change.put", { n: published }));
+        page.go(HOME);
+      } catch (problem) {
+        stopped(problem);
+      }
+    });
+    if (plan.problems.some((/** @type {CellProblem} */ it) => it.code.startsWith("ambiguous"))) formats.hidden = false;
+    report(outcome, plan.refused ? "bad" : plan.failed + plan.violating > 0 ? "warn" : "info", h("p", {}, plan.refused ? wording(plan.problems[0]) : countsOf(plan)));
+    replace(details, problemsOf(plan), changesOf(plan),
+      plan.offers.length > 0 && h("p", {}, h("button", { class: "button main", type: "button", on: { click } }, t(plan.violating > 0 ? "offers.anyway" : "offers.publish"))));
+  };
+  /* The file is read once, so that what is published is what was previewed. */
+  const change = (/** @type {Event} */ event) => guarded(outcome, async () => {
+    const chosen = file.files?.[0];
+    if (event.target === file) {
+      replace(details);
+      body = undefined;
+      if (chosen?.size > BYTES_MAX) throw Object.assign(new Error(), { status: 413 });
+      body = await chosen?.arrayBuffer();
+    }
+    if (body) await preview();
+  })();
+  file.addEventListener("click", () => { file.value = ""; }); /* the corrected file has the same name */
+  return frame(page, "/sheet", t("offers.sheet"), h("p", { class: "lead" }, t("offers.sheet_lead")),
+    h("div", { class: "card stack" }, downloads(t("offers.template"), "/v1/account/template"), downloads(t("account.offers"), accountPath(page, "sheet"))),
+    h("div", { class: "card stack", on: { change } }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file), h("label", {}, t("offers.text_language"), language)), formats, audience.element),
+    outcome, details);
+}

@@ -1,0 +1,111 @@
+/* A participant's sources: adding, running and removing them, and their reports. */
+import { h, replace } from "../../js/dom.js";
+import { number, t, time } from "../../js/i18n.js";
+import { notice } from "../../js/states.js";
+import { table } from "../../js/table.js";
+import { reportView } from "../../js/verdict_view.js";
+import { send } from "../session.js";
+import { chooseAudience, groupName } from "./audience.js";
+import { labelledReport } from "./labels.js";
+import { accountPath, confirmed, errorText, frame, guarded, HOME, tellNext } from "./parts.js";
+/** @import { Page } from "./types.js" */
+/** @typedef {Record<string, any>} Source as in GET /v1/sources */
+
+const POLL_MS = 2000;
+/** @type {Record<string, string | undefined>} */
+const tones = { good: "good", unchanged: "good", partly: "warn", failed: "bad" };
+/** @type {(source: Source) => boolean} */
+const isPending = (source) => !source.paused && Boolean(source.reading_since || !source.next || Date.parse(source.next) <= Date.now());
+/** @type {(source: Source) => HTMLElement} */
+const badge = (source) => isPending(source) ? h("span", { class: "badge" }, t("source.reading"))
+  : h("span", { class: `badge ${tones[source.result] ?? ""}` }, t(source.paused ? "changes.paused" : `source.${source.result}`));
+
+/**
+ * Returns a function that draws the answer from `path`, and again while a harvest is pending.
+ * @type {(page: Page, path: string, draw: (answer: any) => unknown) => () => Promise<void>}
+ */
+function watcher({ signal }, path, draw) {
+  let timer = 0, shown = "";
+  signal.addEventListener("abort", () => clearTimeout(timer));
+  const look = async () => {
+    const answer = await send("GET", path, { signal }), text = JSON.stringify(answer);
+    if (text !== shown) await draw(answer);
+    shown = text;
+    clearTimeout(timer);
+    if ((answer.sources ?? [answer.source]).some(isPending)) timer = window.setTimeout(() => look().catch(() => {}), POLL_MS);
+  };
+  return look;
+}
+
+/** @type {(page: Page) => Promise<{ title: string }>} */
+async function openAll(page) {
+  const path = accountPath(page, "sources"), list = h("div"), error = h("p", { class: "wrong", id: "source-error", role: "alert" });
+  const audience = await chooseAudience(page);
+  const url = h("input", { type: "text", inputmode: "url", placeholder: "https://", "aria-describedby": "source-error" });
+  /** @type {{ title: string, number?: boolean, show: (source: Source) => unknown }[]} */
+  const columns = [
+    { title: t("field.endpoint"), show: (it) => h("a", { href: `${HOME}/sources/${it.name}` }, it.url) },
+    { title: t("facet.name.state"), show: badge },
+    { title: t("source.last"), show: (it) => it.last ? time(it.last) : t("never") },
+    { title: t("participant.entries"), number: true, show: (it) => number(it.entries) },
+  ];
+  const submit = async (/** @type {Event} */ event) => {
+    event.preventDefault();
+    error.textContent = "";
+    try {
+      page.go(`${HOME}/sources/${(await send("POST", path, { json: { url: url.value }, query: audience.query() })).source.name}`);
+    } catch (problem) {
+      error.textContent = errorText(problem);
+      url.setAttribute("aria-invalid", "true");
+      url.focus();
+    }
+  };
+  await watcher(page, path, ({ sources }) => replace(list, sources.length > 0 && table(t("sources.title"), columns, sources)))();
+  return frame(page, "/sources", t("sources.title"), h("p", { class: "lead" }, t("offers.sources_lead")), list,
+    h("form", { class: "card stack", on: { submit } }, h("div", { class: "filters" }, h("label", {}, t("offers.source_url"), url)), error, audience.element,
+      h("div", { class: "row" }, h("button", { class: "button main", type: "submit" }, t("offers.source_add")))));
+}
+
+/** @type {(title: string, items: any, place: string) => unknown} */
+const listed = (title, items, place) => items?.length > 0 && h("section", { class: "card stack" }, h("h2", {}, t(title)),
+  h("ul", { lang: "en" }, items.map((/** @type {any} */ it) => h("li", {}, h("span", { class: "hash" }, it[place]), it.line ? `:${it.line}` : "", ": ", it.error))));
+
+/** @type {(source: Source, harvest: any) => unknown[]} */
+function reportOf(source, harvest) {
+  const facts = [["field.endpoint", source.catalogue], ["offers.audience", source.access === "restricted" && groupName(source.group)],
+    ["source.last", source.last ? time(source.last) : t("never")], ["source.next", source.next && time(source.next)],
+    ["participant.entries", number(source.entries)], ["source.new", number(source.new)], ["source.changed", number(source.changed)],
+    ["source.deleted", number(source.deleted)], ["source.kept", source.missing > 0 && number(source.missing)]].filter(([, value]) => value);
+  return [source.problem && notice(tones[source.result] ?? "warn", h("p", { lang: "en" }, source.problem)),
+    h("dl", { class: "facts card" }, facts.map(([key, value]) => [h("dt", {}, t(key)), h("dd", {}, value)])),
+    listed("source.left_out", harvest?.failed, "entry"), listed("source.values", harvest?.values, "file")];
+}
+
+/** @type {(page: Page, name: string) => Promise<{ title: string }>} */
+async function openOne(page, name) {
+  const path = accountPath(page, `sources/${encodeURIComponent(name)}`);
+  const outcome = h("div"), state = h("p", { role: "status" }), body = h("div", { class: "stack" });
+  const run = guarded(outcome, async () => {
+    replace(outcome);
+    await send("POST", `${path}/run`);
+    await look();
+  });
+  const remove = h("button", { class: "button", type: "button", on: { click: guarded(outcome, async () => {
+    if (!await confirmed(t("offers.source_ask", { name }), t("offers.delete"))) return;
+    await send("DELETE", path);
+    tellNext(`${name}: ${t("source.deleted")}`);
+    page.go(`${HOME}/sources`);
+  }) } }, t("offers.delete"));
+  const look = watcher(page, path, async ({ source, report: harvests }) => {
+    const violations = await send("GET", `${path}/violations`, { signal: page.signal }).catch(() => undefined);
+    remove.hidden = !source.provider_added;
+    replace(state, badge(source));
+    replace(body, reportOf(source, harvests?.harvests?.[0]), violations?.rules && reportView(labelledReport(violations)));
+  });
+  await look();
+  return frame(page, undefined, name, outcome,
+    h("div", { class: "row" }, state, h("button", { class: "button", type: "button", on: { click: run } }, t("offers.source_run")), remove), body);
+}
+
+/** @type {(page: Page, name?: string) => Promise<{ title: string }>} */
+export const openSources = (page, name) => name ? openOne(page, name) : openAll(page);

@@ -1,0 +1,44 @@
+/* Types of "My offers"; the server's side is in node/http/offers. */
+
+export interface Participant { participant: string; name: string }
+export interface Page {
+  place: HTMLElement; signal: AbortSignal; go: (path: string) => void;
+  participant: Participant; participants: Participant[];
+}
+
+/* The choice of who can read; `group` is empty for everyone. */
+export interface Audience { element: HTMLElement; group: () => string; query: () => string[][] }
+
+export interface Choice { value: string; label?: string; code?: string; literal?: boolean; datatype?: string; language?: string }
+export type Input = "text" | "literal" | "iri" | "choice" | "node" | "kept";
+export interface Field {
+  property: string; level: "required" | "recommended" | "optional"; input: Input;
+  name?: string | null; description?: string | null; max?: number; datatype?: string; tagged?: boolean;
+  class?: string; shape?: number; needs_id?: boolean;
+  choices?: Choice[]; closed?: boolean; list?: string; label_property?: string;
+}
+export interface Form { class?: string | null; built_in: boolean; fields: Field[] }
+export type LoadForm = (of: { class?: string; shape?: number }) => Promise<Form>;
+
+export interface OutlineValue { property: string; at?: number; node?: number; text?: string; text_at?: number; language?: string; datatype?: string }
+export interface OutlineNode { at?: number; id?: string; types: string[]; values: OutlineValue[] }
+export interface Entry {
+  key: string; text: string; outline: OutlineNode[]; subject?: string | null; kind?: string; name?: string | null;
+  etag?: string; media_type?: string; locked?: string | null; source?: string | null; has_parts?: boolean; group?: string;
+}
+
+/* A JSON value with its byte position; `raw` is the text of a scalar, `name` that of its key. */
+export interface Json { at: number; kind: "object" | "array" | "scalar"; raw: string; children: Json[]; name?: string; parent?: Json }
+/* All occurrences of one node in a document. */
+export interface Subject { id?: string; types: string[]; values: OutlineValue[]; places: OutlineNode[] }
+
+export interface Value {
+  input: Input; text: string; language: string; group?: Group; removed?: boolean;
+  before?: { text: string; language: string; stored: OutlineValue };
+}
+export interface Slot { field: Field; values: Value[] }
+export interface Group { id: string; class?: string; builtIn: boolean; slots: Slot[]; subject?: Subject; fallbackId?: string }
+export interface Draft { entry: Entry; root: Group; subjects: Subject[]; renamed: Map<string, string>; loadForm: LoadForm }
+
+export type { Violation } from "../../types.js";
+export interface Finding { slot?: Slot; text: string; blocks?: boolean; warning?: boolean }

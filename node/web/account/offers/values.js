@@ -1,0 +1,78 @@
+/* Single values: from what a person types to what the document states. */
+/** @import { Field, Group, Value } from "./types.js" */
+
+export const XSD = "http://www.w3.org/2001/XMLSchema#";
+export const prefixes = {
+  dcat: "http://www.w3.org/ns/dcat#", dct: "http://purl.org/dc/terms/", dcatap: "http://data.europa.eu/r5r/",
+  foaf: "http://xmlns.com/foaf/0.1/", vcard: "http://www.w3.org/2006/vcard/ns#", schema: "https://schema.org/", xsd: XSD,
+};
+
+/** @type {(iri: string) => string} */
+export const localName = (iri) => iri.split(/[/#:]/).filter(Boolean).at(-1) ?? iri;
+/** @type {(field: Field) => boolean} */
+export const isEmail = (field) => /^(hasEmail|mbox|email)$/.test(localName(field.property));
+
+/** @type {(field: Field) => "date" | "integer" | "decimal" | "boolean" | "url" | undefined} */
+export function typeOf({ datatype = "" }) {
+  const name = datatype.replace(XSD, "");
+  if (/^(decimal|float|double)$/.test(name)) return "decimal";
+  if (/^(\w*[iI]nteger|int|long|short)$/.test(name)) return "integer";
+  return name === "anyURI" ? "url" : name === "date" || name === "boolean" ? name : undefined;
+}
+
+/** @type {[RegExp, string][]} */
+const dates = [[/^\d{4}-\d\d-\d\d$/, "date"], [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*$/, "dateTime"], [/^\d{4}-\d\d$/, "gYearMonth"], [/^\d{4}$/, "gYear"]];
+/** @type {(text: string) => boolean} */
+export const isIri = (text) => /^[a-z][a-z0-9+.-]*:[^\s<>"{}|\\^`]+$/i.test(text);
+
+/**
+ * What a value states: `iri` or a literal. `error` names the message if it is not valid.
+ * @param {Field} field
+ * @param {Value} value
+ * @returns {{ text: string, iri?: boolean, datatype?: string, language?: string, label?: string, error?: string }}
+ */
+export function stated(field, value) {
+  let text = value.text.trim();
+  const choice = value.input === "choice" ? field.choices?.find((it) => it.value === value.text) : undefined;
+  if (choice) return { text: choice.value, iri: !choice.literal, datatype: choice.datatype, language: choice.language, label: choice.label };
+  const error = isEmail(field) && !/^(mailto:)?[^\s@<>"]+@[^\s@<>"]+\.[^\s@<>"]+$/.test(text) ? "email" : undefined;
+  if (value.input === "text") return { text, language: value.language || undefined, error };
+  if (value.input !== "literal" && isEmail(field)) return { text: `mailto:${text.replace(/^mailto:/, "")}`, iri: true, error };
+  const type = value.input === "literal" ? typeOf(field) : "url", datatype = field.datatype === `${XSD}string` ? undefined : field.datatype;
+  if (type === "url") {
+    text = text.replace(/^www\./i, "https://$&");
+    return { text, iri: value.input !== "literal", datatype, error: isIri(text) ? undefined : "url" };
+  }
+  if (type === "date") {
+    const name = dates.find(([form]) => form.test(text))?.[1];
+    return { text, datatype: XSD + name, error: name ? undefined : "date" };
+  }
+  if (type !== "integer" && type !== "decimal") return { text, datatype, error };
+  text = text.replace(/\s/g, "").replace(",", ".");
+  return { text, datatype, error: (type === "integer" ? /^[+-]?\d+$/ : /^[+-]?\d+(\.\d+)?$/).test(text) ? undefined : "number" };
+}
+
+/**
+ * New keywords that were typed as a list, one by one. As in a spreadsheet, semicolons separate
+ * them, or commas if there are none.
+ * @type {(field: Field, value: Value) => Value[]}
+ */
+export function itemsOf(field, value) {
+  if (value.before || value.input !== "text" || !/^keywords?$/.test(localName(field.property))) return [value];
+  return value.text.split(value.text.includes(";") ? ";" : ",").map((text) => ({ ...value, text })).filter(isFilled);
+}
+
+/** @type {(value: Value) => boolean} */
+export const isUnchanged = ({ before, text, language }) => before?.text === text && before.language === language;
+
+/** @type {(value: Value) => boolean} */
+export function isFilled(value) {
+  if (value.removed) return false;
+  if (value.group) return value.group.id !== "" || isDescribed(value.group);
+  return isUnchanged(value) || value.text.trim() !== "";
+}
+/**
+ * A new group with only an id is a link to something that is described elsewhere.
+ * @type {(group: Group) => boolean}
+ */
+export const isDescribed = (group) => Boolean(group.subject) || group.slots.some((slot) => slot.values.some(isFilled));

@@ -1,0 +1,106 @@
+/* One pending decision of `fedcat review --json`, in words. */
+import { escaped, h } from "../../js/dom.js";
+import { bytes, country, date, known, list, rich, t } from "../../js/i18n.js";
+import { notice, typed } from "../../js/states.js";
+
+/** @typedef {Record<string, any>} Item an item of the command's output; its `record` is what is signed */
+
+/** @type {Record<string, string>} */
+const labelOfTrait = { name: "review.name", URL: "review.url", "feed key": "review.feed_key", "recovery key": "review.recovery_key", "node key": "review.node" };
+
+/** @param {string} label a message key @param {unknown} value nothing is shown without one */
+const fact = (label, value) => value ? [h("dt", {}, t(label)), h("dd", {}, value)] : [];
+const hash = (/** @type {string | null} */ text) => text && h("span", { class: "hash" }, text);
+const warning = (/** @type {string} */ key, tone = "warn") => notice(tone, h("p", {}, t(key)));
+const changeBadge = (/** @type {string} */ change) => h("span", { class: `badge ${change === "added" ? "good" : change === "removed" ? "bad" : "warn"}` }, t(`review.${change}`));
+const participantLink = (/** @type {string} */ id, /** @type {string} */ name) => h("a", { href: `/participants/${id}` }, name);
+
+/** @param {Item} item */
+export function titleOf({ action, record, member, preview }) {
+  if (preview?.private !== undefined) return t(preview.private ? "review.do.private" : "review.do.public");
+  const key = `review.do.${["section", "rule"].includes(action) ? "rules" : action}`;
+  return known(key) ? t(key, { name: member?.name ?? record.name ?? record.participant?.slice(0, 16) }) : action;
+}
+
+/** Whether the governor can see all that the item would put in force. @param {Item} item */
+export const isReadable = ({ action, preview }) => action !== "section" || preview?.private !== undefined || (preview?.ruleset ? preview.ruleset.state === "ready" : preview?.bytes !== undefined);
+
+/** A renewal may change the member's details. @param {string} next @param {string} [before] */
+const changed = (next, before) => before && before !== next ? [h("del", {}, before), " → ", h("ins", {}, next)] : next;
+
+/** @param {Item} item */
+function certificateFacts({ record, member }) {
+  return [fact("review.name", changed(record.name, member?.name)), fact("review.country", changed(country(record.country), member && country(member.country))),
+    fact("review.url", changed(record.url, member?.url)), fact("review.feed_key", hash(record.feed_key)), fact("review.recovery_key", hash(record.recovery_key)),
+    fact("review.node", record.node_key && [hash(record.node_key), record.endpoints.map((/** @type {string} */ it) => h("div", {}, it))]),
+    fact("review.until", date(record.not_after))];
+}
+
+/** @param {Item} item @param {Item} charter the one in force */
+function charterFacts({ record }, charter) {
+  /** @type {(one: Item, others: Item[]) => boolean} */
+  const isAmong = (one, others) => others.some((it) => it.key === one.key);
+  /** @type {(governor: Item, change?: string | false) => HTMLElement} */
+  const line = (governor, change) => h("li", {}, `${governor.name}, ${country(governor.country)} `, change && [changeBadge(change), h("div", {}, hash(governor.key))]);
+  const rules = (/** @type {Item} */ it) => t("charter.rules_text", { admit: it.admit, quorum: it.quorum, n: it.governors.length });
+  return [fact("charter.title", t("charter.version", record)), fact("charter.rules", changed(rules(record), rules(charter))),
+    fact("charter.governors", h("ul", {}, record.governors.map((/** @type {Item} */ it) => line(it, !isAmong(it, charter.governors) && "added")),
+      charter.governors.filter((/** @type {Item} */ it) => !isAmong(it, record.governors)).map((/** @type {Item} */ it) => line(it, "removed"))))];
+}
+
+/** @param {Item} file */
+function ruleFile(file) {
+  const kindNames = (/** @type {string[]} */ kinds) => kinds.length ? list(kinds.map((it) => known(`kind.${it.replaceAll(" ", "_")}`) ? t(`kind.${it.replaceAll(" ", "_")}`) : it)) : t("review.all_kinds");
+  const replaced = file.change === "replaced", shapes = file.role === "shapes";
+  return h("li", {}, h("code", {}, file.name), " ", changeBadge(file.change), file.change !== "removed" && h("div", { class: "hint" }, bytes(file.bytes),
+    shapes && [" · ", rich("review.shapes", { count: h("span", {}, changed(String(file.shapes), replaced ? String(file.shapes_before) : undefined)) }),
+      " · ", rich("review.applies", { kinds: h("span", {}, changed(kindNames(file.kinds), replaced ? kindNames(file.kinds_before) : undefined)) })]));
+}
+
+/** The facts of revocations, takedowns and rules. @param {Item} item */
+function decisionFacts({ action, record, member, preview }) {
+  const ruleset = preview?.ruleset;
+  return [fact("review.name", member && participantLink(record.participant, member.name)), fact("review.entry", preview?.key),
+    fact("review.last_valid", action === "freeze" && record.last_valid),
+    fact("charter.rules", ruleset ? ruleset.files?.length > 0 && h("ul", {}, ruleset.files.map(ruleFile)) : preview?.section ?? (action === "rule" && record.rule)),
+    fact("review.reason", record.reason && typed(record.reason))];
+}
+
+/** @param {Item} item */
+function warnings(item) {
+  const { action, member, preview } = item, ruleset = preview?.ruleset;
+  const said = (/** @type {string} */ text) => notice("warn", h("p", {}, rich("fault.said", { said: h("span", { lang: "en" }, text) })));
+  const absent = ruleset ? ruleset.state === "arriving" : preview && preview.bytes === undefined && preview.private === undefined && action !== "lift" && action !== "rule";
+  return [
+    item.conflicts.map((/** @type {Item} */ it) => notice("warn", h("p", {}, rich("review.duplicate", {
+      name: it.role === "applicant" ? typed(it.name) : participantLink(it.participant, it.name), what: list(it.same.map((/** @type {string} */ trait) => t(labelOfTrait[trait]))) })))),
+    item.readmission && notice("bad", h("p", {}, t("review.readmission")), member?.revoked_because && h("p", {}, rich("withheld.governors", { reason: typed(member.revoked_because) }))),
+    item.what === "lapsed" && warning("review.lapsed"), item.unverified && warning("review.unverified", "bad"),
+    preview?.private && warning("review.private_nodes"), preview?.other_version && warning("review.other_version"), absent && warning("review.unavailable"),
+    ruleset?.state === "unusable" && said(ruleset.problem), ruleset?.warnings?.map(said),
+    item.declines.map((/** @type {Item} */ it) => notice("warn", h("p", {}, rich("review.declined_by", { name: it.governor, reason: typed(it.reason) })))),
+  ];
+}
+
+/** @param {string} text */
+const code = (text) => h("pre", { class: "code" }, escaped(text));
+
+/**
+ * @param {Item} item
+ * @param {Item} charter the one in force
+ * @returns {unknown[]} children for h()
+ */
+export function describe(item, charter) {
+  const { record, preview } = item;
+  const facts = record.type === "certificate" ? certificateFacts(item) : record.type === "charter" ? charterFacts(item, charter) : decisionFacts(item);
+  return [warnings(item), h("dl", { class: "facts" }, facts), !preview?.ruleset && preview?.text && code(preview.text + (preview.cut ? " …" : "")),
+    ["admit", "readmit"].includes(item.action) && h("p", { class: "hint" }, t("review.verify"))];
+}
+
+/** Who has signed, and every field of the record. @param {Item} item */
+export function progress({ record, signatures, needed, missing }) {
+  const names = record.signed_by.filter((/** @type {Item} */ it) => it.valid && it.governor).map((/** @type {Item} */ it) => it.governor);
+  return [h("p", { class: "row" }, h("span", { class: "badge kind" }, t("review.signatures", { have: signatures, need: needed })),
+    h("span", {}, t("review.missing", { missing })), names.length > 0 && h("span", {}, t("review.signed_by", { names: list(names) }))),
+  h("details", {}, h("summary", {}, t("review.details")), code(JSON.stringify(record, null, 2)))];
+}

@@ -1,0 +1,74 @@
+/* Verdicts under the federation's rules: badges, an entry's violations, and reports. */
+import { entryLink } from "./api.js";
+import { h } from "./dom.js";
+import { number, t } from "./i18n.js";
+import { violationText } from "./violation_text.js";
+/** @import { Content, EntryVerdict, SearchPage, Violation, ViolationReport } from "../types.js" */
+
+/** @type {Record<string, string>} */
+const TONES = { yes: "good", no: "bad", unchecked: "warn" };
+
+/** @type {(state: string, ...more: string[]) => HTMLElement} */
+const badge = (state, ...more) => h("span", { class: `badge verdict ${TONES[state] ?? ""}` }, t(`verdict.${state}`), more);
+
+/** @type {(key: string, count: number) => Content} */
+const counted = (key, count) => count > 0 && h("p", { class: "small" }, t(key, { count }));
+
+/** @type {(...body: Content[]) => HTMLElement} */
+const section = (...body) => h("section", { class: "card stack", "aria-labelledby": "verdict" }, h("h2", { id: "verdict" }, t("facet.name.conforms")), body);
+
+/**
+ * Nothing if there are no rules, or none applies.
+ * @type {(state?: string | null) => HTMLElement | undefined}
+ */
+export const verdictBadge = (state) => state && state !== "no_rule" ? badge(state) : undefined;
+
+/**
+ * Says so if a search by verdict is incomplete, or has no rules to go by.
+ * @type {(page: SearchPage) => Content}
+ */
+export const verdictNote = ({ pending_verdicts: pending }) => pending === null ? h("p", { class: "small" }, t("verdict.no_rules")) : counted("verdict.incomplete", pending ?? 0);
+
+/** @type {(violation: Violation) => Content} */
+function described(violation) {
+  const { subject, problem, fix, detail } = violationText(violation);
+  return [
+    h("p", {}, h("strong", {}, h("bdi", {}, subject)), " ", violation.severity !== "violation" && h("span", { class: "badge warn" }, t("verdict.warning"))),
+    h("p", {}, problem, " ", fix, detail && [" ", h("span", { lang: "en" }, detail)]),
+    violation.message && h("p", { class: "small muted" }, h("q", {}, violation.message)),
+  ];
+}
+
+/** @type {(violations: Violation[]) => HTMLElement} */
+export const violationList = (violations) => h("ul", { class: "lines violations" }, violations.map((it) => h("li", {}, described(it))));
+
+/**
+ * The section of an entry's page; nothing if there is nothing to fix.
+ * @param {EntryVerdict | undefined} verdict
+ * @returns {Content}
+ */
+export function verdictSection(verdict) {
+  if (!verdict || (verdict.results.length === 0 && !verdict.detail)) return undefined;
+  const { results, detail, violations = 0, warnings = 0 } = verdict;
+  return section(detail && h("p", { lang: "en" }, detail), results.length > 0 && violationList(results), counted("verdict.more", violations + warnings - results.length));
+}
+
+/**
+ * The report on a participant or a source; nothing if there are no rules.
+ * @param {ViolationReport | undefined} report
+ * @param {(keyHash: string) => string | undefined} [nameOf] an example's name, if it is known
+ * @returns {Content}
+ */
+export function reportView(report, nameOf) {
+  if (!report?.rules) return undefined;
+  const { participant, entries, violations, others } = report;
+  const counts = Object.entries(entries).filter(([state, count]) => state === "yes" || (count > 0 && state !== "pending"));
+  return section(
+    h("p", { class: "row" }, counts.map(([state, count]) => badge(state, `: ${number(count)}`))),
+    counted("verdict.incomplete", entries.pending),
+    violations.length > 0 && h("ol", { class: "lines violations" }, violations.map(({ count, violation, examples }) => h("li", {},
+      described(violation), counted("verdict.affected", count),
+      h("p", { class: "small muted" }, t("verdict.examples"), ": ",
+        examples.map((it, i) => [i > 0 && ", ", h("a", { href: entryLink(participant, it.key_hash) }, h("bdi", {}, nameOf?.(it.key_hash) ?? it.key))]))))),
+    counted("verdict.more", others));
+}

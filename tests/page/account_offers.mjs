@@ -1,0 +1,323 @@
+/* "My offers": forms, editing, sheets and sources, on one node. */
+import assert from "node:assert/strict";
+import { webcrypto } from "node:crypto";
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import http from "node:http";
+import path from "node:path";
+import { test } from "node:test";
+import { makeCopy, newValue, readDraft } from "../../node/web/account/offers/draft.js";
+import { documentOf } from "../../node/web/account/offers/patch.js";
+import { eventually, fixture, phone } from "./account_fixture.mjs";
+
+globalThis.crypto ??= webcrypto;
+const DCT = "http://purl.org/dc/terms/", DCAT = "http://www.w3.org/ns/dcat#", FOAF = "http://xmlns.com/foaf/0.1/", SCHEMA = "https://schema.org/";
+const f = await fixture({ quotas: ["--quota-entries=40", "--quota-ops=10"] }), [node] = f.nodes, token = node.token("--participant", node.name);
+const own = `/v1/account/participants/${node.participant}`, entries = `/v1/participants/${node.participant}/entries`;
+
+async function api(method, target, body) {
+  const response = await fetch(node.url + target, { method, body, headers: { Authorization: `Bearer ${token}` } });
+  return { status: response.status, ...await response.json() };
+}
+const forms = new Map();
+const loadForm = ({ class: type }) => forms.get(type) ?? forms.set(type, api("GET", `/v1/account/form?kind=dataset&class=${encodeURIComponent(type)}`)).get(type);
+const control = (page, property) => page.locator(`[data-property="${property}"] > .values > .value > .control`).first();
+const submit = (page) => page.locator(".editor button[type=submit]").click();
+
+/* The same dataset, spelled in different ways, with members that no form shows. */
+const hidden = '"unmapped":{"n":12345678901234567890.0,"s":"\\u00e9"},"https://example.org/list":{"@list":[2,1]}';
+const spellings = [
+  (id) => `{"@context":{"dct":"${DCT}","dcat":"${DCAT}"},"@id":"${id}","@type":"dcat:Dataset",${hidden},"dct:title":{"@value":"Żółw","@language":"pl"},
+    "dcat:keyword":["a","😀"],"dct:publisher":{"@id":"urn:x:town","${FOAF}name":"Town"},"dct:creator":{"@id":"urn:x:town"}}`,
+  (id) => ` {"@context":{"@vocab":"${DCAT}","@language":"de","uri":"@id","about":"@nest","name":{"@id":"${DCT}title","@container":"@language"},"by":"${DCT}publisher",
+    "made":{"@id":"${DCT}creator","@type":"@id"}},"@id":"${id}","@type":"Dataset","name":{"pl":"Żółw","en":["Turtle"]},"about":{"keyword":"a"},
+    "by":{"uri":"urn:x:town","${FOAF}name":"Town"},"made":"urn:x:town",${hidden}}`,
+  (id) => `{"@graph":[{"@id":"${id}","@type":["${DCAT}Dataset"],"${DCT}title":[{"@value":"Żółw"}],"${DCAT}keyword":{"@set":["a","b"]},${hidden},
+    "${DCT}publisher":{"@id":"_:p"},"${DCT}creator":{"@id":"_:p"}},{"@id":"_:p","${FOAF}name":"Town"}]}`,
+];
+const shown = (draft) => draft.root.slots.filter(({ field }) => field.input === "text")
+  .flatMap(({ field, values }) => values.filter((it) => !it.removed).map((it) => `${field.property} ${it.text}@${it.language}`)).sort();
+const reopen = async (keyHash) => readDraft(await api("GET", `${own}/entries/${keyHash}`), loadForm);
+
+async function randomEdits() {
+  let seed = 38;
+  const random = (n) => (seed = seed * 48271 % 2147483647) % n;
+  for (let round = 0; round < 24; round++) {
+    const text = spellings[round % 3](`https://town.example/${round}`), { key_hash: keyHash } = await api("POST", entries, text);
+    const draft = await reopen(keyHash), agents = draft.root.slots.filter(({ field }) => /publisher|creator/.test(field.property));
+    assert.equal(documentOf(draft), draft.entry.text);
+    assert.ok(shown(draft).length >= 3, text);
+    for (const slot of draft.root.slots.filter(({ field }) => field.input === "text")) {
+      for (const value of slot.values) Object.assign(value, [{}, { removed: true }, { text: `ü"${random(99)}` }, { language: "fi" }][random(4)]);
+      if (random(2)) slot.values.push({ ...await newValue(draft, slot.field, ["", "mt"][random(2)]), text: "new" });
+    }
+    const dropped = agents.slice(0, random(3));
+    for (const slot of dropped) slot.values[0].removed = true;
+    const copy = random(3) === 0;
+    if (copy) makeCopy(draft);
+    const edited = documentOf(draft), written = await (copy ? api("POST", entries, edited) : api("PUT", `${entries}/${keyHash}`, edited));
+    assert.equal(written.key_hash !== keyHash, copy, edited);
+    assert.deepEqual(shown(await reopen(written.key_hash)), shown(draft), edited);
+    assert.ok(edited.includes(hidden), edited);
+    assert.equal(edited.includes('"Town"'), dropped.length < 2, edited);
+    for (const it of new Set([keyHash, written.key_hash])) await api("DELETE", `${entries}/${it}`);
+  }
+}
+
+async function editWithoutId() {
+  for (const blank of ["", '"@id":"_:s",']) {
+    const url = `https://town.example/mapping${blank.length}`;
+    const { key_hash: keyHash } = await api("POST", entries, `{"@context":{"@vocab":"${SCHEMA}"},${blank}"@type":"Service","name":"Mapping","url":"${url}"}`);
+    const draft = await reopen(keyHash), copy = await reopen(keyHash);
+    assert.equal(documentOf(draft), draft.entry.text);
+    draft.root.slots.find(({ field }) => field.property === `${SCHEMA}url`).values[0].removed = true;
+    assert.equal((await api("PUT", `${entries}/${keyHash}`, documentOf(draft))).changed, true, documentOf(draft));
+    makeCopy(copy);
+    const copied = await api("POST", entries, documentOf(copy));
+    assert.ok(copied.key_hash && copied.key_hash !== keyHash, documentOf(copy));
+    for (const it of [keyHash, copied.key_hash]) await api("DELETE", `${entries}/${it}`);
+  }
+}
+
+async function otherKinds(page) {
+  for (const [kind, values] of [
+    ["service", { [`${SCHEMA}name`]: "Pomiary", [`${SCHEMA}description`]: "W terenie." }],
+    ["data-service", { [`${DCT}title`]: "Autobusy", [`${DCAT}endpointURL`]: "https://town.example/api" }],
+  ]) {
+    await page.goto(`${node.url}/account/offers/new/${kind}`);
+    for (const [property, text] of Object.entries(values)) await control(page, property).fill(text);
+    await submit(page);
+    await page.locator("tbody th", { hasText: Object.values(values)[0] }).waitFor();
+    const [hit] = (await api("GET", `/v1/search?q=${Object.values(values)[0]}`)).hits;
+    assert.equal(hit.kind, kind.replace("-", " "));
+    await api("DELETE", `${entries}/${hit.key_hash}`);
+  }
+  const credential = { "@context": ["https://www.w3.org/ns/credentials/v2"], id: "https://town.example/signed", type: ["VerifiableCredential"],
+    issuer: "did:example:town", credentialSubject: { id: "https://town.example/storage", name: "Storage" } };
+  const jwt = [{ alg: "EdDSA", typ: "vc+jwt" }, credential, "signature"].map((it) => Buffer.from(JSON.stringify(it)).toString("base64url")).join(".");
+  const { key_hash: keyHash } = await api("POST", entries, jwt);
+  await page.goto(`${node.url}/account/offers/edit/${node.participant}/${keyHash}`);
+  await page.locator(".offers .notice", { hasText: "podpis" }).waitFor();
+  assert.equal(await page.locator(".editor").count(), 0);
+  await f.axe(page, "signed");
+  await api("DELETE", `${entries}/${keyHash}`);
+}
+
+async function writeInPolish(page) {
+  writeFileSync(path.join(f.scratch, "shapes.ttl"), `@prefix sh: <http://www.w3.org/ns/shacl#> .
+    <urn:x:d> sh:targetClass <${DCAT}Dataset>; sh:property [ sh:path <${DCT}title>; sh:minLength 5 ], [ sh:path <urn:x:ward>; sh:name "Ward"; sh:in ("north" "south"); sh:minCount 1 ] .
+    <urn:x:f> sh:targetClass <${DCAT}Distribution>; sh:property [ sh:path <${DCAT}accessURL>; sh:pattern "^https" ] .`);
+  node.run("rules", "add", path.join(f.scratch, "shapes.ttl"), "--key", node.governorKey, "--passphrase-file", f.passphraseFile, "--submit", "--quiet",
+    "--out", path.join(f.scratch, "rule.fcr"));
+  await eventually(async () => (await api("GET", "/v1/rules")).state === "in_force");
+  await page.goto(`${node.url}/account/offers/new`);
+  await page.locator(".kinds a").first().click();
+  await control(page, `${DCT}title`).fill("Las");
+  await page.locator(`[data-property="${DCT}title"] [aria-invalid=true]`).waitFor();
+  await page.locator(`[data-property="${DCAT}distribution"] > .add`).click();
+  await control(page, `${DCAT}accessURL`).fill("http://town.example/lasy.csv");
+  await control(page, `${DCT}license`).selectOption({ label: "CC BY 4.0" });
+  await submit(page);
+  await eventually(async () => await page.locator(".summary li a").count() === 4);
+  assert.match(await page.locator(".summary").innerText(), /Wypełnij to pole/);
+  await f.axe(page, "form");
+  await control(page, `${DCT}title`).fill("Lasy miejskie");
+  await control(page, `${DCT}description`).fill("Wszystkie lasy.");
+  await control(page, `${DCAT}keyword`).fill("drzewa, zieleń,");
+  await control(page, "urn:x:ward").selectOption("north");
+  await control(page, `${DCAT}accessURL`).fill("https://town.example/lasy.csv");
+  await page.locator(".preview h2", { hasText: "Lasy miejskie" }).waitFor();
+  await page.setViewportSize(phone);
+  await f.axe(page, "form-phone");
+  await submit(page);
+  await page.locator("tbody th", { hasText: "Lasy miejskie" }).waitFor();
+  await f.axe(page, "list-phone");
+  const hit = await eventually(async () => (await api("GET", "/v1/search?conforms=yes")).hits[0]);
+  assert.equal(hit.name.language, "pl");
+  assert.deepEqual(shown(await reopen(hit.key_hash)).filter((it) => it.includes("keyword")), [`${DCAT}keyword drzewa@pl`, `${DCAT}keyword zieleń@pl`]);
+}
+
+async function deleteViolation(page) {
+  await api("POST", entries, JSON.stringify({ "@id": "urn:x:short", "@type": `${DCAT}Dataset`, [`${DCT}title`]: "Sad", "urn:x:ward": "north" }));
+  await eventually(async () => (await api("GET", "/v1/search?conforms=no")).hits.length === 1);
+  await page.goto(`${node.url}/account/offers`);
+  assert.match(await page.locator(".violations").innerText(), /^Zbiór danych › Tytuł[^]*: Sad$/);
+  await page.locator('[aria-label="Usuń: Sad"]').click();
+  await page.locator("dialog .main").click();
+  await page.locator(".violations").waitFor({ state: "detached" });
+}
+
+async function checkEmail(page) {
+  await page.goto(`${node.url}/account/offers/new/service`);
+  const email = control(page, "https://schema.org/email");
+  await email.fill("town.example");
+  await page.locator('[data-property="https://schema.org/email"] .wrong').waitFor();
+  await email.fill("office@town.example");
+  await page.locator('[data-property="https://schema.org/email"] .wrong').waitFor({ state: "detached" });
+  await email.fill("");
+}
+
+async function editAndDelete(page) {
+  const [{ key_hash: keyHash, version }] = (await api("GET", "/v1/search?q=lasy")).hits, entry = () => api("GET", `${own}/entries/${keyHash}`);
+  const act = (name) => page.locator(`[aria-label="${name}: Lasy miejskie"]`).click();
+  await act("Edytuj");
+  await submit(page);
+  await page.locator(".offers .notice", { hasText: "Nic nie zmieniono" }).waitFor();
+  assert.equal((await entry()).version, version);
+  await act("Oznacz jako przestarzałą");
+  await page.locator("dialog .main").click();
+  await page.locator('[aria-label^="Aktywuj ponownie"]').waitFor();
+  await act("Edytuj");
+  await control(page, `${DCT}description`).fill("Moja zmiana");
+  await api("PUT", `${entries}/${keyHash}`, (await entry()).text.replace("Wszystkie", "Cudze"));
+  await submit(page);
+  await page.locator(".summary", { hasText: "w międzyczasie" }).waitFor();
+  assert.match((await entry()).text, /Cudze/);
+  assert.equal((await api("GET", "/v1/search?q=lasy")).hits[0].status, "deprecated");
+  page.once("dialog", (dialog) => dialog.accept());
+  await page.locator(".offers .tabs a").first().click();
+  await act("Usuń");
+  await f.axe(page, "delete");
+  await page.locator("dialog .main").click();
+  await eventually(async () => (await entry()).status === 404);
+}
+
+async function uploadSheet(page) {
+  const rows = Array.from({ length: 22 }, (_, i) => `${i};Dataset ${i};Text;${i ? `https://town.example/${i}.csv` : "not a link"}`);
+  const csv = ["ID;Title;Description;Download URL", ...rows].join("\r\n");
+  await page.goto(`${node.url}/account/offers/sheet`);
+  await page.locator("input[type=file]").setInputFiles({ name: "offers.csv", mimeType: "text/csv", buffer: Buffer.from(csv) });
+  await page.locator("td", { hasText: "D (Download URL)" }).waitFor();
+  await f.axe(page, "sheet");
+  assert.equal((await api("POST", `${own}/sheet?plan=${"0".repeat(64)}`, csv)).status, 412);
+  await page.locator(".offers button.main").click();
+  await page.getByRole("button", { name: "Pokaż więcej" }).click();
+  await eventually(async () => await page.locator("tbody tr").count() === 21);
+  const exported = await fetch(`${node.url}${own}/sheet`, { headers: { Authorization: `Bearer ${token}` } });
+  const again = await api("POST", `${own}/sheet/preview`, Buffer.from(await exported.arrayBuffer()));
+  assert.deepEqual([again.unchanged, again.offers], [21, []]);
+  const unnamed = (title) => `Title,Description,Download URL\n${title},Text,https://town.example/oaks.csv\n`;
+  await api("POST", `${own}/sheet?plan=${(await api("POST", `${own}/sheet/preview`, unnamed("Oaks"))).plan}`, unnamed("Oaks"));
+  assert.equal((await api("POST", `${own}/sheet/preview`, unnamed("Old oaks"))).changed, 1);
+}
+
+/* The quota leaves room for one batch of ten. */
+async function uploadInTwoParts(page) {
+  const earlier = (await api("GET", "/v1/search?limit=10")).hits;
+  const csv = ["ID;Title;Description", ...Array.from({ length: 25 }, (_, i) => `b${i};Bridge ${i};Text`)].join("\n");
+  async function upload() {
+    await page.locator("input[type=file]").setInputFiles([]);
+    await page.locator("input[type=file]").setInputFiles({ name: "bridges.csv", mimeType: "text/csv", buffer: Buffer.from(csv) });
+    await page.locator(".offers button.main").click();
+  }
+  await page.goto(`${node.url}/account/offers/sheet`);
+  await upload();
+  await page.locator(".offers .notice", { hasText: /opublikowano 10.*ten sam plik/ }).waitFor();
+  for (const hit of earlier) await api("DELETE", `${entries}/${hit.key_hash}`);
+  await upload();
+  await page.locator(".offers .notice", { hasText: "opublikowano 15" }).waitFor();
+}
+
+/* Every address here is this test's own server. */
+async function addSources(page) {
+  let requests = 0;
+  const server = http.createServer((_, response) => {
+    requests++;
+    response.setHeader("Content-Type", "text/turtle").end(`<https://town.example/trees> a <${DCAT}Dataset>; <${DCT}title> "Trees" .`);
+  }).listen(0, "127.0.0.1").unref();
+  await once(server, "listening");
+  const url = `http://127.0.0.1:${server.address().port}/catalog.ttl`, add = (it) => api("POST", `${own}/sources`, JSON.stringify({ url: it }));
+  assert.equal((await add(`file://${f.scratch}/shapes.ttl`)).code, "SOURCE_ADDRESS");
+  await page.goto(`${node.url}/account/offers/sources`);
+  await page.locator(".offers input").fill(url);
+  await page.keyboard.press("Enter");
+  await page.locator("#source-error", { hasText: "sieci prywatnej" }).waitFor();
+  node.settings.http.sign_in.source_networks = ["127.0.0.1"];
+  await node.reload();
+  await page.keyboard.press("Enter");
+  await page.locator("[role=status] .badge.good").waitFor();
+  await f.axe(page, "source");
+  const [{ name }] = (await api("GET", `${own}/sources`)).sources, [hit] = (await api("GET", "/v1/search?q=trees")).hits;
+  assert.equal((await api("GET", `${own}/entries/${hit.key_hash}`)).locked, "source");
+  assert.deepEqual((await api("GET", "/v1/sources")).sources, []);
+  assert.equal((await api("GET", `/v1/sources/${name}/violations`)).status, 404);
+  assert.equal((await api("GET", `${own}/sources/${name}/violations`)).status, 200);
+  assert.equal((await api("POST", `${own}/sources/${name}/run`)).code, "SOURCE_BUSY");
+  delete node.settings.http.sign_in.source_networks;
+  await node.reload();
+  requests = 0;
+  assert.throws(() => node.run("source", "run", name), /private network/);
+  assert.equal(requests, 0);
+  assert.equal((await api("DELETE", `${own}/sources/${name}`)).removed, name);
+  server.close();
+}
+
+/* `token` may publish but not read. */
+async function restrictOffers() {
+  for (const hit of (await api("GET", "/v1/search?limit=40")).hits) await api("DELETE", `${entries}/${hit.key_hash}`);
+  node.run("group", "new", "partners");
+  const page = await f.signIn(node, node.token("--participant", node.name, "--read")), audience = page.getByLabel("Who can read this");
+  const row = (name) => page.locator("tbody tr", { hasText: name }), publicHits = async () => (await api("GET", "/v1/search?q=tariffs")).hits;
+  const listed = (name) => eventually(async () => {
+    await page.goto(`${node.url}/account/offers`);
+    await page.locator(".offers [role=status]").waitFor();
+    return await row(name).locator(".badge.restricted").count() > 0;
+  });
+  const edit = async (name, change) => {
+    await row(name).getByRole("link", { name: /^Edit/ }).click();
+    assert.equal(await audience.inputValue(), "partners");
+    await change();
+    await submit(page);
+    await page.locator(".offers .notice", { hasText: "Published" }).waitFor();
+  };
+  await page.goto(`${node.url}/account/offers/new/service`);
+  await control(page, `${SCHEMA}name`).fill("Tariffs");
+  await control(page, `${SCHEMA}description`).fill("For partners.");
+  await audience.selectOption("partners");
+  await page.getByText("stolen reading key").waitFor();
+  await f.axe(page, "audience");
+  await submit(page);
+  await page.locator(".offers .notice", { hasText: "Published" }).waitFor();
+  await listed("Tariffs");
+  await edit("Tariffs", () => control(page, `${SCHEMA}name`).fill("New tariffs"));
+  await listed("New tariffs");
+  assert.deepEqual(await publicHits(), []);
+  const keyHash = (await row("New tariffs").locator("th a").getAttribute("href")).split("/").pop();
+  assert.equal((await api("GET", `${own}/entries/${keyHash}`)).status, 404);
+  await edit("New tariffs", () => audience.selectOption(""));
+  assert.equal((await publicHits()).length, 1);
+
+  await page.goto(`${node.url}/account/offers/sheet`);
+  const csv = "ID;Title;Description\nq1;Quotes;Text";
+  await audience.selectOption("members");
+  await page.locator("input[type=file]").setInputFiles({ name: "quotes.csv", mimeType: "text/csv", buffer: Buffer.from(csv) });
+  await page.locator(".offers button.main").click();
+  await page.locator(".offers .notice.good").waitFor();
+  await listed("Quotes");
+  assert.equal((await api("POST", `${own}/sheet/preview?for=members`, csv)).code, "RESTRICTED");
+  await row("Quotes").getByRole("button", { name: /^Delete/ }).click();
+  await page.locator("dialog button.main").click();
+  await page.locator(".offers .notice.good", { hasText: "Quotes" }).waitFor();
+  assert.equal((await api("POST", `${own}/sheet/preview`, csv)).added, 1);
+
+  assert.equal((await api("POST", `${own}/sources?for=partnres`, JSON.stringify({ url: node.url }))).code, "SOURCE_GROUP");
+}
+
+await test("My offers", async (t) => {
+  try {
+    await t.test("random edits change only what was edited, under any context", randomEdits);
+    await t.test("a document without an id is edited and copied", editWithoutId);
+    const page = await f.signIn(node, token, { locale: "pl" });
+    await t.test("services and APIs have forms, and signed credentials a notice", () => otherKinds(page));
+    await t.test("an offer fails the rules, is corrected and is published", () => writeInPolish(page));
+    await t.test("edits do not overwrite each other", () => editAndDelete(page));
+    await t.test("the report names fields and offers, and follows a deletion", () => deleteViolation(page));
+    await t.test("a service's email address is checked", () => checkEmail(page));
+    await t.test("a sheet is previewed and published", () => uploadSheet(page));
+    await t.test("an upload that stops halfway is completed by another", () => uploadInTwoParts(page));
+    await t.test("sources reach only the networks that the operator allows", () => addSources(page));
+    await t.test("offers are restricted, edited, opened and deleted", restrictOffers);
+  } finally {
+    await f.close();
+  }
+});

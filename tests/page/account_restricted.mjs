@@ -1,0 +1,86 @@
+/* A restricted offer in a signed-in reader's browser, and for a connector with a reader's JWT. */
+import assert from "node:assert/strict";
+import { generateKeyPairSync, sign } from "node:crypto";
+import { writeFileSync } from "node:fs";
+import path from "node:path";
+import { after, test } from "node:test";
+import { fixture, phone } from "./account_fixture.mjs";
+import { startIdentityProvider } from "./identity_provider.mjs";
+
+const f = await fixture(), [node] = f.nodes, key = generateKeyPairSync("ed25519").privateKey;
+const provider = await startIdentityProvider({
+  secret: "secret", users: {}, redirects: [`${node.url}/v1/session/oidc/callback`],
+  keys: () => [key, generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey].map((it, i) => ({ kid: `k${i}`, ...it.export({ format: "jwk" }) })),
+});
+after(async () => {
+  provider.stop();
+  await f.close();
+});
+
+function publish(name, ...options) {
+  const id = `https://offers.example/${name}`, file = path.join(f.scratch, `${name}.json`);
+  writeFileSync(file, JSON.stringify({
+    "@context": ["https://www.w3.org/ns/credentials/v2", "https://w3id.org/gaia-x/2511#"], id, type: ["VerifiableCredential"], issuer: "did:web:offers.example",
+    credentialSubject: {
+      id: `${id}#s`, type: "gx:ServiceOffering", "gx:name": `${name} cluster`, "gx:description": "Compute in a nearby region.", "gx:endpoint": { "gx:endpointURL": `${id}/api` },
+      "odrl:hasPolicy": { "@type": "odrl:Offer", "odrl:permission": [{ "odrl:action": { "@id": "odrl:use" } }] },
+    },
+  }));
+  node.run("publish", ...options, file);
+}
+publish("Open");
+publish("Zebrafish", "--for", "members");
+const token = node.token("anna", "--role", "reader", "--participant", node.name);
+await f.eventually(async () => (await (await fetch(`${node.url}/v1/search?q=cluster`, { headers: { Authorization: `Bearer ${token}` } })).json()).total === 2);
+
+test("a reader finds, reads and checks a restricted offer until the token is revoked", async () => {
+  const page = await f.signIn(node, token), user = page.locator("#top .user", { hasText: "anna" });
+  await user.waitFor();
+  await page.goto(`${node.url}/search?q=cluster`);
+  const hit = page.locator(".hit:has(.badge.restricted .icon)", { hasText: "Zebrafish" });
+  await hit.locator(".compare").click();
+  assert.equal(await page.locator(".hit").count(), 2);
+  assert.equal(await page.locator(".hit .badge.restricted").count(), 1);
+  await user.waitFor();
+  await f.axe(page, "restricted-search");
+
+  await hit.locator("h2 a").click();
+  const proof = page.locator("section[aria-labelledby=proof]");
+  await proof.getByText("The proof covers the encrypted entry").waitFor();
+  await proof.locator(".button.main").click();
+  await proof.locator(".notice.good").waitFor();
+  await f.axe(page, "restricted-entry");
+  await page.setViewportSize(phone);
+  await f.axe(page, "restricted-entry-phone");
+  const address = page.url(), kept = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, document.head.innerHTML]));
+  assert.doesNotMatch(kept, new RegExp(`zebrafish|${address.slice(-64)}`, "i"));
+
+  const meta = await page.evaluate(async (at) => (await fetch(at)).json(), `/v1/participants/${node.participant}/entries/${address.slice(-64)}/meta`);
+  await page.evaluate((at) => { history.pushState({}, "", at); dispatchEvent(new Event("popstate")); }, `/entry/${node.participant}/${meta.encrypted.key_hash}`);
+  await page.waitForURL(address);
+
+  const plain = await f.newPage({ javaScriptEnabled: false, storageState: await page.context().storageState() });
+  await plain.goto(address);
+  assert.match(await plain.locator("body").innerText(), /anna[^]*Zebrafish cluster[^]*Restricted/);
+
+  node.run("token", "revoke", "anna");
+  await page.locator("#top a[data-section=search]").click();
+  await user.waitFor({ state: "detached" });
+  await page.goto(address);
+  await page.locator("main [role=alert]").waitFor();
+  assert.doesNotMatch(await page.content(), /zebrafish/i);
+});
+
+test("a connector's first request with a reader's JWT waits for the provider's keys", async () => {
+  node.settings.http.sign_in.oidc = { issuer: provider.issuer, client_id: "fedcat", roles: [{ claim: "groups", value: "buyers", role: "reader", participant: node.participant }] };
+  await node.reload();
+  async function status(claims) {
+    const parts = [{ alg: "EdDSA", kid: "k0", typ: "at+jwt" }, { iss: provider.issuer, aud: "fedcat", sub: "robot", exp: Date.now() / 1000 + 600, groups: ["buyers"], ...claims }];
+    const text = parts.map((it) => Buffer.from(JSON.stringify(it)).toString("base64url")).join(".");
+    const headers = { Authorization: `Bearer ${text}.${sign(null, Buffer.from(text), key).toString("base64url")}` };
+    const ask = async (name) => (await fetch(`${node.url}/dsp/2025-1/catalog/datasets/https://offers.example/${name}`, { headers })).status;
+    return [await ask("Zebrafish"), await ask("Open")];
+  }
+  assert.deepEqual(await status({}), [200, 200]);
+  for (const claims of [{ groups: [] }, { iss: "did:web:connector.example" }, { exp: 1 }]) assert.deepEqual(await status(claims), [404, 200], JSON.stringify(claims));
+});

@@ -1,0 +1,190 @@
+/* From application to a conforming offer on another node, with nothing but browsers; and what
+ * "Take part" and "Review" refuse. Two governors have a node each, and a third node has none. */
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { after, test } from "node:test";
+import { fixture, phone } from "./account_fixture.mjs";
+import { useIdentityProvider } from "./identity_provider.mjs";
+
+const f = await fixture({ nodes: 3, governors: 2, quorum: 2 }), [first, second, third] = f.nodes;
+let stopProvider;
+after(async () => {
+  stopProvider?.();
+  await f.close();
+});
+third.settings.governance = { forward_to: [first.url, second.url] }; /* they do not know it */
+await third.reload();
+const governorToken = second.token("--role", "governor");
+const [alice, bruno] = await Promise.all([f.signIn(first, first.token("--role", "governor")), f.signIn(second, governorToken, { locale: "de", viewport: phone })]);
+await Promise.all([alice.goto(`${first.url}/account/review`), bruno.goto(`${second.url}/account/review`)]);
+stopProvider = await useIdentityProvider(first);
+const provider = await f.newPage({ locale: "pl" });
+
+const DCT = "http://purl.org/dc/terms/";
+const shapes = `@prefix sh: <http://www.w3.org/ns/shacl#>.
+<urn:test:dataset> a sh:NodeShape; sh:targetClass <http://www.w3.org/ns/dcat#Dataset>;
+  sh:property [sh:path <${DCT}title>; sh:minCount 1], [sh:path <${DCT}description>; sh:minCount 1; sh:minLength 20].`;
+
+/** Refreshes a governor's page until it shows an item with all these texts. */
+async function pendingItem(page, ...texts) {
+  const item = texts.reduce((found, hasText) => found.filter({ hasText }), page.locator("article:has(.button.main)"));
+  await f.eventually(async () => {
+    if (await item.count()) return true;
+    await Promise.all([page.waitForResponse("**/v1/account/review"), page.locator(".review-head button").click()]);
+    return item.waitFor({ timeout: 300 }).then(() => true, () => false);
+  }, texts.join());
+  return item;
+}
+
+async function enter(page, passphrase) {
+  await page.locator("dialog input[name=passphrase]").fill(passphrase);
+  await page.keyboard.press("Enter");
+}
+
+async function sign(page, item, outcome) {
+  await item.locator(".button.main").click();
+  await enter(page, f.passphrase);
+  await page.locator(".review-outcome", { hasText: outcome }).waitFor();
+}
+
+async function apply(page, name, url) {
+  await page.locator("input[name=name]").fill(name);
+  const countries = await page.locator("select[name=country] option").allTextContents();
+  assert.deepEqual(countries.filter((it, i) => countries.indexOf(it) !== i), []);
+  await page.locator("select[name=country]").selectOption("PL");
+  await page.locator("input[name=url]").fill(url);
+  await page.locator("input[name=consent]").check();
+  await page.locator("input[name=url]").press("Enter");
+  await page.locator("[data-state=waiting]").waitFor();
+}
+
+async function call(node, route, { token, headers, ...options } = {}) {
+  const response = await fetch(node.url + route, { method: options.body ? "POST" : "GET", ...options, headers: { ...headers, ...token && { Authorization: `Bearer ${token}` } } });
+  return { status: response.status, ...await response.json() };
+}
+
+test("the public page says how to take part, without JavaScript", async () => {
+  const page = await f.newPage({ javaScriptEnabled: false });
+  await page.goto(first.url);
+  await page.getByRole("link", { name: "Take part" }).click();
+  assert.match(await page.locator("main").innerText(), new RegExp(`operator holds the keys[^]*fedcat join ${first.url}[^]*fedcat publish`));
+});
+
+test("a provider applies, and two governors admit it from two nodes", async () => {
+  await provider.goto(`${first.url}/take-part`);
+  await provider.locator("#top select").waitFor();
+  await f.axe(provider, "take-part");
+  await provider.locator("main a[href$='/account/apply']").click();
+  await provider.locator("a[href*='/v1/session/oidc']").click();
+  await provider.locator("input[name=user]").fill("Anna");
+  await provider.keyboard.press("Enter");
+  await provider.getByRole("button", { name: "Wyślij wniosek" }).click();
+  await provider.getByText("To pole jest wymagane.").first().waitFor();
+  await f.axe(provider, "apply-form");
+  await apply(provider, "Gmina Łąka", "laka.example");
+  await f.axe(provider, "apply-waiting");
+  assert.equal((await call(first, "/v1/hosting/applications", { body: "{}" })).code, "SIGN_IN");
+
+  await (await pendingItem(alice, "Admit Gmina Łąka", "https://laka.example", "0 of 2")).locator(".button.main").click();
+  await enter(alice, "not the passphrase");
+  await alice.getByText("The passphrase is wrong.").waitFor();
+  await f.axe(alice, "review-dialog");
+  await enter(alice, f.passphrase);
+  await provider.getByText("Podpisy: 1 z 2").first().waitFor();
+
+  const item = await pendingItem(bruno, "Gmina Łąka aufnehmen", "Signiert von: Governor 1");
+  await f.axe(bruno, "review-phone");
+  await sign(bruno, item, "vollständig");
+  await provider.locator("[data-state=admitted]").waitFor();
+  await f.axe(provider, "apply-admitted");
+});
+
+test("they sign a rule set", async () => {
+  writeFileSync(path.join(f.scratch, "offers.ttl"), shapes);
+  first.run("rules", "add", path.join(f.scratch, "offers.ttl"), "--kind", "dataset", "--out", path.join(first.home, "to-sign.fcr"));
+  const item = await pendingItem(alice, "Change the federation's rules", "offers.ttl added", "Applies to: Data set");
+  await f.axe(alice, "review-rules");
+  await sign(alice, item, "other governors");
+  await sign(bruno, await pendingItem(bruno, "offers.ttl hinzugefügt", "1 von 2"), "vollständig");
+  await f.eventually(async () => (await call(first, "/v1/rules")).state === "in_force");
+});
+
+test("the provider uploads a sheet and corrects an offer, and a third node finds them", async () => {
+  const rows = Array.from({ length: 20 }, (_, i) => `zbior-${i};Zbiór ${i};Pomiary jakości powietrza ze stacji ${i}`);
+  await provider.locator("main a.main[href$='/account/offers']").click();
+  await provider.locator("main a[href$='/account/offers/sheet']").first().click();
+  await provider.locator("input[type=file]").setInputFiles({ name: "oferty.csv", mimeType: "text/csv", buffer: Buffer.from(["ID;Tytuł;Opis", ...rows].join("\r\n")) });
+  await provider.getByText("Zbiór 19").waitFor();
+  await f.axe(provider, "done-sheet");
+  await provider.getByRole("button", { name: "Opublikuj", exact: true }).click();
+  await provider.waitForURL("**/account/offers");
+
+  await provider.goto(`${first.url}/account/offers/new/dataset`);
+  const control = (name) => provider.locator(`[data-property="${DCT}${name}"] :is(input, textarea)`).first();
+  await control("title").fill("Rozkład jazdy autobusów");
+  await control("description").fill("Za krótki");
+  await provider.getByRole("button", { name: "Opublikuj", exact: true }).click();
+  await provider.locator(".summary .notice.bad li").waitFor();
+  await f.axe(provider, "done-offer-fails");
+  await control("description").fill("Godziny odjazdów wszystkich linii autobusowych w gminie");
+  await provider.getByRole("button", { name: "Opublikuj", exact: true }).click();
+  await provider.waitForURL("**/account/offers");
+  await provider.getByRole("link", { name: "Rozkład jazdy autobusów" }).first().waitFor();
+  await f.axe(provider, "done-offers");
+
+  await f.eventually(async () => (await call(third, "/v1/search?q=conforms:yes")).total === 21);
+  await provider.goto(`${third.url}/search?q=${encodeURIComponent("rozkład conforms:yes")}`);
+  await provider.locator(".results", { hasText: "Rozkład jazdy autobusów" }).waitFor();
+  await f.axe(provider, "done-found");
+});
+
+test("without an identity provider, an applicant gets a token and learns why it was declined", async () => {
+  const page = await f.newPage({ viewport: phone });
+  const keys = () => readdirSync(path.join(third.home, "keys")).filter((it) => it.includes("double.example"));
+  await page.goto(`${third.url}/account/apply`);
+  await apply(page, "GMINA łąka", "https://double.example");
+  await f.axe(page, "apply-token");
+  const token = await page.locator(".apply-token").innerText(), form = { name: "Another", country: "PL", url: "https://another.example" };
+  const send = async (changes) => (await call(third, "/v1/account/application", { token, body: JSON.stringify({ ...form, ...changes }) })).code;
+  assert.deepEqual([await send({}), await send({ name: "a\nb" }), await send({ country: "pl" }), await send({ url: "javascript:1" })], ["WAITING", "NAME", "COUNTRY", "URL"]);
+  assert.deepEqual((await call(third, "/v1/session", { token })).participants, []);
+  assert.ok(keys().length > 0);
+
+  await (await pendingItem(alice, "Possible duplicate of Gmina Łąka. Identical: Name.")).getByRole("button", { name: "Decline" }).click();
+  await alice.locator("dialog input[name=reason]").fill("Already <b>a member</b>");
+  await enter(alice, f.passphrase);
+  await alice.locator(".review-outcome", { hasText: "Admit GMINA łąka: Declined" }).waitFor();
+  await page.locator("[data-state=declined]").waitFor();
+  await page.getByText("Declined by Governor 1: Already <b>a member</b>").waitFor();
+  await f.axe(page, "apply-declined");
+  assert.deepEqual(keys(), []);
+  await f.eventually(async () => (await call(second, "/v1/account/review", { token: governorToken })).review.items.length === 0);
+});
+
+test("signing needs the hash that was shown, a sealed key and a confidential connection", async () => {
+  second.run("key", "new", "governor", "bare");
+  const attempt = async (key, headers) => (await call(second, `/v1/account/review/${"0".repeat(64)}/sign?key=${key}`, { token: governorToken, body: f.passphrase, headers })).code;
+  assert.deepEqual([await attempt("2"), await attempt("bare"), await attempt("../node"), await attempt("2", { "X-Forwarded-For": "192.0.2.7" })], ["CHANGED", "UNSEALED", "KEY", "INSECURE"]);
+  for (const node of [first, second]) {
+    const files = readdirSync(node.home, { recursive: true, withFileTypes: true }).filter((it) => it.isFile() && it.name !== "data.mdb");
+    for (const file of files) assert.ok(!readFileSync(path.join(file.parentPath ?? file.path, file.name)).includes(f.passphrase), file.name);
+    assert.ok(!node.log().includes(f.passphrase));
+  }
+});
+
+test("revocations, blocks and charters are shown in words, and a charter is completed", async () => {
+  const file = path.join(f.scratch, "draft.fcr"), draft = (...args) => {
+    first.run(...args, "--out", file);
+    return readFileSync(file);
+  };
+  const [{ key }] = (await call(first, `/v1/search?q=${encodeURIComponent("rozkład")}`)).hits;
+  writeFileSync(path.join(first.home, "to-sign.fcr"), Buffer.concat([draft("revoke", "Operator 3", "--remove", "--reason", "left"),
+    draft("takedown", "Gmina Łąka", key, "--reason", "court order"), draft("charter", "rotate", "--admit", "1")]));
+  await pendingItem(alice, "Remove all entries of Operator 3", "left");
+  await pendingItem(alice, "Take down and block an entry of Gmina Łąka", key, "Godziny odjazdów", "court order");
+  await f.axe(alice, "review-kinds");
+  await sign(alice, await pendingItem(alice, "Adopt a new charter", "admit a participant: 1 of 2"), "other governors");
+  await sign(bruno, await pendingItem(bruno, "Neue Charta beschließen"), "vollständig");
+  await f.eventually(async () => (await call(third, "/v1/status")).charter_version === 2);
+});
