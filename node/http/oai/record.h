@@ -1,0 +1,31 @@
+/* OAI-PMH records: the changelog's activities, with the entries' current content. */
+#ifndef FC_NODE_HTTP_OAI_RECORD_H
+#define FC_NODE_HTTP_OAI_RECORD_H
+
+#include "node/control/rpc/feed_times.h"
+#include "node/http/interop/dcat_others.h"
+#include "node/http/oai/request.h"
+#include "store/changelog/log.h"
+
+/* Writes records from one snapshot. Set the first four members and zero the rest. */
+struct fc_pmh_records {
+    struct fc_replica *replica;
+    const char *base, *contexts; /* the node's URL; the operator's folder */
+    bool patient;                /* wait for the search index instead of leaving agents out */
+    struct fc_dcat_http_others others;
+    struct fc_hash timed; /* the participant of `times` */
+    struct fc_feed_times times;
+    struct fc_buf hold, content;
+};
+void fc_pmh_records_finish(struct fc_pmh_records *records);
+
+/* Both append an element. An entry that is no longer shown is a deleted record at once, even before
+ * the changelog has its deletion. FC_E_MISSING: its content has not arrived yet; the changelog will
+ * list it again then. Store errors; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_pmh_write_header(struct fc_pmh_records *records,
+                                            const struct fc_activity *activity, struct fc_buf *out);
+FC_MUST_USE enum fc_err fc_pmh_write_record(struct fc_pmh_records *records,
+                                            const struct fc_activity *activity,
+                                            enum fc_pmh_format format, struct fc_buf *out);
+
+#endif

@@ -1,0 +1,341 @@
+#include "node/http/oai/request.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/http/i18n/markup.h"
+#include "node/http/server/text.h"
+#include "store/base/ascii.h"
+#include "store/base/date.h"
+#include "store/base/pack.h"
+#include "store/base/percent.h"
+#include "store/base/text.h"
+#include "store/document/text.h"
+#include "store/record/entry.h"
+
+#define HASH_PREFIX "urn:fedcat:key:"
+#define END_S       UINT64_C(253402300800) /* the year 10000 */
+enum { DAY_SECONDS = 24 * 3600, QUOTED_BYTES = 40 };
+
+static const char *const names[FC_PMH_ARGUMENTS] = {"verb",  "identifier", "metadataPrefix", "from",
+                                                    "until", "set",        "resumptionToken"};
+enum {
+    IDENTIFIER = 1 << FC_PMH_IDENTIFIER,
+    PREFIX = 1 << FC_PMH_PREFIX,
+    TOKEN = 1 << FC_PMH_TOKEN,
+    SELECTION = 1 << FC_PMH_FROM | 1 << FC_PMH_UNTIL | 1 << FC_PMH_SET,
+};
+static const struct verb {
+    const char *name;
+    unsigned required, optional;
+} verbs[] = {
+    [FC_PMH_IDENTIFY] = {"Identify", 0, 0},
+    [FC_PMH_LIST_FORMATS] = {"ListMetadataFormats", 0, IDENTIFIER},
+    [FC_PMH_GET_RECORD] = {"GetRecord", IDENTIFIER | PREFIX, 0},
+    [FC_PMH_LIST_SETS] = {"ListSets", 0, TOKEN},
+    [FC_PMH_LIST_IDENTIFIERS] = {"ListIdentifiers", PREFIX, SELECTION | TOKEN},
+    [FC_PMH_LIST_RECORDS] = {"ListRecords", PREFIX, SELECTION | TOKEN},
+};
+
+void fc_pmh_request_fail(struct fc_pmh_request *request, const char *code, const char *format, ...)
+{
+    va_list args;
+    if (request->error)
+        return;
+    request->error = code;
+    va_start(args, format);
+    vsnprintf(request->message, sizeof request->message, format, args);
+    va_end(args);
+}
+
+void fc_pmh_request_finish(struct fc_pmh_request *request)
+{
+    for (size_t i = 0; i < FC_PMH_ARGUMENTS; i++)
+        free(request->arguments[i]);
+}
+
+/* Section 3.2: no arguments are repeated after badVerb and badArgument. */
+void fc_pmh_request_echo(const struct fc_pmh_request *request, struct fc_buf *out)
+{
+    const char *error = request->error ? request->error : "";
+    if (strcmp(error, "badVerb") == 0 || strcmp(error, "badArgument") == 0)
+        return;
+    for (size_t i = 0; i < FC_PMH_ARGUMENTS; i++)
+        if (request->arguments[i])
+            fc_markup(out, NULL, " %s=\"%s\"", names[i], request->arguments[i]);
+}
+
+/* Rejects the IRIs that fail as xsd:anyURI, and those that fc_markup_text would change. */
+static bool is_uri(const char *text)
+{
+    if (!fc_iri_ok(text) || strpbrk(text, "[]") || strchr(text, '#') != strrchr(text, '#'))
+        return false;
+    for (const char *at = strchr(text, '%'); at; at = strchr(at + 1, '%'))
+        if (fc_ascii_hex((uint8_t)at[1]) < 0 || fc_ascii_hex((uint8_t)at[2]) < 0)
+            return false;
+    struct fc_buf escaped = {0};
+    size_t added = 0;
+    for (const char *at = text; *at; at++)
+        added += *at == '&' || *at == '\'' ? strlen("amp;") : 0;
+    fc_markup_text(&escaped, fc_span_str(text));
+    bool whole = escaped.failed || escaped.len == strlen(text) + added;
+    fc_buf_finish(&escaped);
+    return whole;
+}
+
+void fc_pmh_identifier_write(struct fc_span key, struct fc_buf *out)
+{
+    char *text = (char *)fc_span_dup(key);
+    out->failed = out->failed || !text;
+    if (text && strlen(text) == key.len && fc_utf8_valid(key) && is_uri(text) &&
+        !fc_span_begins(key, fc_span_str(HASH_PREFIX))) {
+        fc_markup_text(out, key);
+    } else {
+        char digits[65];
+        struct fc_hash hash = fc_key_hash(key);
+        fc_hex(hash.b, sizeof hash.b, digits);
+        fc_markup(out, NULL, HASH_PREFIX "%s", digits);
+    }
+    free(text);
+}
+
+static bool read_hash(const char *text, struct fc_hash *hash)
+{
+    return strlen(text) == 2 * sizeof hash->b && fc_unhex(text, hash->b, sizeof hash->b) == FC_OK;
+}
+
+struct fc_hash fc_pmh_identifier_hash(const char *identifier)
+{
+    struct fc_hash hash;
+    struct fc_span text = fc_span_str(identifier);
+    bool hashed = fc_span_begins(text, fc_span_str(HASH_PREFIX)) &&
+                  read_hash(identifier + strlen(HASH_PREFIX), &hash);
+    return hashed ? hash : fc_key_hash(text);
+}
+
+/* Seven numbers, the set and a checksum, in characters that need no escaping in a URL. */
+char *fc_pmh_token(enum fc_pmh_verb verb, const struct fc_pmh_list *list,
+                   char out[FC_PMH_TOKEN_BYTES])
+{
+    char set[65] = "";
+    if (list->has_set)
+        fc_hex(list->set.b, sizeof list->set.b, set);
+    int len = snprintf(out, FC_PMH_TOKEN_BYTES,
+                       "%x-%x-%" PRIx64 "-%" PRIx64 "-%" PRIx64 "-%" PRIx64 "-%" PRIx64 "-%s-",
+                       (unsigned)verb, (unsigned)list->format, list->from_s, list->to_s,
+                       list->after_us, list->cursor, list->size, set);
+    struct fc_hash sum = fc_hash("fedcat.oai.1", fc_span(out, (size_t)len));
+    fc_hex(sum.b, 4, out + len);
+    return out;
+}
+
+static bool read_token(const char *token, enum fc_pmh_verb verb, struct fc_pmh_list *list)
+{
+    char again[FC_PMH_TOKEN_BYTES], set[65] = "";
+    uint64_t numbers[7];
+    const char *at = token;
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
+        char *end;
+        numbers[i] = strtoull(at, &end, 16);
+        if (*end != '-' || numbers[i] > END_S * 1000000)
+            return false;
+        at = end + 1;
+    }
+    if (numbers[1] > FC_PMH_DCAT_AP || numbers[2] > END_S || numbers[3] > END_S)
+        return false;
+    *list = (struct fc_pmh_list){.format = (enum fc_pmh_format)numbers[1],
+                                 .from_s = numbers[2],
+                                 .to_s = numbers[3],
+                                 .after_us = numbers[4],
+                                 .cursor = numbers[5],
+                                 .size = numbers[6]};
+    snprintf(set, sizeof set, "%.64s", at);
+    list->has_set = read_hash(set, &list->set);
+    return strcmp(token, fc_pmh_token(verb, list, again)) == 0;
+}
+
+static enum fc_err add_argument(struct fc_pmh_request *request, struct fc_span name,
+                                struct fc_span value)
+{
+    size_t i = 0;
+    while (i < FC_PMH_ARGUMENTS && !fc_span_eq(name, fc_span_str(names[i])))
+        i++;
+    if (i == FC_PMH_ARGUMENTS) {
+        fc_pmh_request_fail(request, "badArgument", "Unknown argument \"%.*s\".",
+                            (int)fc_utf8_fit(name, QUOTED_BYTES),
+                            name.len ? (const char *)name.data : "");
+    } else if (request->arguments[i]) {
+        fc_pmh_request_fail(request, i == FC_PMH_VERB ? "badVerb" : "badArgument",
+                            "The argument \"%s\" is repeated.", names[i]);
+    } else {
+        request->arguments[i] = (char *)fc_span_dup(value);
+        return request->arguments[i] ? FC_OK : FC_E_NOMEM;
+    }
+    return FC_OK;
+}
+
+static enum fc_err read_form(struct fc_pmh_request *request, struct fc_span form)
+{
+    struct fc_buf name = {0}, value = {0};
+    struct fc_span raw_name, raw_value;
+    enum fc_err err = FC_OK;
+    while (form.len > 0 && memchr(" \r\n", form.data[form.len - 1], 3))
+        form.len--;
+    while (err == FC_OK && fc_query_next(&form, &raw_name, &raw_value)) {
+        fc_buf_clear(&name);
+        fc_buf_clear(&value);
+        err = fc_percent_decode(raw_name, true, &name);
+        if (err == FC_OK)
+            err = fc_percent_decode(raw_value, true, &value);
+        if (err == FC_OK &&
+            !(fc_utf8_valid(fc_buf_span(&name)) && fc_utf8_valid(fc_buf_span(&value))))
+            err = FC_E_FORMAT;
+        if (err == FC_OK && name.len + value.len > 0)
+            err = add_argument(request, fc_buf_span(&name), fc_buf_span(&value));
+    }
+    fc_buf_finish(&name);
+    fc_buf_finish(&value);
+    if (err == FC_E_FORMAT)
+        fc_pmh_request_fail(request, "badArgument", "Arguments must be percent-encoded UTF-8.");
+    return err == FC_E_FORMAT ? FC_OK : err;
+}
+
+static void read_verb(struct fc_pmh_request *request)
+{
+    const char *name = request->arguments[FC_PMH_VERB];
+    for (size_t i = 0; name && i < sizeof verbs / sizeof verbs[0]; i++) {
+        if (strcmp(name, verbs[i].name) == 0) {
+            request->verb = (enum fc_pmh_verb)i;
+            return;
+        }
+    }
+    request->error = NULL; /* this one takes precedence */
+    fc_pmh_request_fail(request, "badVerb",
+                        "The argument \"verb\" must be Identify, ListMetadataFormats, ListSets, "
+                        "ListIdentifiers, ListRecords or GetRecord.");
+}
+
+/* The schema's metadataPrefixType; with `levels` its setSpecType. */
+static bool is_name(const char *text, bool levels)
+{
+    size_t len = 0;
+    for (; *text; text++) {
+        if (levels && *text == ':' && len > 0)
+            len = 0;
+        else if (fc_ascii_letter(*text) || fc_ascii_digit(*text) || strchr("-_.!~*'()", *text))
+            len++;
+        else
+            return false;
+    }
+    return len > 0;
+}
+
+static void check_arguments(struct fc_pmh_request *request)
+{
+    const struct verb *verb = &verbs[request->verb];
+    for (unsigned i = FC_PMH_IDENTIFIER; i < FC_PMH_ARGUMENTS; i++) {
+        const char *value = request->arguments[i];
+        if (value && !((verb->required | verb->optional) >> i & 1))
+            fc_pmh_request_fail(request, "badArgument", "%s does not take the argument \"%s\".",
+                                verb->name, names[i]);
+        if (!value && verb->required >> i & 1 && !request->arguments[FC_PMH_TOKEN])
+            fc_pmh_request_fail(request, "badArgument", "%s needs the argument \"%s\".", verb->name,
+                                names[i]);
+        if (value && i == FC_PMH_IDENTIFIER && !is_uri(value))
+            fc_pmh_request_fail(request, "badArgument", "\"identifier\" must be a URI.");
+        if (value && (i == FC_PMH_PREFIX || i == FC_PMH_SET) && !is_name(value, i == FC_PMH_SET))
+            fc_pmh_request_fail(request, "badArgument",
+                                "\"%s\" is empty or has characters that are not allowed.",
+                                names[i]);
+    }
+}
+
+/* The first second of `from`, or the last second of `until`. */
+static int64_t read_date(struct fc_pmh_request *request, enum fc_pmh_argument which, int64_t absent)
+{
+    const char *text = request->arguments[which];
+    struct fc_date date;
+    if (!text)
+        return absent;
+    size_t len = strlen(text);
+    bool day = len == strlen("2026-03-31");
+    bool second = len == strlen("2026-03-31T10:00:00Z") && text[10] == 'T' && text[19] == 'Z';
+    if (!(day || second) || text[4] != '-' || text[7] != '-' ||
+        !fc_date_parse(fc_span(text, len), FC_DATE_XSD, &date) || date.year == 0) {
+        fc_pmh_request_fail(request, "badArgument",
+                            "\"%s\" must be a UTC date such as 2026-03-31 or 2026-03-31T10:00:00Z.",
+                            names[which]);
+        return absent;
+    }
+    int64_t days = fc_date_days((int32_t)date.year, (int32_t)date.month, (int32_t)date.day);
+    if (day)
+        return days * DAY_SECONDS + (which == FC_PMH_UNTIL ? DAY_SECONDS - 1 : 0);
+    return days * DAY_SECONDS + (int64_t)date.hour * 3600 + (int64_t)date.minute * 60 + date.second;
+}
+
+static uint64_t clamp(int64_t seconds)
+{
+    return seconds < 0 ? 0 : (uint64_t)seconds > END_S ? END_S : (uint64_t)seconds;
+}
+
+static void read_list(struct fc_pmh_request *request)
+{
+    struct fc_pmh_list *list = &request->list;
+    char *const *given = request->arguments;
+    const char *prefix = given[FC_PMH_PREFIX] ? given[FC_PMH_PREFIX] : "oai_dc";
+    int64_t from = read_date(request, FC_PMH_FROM, INT64_MIN);
+    int64_t until = read_date(request, FC_PMH_UNTIL, END_S);
+    if (given[FC_PMH_FROM] && given[FC_PMH_UNTIL] &&
+        strlen(given[FC_PMH_FROM]) != strlen(given[FC_PMH_UNTIL]))
+        fc_pmh_request_fail(request, "badArgument",
+                            "\"from\" and \"until\" must both be days, or both have a time.");
+    if (from > until)
+        fc_pmh_request_fail(request, "badArgument", "\"from\" must not be later than \"until\".");
+    list->from_s = clamp(from);
+    list->to_s = clamp(until + 1);
+    list->format = strcmp(prefix, "dcat_ap") == 0 ? FC_PMH_DCAT_AP : FC_PMH_DUBLIN_CORE;
+    if (list->format == FC_PMH_DUBLIN_CORE && strcmp(prefix, "oai_dc") != 0)
+        fc_pmh_request_fail(request, "cannotDisseminateFormat",
+                            "\"metadataPrefix\" must be dcat_ap or oai_dc.");
+    list->has_set = given[FC_PMH_SET] != NULL;
+    if (list->has_set && !read_hash(given[FC_PMH_SET], &list->set))
+        list->set = (struct fc_hash){0}; /* matches no participant */
+}
+
+/* The token is an exclusive argument. But piveau's importer repeats its first request's arguments
+ * with every token, so those are accepted. */
+static void resume(struct fc_pmh_request *request)
+{
+    char *const *given = request->arguments;
+    struct fc_pmh_list asked = request->list, *list = &request->list;
+    bool valid = read_token(given[FC_PMH_TOKEN], request->verb, list);
+    if ((given[FC_PMH_PREFIX] && !(valid && asked.format == list->format)) ||
+        (given[FC_PMH_FROM] && !(valid && asked.from_s == list->from_s)) ||
+        (given[FC_PMH_UNTIL] && !(valid && asked.to_s == list->to_s)) ||
+        (given[FC_PMH_SET] && !(valid && list->has_set && fc_hash_eq(&asked.set, &list->set))))
+        fc_pmh_request_fail(request, "badArgument",
+                            "Send \"resumptionToken\" with no other argument than \"verb\".");
+    if (!valid)
+        fc_pmh_request_fail(request, "badResumptionToken",
+                            "This is not a resumption token of %s. Start the list again.",
+                            verbs[request->verb].name);
+}
+
+enum fc_err fc_pmh_request_parse(struct fc_pmh_request *request, struct fc_span query,
+                                 struct fc_span body)
+{
+    *request = (struct fc_pmh_request){0};
+    enum fc_err err = read_form(request, query);
+    if (err == FC_OK)
+        err = read_form(request, body);
+    if (err != FC_OK)
+        return err;
+    read_verb(request);
+    check_arguments(request);
+    read_list(request);
+    if (request->arguments[FC_PMH_TOKEN])
+        resume(request);
+    return FC_OK;
+}
