@@ -1,0 +1,28 @@
+/* The actions of CKAN's read API. Each adds "result" to request->json; errors as in filter.h. */
+#ifndef FC_NODE_HTTP_CKAN_ACTIONS_H
+#define FC_NODE_HTTP_CKAN_ACTIONS_H
+
+#include "node/http/ckan/request.h"
+
+enum { FC_CKAN_PAGE_BYTES_MAX = 64 * 1024 * 1024 }; /* of the documents of one page */
+
+/* search.c */
+enum fc_err fc_ckan_package_search(struct fc_ckan_request *request);
+enum fc_err fc_ckan_package_show(struct fc_ckan_request *request);
+enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request);
+/* A long list is left in request->ids; fc_ckan_long_list then writes it. */
+enum fc_err fc_ckan_package_list(struct fc_ckan_request *request);
+void fc_ckan_long_list(void *kept);
+
+/* values.c */
+enum fc_err fc_ckan_organization_list(struct fc_ckan_request *request);
+enum fc_err fc_ckan_organization_show(struct fc_ckan_request *request);
+enum fc_err fc_ckan_group_list(struct fc_ckan_request *request);
+enum fc_err fc_ckan_group_show(struct fc_ckan_request *request);
+enum fc_err fc_ckan_tag_list(struct fc_ckan_request *request);
+enum fc_err fc_ckan_tag_show(struct fc_ckan_request *request);
+enum fc_err fc_ckan_license_list(struct fc_ckan_request *request);
+/* Adds "facets" and "search_facets" for the packages that a search found. */
+FC_MUST_USE enum fc_err fc_ckan_facets(struct fc_ckan_request *request, const struct fc_docs *docs);
+
+#endif

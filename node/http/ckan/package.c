@@ -1,0 +1,560 @@
+#include "node/http/ckan/package.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "store/base/ascii.h"
+#include "store/base/date.h"
+#include "store/base/hash_table.h"
+#include "store/base/quick_hash.h"
+#include "store/document/text.h"
+#include "store/index/analyser/analyser.h"
+#include "store/text/theme.h"
+#include "store/text/words.h"
+
+struct fc_ckan_id fc_ckan_id(const struct fc_hash *scope, struct fc_span name)
+{
+    struct fc_hasher hasher;
+    fc_hasher_init(&hasher, "fedcat.ckan.1");
+    if (scope) {
+        fc_hasher_add(&hasher, fc_span(scope->b, sizeof scope->b));
+    }
+    fc_hasher_add(&hasher, name);
+    struct fc_hash hash = fc_hasher_end(&hasher);
+    hash.b[6] = (hash.b[6] & 0x0f) | 0x40; /* CKAN accepts only version 4 */
+    hash.b[8] = (hash.b[8] & 0x3f) | 0x80;
+    return (struct fc_ckan_id){fc_get_be64(hash.b), fc_get_be64(hash.b + 8)};
+}
+
+char *fc_ckan_id_text(struct fc_ckan_id id, char out[FC_CKAN_ID_BYTES])
+{
+    char *at = out;
+    for (unsigned i = 0; i < 32; i++) {
+        if (i == 8 || i == 12 || i == 16 || i == 20) {
+            *at++ = '-';
+        }
+        *at++ = "0123456789abcdef"[(i < 16 ? id.high : id.low) >> (60 - 4 * (i % 16)) & 15];
+    }
+    *at = '\0';
+    return out;
+}
+
+static bool read_id(const char *text, struct fc_ckan_id *id)
+{
+    char again[FC_CKAN_ID_BYTES];
+    *id = (struct fc_ckan_id){0, 0};
+    for (const char *at = text; *at; at++) {
+        int digit = fc_ascii_hex((uint8_t)*at);
+        if (digit >= 0) {
+            *id =
+                (struct fc_ckan_id){id->high << 4 | id->low >> 60, id->low << 4 | (unsigned)digit};
+        }
+    }
+    return strcmp(fc_ckan_id_text(*id, again), text) == 0;
+}
+
+struct fc_ckan_id fc_ckan_package_id(const struct fc_query_document *package)
+{
+    uint64_t key = fc_get_be64(package->key_hash.b);
+    return (struct fc_ckan_id){(fc_get_be64(package->participant.b) >> 16 << 16) | 0x4000 |
+                                   key >> 56,
+                               UINT64_C(0x80) << 56 | key << 8 >> 8};
+}
+
+bool fc_ckan_package_key(const char *text, struct fc_short_key *key)
+{
+    struct fc_ckan_id id;
+    uint8_t high[8];
+    bool good = read_id(text, &id);
+    fc_put_be64(high, id.high);
+    memcpy(key->participant, high, sizeof key->participant);
+    fc_put_be64(key->key_hash, id.high << 56 | id.low << 8 >> 8);
+    return good && high[6] == 0x40 && id.low >> 56 == 0x80;
+}
+
+/* Joins the folded ASCII words of a title with hyphens. Digits of `id` follow if `always`, or if
+ * the words alone would lose part of the title. */
+static void make_name(struct fc_span title, struct fc_ckan_id id, bool always,
+                      char out[FC_CKAN_NAME_BYTES])
+{
+    enum { ROOM = FC_CKAN_NAME_BYTES - 11 };
+    struct fc_word_reader reader = fc_word_reader(title);
+    struct fc_word word;
+    size_t len = 0;
+    while (fc_word_next(&reader, &word)) {
+        bool fits = len + word.len < ROOM;
+        for (size_t i = 0; fits && i < word.len; i++) {
+            fits = fc_ascii_letter((uint8_t)word.text[i]) || fc_ascii_digit((uint8_t)word.text[i]);
+        }
+        if (fits) {
+            memcpy(out + len, word.text, word.len);
+            len += word.len;
+            out[len++] = '-';
+        }
+        always |= !fits;
+    }
+    if (always || len < 3) {
+        (void)snprintf(out + len, FC_CKAN_NAME_BYTES - len, "%08" PRIx64, id.high >> 32);
+    } else {
+        out[len - 1] = '\0';
+    }
+}
+
+void fc_ckan_organization(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                          struct fc_ckan_organization *out)
+{
+    struct fc_participant who;
+    const struct fc_span empty = fc_span_str("");
+    const struct fc_ckan_id id = fc_ckan_id(participant, empty);
+    *out = (struct fc_ckan_organization){*participant, "", "", empty, empty, empty};
+    if (fc_ledger_participant(ledger, participant, &who) == FC_OK) {
+        out->title = who.certificate->certificate.name;
+        out->country = who.certificate->certificate.country;
+        out->url = who.certificate->certificate.url;
+    }
+    fc_ckan_id_text(id, out->id);
+    make_name(out->title, id, true, out->name);
+}
+
+static void write_collection(struct fc_json *json, const char *id, const char *name,
+                             struct fc_span title, bool organization)
+{
+    fc_json_text(json, "id", id);
+    fc_json_text(json, "name", name);
+    fc_json_span(json, "title", title);
+    fc_json_span(json, "display_name", title);
+    fc_json_text(json, "description", "");
+    fc_json_text(json, "image_url", "");
+    fc_json_text(json, "image_display_url", "");
+    fc_json_text(json, "type", organization ? "organization" : "group");
+    fc_json_bool(json, "is_organization", organization);
+    fc_json_text(json, "state", "active");
+    fc_json_text(json, "approval_status", "approved");
+}
+
+void fc_ckan_organization_write(struct fc_json *json, const struct fc_ckan_organization *of)
+{
+    write_collection(json, of->id, of->name, of->title, true);
+}
+
+void fc_ckan_group_write(struct fc_json *json, const char *name, const char *title)
+{
+    char id[FC_CKAN_ID_BYTES];
+    write_collection(json, fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id), name,
+                     fc_span_str(title), false);
+}
+
+enum fc_ckan_facet fc_ckan_facet_find(const char *field)
+{
+    static const char *const names[FC_CKAN_FACETS] = {"organization", "tags", "groups",
+                                                      "res_format", "license_id"};
+    enum fc_ckan_facet facet = FC_CKAN_ORGANIZATION;
+    while (facet < FC_CKAN_FACETS && strcmp(names[facet], field) != 0) {
+        facet++;
+    }
+    return facet;
+}
+
+static const char *code_or_name(const struct fc_desc_value *value, const char *language)
+{
+    return value->code ? value->code->code : fc_desc_value_name(value, NULL, language);
+}
+
+/* CKAN has one licence per package: the entry's own, or the only one that its files name. */
+static const struct fc_desc_value *license_of(const struct fc_description *about)
+{
+    return about->own_licenses.count > 0 ? about->own_licenses.items
+           : about->licenses.count == 1  ? about->licenses.items
+                                         : NULL;
+}
+
+const char *fc_ckan_group_name(const char *theme, char name[FC_CKAN_NAME_BYTES])
+{
+    const char *english = fc_theme_english(fc_span_str(theme)), *title = english ? english : theme;
+    bool plain = english || !theme[strspn(theme, "abcdefghijklmnopqrstuvwxyz0123456789 ")];
+    make_name(fc_span_str(title), fc_ckan_id(NULL, fc_span_str(title)), !plain, name);
+    return title;
+}
+
+/* In Unix milliseconds; 0: there is no date of issue after 1970. */
+static uint64_t issued_time(const struct fc_description *about)
+{
+    struct fc_date date;
+    uint64_t time_ms;
+    if (!about->issued || !fc_date_parse(fc_span_str(about->issued), FC_DATE_ISO8601, &date) ||
+        date.year < 1970) {
+        return 0;
+    }
+    if (fc_time_read(about->issued, &time_ms)) {
+        return time_ms;
+    }
+    int32_t days =
+        fc_date_days((int32_t)date.year, date.precision >= FC_DATE_MONTH ? (int32_t)date.month : 1,
+                     date.precision >= FC_DATE_DAY ? (int32_t)date.day : 1);
+    return (uint64_t)days * 86400000;
+}
+
+static void ignore_text(void *ctx, const struct fc_document_text *text)
+{
+    (void)ctx;
+    (void)text;
+}
+
+struct writer {
+    struct fc_json *json;
+    const struct fc_query_document *package;
+    const struct fc_document *document;
+    const struct fc_description *about;
+    struct fc_entry entry;
+    char id[FC_CKAN_ID_BYTES];
+    struct fc_buf text;
+    uint64_t modified_ms;
+    struct fc_hash_table listed;
+    struct fc_buf names; /* that `listed` points into */
+    enum fc_err err;
+};
+
+static const char *text_of(const struct writer *writer, struct fc_desc_texts texts,
+                           const char *otherwise)
+{
+    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, writer->about->language);
+    return text ? text->text : otherwise;
+}
+
+/* CKAN writes UTC with microseconds and without a zone. */
+static void format_time(uint64_t time_ms, char out[2 * FC_DATE_TEXT_BYTES])
+{
+    char seconds[FC_DATE_TEXT_BYTES];
+    fc_time_text((int64_t)(time_ms / 1000), seconds);
+    (void)snprintf(out, (size_t)2 * FC_DATE_TEXT_BYTES, "%.19s.%03u000", seconds,
+                   (unsigned)(time_ms % 1000));
+}
+
+static const char *const field_names[] = {
+    "id",    "name", "title", "notes",   "metadata_created", "metadata_modified",
+    "state", "type", "url",   "version", "license_id",       "owner_org"};
+enum { FIELDS = sizeof field_names / sizeof field_names[0] };
+
+unsigned fc_ckan_field_bit(struct fc_span name)
+{
+    for (unsigned i = 0; i < FIELDS; i++) {
+        if (fc_span_eq(name, fc_span_str(field_names[i]))) {
+            return 1u << i;
+        }
+    }
+    return 0;
+}
+
+static void write_fields(struct writer *writer, const char *owner, unsigned fields)
+{
+    const struct fc_description *about = writer->about;
+    const struct fc_desc_value *license = license_of(about);
+    char created[2 * FC_DATE_TEXT_BYTES], modified[2 * FC_DATE_TEXT_BYTES];
+    uint64_t issued_ms = issued_time(about);
+    format_time(issued_ms ? issued_ms : writer->modified_ms, created);
+    format_time(writer->modified_ms, modified);
+    const char *const values[FIELDS] = {writer->id,
+                                        writer->id,
+                                        text_of(writer, about->titles, writer->id),
+                                        text_of(writer, about->descriptions, ""),
+                                        created,
+                                        modified,
+                                        "active",
+                                        "dataset",
+                                        about->homepages.count ? about->homepages.items[0] : NULL,
+                                        about->version,
+                                        license ? code_or_name(license, about->language) : NULL,
+                                        owner};
+    for (unsigned i = 0; i < FIELDS; i++) {
+        if (fields == FC_CKAN_WHOLE || fields & 1u << i) {
+            fc_json_text(writer->json, field_names[i], values[i]);
+        }
+    }
+}
+
+static const char *iri_of(const struct fc_desc_value *value)
+{
+    return value->code && value->code->iri ? value->code->iri : value->iri;
+}
+
+static void write_license(struct writer *writer, const struct fc_desc_value *license)
+{
+    fc_json_text(writer->json, "license_title",
+                 license ? fc_desc_value_name(license, NULL, writer->about->language) : NULL);
+    if (license && iri_of(license)) {
+        fc_json_text(writer->json, "license_url", iri_of(license));
+    }
+}
+
+static bool is_new(struct writer *writer, const char *name)
+{
+    uint32_t hash = (uint32_t)fc_quick_hash(0, fc_span_str(name)), at = (uint32_t)writer->names.len;
+    struct fc_hash_probe probe = fc_hash_table_probe(&writer->listed, hash);
+    while (fc_hash_probe_next(&probe)) {
+        if (strcmp((const char *)writer->names.data + probe.value, name) == 0) {
+            return false;
+        }
+    }
+    fc_buf_append(&writer->names, name, strlen(name) + 1);
+    if (writer->names.failed || fc_hash_table_reserve(&writer->listed, 1) != FC_OK) {
+        writer->err = FC_E_NOMEM;
+        return false;
+    }
+    fc_hash_table_add(&writer->listed, hash, at);
+    return true;
+}
+
+void fc_ckan_tag_write(struct fc_json *json, const char *name)
+{
+    char id[FC_CKAN_ID_BYTES];
+    fc_json_text(json, "id", fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id));
+    fc_json_text(json, "name", name);
+    fc_json_text(json, "display_name", name);
+    fc_json_text(json, "state", "active");
+    fc_json_null(json, "vocabulary_id");
+}
+
+static void write_groups(struct writer *writer)
+{
+    fc_hash_table_clear(&writer->listed);
+    fc_json_array(writer->json, "groups");
+    for (uint32_t i = 0; i < writer->document->theme_count; i++) {
+        char value[FC_INDEX_VALUE_BYTES + 1], name[FC_CKAN_NAME_BYTES];
+        const char *text = writer->document->themes[i];
+        text = fc_iri_ok(text) ? fc_iri_local(text) : text;
+        value[fc_index_facet_value(FC_FACET_THEME, fc_span_str(text), value)] = '\0';
+        if (value[0] && is_new(writer, value)) {
+            const char *title = fc_ckan_group_name(value, name);
+            fc_json_object(writer->json, NULL);
+            fc_ckan_group_write(writer->json, name, title);
+            fc_json_end(writer->json);
+        }
+    }
+    fc_json_end(writer->json);
+}
+
+static void write_tags(struct writer *writer)
+{
+    const struct fc_desc_texts keywords = writer->about->keywords;
+    fc_hash_table_clear(&writer->listed);
+    fc_json_array(writer->json, "tags");
+    for (uint32_t i = 0; i < keywords.count; i++) {
+        if (is_new(writer, keywords.items[i].text)) {
+            fc_json_object(writer->json, NULL);
+            fc_ckan_tag_write(writer->json, keywords.items[i].text);
+            fc_json_end(writer->json);
+        }
+    }
+    fc_json_end(writer->json);
+}
+
+static void write_resource(struct writer *writer, uint32_t position)
+{
+    const struct fc_desc_distribution *file = &writer->about->distributions[position];
+    const char *url = fc_desc_distribution_url(file), *language = writer->about->language;
+    struct fc_json *json = writer->json;
+    char id[FC_CKAN_ID_BYTES], name[FC_CKAN_ID_BYTES + 12];
+    (void)snprintf(name, sizeof name, "%s/%" PRIu32, writer->id, position);
+    fc_json_object(json, NULL);
+    fc_json_text(json, "id", fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id));
+    fc_json_text(json, "package_id", writer->id);
+    fc_json_uint(json, "position", position);
+    fc_json_text(json, "state", "active");
+    fc_json_text(json, "name", text_of(writer, file->titles, NULL));
+    fc_json_text(json, "description", text_of(writer, file->descriptions, ""));
+    fc_json_text(json, "url", url ? url : "");
+    fc_json_text(json, "format",
+                 file->formats.count ? code_or_name(file->formats.items, language) : "");
+    fc_json_text(json, "resource_type", file->service ? "api" : NULL);
+    fc_json_null(json, "url_type");
+    if (file->bytes > 0) {
+        fc_json_uint(json, "size", file->bytes);
+    } else {
+        fc_json_null(json, "size");
+    }
+    const char *license = file->licenses.count ? iri_of(file->licenses.items) : NULL;
+    if (!license && file->licenses.count) {
+        license = code_or_name(file->licenses.items, language);
+    }
+    const char *const optional[][2] = {
+        {"access_url", file->access_urls.count ? file->access_urls.items[0] : NULL},
+        {"download_url", file->download_urls.count ? file->download_urls.items[0] : NULL},
+        {"license", license},
+        {"modified", file->modified},
+        {"uri", file->iri}};
+    for (size_t i = 0; i < sizeof optional / sizeof optional[0]; i++) {
+        if (optional[i][1]) {
+            fc_json_text(json, optional[i][0], optional[i][1]);
+        }
+    }
+    fc_json_end(json);
+}
+
+void fc_ckan_extra_write(struct fc_json *json, const char *key, struct fc_span value)
+{
+    if (value.len > 0) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "key", key);
+        fc_json_span(json, "value", value);
+        fc_json_end(json);
+    }
+}
+
+/* Extras are text, so CKAN's DCAT extension writes a list as JSON inside it. */
+static void write_list_extra(struct writer *writer, const char *key, struct fc_desc_values values)
+{
+    if (values.count == 0) {
+        return;
+    }
+    struct fc_json *list = fc_json_create();
+    fc_json_array(list, NULL);
+    for (uint32_t i = 0; i < values.count; i++) {
+        const char *iri = iri_of(&values.items[i]);
+        fc_json_text(list, NULL, iri ? iri : code_or_name(&values.items[i], NULL));
+    }
+    fc_json_end(list);
+    fc_buf_clear(&writer->text);
+    if (fc_json_write(list, &writer->text) != FC_OK) {
+        writer->err = FC_E_NOMEM;
+    }
+    fc_json_destroy(list);
+    fc_ckan_extra_write(writer->json, key, fc_buf_span(&writer->text));
+}
+
+static const char *first_iri(struct fc_desc_values values)
+{
+    const char *iri = values.count ? iri_of(values.items) : NULL;
+    return iri || !values.count ? iri : code_or_name(values.items, NULL);
+}
+
+/* The names are those of CKAN's DCAT extension. */
+static void write_extras(struct writer *writer, const char *base)
+{
+    const struct fc_description *about = writer->about;
+    const struct fc_desc_agent *publisher =
+        about->publisher.iri || about->publisher.names.count ? &about->publisher : &about->provider;
+    const struct fc_desc_agent *contact = about->contacts.count ? about->contacts.items : NULL;
+    char participant[2 * sizeof(struct fc_hash) + 1], key_hash[sizeof participant];
+    const char *const texts[][2] = {
+        {"identifier", about->identifiers.count ? about->identifiers.items[0] : NULL},
+        {"issued", about->issued},
+        {"modified", about->modified},
+        {"publisher_name", text_of(writer, publisher->names, NULL)},
+        {"publisher_uri", publisher->iri},
+        {"contact_name", contact ? text_of(writer, contact->names, NULL) : NULL},
+        {"contact_email", contact ? contact->email : NULL},
+        {"frequency", first_iri(about->frequencies)},
+        {"access_rights", first_iri(about->access_rights)},
+        {"spatial_uri", about->places.count ? about->places.items[0].iri : NULL},
+        {"temporal_start", about->period_count ? about->periods[0].start : NULL},
+        {"temporal_end", about->period_count ? about->periods[0].end : NULL},
+        {"fedcat_kind", about->kind},
+        {"fedcat_status", fc_status_name(writer->entry.status)}};
+    fc_json_array(writer->json, "extras");
+    fc_ckan_extra_write(writer->json, "uri", writer->entry.key);
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        fc_ckan_extra_write(writer->json, texts[i][0], fc_span_str(texts[i][1] ? texts[i][1] : ""));
+    }
+    write_list_extra(writer, "language", about->languages);
+    write_list_extra(writer, "theme", about->themes);
+    write_list_extra(writer, "applicable_legislation", about->legislation);
+    write_list_extra(writer, "hvd_category", about->hvd_categories);
+    fc_hex(writer->package->participant.b, sizeof(struct fc_hash), participant);
+    fc_hex(writer->package->key_hash.b, sizeof(struct fc_hash), key_hash);
+    const char *const path[] = {base, "/v1/participants/", participant, "/entries/", key_hash};
+    fc_buf_clear(&writer->text);
+    for (size_t i = 0; i < sizeof path / sizeof path[0]; i++) {
+        fc_buf_append(&writer->text, path[i], strlen(path[i]));
+    }
+    writer->err = writer->text.failed ? FC_E_NOMEM : writer->err;
+    fc_ckan_extra_write(writer->json, "fedcat_document", fc_buf_span(&writer->text));
+    fc_json_end(writer->json);
+}
+
+/* All languages of a text, as CKAN's fluent extension has them. */
+static void write_translations(struct writer *writer, const char *key, struct fc_desc_texts texts)
+{
+    bool tagged = texts.count > 0;
+    for (uint32_t i = 0; i < texts.count; i++) {
+        tagged &= texts.items[i].language != NULL;
+    }
+    if (!tagged) {
+        return;
+    }
+    fc_hash_table_clear(&writer->listed);
+    fc_json_object(writer->json, key);
+    for (uint32_t i = 0; i < texts.count; i++) {
+        if (is_new(writer, texts.items[i].language)) {
+            fc_json_text(writer->json, texts.items[i].language, texts.items[i].text);
+        }
+    }
+    fc_json_end(writer->json);
+}
+
+static void write_rest(struct writer *writer, const struct fc_ckan_organization *owner,
+                       const char *base)
+{
+    static const char *const unknown[] = {"author", "author_email", "maintainer",
+                                          "maintainer_email"};
+    const struct fc_desc_value *license = license_of(writer->about);
+    struct fc_json *json = writer->json;
+    write_translations(writer, "title_translated", writer->about->titles);
+    write_translations(writer, "notes_translated", writer->about->descriptions);
+    for (size_t i = 0; i < sizeof unknown / sizeof unknown[0]; i++) {
+        fc_json_null(json, unknown[i]);
+    }
+    fc_json_bool(json, "private", false);
+    fc_json_bool(json, "isopen", license && license->code && license->code->open);
+    write_license(writer, license);
+    fc_json_object(json, "organization");
+    fc_ckan_organization_write(json, owner);
+    fc_json_end(json);
+    write_groups(writer);
+    write_tags(writer);
+    fc_json_uint(json, "num_tags", writer->listed.count);
+    fc_json_uint(json, "num_resources", writer->about->distribution_count);
+    fc_json_array(json, "resources");
+    for (uint32_t i = 0; i < writer->about->distribution_count; i++) {
+        write_resource(writer, i);
+    }
+    fc_json_end(json);
+    write_extras(writer, base);
+}
+
+enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key, struct fc_replica *replica,
+                                  const char *base, const struct fc_query_document *package,
+                                  unsigned fields, struct fc_buf *content)
+{
+    struct fc_document document;
+    struct fc_ckan_organization owner;
+    struct fc_buf hold = {0};
+    struct writer writer = {json, package, &document, .about = &document.about};
+    fc_buf_clear(content);
+    enum fc_err err =
+        fc_replica_content(replica, &package->participant, &package->key_hash, content);
+    err =
+        err == FC_OK ? fc_document_index(fc_buf_span(content), &document, ignore_text, NULL) : err;
+    if (err != FC_OK) {
+        return err;
+    }
+    writer.err =
+        fc_replica_entry(replica, &package->participant, &package->key_hash, &hold, &writer.entry);
+    if (writer.err == FC_OK) {
+        writer.err = fc_key_order_time(replica, &package->participant, writer.entry.version,
+                                       &writer.modified_ms);
+    }
+    fc_ckan_id_text(fc_ckan_package_id(package), writer.id);
+    fc_ckan_organization(fc_replica_ledger(replica), &package->participant, &owner);
+    fc_json_object(json, key);
+    write_fields(&writer, owner.id, fields);
+    if (writer.err == FC_OK && fields == FC_CKAN_WHOLE) {
+        write_rest(&writer, &owner, base);
+    }
+    fc_json_end(json);
+    fc_hash_table_finish(&writer.listed);
+    fc_buf_finish(&writer.names);
+    fc_buf_finish(&writer.text);
+    fc_buf_finish(&hold);
+    fc_document_finish(&document);
+    return writer.err;
+}

@@ -1,0 +1,235 @@
+#include "node/http/ckan/request.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdlib.h>
+
+#include "node/http/server/text.h"
+#include "store/base/ascii.h"
+#include "store/base/pack.h"
+#include "store/base/percent.h"
+#include "store/json/view.h"
+
+enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error error,
+                           const char *culprit, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    (void)vsnprintf(request->message, sizeof request->message, format, args);
+    va_end(args);
+    for (size_t len = strlen(request->message); !fc_utf8_valid(fc_span(request->message, len));) {
+        request->message[--len] = '\0'; /* it was cut inside a character */
+    }
+    request->refused = true;
+    request->error = error;
+    request->culprit = culprit;
+    return FC_E_ARG;
+}
+
+static const char *keep(struct fc_ckan_request *request, struct fc_span text)
+{
+    char *kept = fc_arena_take(&request->texts, text.len + 1);
+    if (kept) {
+        memcpy(kept, text.len ? text.data : (const uint8_t *)"", text.len);
+        kept[text.len] = '\0';
+    }
+    return kept;
+}
+
+/* The character after a name in the action's list; 0: the action has no such parameter. */
+static char mark_of(const struct fc_ckan_request *request, const char *name)
+{
+    const char *at = request->action->parameters;
+    for (at += strspn(at, " "); *at; at += strspn(at, " ?!*")) {
+        size_t len = strcspn(at, " ?!*");
+        if (fc_span_eq(fc_span(at, len), fc_span_str(name))) {
+            return *(at[len] ? at + len : " ");
+        }
+        at += len;
+    }
+    return 0;
+}
+
+static enum fc_err add(struct fc_ckan_request *request, const char *name, struct fc_span value)
+{
+    char mark = mark_of(request, name);
+    bool flag = false;
+    if (strcmp(name, "_") == 0) {
+        return FC_OK; /* jQuery's cache buster */
+    }
+    if (!mark) {
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
+                              "%s does not support the parameter \"%.100s\" on this node.",
+                              request->action->name, name);
+    }
+    if (value.len == 0) {
+        return FC_OK;
+    }
+    if (!fc_utf8_valid(value) || memchr(value.data, 0, value.len)) {
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must be UTF-8 text.");
+    }
+    if (request->parameter_count == FC_CKAN_PARAMETERS_MAX) {
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
+                              "A request may have at most %d values.", FC_CKAN_PARAMETERS_MAX);
+    }
+    if (mark != '*' && fc_ckan_text(request, name, 0)) {
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must have only one value.");
+    }
+    const char *kept = keep(request, value);
+    if (!kept) {
+        return FC_E_NOMEM;
+    }
+    request->parameters[request->parameter_count].name = name;
+    request->parameters[request->parameter_count++].value = kept;
+    if ((mark == '?' || mark == '!') && !fc_ckan_flag(request, name, &flag)) {
+        return FC_E_ARG;
+    }
+    return mark == '!' && flag ? fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
+                                                "This node supports only the value false.")
+                               : FC_OK;
+}
+
+static enum fc_err add_json(struct fc_ckan_request *request, const char *name,
+                            const struct fc_json_view *value)
+{
+    enum fc_err err = FC_OK;
+    switch (value->kind) {
+    case FC_JSON_NONE:
+    case FC_JSON_NULL:
+        return FC_OK;
+    case FC_JSON_BOOL:
+        return add(request, name, fc_span_str(value->truth ? "true" : "false"));
+    case FC_JSON_INT:
+    case FC_JSON_REAL:
+    case FC_JSON_TEXT:
+        return add(request, name, value->text);
+    case FC_JSON_ARRAY:
+        for (const struct fc_json_view *item = value->first; item && err == FC_OK;
+             item = item->next) {
+            err = add_json(request, name, item);
+        }
+        return err;
+    case FC_JSON_OBJECT:
+        break;
+    }
+    return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must not be an object.");
+}
+
+static enum fc_err parse_json(struct fc_ckan_request *request, struct fc_span text,
+                              const struct fc_json_view **value)
+{
+    struct fc_json_fault fault = {0};
+    enum fc_err err = fc_json_view_read(&request->texts, text, NULL, value, &fault);
+    return err == FC_OK || err == FC_E_NOMEM
+               ? err
+               : fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+                                "The JSON is not valid at line %u, column %u: %s.", fault.line,
+                                fault.column, fault.text);
+}
+
+static enum fc_err add_named(struct fc_ckan_request *request, struct fc_span name,
+                             const struct fc_json_view *value)
+{
+    const char *kept = keep(request, name);
+    if (!kept) {
+        return FC_E_NOMEM;
+    }
+    if (strlen(kept) != name.len || !fc_utf8_valid(name)) {
+        return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+                              "A parameter's name must be UTF-8 text.");
+    }
+    if (value->kind != FC_JSON_TEXT || mark_of(request, kept) != '*' ||
+        !fc_ascii_begins(value->text, "[")) {
+        return add_json(request, kept, value);
+    }
+    enum fc_err err = parse_json(request, value->text, &value); /* facet.field=["tags"] */
+    return err == FC_OK ? add_json(request, kept, value) : err;
+}
+
+static enum fc_err read_form(struct fc_ckan_request *request, struct fc_span rest)
+{
+    struct fc_buf name = {0}, value = {0};
+    struct fc_span raw_name, raw_value;
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && fc_query_next(&rest, &raw_name, &raw_value)) {
+        fc_buf_clear(&name);
+        fc_buf_clear(&value);
+        err = fc_percent_decode(raw_name, true, &name);
+        err = err == FC_OK ? fc_percent_decode(raw_value, true, &value) : err;
+        if (err == FC_E_FORMAT) {
+            err = fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+                                 "A parameter has an invalid percent escape; write %% as %%25.");
+        }
+        if (err == FC_OK && name.len > 0) {
+            const struct fc_json_view text = {.kind = FC_JSON_TEXT, .text = fc_buf_span(&value)};
+            err = add_named(request, fc_buf_span(&name), &text);
+        }
+    }
+    fc_buf_finish(&name);
+    fc_buf_finish(&value);
+    return err;
+}
+
+enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
+{
+    const struct fc_json_view *object = NULL;
+    struct fc_span body = fc_http_body(request->call);
+    enum fc_err err = read_form(request, fc_http_query_string(request->call));
+    if (fc_ascii_begins(body, "\xef\xbb\xbf")) {
+        body = fc_span(body.data + 3, body.len - 3);
+    }
+    while (body.len > 0 && fc_ascii_space(body.data[0])) {
+        body = fc_span(body.data + 1, body.len - 1);
+    }
+    while (body.len > 0 && fc_ascii_space(body.data[body.len - 1])) {
+        body.len--;
+    }
+    if (err != FC_OK || body.len == 0) {
+        return err;
+    }
+    if (body.data[0] == '[' || fc_is_form(fc_http_header(request->call, "Content-Type"))) {
+        return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+                              "The body must be a JSON object or a URL-encoded form.");
+    }
+    if (body.data[0] != '{') { /* not by Content-Type: curl -d sends JSON as a form */
+        return read_form(request, body);
+    }
+    err = parse_json(request, body, &object);
+    for (const struct fc_json_view *member = err == FC_OK ? object->first : NULL;
+         member && err == FC_OK; member = member->next) {
+        err = add_named(request, member->name, member);
+    }
+    return err;
+}
+
+const char *fc_ckan_text(const struct fc_ckan_request *request, const char *name, size_t index)
+{
+    for (size_t i = 0; i < request->parameter_count; i++) {
+        if (strcmp(request->parameters[i].name, name) == 0 && index-- == 0) {
+            return request->parameters[i].value;
+        }
+    }
+    return NULL;
+}
+
+bool fc_ckan_flag(struct fc_ckan_request *request, const char *name, bool *out)
+{
+    const char *text = fc_ckan_text(request, name, 0);
+    if (text && !fc_http_parse_bool(fc_span_str(text), out)) {
+        fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must be " FC_HTTP_BOOL_WORDS ".");
+        return false;
+    }
+    return true;
+}
+
+bool fc_ckan_number(struct fc_ckan_request *request, const char *name, uint64_t max, uint64_t *out)
+{
+    const char *text = fc_ckan_text(request, name, 0);
+    if (text && (text[strspn(text, "0123456789")] || strtoull(text, NULL, 10) > max)) {
+        fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
+                       "Must be an integer from 0 to %" PRIu64 ".", max);
+        return false;
+    }
+    *out = text ? strtoull(text, NULL, 10) : *out;
+    return true;
+}

@@ -1,0 +1,228 @@
+/* CKAN's read API (docs/ckan.md): the routes, the table of actions and the response envelope. */
+#include <stdlib.h>
+
+#include "node/http/ckan/actions.h"
+#include "node/http/ckan/filter.h"
+
+enum { BODY_BYTES = 64 * 1024 };
+
+static enum fc_err status_show(struct fc_ckan_request *request)
+{
+    char base[FC_HTTP_BASE_BYTES];
+    bool disputed;
+    const struct fc_held *charter =
+        fc_ledger_charter(fc_replica_ledger(request->replica), &disputed);
+    struct fc_json *json = request->json;
+    fc_json_object(json, "result");
+    fc_json_span(json, "site_title", charter ? charter->charter.name : fc_span_str(""));
+    fc_json_text(json, "site_description", "The read API of CKAN on a fedcat node");
+    fc_json_text(json, "site_url", fc_http_base(request->call, base));
+    fc_json_text(json, "ckan_version", "2.10.0"); /* whose API this follows */
+    fc_json_text(json, "fedcat_version", FEDCAT_VERSION);
+    fc_json_text(json, "locale_default", "en");
+    fc_json_null(json, "error_emails_to");
+    fc_json_array(json, "extensions");
+    fc_json_end(json);
+    fc_json_end(json);
+    return FC_OK;
+}
+
+static enum fc_err site_read(struct fc_ckan_request *request)
+{
+    fc_json_bool(request->json, "result", true);
+    return FC_OK;
+}
+
+/* A node has no users, drafts, or private or deleted packages to include. */
+#define HIDDEN " include_private? include_drafts? include_deleted?"
+#define DETAILS                                                                                    \
+    " include_dataset_count? include_extras? include_users? include_groups? include_tags? "        \
+    "include_followers? include_member_count? include_password_hash?"
+#define SHOW "id include_datasets!" DETAILS
+#define LIST "all_fields sort q limit offset" DETAILS
+
+static const struct fc_ckan_action actions[] = {
+    {"package_search", fc_ckan_package_search, true,
+     "q fq* fq_list* sort rows start fl* facet facet.field* facet.limit facet.mincount ext_bbox "
+     "use_default_schema?" HIDDEN},
+    {"package_show", fc_ckan_package_show, true,
+     "id name_or_id use_default_schema? include_tracking! include_plugin_data? include_datasets? "
+     "include_users? include_password_hash?"},
+    {"package_list", fc_ckan_package_list, true, "limit offset" HIDDEN},
+    {"current_package_list_with_resources", fc_ckan_recent_packages, true, "limit offset"},
+    {"organization_list", fc_ckan_organization_list, true, LIST},
+    {"organization_show", fc_ckan_organization_show, true, SHOW},
+    {"group_list", fc_ckan_group_list, true, LIST},
+    {"group_show", fc_ckan_group_show, true, SHOW},
+    {"tag_list", fc_ckan_tag_list, true, "query q all_fields limit offset"},
+    {"tag_show", fc_ckan_tag_show, true, "id include_datasets!"},
+    {"license_list", fc_ckan_license_list, false, ""},
+    {"status_show", status_show, false, ""},
+    {"site_read", site_read, false, ""},
+};
+
+static void write_error(struct fc_json *json, const char *type, const char *culprit,
+                        const char *message)
+{
+    fc_json_bool(json, "success", false);
+    fc_json_object(json, "error");
+    fc_json_text(json, "__type", type);
+    if (culprit && strcmp(culprit, "__type") != 0) {
+        fc_json_array(json, culprit);
+        fc_json_text(json, NULL, message);
+        fc_json_end(json);
+    } else {
+        fc_json_text(json, "message", message);
+    }
+    fc_json_end(json);
+}
+
+static struct fc_json *open_response(struct fc_http_call *call)
+{
+    char base[FC_HTTP_BASE_BYTES], help[FC_HTTP_BASE_BYTES + 8];
+    struct fc_json *json = fc_json_create();
+    (void)snprintf(help, sizeof help, "%s/api/3", fc_http_base(call, base));
+    fc_json_object(json, NULL);
+    fc_json_text(json, "help", help);
+    return json;
+}
+
+static void reply_error(struct fc_http_call *call, unsigned status, const char *type,
+                        const char *culprit, const char *message)
+{
+    struct fc_json *json = open_response(call);
+    write_error(json, type, culprit, message);
+    fc_json_end(json);
+    fc_http_reply_json(call, status, json);
+}
+
+static void server_fault(struct fc_json *json, const char *detail)
+{
+    write_error(json, "Request Error", NULL, detail);
+}
+
+static void refuse_access(struct fc_http_call *call, unsigned status, const char *detail)
+{
+    reply_error(call, status, "Authorization Error", NULL, detail);
+}
+
+static void reply_failure(const struct fc_ckan_request *request, enum fc_err err)
+{
+    static const struct {
+        unsigned status;
+        const char *type;
+    } errors[] = {[FC_CKAN_VALIDATION] = {409, "Validation Error"},
+                  [FC_CKAN_SEARCH] = {400, "Search Query Error"},
+                  [FC_CKAN_NOT_FOUND] = {404, "Not Found Error"},
+                  [FC_CKAN_BAD_REQUEST] = {400, "Bad Request"}};
+    if (request->refused) {
+        reply_error(request->call, errors[request->error].status, errors[request->error].type,
+                    request->culprit, request->message);
+    } else {
+        reply_error(request->call, 500, "Internal Server Error", NULL, fc_err_text(err));
+    }
+}
+
+static void reply_result(struct fc_http_call *call)
+{
+    struct fc_ckan_request *request = fc_http_kept(call);
+    struct fc_json *json = request->json;
+    request->json = NULL;
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+}
+
+static void proceed(struct fc_http_call *call)
+{
+    struct fc_ckan_request *request = fc_http_kept(call);
+    bool needs_index = request->action->needs_index;
+    request->replica = fc_http_replica(call);
+    if (!request->replica) {
+        return;
+    }
+    if (needs_index && fc_replica_index_state(request->replica) != FC_INDEX_READY) {
+        fc_http_fail_index(call, request->replica);
+        return;
+    }
+    fc_json_destroy(request->json); /* of the slice before */
+    fc_docs_destroy(request->packages);
+    request->packages = NULL;
+    request->json = open_response(call);
+    fc_json_bool(request->json, "success", true);
+    enum fc_err err = needs_index ? fc_ckan_packages(request->replica, &request->packages) : FC_OK;
+    err = err == FC_OK ? request->action->run(request) : err;
+    if (err == FC_E_AGAIN && request->ids) {
+        fc_http_pause(call, proceed);
+    } else if (err != FC_OK) {
+        reply_failure(request, err);
+    } else if (request->ids) {
+        fc_http_work(call, fc_ckan_long_list, reply_result);
+    } else {
+        reply_result(call);
+    }
+}
+
+static void request_destroy(void *kept)
+{
+    struct fc_ckan_request *request = kept;
+    fc_json_destroy(request->json);
+    fc_arena_finish(&request->texts);
+    fc_docs_destroy(request->packages);
+    free(request->ids);
+    free(request);
+}
+
+static void call_action(struct fc_http_call *call)
+{
+    struct fc_ckan_request *request = calloc(1, sizeof *request);
+    if (!request) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return;
+    }
+    fc_http_keep(call, request, request_destroy);
+    request->call = call;
+    for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++) {
+        if (fc_span_eq(fc_http_param(call, "action"), fc_span_str(actions[i].name))) {
+            request->action = &actions[i];
+        }
+    }
+    enum fc_err err = request->action
+                          ? fc_ckan_request_read(request)
+                          : fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+                                           "Action name not known. This node is read-only; "
+                                           "/api/3 lists its actions.");
+    if (err == FC_OK) {
+        proceed(call);
+    } else {
+        reply_failure(request, err);
+    }
+}
+
+static void get_version(struct fc_http_call *call)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_uint(json, "version", 3);
+    fc_json_array(json, "actions");
+    for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++) {
+        fc_json_text(json, NULL, actions[i].name);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/api/3", get_version, 0, FC_HTTP_READER},
+    {FC_HTTP_GET, "/api/3/action/{action}", call_action, 0, FC_HTTP_READER},
+    {FC_HTTP_POST, "/api/3/action/{action}", call_action, BODY_BYTES, FC_HTTP_READER},
+    {FC_HTTP_GET, "/api/action/{action}", call_action, 0, FC_HTTP_READER},
+    {FC_HTTP_POST, "/api/action/{action}", call_action, BODY_BYTES, FC_HTTP_READER},
+};
+const struct fc_http_group fc_ckan_group = {.name = "ckan",
+                                            .routes = routes,
+                                            .count = sizeof routes / sizeof routes[0],
+                                            .below = "/api/",
+                                            .fault = server_fault,
+                                            .own_faults = true,
+                                            .refuse = refuse_access};

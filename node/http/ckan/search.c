@@ -1,0 +1,384 @@
+/* The actions that return packages. */
+#include <stdlib.h>
+
+#include "node/http/ckan/actions.h"
+#include "node/http/ckan/filter.h"
+#include "node/os/clock.h"
+#include "store/base/ascii.h"
+#include "store/base/list.h"
+
+#define SEPARATORS ", \t"
+
+struct page {
+    uint64_t start, rows;
+    unsigned fields;
+    struct fc_key_order order;
+    enum { BY_KEY, BY_SCORE, BY_TITLE } source;
+    struct fc_query words; /* q, unless it is in Solr's syntax */
+    size_t count;
+    struct fc_query_document packages[FC_CKAN_ROWS_MAX];
+};
+
+static struct fc_span next_word(const char **at)
+{
+    *at += strspn(*at, SEPARATORS);
+    struct fc_span word = fc_span(*at, strcspn(*at, SEPARATORS));
+    *at += word.len;
+    return word;
+}
+
+static enum fc_err read_fields(struct fc_ckan_request *request, struct page *page)
+{
+    const char *at;
+    for (size_t i = 0; (at = fc_ckan_text(request, "fl", i)); i++) {
+        for (struct fc_span name = next_word(&at); name.len > 0; name = next_word(&at)) {
+            if (!fc_ckan_field_bit(name)) {
+                return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
+                                      "fl supports id, name, title, notes, metadata_created, "
+                                      "metadata_modified, state, type, url, version, license_id "
+                                      "and owner_org. Leave it out to get whole packages.");
+            }
+            page->fields |= fc_ckan_field_bit(name);
+        }
+    }
+    return FC_OK;
+}
+
+/* Applies one sort key; false if it cannot follow the `position` keys before it. */
+static bool add_sort_key(struct page *page, unsigned position, struct fc_span field, bool down)
+{
+    bool modified = fc_ascii_eq(field, "metadata_modified");
+    if (position > 0) { /* equal scores are in order of arrival */
+        return page->source == BY_SCORE && modified && down;
+    }
+    page->order.descending = down;
+    if (modified || fc_ascii_eq(field, "id") || fc_ascii_eq(field, "name")) {
+        page->order.by_time = modified;
+        return true;
+    }
+    page->source = fc_ascii_eq(field, "score") ? BY_SCORE : BY_TITLE;
+    return page->source == BY_SCORE
+               ? down
+               : fc_ascii_eq(field, "title_string") || fc_ascii_eq(field, "title");
+}
+
+static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
+{
+    const char *at = fc_ckan_text(request, "sort", 0);
+    unsigned position = 0;
+    at = at && strcmp(at, "rank") != 0 ? at : "score desc, metadata_modified desc";
+    for (struct fc_span field = next_word(&at); field.len > 0; field = next_word(&at)) {
+        const struct fc_span direction = next_word(&at);
+        bool down = fc_ascii_eq(direction, "desc"), good = down || fc_ascii_eq(direction, "asc");
+        if (good && fc_ascii_eq(field, "score") && page->words.clause_count == 0) {
+            continue; /* all scores are equal */
+        }
+        if (!good || !add_sort_key(page, position++, field, down)) {
+            return fc_ckan_refuse(
+                request, FC_CKAN_SEARCH, NULL,
+                "sort must be \"score desc\", or metadata_modified, "
+                "title_string, name or id with asc or desc. "
+                "Only score may be followed by another key: metadata_modified desc.");
+        }
+        if (fc_ascii_eq(field, "id") || fc_ascii_eq(field, "name")) {
+            break; /* there are no ties left */
+        }
+    }
+    return FC_OK;
+}
+
+/* As in CKAN, a q without a colon is a list of words; any other is in Solr's syntax. */
+static enum fc_err apply_q(struct fc_ckan_request *request, struct page *page, struct fc_docs *docs)
+{
+    const char *text = fc_ckan_text(request, "q", 0);
+    struct fc_query_fault fault = {0};
+    if (!text || strcmp(text, "\"\"") == 0 || strcmp(text, "''") == 0) {
+        return FC_OK;
+    }
+    if (strpbrk(text, ":()[]{}^~&|\\") || !fc_query_has_word(fc_span_str(text))) {
+        return fc_ckan_filter(request, "q", text, docs);
+    }
+    if (fc_query_parse(&page->words, fc_span_str(text), &fault) != FC_OK || fault.text[0]) {
+        return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "q cannot be read. %s", fault.text);
+    }
+    return fc_ckan_filter_query(request, &page->words, docs);
+}
+
+static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs *docs)
+{
+    static const char *const names[] = {"fq", "fq_list"};
+    const char *text, *box = fc_ckan_text(request, "ext_bbox", 0);
+    struct fc_span known;
+    enum fc_err err = FC_OK;
+    if (box && !fc_query_value(FC_QUERY_BBOX, fc_span_str(box), &known)) {
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "ext_bbox",
+                              "Must be west,south,east,north in degrees.");
+    }
+    if (box) {
+        err = fc_ckan_filter_term(request, FC_QUERY_BBOX, FC_QUERY_EQUAL, known, docs);
+    }
+    for (size_t k = 0; k < sizeof names / sizeof names[0]; k++) {
+        for (size_t i = 0; err == FC_OK && (text = fc_ckan_text(request, names[k], i)); i++) {
+            err = fc_ckan_filter(request, names[k], text, docs);
+        }
+    }
+    return err;
+}
+
+/* A page in an order that only the search index knows. */
+static enum fc_err search_page(struct fc_ckan_request *request, const struct fc_docs *docs,
+                               struct page *page)
+{
+    struct fc_query *query = &page->words;
+    struct fc_query_result *previous = NULL;
+    enum fc_err err = FC_OK;
+    size_t count = 0;
+    if (page->start > FC_QUERY_OFFSET_MAX) {
+        return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
+                              "start may be at most %d when sorting by score or title. Use "
+                              "sort=id asc or sort=metadata_modified desc.",
+                              FC_QUERY_OFFSET_MAX);
+    }
+    if (page->source == BY_TITLE) {
+        fc_query_init(query);
+        query->sort = page->order.descending ? FC_QUERY_NAME_DOWN : FC_QUERY_NAME_UP;
+    }
+    query->snippets = false;
+    query->offset = (uint32_t)page->start;
+    do {
+        struct fc_query_result *result = NULL;
+        size_t left = page->count - count;
+        query->limit = left < FC_QUERY_LIMIT_MAX ? (uint32_t)left : FC_QUERY_LIMIT_MAX;
+        err = fc_query_run_within(request->replica, query, docs, NULL, &result);
+        fc_query_result_destroy(previous);
+        previous = result;
+        for (uint32_t i = 0; err == FC_OK && i < result->hit_count && !result->hits[i].partial;
+             i++) {
+            page->packages[count++] = (struct fc_query_document){
+                .participant = result->hits[i].participant, .key_hash = result->hits[i].key_hash};
+        }
+        if (err == FC_OK) {
+            query->cursor = result->next;
+            query->offset = 0;
+        }
+    } while (err == FC_OK && count < page->count && query->cursor.len > 0);
+    fc_query_result_destroy(previous);
+    page->count = count;
+    return err;
+}
+
+static enum fc_err select_page(struct fc_ckan_request *request, const struct fc_docs *docs,
+                               struct page *page)
+{
+    uint64_t total = fc_docs_count(docs), left = total > page->start ? total - page->start : 0;
+    struct fc_ckan_index index;
+    page->count = (size_t)(left < page->rows ? left : page->rows);
+    if (page->count == 0) {
+        return FC_OK;
+    }
+    if (page->source != BY_KEY) {
+        return search_page(request, docs, page);
+    }
+    page->order.few = FC_KEY_ORDER_FEW;
+    enum fc_err err = fc_ckan_index_open(request->replica, &index);
+    if (err == FC_OK) {
+        err = fc_key_order_page(&index.matches, docs, page->order, page->start, page->count,
+                                page->packages);
+    }
+    fc_query_matches_close(&index.matches);
+    return err;
+}
+
+/* Writes the page's packages under `key`: in an open array if it is NULL. */
+static enum fc_err write_packages(struct fc_ckan_request *request, const char *key,
+                                  struct page *page)
+{
+    char base[FC_HTTP_BASE_BYTES];
+    struct fc_buf content = {0};
+    enum fc_err err = FC_OK;
+    size_t bytes = 0;
+    fc_http_base(request->call, base);
+    for (size_t i = 0; i < page->count && err == FC_OK; i++) {
+        if (bytes > FC_CKAN_PAGE_BYTES_MAX) {
+            err = fc_ckan_refuse(request, FC_CKAN_VALIDATION, "rows",
+                                 "These packages exceed 64 MiB; ask for at most %zu.", i);
+            break;
+        }
+        err = fc_ckan_package_write(request->json, key, request->replica, base, &page->packages[i],
+                                    page->fields, &content);
+        bytes += content.len;
+    }
+    fc_buf_finish(&content);
+    return err;
+}
+
+static enum fc_err search(struct fc_ckan_request *request, struct page *page)
+{
+    struct fc_docs *docs = request->packages;
+    const char *sort = fc_ckan_text(request, "sort", 0);
+    page->rows = 10;
+    fc_query_init(&page->words);
+    page->words.limit = 0;
+    page->words.loose = true; /* so that a filter never adds matches */
+    if (!fc_ckan_number(request, "rows", INT64_MAX, &page->rows) ||
+        !fc_ckan_number(request, "start", UINT32_MAX, &page->start)) {
+        return FC_E_ARG;
+    }
+    page->rows = page->rows < FC_CKAN_ROWS_MAX ? page->rows : FC_CKAN_ROWS_MAX; /* as in CKAN */
+    fc_json_object(request->json, "result");
+    enum fc_err err = read_fields(request, page);
+    err = err == FC_OK ? apply_filters(request, docs) : err;
+    err = err == FC_OK ? apply_q(request, page, docs) : err;
+    err = err == FC_OK ? read_sort(request, page) : err;
+    err = err == FC_OK ? fc_ckan_facets(request, docs) : err;
+    err = err == FC_OK ? select_page(request, docs, page) : err;
+    fc_json_uint(request->json, "count", fc_docs_count(docs));
+    fc_json_text(request->json, "sort", sort ? sort : "score desc, metadata_modified desc");
+    fc_json_array(request->json, "results");
+    err = err == FC_OK ? write_packages(request, NULL, page) : err;
+    fc_json_end(request->json);
+    fc_json_end(request->json);
+    return err;
+}
+
+static enum fc_err show(struct fc_ckan_request *request, struct page *page)
+{
+    const char *text = fc_ckan_text(request, "id", 0);
+    text = text ? text : fc_ckan_text(request, "name_or_id", 0);
+    if (!text) {
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
+    }
+    page->rows = 1;
+    enum fc_err err = fc_ckan_filter_id(request, text, request->packages);
+    err = err == FC_OK ? select_page(request, request->packages, page) : err;
+    if (err == FC_OK && page->count == 0) {
+        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
+    }
+    return err == FC_OK ? write_packages(request, "result", page) : err;
+}
+
+static enum fc_err list_recent(struct fc_ckan_request *request, struct page *page)
+{
+    page->rows = 10;
+    page->order = (struct fc_key_order){.by_time = true, .descending = true};
+    if (!fc_ckan_number(request, "limit", FC_CKAN_ROWS_MAX, &page->rows) ||
+        !fc_ckan_number(request, "offset", UINT32_MAX, &page->start)) {
+        return FC_E_ARG;
+    }
+    enum fc_err err = select_page(request, request->packages, page);
+    fc_json_array(request->json, "result");
+    err = err == FC_OK ? write_packages(request, NULL, page) : err;
+    fc_json_end(request->json);
+    return err;
+}
+
+static enum fc_err list_names(struct fc_ckan_request *request, struct page *page)
+{
+    char name[FC_CKAN_ID_BYTES];
+    page->start = request->offset;
+    page->rows = request->limit;
+    enum fc_err err = select_page(request, request->packages, page);
+    fc_json_array(request->json, "result");
+    for (size_t i = 0; err == FC_OK && i < page->count; i++) {
+        fc_json_text(request->json, NULL,
+                     fc_ckan_id_text(fc_ckan_package_id(&page->packages[i]), name));
+    }
+    fc_json_end(request->json);
+    return err;
+}
+
+static enum fc_err with_page(struct fc_ckan_request *request,
+                             enum fc_err (*run)(struct fc_ckan_request *request, struct page *page))
+{
+    struct page *page = calloc(1, sizeof *page);
+    enum fc_err err = page ? run(request, page) : FC_E_NOMEM;
+    free(page);
+    return err;
+}
+
+enum fc_err fc_ckan_package_search(struct fc_ckan_request *request)
+{
+    return with_page(request, search);
+}
+
+enum fc_err fc_ckan_package_show(struct fc_ckan_request *request)
+{
+    return with_page(request, show);
+}
+
+enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request)
+{
+    return with_page(request, list_recent);
+}
+
+/* One slice of a long list. FC_E_AGAIN: there are more. An entry that changes between slices gets
+ * a higher number, so it is never missed, but may be collected twice. */
+static enum fc_err collect_ids(struct fc_ckan_request *request)
+{
+    struct fc_ckan_index index;
+    struct fc_query_document package;
+    uint64_t until_us =
+        fc_http_stopping(request->call) ? UINT64_MAX : fc_clock_mono_us() + FC_HTTP_SLICE_US;
+    enum fc_err err = fc_ckan_index_open(request->replica, &index);
+    if (err == FC_OK && request->epoch != index.matches.epoch) {
+        request->epoch = index.matches.epoch;
+        request->id_count = request->next_doc = 0;
+    }
+    uint32_t doc = 0;
+    while (err == FC_OK && fc_docs_up(request->packages, request->next_doc, &doc, 1)) {
+        err = fc_list_room(request->ids, request->id_count, request->id_cap)
+                  ? fc_query_matches_from(&index.matches, doc, &package)
+                  : FC_E_NOMEM;
+        if (err == FC_OK) {
+            request->ids[request->id_count++] = fc_ckan_package_id(&package);
+            request->next_doc = doc + 1;
+            err =
+                request->id_count % 256 == 0 && fc_clock_mono_us() >= until_us ? FC_E_AGAIN : FC_OK;
+        }
+    }
+    fc_query_matches_close(&index.matches);
+    return err;
+}
+
+enum fc_err fc_ckan_package_list(struct fc_ckan_request *request)
+{
+    if (request->ids) {
+        return collect_ids(request);
+    }
+    uint64_t total = fc_docs_count(request->packages);
+    if (!fc_ckan_number(request, "limit", INT64_MAX, &request->limit) ||
+        !fc_ckan_number(request, "offset", UINT32_MAX, &request->offset)) {
+        return FC_E_ARG;
+    }
+    uint64_t left = total > request->offset ? total - request->offset : 0;
+    request->limit = request->limit > 0 ? request->limit : UINT64_MAX;
+    return request->limit <= FC_CKAN_ROWS_MAX || left <= FC_CKAN_ROWS_MAX
+               ? with_page(request, list_names)
+               : collect_ids(request);
+}
+
+static int compare_ids(const void *a, const void *b)
+{
+    const struct fc_ckan_id *left = a, *right = b;
+    int order = (left->high > right->high) - (left->high < right->high);
+    return order ? order : (left->low > right->low) - (left->low < right->low);
+}
+
+void fc_ckan_long_list(void *kept)
+{
+    struct fc_ckan_request *request = kept;
+    char name[FC_CKAN_ID_BYTES];
+    qsort(request->ids, request->id_count, sizeof *request->ids, compare_ids);
+    fc_json_array(request->json, "result");
+    uint64_t rank = 0;
+    for (size_t i = 0; i < request->id_count; i++) {
+        if (i > 0 && compare_ids(&request->ids[i - 1], &request->ids[i]) == 0) {
+            continue;
+        }
+        if (rank >= request->offset && rank - request->offset < request->limit) {
+            fc_json_text(request->json, NULL, fc_ckan_id_text(request->ids[i], name));
+        }
+        rank++;
+    }
+    fc_json_end(request->json);
+}

@@ -1,0 +1,310 @@
+#include "node/http/ckan/solr.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+
+#include "store/base/ascii.h"
+#include "store/base/date.h"
+#include "store/base/pack.h"
+
+#define BLANKS " \t\r\n"
+
+struct parser {
+    struct fc_solr *solr;
+    const char *text, *at;
+    char *out; /* the free part of solr->texts: a token takes at most twice its length */
+    unsigned nodes, depth;
+};
+
+static void *fail(struct parser *parser, const char *problem)
+{
+    if (!parser->solr->fault[0]) {
+        (void)snprintf(parser->solr->fault, sizeof parser->solr->fault, "%s (at byte %zu).",
+                       problem, (size_t)(parser->at - parser->text) + 1);
+    }
+    return NULL;
+}
+
+static struct fc_solr_node *new_node(struct parser *parser, enum fc_solr_kind kind)
+{
+    if (parser->nodes == FC_SOLR_NODES ||
+        (kind > FC_SOLR_OR && ++parser->solr->terms > FC_SOLR_TERMS_MAX)) {
+        return fail(parser, "The query is too complex; use at most 64 terms");
+    }
+    struct fc_solr_node *node = &parser->solr->nodes[parser->nodes++];
+    *node = (struct fc_solr_node){.kind = kind};
+    return node;
+}
+
+/* Consumes an operator, which must be a whole word if it has letters. */
+static bool take(struct parser *parser, const char *token)
+{
+    size_t len = strlen(token);
+    parser->at += strspn(parser->at, BLANKS);
+    if (strncmp(parser->at, token, len) != 0 ||
+        (fc_ascii_letter((uint8_t)token[0]) && !strchr(BLANKS "()\"", parser->at[len]))) {
+        return false;
+    }
+    parser->at += len;
+    return true;
+}
+
+/* Copies text up to the first unescaped character of `ends`. */
+static const char *copy_until(struct parser *parser, const char *ends)
+{
+    const char *start = parser->out;
+    while (!strchr(ends, *parser->at)) {
+        parser->at += *parser->at == '\\' && parser->at[1];
+        *parser->out++ = *parser->at++;
+    }
+    *parser->out++ = '\0';
+    return start;
+}
+
+static const char *read_quoted(struct parser *parser)
+{
+    const char *value = copy_until(parser, "\"");
+    return take(parser, "\"") ? value : fail(parser, "A closing quotation mark is missing");
+}
+
+static bool read_bound(struct parser *parser, struct fc_solr_bound *bound)
+{
+    if (take(parser, "*")) {
+        return true;
+    }
+    if (take(parser, "\"")) {
+        bound->value = read_quoted(parser);
+    } else if (!strchr("]}", *parser->at)) {
+        bound->value = copy_until(parser, BLANKS "]}");
+    }
+    return bound->value != NULL;
+}
+
+static struct fc_solr_node *read_range(struct parser *parser, struct fc_solr_node *node)
+{
+    node->kind = FC_SOLR_RANGE;
+    node->low.included = *parser->at++ == '[';
+    bool good =
+        read_bound(parser, &node->low) && take(parser, "TO") && read_bound(parser, &node->high);
+    node->high.included = good && take(parser, "]");
+    return node->high.included || (good && take(parser, "}"))
+               ? node
+               : fail(parser, "A range must have the form [A TO B] or {A TO B}");
+}
+
+static struct fc_solr_node *read_value(struct parser *parser, const char *field)
+{
+    struct fc_solr_node *node = new_node(parser, FC_SOLR_WORD);
+    if (!node) {
+        return NULL;
+    }
+    node->field = field;
+    if (take(parser, "{!")) {
+        return fail(parser, "Local parameters are not supported");
+    }
+    if (take(parser, "AND") || take(parser, "OR") || take(parser, "NOT") ||
+        strchr(")+-!&|", *parser->at)) {
+        return fail(parser, "A value is missing");
+    }
+    if (strchr("[{", *parser->at)) {
+        node = read_range(parser, node);
+    } else if (take(parser, "\"")) {
+        node->kind = FC_SOLR_QUOTED;
+        node->value = read_quoted(parser);
+        node = node->value ? node : NULL;
+    } else {
+        node->value = copy_until(parser, BLANKS "()[]{}\":^~*?/");
+        node->kind = *parser->at == '*' ? FC_SOLR_PREFIX : FC_SOLR_WORD;
+        parser->at += node->kind == FC_SOLR_PREFIX;
+    }
+    if (node && !strchr(BLANKS ")", *parser->at)) {
+        return fail(parser, "Boosts, fuzzy matches, regular expressions and wildcards other than a "
+                            "final * are not supported; quote a value with special characters");
+    }
+    return node;
+}
+
+static struct fc_solr_node *read_list(struct parser *parser, const char *field);
+
+/* `*marked` is set if the clause has a sign or NOT. */
+static struct fc_solr_node *read_clause(struct parser *parser, const char *field, bool *marked)
+{
+    struct fc_solr_node *node;
+    bool negated = take(parser, "-") || take(parser, "!") || take(parser, "NOT");
+    *marked |= negated || take(parser, "+");
+    parser->at += strspn(parser->at, BLANKS);
+    size_t name = strcspn(parser->at, BLANKS "()[]{}\":\\");
+    if (name > 0 && parser->at[name] == ':') {
+        field = copy_until(parser, ":");
+        parser->at++;
+    }
+    if (!take(parser, "(")) {
+        node = read_value(parser, field);
+    } else if (++parser->depth > FC_SOLR_DEPTH_MAX) {
+        return fail(parser, "Parentheses are nested more than 16 deep");
+    } else {
+        node = read_list(parser, field);
+        parser->depth--;
+        if (node && (!node->first || !take(parser, ")"))) {
+            return fail(parser, "Parentheses must be closed and must not be empty");
+        }
+    }
+    if (node) {
+        node->negated = negated;
+    }
+    return node;
+}
+
+/* One clause, or several joined by OR. Solr does not read "a OR -b" as logic does. */
+static struct fc_solr_node *read_alternatives(struct parser *parser, const char *field)
+{
+    bool marked = false;
+    struct fc_solr_node *last = read_clause(parser, field, &marked), *first = last;
+    while (last && (take(parser, "OR") || take(parser, "||"))) {
+        struct fc_solr_node *next = read_clause(parser, field, &marked);
+        last->next = next;
+        last = next;
+    }
+    if (!last || last == first) {
+        return last;
+    }
+    if (marked) {
+        return fail(parser, "An operand of OR with +, - or NOT is ambiguous; write (*:* -x)");
+    }
+    struct fc_solr_node *node = new_node(parser, FC_SOLR_OR);
+    if (node) {
+        node->first = first;
+    }
+    return node;
+}
+
+/* Clauses that must all match, as CKAN's default operator is AND. */
+static struct fc_solr_node *read_list(struct parser *parser, const char *field)
+{
+    struct fc_solr_node *list = new_node(parser, FC_SOLR_AND), *last = NULL;
+    while (list) {
+        bool joined = last && (take(parser, "AND") || take(parser, "&&"));
+        parser->at += strspn(parser->at, BLANKS);
+        if (!joined && strchr(")", *parser->at)) {
+            break;
+        }
+        struct fc_solr_node *next = read_alternatives(parser, field);
+        if (!next) {
+            return NULL;
+        }
+        if (joined && (last->kind == FC_SOLR_OR || next->kind == FC_SOLR_OR)) {
+            return fail(parser, "AND next to OR is ambiguous; add parentheses");
+        }
+        *(last ? &last->next : &list->first) = next;
+        last = next;
+    }
+    return list;
+}
+
+bool fc_solr_parse(struct fc_solr *solr, const char *text)
+{
+    struct parser parser = {.solr = solr, .text = text, .at = text, .out = solr->texts};
+    solr->fault[0] = '\0';
+    solr->terms = 0;
+    if (strlen(text) > FC_SOLR_BYTES_MAX || !fc_utf8_valid(fc_span_str(text))) {
+        solr->root = fail(&parser, "The query must be UTF-8 text of at most 8,192 bytes");
+        return false;
+    }
+    solr->root = read_list(&parser, "text");
+    if (solr->root && *parser.at) {
+        solr->root = fail(&parser, "A closing parenthesis has no opening one");
+    }
+    return solr->root != NULL;
+}
+
+enum unit { YEAR, MONTH, DAY, HOUR, MINUTE, SECOND, UNITS };
+static const int64_t unit_ms[UNITS] = {0, 0, 86400000, 3600000, 60000, 1000};
+
+static enum unit read_unit(const char **at)
+{
+    static const char *const names[UNITS] = {"YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND"};
+    for (enum unit unit = YEAR; unit < UNITS; unit++) {
+        if (strncmp(*at, names[unit], strlen(names[unit])) == 0) {
+            *at += strlen(names[unit]);
+            *at += **at == 'S';
+            return unit;
+        }
+    }
+    return UNITS;
+}
+
+static int64_t round_down(int64_t time_ms, int64_t step_ms)
+{
+    return time_ms - (time_ms % step_ms + step_ms) % step_ms;
+}
+
+/* Adds `count` years or months, keeping the day if that month has it; or rounds down to one. */
+static bool move_months(int64_t *time_ms, enum unit unit, int64_t count, bool rounds)
+{
+    struct tm date;
+    int64_t midnight_ms = round_down(*time_ms, unit_ms[DAY]);
+    const time_t seconds = (time_t)(midnight_ms / 1000);
+    if (!gmtime_r(&seconds, &date)) {
+        return false;
+    }
+    int64_t months = 12 * (date.tm_year + INT64_C(1900)) +
+                     (rounds && unit == YEAR ? 0 : date.tm_mon) + count * (unit == YEAR ? 12 : 1);
+    if (months < 12 || months / 12 > 9999) {
+        return false;
+    }
+    int32_t year = (int32_t)(months / 12), month = (int32_t)(months % 12) + 1;
+    int32_t day = rounds ? 1 : date.tm_mday;
+    while (!fc_date_valid((unsigned)year, (unsigned)month, (unsigned)day)) {
+        day--;
+    }
+    *time_ms =
+        fc_date_days(year, month, day) * unit_ms[DAY] + (rounds ? 0 : *time_ms - midnight_ms);
+    return true;
+}
+
+static bool read_instant(struct fc_span text, int64_t *time_ms)
+{
+    struct fc_date date;
+    if (!fc_date_parse(text, FC_DATE_RFC3339, &date) || date.precision != FC_DATE_TIME) {
+        return false;
+    }
+    int64_t zone = 60 * (int64_t)date.zone_hours + date.zone_minutes;
+    *time_ms =
+        fc_date_days((int32_t)date.year, (int32_t)date.month, (int32_t)date.day) * unit_ms[DAY] +
+        date.hour * unit_ms[HOUR] + date.second * unit_ms[SECOND] +
+        (date.minute + (date.zone == '+' ? -zone : zone)) * unit_ms[MINUTE];
+    for (size_t i = 1, weight = 100; i < date.fraction.len && weight > 0; i++, weight /= 10) {
+        *time_ms += (date.fraction.data[i] - '0') * (int64_t)weight;
+    }
+    return true;
+}
+
+bool fc_solr_time(const char *text, int64_t now_ms, int64_t *time_ms)
+{
+    bool now = strncmp(text, "NOW", 3) == 0;
+    const char *at = text + (now ? 3 : strcspn(text, "Z"));
+    at += !now && *at;
+    *time_ms = now_ms;
+    if (!now && !read_instant(fc_span(text, (size_t)(at - text)), time_ms)) {
+        return false;
+    }
+    while (*at) {
+        char sign = *at++;
+        size_t digits = strspn(at, "0123456789");
+        if (sign == '/' ? digits > 0 : !strchr("+-", sign) || digits == 0 || digits > 6) {
+            return false;
+        }
+        int64_t count = sign == '/' ? 0 : strtol(at, NULL, 10) * (sign == '-' ? -1 : 1);
+        at += digits;
+        enum unit unit = read_unit(&at);
+        if (unit == UNITS || (unit < DAY && !move_months(time_ms, unit, count, sign == '/'))) {
+            return false;
+        }
+        if (unit >= DAY) {
+            *time_ms = sign == '/' ? round_down(*time_ms, unit_ms[unit])
+                                   : *time_ms + count * unit_ms[unit];
+        }
+    }
+    return true;
+}

@@ -1,0 +1,49 @@
+/* Parser for the part of Solr's query syntax that CKAN clients use (docs/ckan.md). It knows no
+ * field names. Anything whose meaning is unclear or not implemented is an error. */
+#ifndef FC_NODE_HTTP_CKAN_SOLR_H
+#define FC_NODE_HTTP_CKAN_SOLR_H
+
+#include "store/base/bytes.h"
+
+enum {
+    FC_SOLR_BYTES_MAX = 8192,
+    FC_SOLR_TERMS_MAX = 64,
+    FC_SOLR_DEPTH_MAX = 16,
+    FC_SOLR_NODES = 4 * FC_SOLR_TERMS_MAX,
+    FC_SOLR_FAULT_BYTES = 320,
+};
+
+enum fc_solr_kind {
+    FC_SOLR_AND,
+    FC_SOLR_OR,
+    FC_SOLR_WORD,
+    FC_SOLR_QUOTED,
+    FC_SOLR_PREFIX, /* value*; the value is empty for "*" */
+    FC_SOLR_RANGE,
+};
+struct fc_solr_bound {
+    const char *value; /* NULL: open */
+    bool included;
+};
+struct fc_solr_node {
+    enum fc_solr_kind kind;
+    bool negated;
+    const struct fc_solr_node *first, *next; /* the operands of AND and OR */
+    const char *field;                       /* "text" if none is given */
+    const char *value;                       /* without quotes and escapes */
+    struct fc_solr_bound low, high;
+};
+struct fc_solr { /* caller-allocated; nothing to free */
+    const struct fc_solr_node *root;
+    unsigned terms;
+    char fault[FC_SOLR_FAULT_BYTES];
+    struct fc_solr_node nodes[FC_SOLR_NODES];
+    char texts[2 * FC_SOLR_BYTES_MAX + 2];
+};
+
+/* Blank text is an AND without operands. False: `solr->fault` says what is wrong and where. */
+bool fc_solr_parse(struct fc_solr *solr, const char *text);
+/* An ISO 8601 time or NOW, with date arithmetic ("NOW/DAY-7DAYS"), as Unix milliseconds. */
+bool fc_solr_time(const char *text, int64_t now_ms, int64_t *time_ms);
+
+#endif

@@ -1,0 +1,377 @@
+/* Facets, and the actions that list their values: organisations, groups, tags and licences. */
+#include <assert.h>
+#include <stdlib.h>
+
+#include "node/http/ckan/actions.h"
+#include "node/http/ckan/filter.h"
+#include "store/base/ascii.h"
+#include "store/base/reserve.h"
+#include "store/index/analyser/filter_values.h"
+
+struct fc_ckan_value {
+    enum fc_ckan_facet facet;
+    const char *name, *title;
+    const char *key; /* as the index has it; a participant's id in hexadecimal */
+    uint64_t count;
+};
+struct tally {
+    const struct fc_ckan_request *request;
+    enum fc_ckan_facet facet; /* that is being counted */
+    struct fc_ckan_value *values;
+    size_t count, cap;
+    struct fc_arena names;
+};
+
+static void tally_finish(struct tally *tally)
+{
+    free(tally->values);
+    fc_arena_finish(&tally->names);
+}
+
+static void organization_of(const struct fc_ckan_request *request, const char *participant,
+                            struct fc_ckan_organization *out)
+{
+    struct fc_hash id = {0};
+    enum fc_err err = fc_unhex(participant, id.b, sizeof id.b);
+    assert(err == FC_OK);
+    fc_ckan_organization(fc_replica_ledger(request->replica), &id, out);
+}
+
+static const unsigned indexed[FC_CKAN_FACETS] = {FC_FACET_PARTICIPANT, FC_SUBSET_KEYWORDS,
+                                                 FC_FACET_THEME, FC_FACET_FORMAT, FC_FACET_LICENSE};
+
+static const char *keep_text(struct tally *tally, struct fc_span text)
+{
+    char *kept = fc_arena_take(&tally->names, text.len + 1);
+    if (kept) {
+        memcpy(kept, text.data, text.len);
+        kept[text.len] = '\0';
+    }
+    return kept;
+}
+
+static enum fc_err add_value(void *ctx, struct fc_span key, uint64_t count)
+{
+    struct tally *tally = ctx;
+    struct fc_ckan_organization owner;
+    char text[FC_CKAN_NAME_BYTES];
+    if (tally->facet == FC_CKAN_ORGANIZATION) {
+        fc_hex(key.data, key.len, text);
+        key = fc_span_str(text);
+    }
+    const char *kept = keep_text(tally, key);
+    struct fc_ckan_value value = {tally->facet, kept, kept, kept, count};
+    if (!kept || !fc_reserve(tally->values, tally->cap, tally->count + 1, 64)) {
+        return FC_E_NOMEM;
+    }
+    if (tally->facet == FC_CKAN_ORGANIZATION) {
+        organization_of(tally->request, kept, &owner);
+        value.name = keep_text(tally, fc_span_str(owner.name));
+        value.title = keep_text(tally, owner.title);
+    } else if (tally->facet == FC_CKAN_GROUPS) {
+        value.title = fc_ckan_group_name(kept, text);
+        value.name = keep_text(tally, fc_span_str(text));
+    } else if (tally->facet == FC_CKAN_LICENSE) {
+        const struct fc_code *code = fc_facet_code(FC_FACET_LICENSE, key);
+        value.title = code ? code->name : kept;
+    }
+    tally->values[tally->count++] = value;
+    return value.name && value.title ? FC_OK : FC_E_NOMEM;
+}
+
+/* Counts the values of some facets (a bit each) that occur among `docs`. */
+static enum fc_err tally_count(struct fc_ckan_request *request, const struct fc_docs *docs,
+                               unsigned facets, struct tally *tally)
+{
+    enum fc_err err = FC_OK;
+    for (*tally = (struct tally){.request = request}; err == FC_OK && tally->facet < FC_CKAN_FACETS;
+         tally->facet++) {
+        if (facets & 1u << tally->facet) {
+            err = fc_subset_count(request->replica, indexed[tally->facet], docs, add_value, tally);
+        }
+    }
+    tally->count = err == FC_OK ? tally->count : 0;
+    return err;
+}
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(((const struct fc_ckan_value *)a)->name, ((const struct fc_ckan_value *)b)->name);
+}
+
+static int by_title(const void *a, const void *b)
+{
+    const struct fc_ckan_value *left = a, *right = b;
+    int order = strcasecmp(left->title, right->title);
+    return order ? order : by_name(a, b);
+}
+
+static int by_count(const void *a, const void *b) /* the most frequent first */
+{
+    const struct fc_ckan_value *left = a, *right = b;
+    int order = (left->count < right->count) - (left->count > right->count);
+    return order ? order : by_name(a, b);
+}
+
+/* Moves a facet's `limit` most frequent values to the front, in order; returns how many. Values
+ * that are too rare to be among them are not sorted. */
+static size_t choose(struct tally *tally, enum fc_ckan_facet facet, uint64_t least, uint64_t limit)
+{
+    enum { COUNTS = 1024 };
+    size_t having[COUNTS] = {0}, chosen = 0;
+    for (size_t i = 0; i < tally->count; i++) {
+        uint64_t count = tally->values[i].count;
+        having[count < COUNTS ? count : COUNTS - 1] += tally->values[i].facet == facet;
+    }
+    for (size_t count = COUNTS - 1, above = 0; count > least; count--) {
+        above += having[count];
+        least = above >= limit ? count : least;
+    }
+    for (size_t i = 0; i < tally->count; i++) {
+        const struct fc_ckan_value value = tally->values[i];
+        if (value.facet == facet && value.count >= least) {
+            tally->values[i] = tally->values[chosen];
+            tally->values[chosen++] = value;
+        }
+    }
+    if (chosen > 0) {
+        qsort(tally->values, chosen, sizeof *tally->values, by_count);
+    }
+    return chosen < limit ? chosen : (size_t)limit;
+}
+
+static void write_facet(struct fc_json *json, const char *field, const struct fc_ckan_value *values,
+                        size_t count, bool detailed)
+{
+    fc_json_object(json, field);
+    if (detailed) {
+        fc_json_text(json, "title", field);
+        fc_json_array(json, "items");
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (detailed) {
+            fc_json_object(json, NULL);
+            fc_json_text(json, "name", values[i].name);
+            fc_json_text(json, "display_name", values[i].title);
+            fc_json_uint(json, "count", values[i].count);
+            fc_json_end(json);
+        } else {
+            fc_json_uint(json, values[i].name, values[i].count);
+        }
+    }
+    if (detailed) {
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
+enum fc_err fc_ckan_facets(struct fc_ckan_request *request, const struct fc_docs *docs)
+{
+    const char *fields[FC_CKAN_FACETS] = {0}, *field;
+    const char *limit_text = fc_ckan_text(request, "facet.limit", 0);
+    uint64_t limit = limit_text && strcmp(limit_text, "-1") == 0 ? UINT64_MAX : 50, least = 1;
+    struct tally tally = {0};
+    unsigned facets = 0;
+    bool on = true;
+    if (!fc_ckan_flag(request, "facet", &on) ||
+        !fc_ckan_number(request, "facet.mincount", UINT32_MAX, &least) ||
+        (limit != UINT64_MAX && !fc_ckan_number(request, "facet.limit", UINT32_MAX, &limit))) {
+        return FC_E_ARG;
+    }
+    for (size_t i = 0; on && (field = fc_ckan_text(request, "facet.field", i)); i++) {
+        enum fc_ckan_facet facet = fc_ckan_facet_find(field);
+        if (facet == FC_CKAN_FACETS || least == 0) {
+            return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
+                                  "facet.field supports organization, tags, groups, res_format "
+                                  "and license_id, with a facet.mincount of 1 or more.");
+        }
+        fields[facet] = field;
+        facets |= 1u << facet;
+    }
+    enum fc_err err = facets ? tally_count(request, docs, facets, &tally) : FC_OK;
+    for (unsigned detailed = 0; detailed < 2 && err == FC_OK; detailed++) {
+        fc_json_object(request->json, detailed ? "search_facets" : "facets");
+        for (enum fc_ckan_facet facet = 0; facet < FC_CKAN_FACETS; facet++) {
+            if (fields[facet]) {
+                write_facet(request->json, fields[facet], tally.values,
+                            choose(&tally, facet, least, limit), detailed);
+            }
+        }
+        fc_json_end(request->json);
+    }
+    tally_finish(&tally);
+    return err;
+}
+
+static void write_value(struct fc_ckan_request *request, const char *key,
+                        const struct fc_ckan_value *value)
+{
+    struct fc_ckan_organization owner;
+    fc_json_object(request->json, key);
+    if (value->facet == FC_CKAN_TAGS) {
+        fc_ckan_tag_write(request->json, value->name);
+    } else if (value->facet == FC_CKAN_GROUPS) {
+        fc_ckan_group_write(request->json, value->name, value->title);
+    } else {
+        organization_of(request, value->key, &owner);
+        fc_ckan_organization_write(request->json, &owner);
+        fc_json_array(request->json, "extras");
+        fc_ckan_extra_write(request->json, "country", owner.country);
+        fc_ckan_extra_write(request->json, "uri", owner.url);
+        fc_ckan_extra_write(request->json, "fedcat_participant", fc_span_str(value->key));
+        fc_json_end(request->json);
+    }
+    fc_json_uint(request->json, "package_count", value->count);
+    fc_json_end(request->json);
+}
+
+static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *tally, bool *reversed)
+{
+    const char *sort = fc_ckan_text(request, "sort", 0);
+    sort = sort ? sort : "name";
+    const struct fc_span field = fc_span(sort, strcspn(sort, " "));
+    const struct fc_span direction = fc_ascii_trim(fc_span_str(sort + field.len));
+    bool counts = fc_ascii_eq(field, "package_count") || fc_ascii_eq(field, "packages");
+    *reversed = fc_ascii_eq(direction, counts ? "asc" : "desc");
+    if ((!counts && !fc_ascii_eq(field, "name") && !fc_ascii_eq(field, "title")) ||
+        (direction.len > 0 && !fc_ascii_eq(direction, "asc") && !fc_ascii_eq(direction, "desc"))) {
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "sort",
+                              "Must be name, title or package_count, with asc or desc.");
+    }
+    if (tally->values) {
+        qsort(tally->values, tally->count, sizeof *tally->values,
+              counts                       ? by_count
+              : fc_ascii_eq(field, "name") ? by_name
+                                           : by_title);
+    }
+    return FC_OK;
+}
+
+static enum fc_err list(struct fc_ckan_request *request, enum fc_ckan_facet facet)
+{
+    const char *part = fc_ckan_text(request, "query", 0);
+    uint64_t offset = 0, limit = 0;
+    bool whole = false, reversed = false;
+    struct tally tally;
+    size_t kept = 0;
+    if (!fc_ckan_flag(request, "all_fields", &whole) ||
+        !fc_ckan_number(request, "limit", INT64_MAX, &limit) ||
+        !fc_ckan_number(request, "offset", UINT32_MAX, &offset)) {
+        return FC_E_ARG;
+    }
+    part = part ? part : fc_ckan_text(request, "q", 0);
+    enum fc_err err = tally_count(request, request->packages, 1u << facet, &tally);
+    for (size_t i = 0; i < tally.count; i++) {
+        if (!part || strcasestr(tally.values[i].name, part) ||
+            strcasestr(tally.values[i].title, part)) {
+            tally.values[kept++] = tally.values[i];
+        }
+    }
+    tally.count = kept;
+    err = err == FC_OK ? sort_values(request, &tally, &reversed) : err;
+    fc_json_array(request->json, "result");
+    for (size_t i = offset; err == FC_OK && i < kept && (limit == 0 || i - offset < limit); i++) {
+        const struct fc_ckan_value *value = &tally.values[reversed ? kept - 1 - i : i];
+        if (whole) {
+            write_value(request, NULL, value);
+        } else {
+            fc_json_text(request->json, NULL, value->name);
+        }
+    }
+    fc_json_end(request->json);
+    tally_finish(&tally);
+    return err;
+}
+
+enum fc_err fc_ckan_organization_list(struct fc_ckan_request *request)
+{
+    return list(request, FC_CKAN_ORGANIZATION);
+}
+
+enum fc_err fc_ckan_group_list(struct fc_ckan_request *request)
+{
+    return list(request, FC_CKAN_GROUPS);
+}
+
+enum fc_err fc_ckan_tag_list(struct fc_ckan_request *request)
+{
+    return list(request, FC_CKAN_TAGS);
+}
+
+enum fc_err fc_ckan_organization_show(struct fc_ckan_request *request)
+{
+    const char *text = fc_ckan_text(request, "id", 0);
+    struct fc_ckan_organization owner;
+    char id[2 * sizeof owner.participant + 1];
+    if (!text) {
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
+    }
+    if (!fc_ckan_organization_find(fc_replica_ledger(request->replica), text, &owner)) {
+        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
+    }
+    fc_hex(owner.participant.b, sizeof owner.participant, id);
+    enum fc_err err = fc_ckan_filter_term(request, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
+                                          fc_span_str(id), request->packages);
+    write_value(request, "result",
+                &(struct fc_ckan_value){.facet = FC_CKAN_ORGANIZATION,
+                                        .key = id,
+                                        .count = fc_docs_count(request->packages)});
+    return err;
+}
+
+static enum fc_err show(struct fc_ckan_request *request, enum fc_ckan_facet facet)
+{
+    const char *text = fc_ckan_text(request, "id", 0);
+    const struct fc_ckan_value *found = NULL;
+    char id[FC_CKAN_ID_BYTES];
+    struct tally tally;
+    if (!text) {
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
+    }
+    enum fc_err err = tally_count(request, request->packages, 1u << facet, &tally);
+    for (size_t i = 0; i < tally.count && !found; i++) {
+        const char *name = tally.values[i].name;
+        if (strcmp(text, name) == 0 ||
+            strcmp(text, fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id)) == 0) {
+            found = &tally.values[i];
+            write_value(request, "result", found);
+        }
+    }
+    if (err == FC_OK && !found) {
+        err = fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
+    }
+    tally_finish(&tally);
+    return err;
+}
+
+enum fc_err fc_ckan_group_show(struct fc_ckan_request *request)
+{
+    return show(request, FC_CKAN_GROUPS);
+}
+
+enum fc_err fc_ckan_tag_show(struct fc_ckan_request *request)
+{
+    return show(request, FC_CKAN_TAGS);
+}
+
+enum fc_err fc_ckan_license_list(struct fc_ckan_request *request)
+{
+    struct fc_json *json = request->json;
+    const struct fc_code *code;
+    size_t position = 0;
+    fc_json_array(json, "result");
+    while ((code = fc_code_next(FC_CODES_LICENSE, &position))) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "id", code->code);
+        fc_json_text(json, "title", code->name);
+        fc_json_text(json, "url", code->iri);
+        fc_json_text(json, "family", code->family ? code->family : "");
+        fc_json_text(json, "status", "active");
+        fc_json_text(json, "od_conformance", code->open ? "approved" : "not reviewed");
+        fc_json_text(json, "osd_conformance", "not reviewed");
+        fc_json_bool(json, "is_okd_compliant", code->open);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    return FC_OK;
+}
