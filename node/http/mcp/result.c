@@ -1,0 +1,296 @@
+#include "node/http/mcp/result.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "store/base/append.h"
+#include "store/base/text.h"
+
+enum { MCP_TEXT_BYTES_MAX = 4000, MCP_ITEM_TEXT_BYTES_MAX = 400, MCP_LIST_MAX = 25 };
+
+/* -- schema ------------------------------------------------------------------------------------ */
+
+static void write_properties(struct fc_json *json, const struct fc_mcp_field *field)
+{
+    static const char *const types[] = {"string",  "string",  "string",  "array",  "array",
+                                        "integer", "boolean", "boolean", "object", "array"};
+    for (; field->name; field++) {
+        fc_json_object(json, field->name);
+        fc_json_text(json, "type", types[field->type]);
+        if (field->description)
+            fc_json_text(json, "description", field->description);
+        if (field->type == FC_MCP_NAMES || field->type == FC_MCP_URLS)
+            fc_json_made(json, "items", fc_span_str("{\"type\":\"string\"}"));
+        if (field->type == FC_MCP_PAGE) {
+            fc_json_object(json, "items");
+            fc_json_text(json, "type", "object");
+            fc_json_object(json, "properties");
+            write_properties(json, field->items);
+            fc_json_end(json);
+            fc_json_bool(json, "additionalProperties", false);
+            fc_json_end(json);
+        }
+        fc_json_end(json);
+    }
+}
+
+void fc_mcp_result_schema(struct fc_json *json, const char *key,
+                          const struct fc_mcp_field *const *tables)
+{
+    static const struct fc_mcp_field cuts[] = {
+        {.name = "truncated",
+         .type = FC_MCP_NAMES,
+         .description = "What was shortened or left out of this result, if anything."},
+        {0}};
+    fc_json_object(json, key);
+    fc_json_text(json, "type", "object");
+    fc_json_object(json, "properties");
+    for (; *tables; tables++)
+        write_properties(json, *tables);
+    write_properties(json, cuts);
+    fc_json_end(json);
+    fc_json_bool(json, "additionalProperties", false);
+    fc_json_end(json);
+}
+
+/* -- cuts -------------------------------------------------------------------------------------- */
+
+void fc_mcp_result_cut(struct fc_mcp_result *result, const char *format, ...)
+{
+    char text[200];
+    va_list list;
+    va_start(list, format);
+    (void)vsnprintf(text, sizeof text, format, list);
+    va_end(list);
+    size_t size = strlen(text) + 1;
+    if (result->cuts.len == 0 || !memmem(result->cuts.data, result->cuts.len, text, size))
+        fc_buf_append(&result->cuts, text, size);
+}
+
+enum fc_err fc_mcp_result_finish(struct fc_mcp_result *result, struct fc_buf *out)
+{
+    const char *cuts = (const char *)result->cuts.data;
+    if (result->cuts.len > 0) {
+        fc_json_array(result->json, "truncated");
+        for (size_t at = 0; at < result->cuts.len; at += strlen(cuts + at) + 1)
+            fc_json_text(result->json, NULL, cuts + at);
+        fc_json_end(result->json);
+    }
+    fc_json_end(result->json);
+    enum fc_err err = result->cuts.failed ? FC_E_NOMEM : fc_json_write(result->json, out);
+    fc_json_destroy(result->json);
+    fc_buf_finish(&result->cuts);
+    return err;
+}
+
+/* -- values ------------------------------------------------------------------------------------ */
+
+/* Where a value goes. */
+struct target {
+    struct fc_mcp_result *result;
+    const char *key;   /* NULL in a list */
+    const char *label; /* names it in the list of cuts */
+    size_t text_bytes_max;
+    bool names_only;
+};
+
+static void copy_value(struct target to, const struct fc_json_value *value);
+
+static void join(struct target to, struct fc_span first, const char *second)
+{
+    struct fc_buf text = {0};
+    fc_buf_put(&text, first);
+    fc_buf_text(&text, second);
+    fc_json_span(to.result->json, to.key, fc_buf_span(&text));
+    to.result->cuts.failed |= text.failed;
+    fc_buf_finish(&text);
+}
+
+static void copy_text(struct target to, const char *text)
+{
+    struct fc_span whole = fc_span_str(text);
+    bool is_url = strstr(text, "://") && !strchr(text, ' ');
+    if (whole.len <= to.text_bytes_max || (is_url && whole.len <= MCP_TEXT_BYTES_MAX)) {
+        fc_json_span(to.result->json, to.key, whole);
+        return;
+    }
+    join(to, fc_span(text, fc_utf8_fit(whole, to.text_bytes_max)), "…");
+    fc_mcp_result_cut(to.result, "%s: cut after %zu bytes", to.label, to.text_bytes_max);
+}
+
+/* Compares the primary subtags: "de-AT" is "de". */
+static bool same_language(const char *a, const char *b)
+{
+    size_t len = strcspn(a, "-");
+    return len == strcspn(b, "-") && strncasecmp(a, b, len) == 0;
+}
+
+static const char *language_of(const struct fc_json_value *item)
+{
+    return fc_json_get(item, "text") ? fc_json_get_text(item, "language") : NULL;
+}
+
+/* Of a list of texts: a preferred language that it has, or else its first. NULL: it has none. */
+static const char *choose_language(const struct fc_mcp_result *result,
+                                   const struct fc_json_value *list)
+{
+    const char *first = NULL;
+    for (size_t k = 0; k < 2; k++) {
+        for (size_t i = 0; i < fc_json_count(list); i++) {
+            const char *language = language_of(fc_json_at(list, i));
+            if (language && result->languages[k] && same_language(language, result->languages[k]))
+                return language;
+            first = first ? first : language;
+        }
+    }
+    return first;
+}
+
+static const struct fc_json_value *name_of(const struct fc_json_value *item)
+{
+    static const char *const members[] = {"name", "word", "code", "iri"};
+    for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
+        if (fc_json_get_text(item, members[i]))
+            return fc_json_get(item, members[i]);
+    }
+    return item;
+}
+
+static void copy_list(struct target to, const struct fc_json_value *list)
+{
+    const char *chosen = choose_language(to.result, list);
+    size_t count = 0;
+    fc_json_array(to.result->json, to.key);
+    to.key = NULL;
+    for (size_t i = 0; i < fc_json_count(list); i++) {
+        const struct fc_json_value *item = fc_json_at(list, i);
+        const char *language = language_of(item);
+        if (language && chosen && !same_language(language, chosen)) {
+            fc_mcp_result_cut(to.result, "translations: left out; choose a language with \"lang\"");
+            continue;
+        }
+        item = fc_json_get(item, "text") ? fc_json_get(item, "text")
+               : to.names_only           ? name_of(item)
+                                         : item;
+        if ((!to.names_only || fc_json_as_text(item)) && count++ < MCP_LIST_MAX)
+            copy_value(to, item);
+    }
+    fc_json_end(to.result->json);
+    if (count > MCP_LIST_MAX)
+        fc_mcp_result_cut(to.result, "%s: the first %d of %zu", to.label, MCP_LIST_MAX, count);
+}
+
+/* Members of a description that the result has elsewhere: files, and the sources of a name. */
+static bool is_redundant(const char *name, const struct fc_json_value *value)
+{
+    return strcmp(name, "files") == 0 || strcmp(name, "files_next") == 0 ||
+           strcmp(name, "labels") == 0 || strcmp(name, "names") == 0 ||
+           (strcmp(name, "titles") == 0 && fc_json_count(value) == 1);
+}
+
+static void copy_object(struct target to, const struct fc_json_value *object)
+{
+    const struct fc_json_value *value;
+    void *cursor = NULL;
+    fc_json_object(to.result->json, to.key);
+    while ((to.key = fc_json_next(object, &cursor, &value))) {
+        to.label = to.key;
+        if (!is_redundant(to.key, value))
+            copy_value(to, value);
+    }
+    fc_json_end(to.result->json);
+}
+
+static void copy_number(struct target to, const struct fc_json_value *value)
+{
+    char text[32];
+    (void)snprintf(text, sizeof text, "%.15g", fc_json_as_real(value));
+    if (fc_json_kind(value) == FC_JSON_INT && fc_json_as_int(value) >= 0)
+        fc_json_uint(to.result->json, to.key, (uint64_t)fc_json_as_int(value));
+    else
+        fc_json_made(to.result->json, to.key, fc_span_str(text));
+}
+
+static void copy_value(struct target to, const struct fc_json_value *value)
+{
+    switch (fc_json_kind(value)) {
+    case FC_JSON_NONE:
+    case FC_JSON_NULL:
+        break;
+    case FC_JSON_BOOL:
+        fc_json_bool(to.result->json, to.key, fc_json_as_bool(value));
+        break;
+    case FC_JSON_INT:
+    case FC_JSON_REAL:
+        copy_number(to, value);
+        break;
+    case FC_JSON_TEXT:
+        if (fc_json_as_text(value)[0])
+            copy_text(to, fc_json_as_text(value));
+        break;
+    case FC_JSON_ARRAY:
+        if (fc_json_count(value) > 0)
+            copy_list(to, value);
+        break;
+    case FC_JSON_OBJECT:
+        copy_object(to, value);
+        break;
+    }
+}
+
+/* -- tables ------------------------------------------------------------------------------------ */
+
+static const struct fc_json_value *find_source(const struct fc_mcp_field *field,
+                                               const struct fc_json_value *response)
+{
+    char outer[32];
+    const char *path = field->source ? field->source : field->name;
+    const char *dot = strchr(path, '.');
+    if (!dot)
+        return fc_json_get(response, path);
+    (void)snprintf(outer, sizeof outer, "%.*s", (int)(dot - path), path);
+    return fc_json_get(fc_json_get(response, outer), dot + 1);
+}
+
+static bool is_worth_copying(enum fc_mcp_field_type type, const struct fc_json_value *value)
+{
+    if (type == FC_MCP_FLAG)
+        return fc_json_as_bool(value);
+    if (type == FC_MCP_NUMBER)
+        return fc_json_kind(value) == FC_JSON_INT;
+    return type == FC_MCP_URLS ? fc_json_count(value) > 1 : value != NULL;
+}
+
+static void copy_fields(struct fc_mcp_result *result, const struct fc_mcp_field *field,
+                        const struct fc_json_value *response, size_t text_bytes_max)
+{
+    for (; field->name; field++) {
+        const struct fc_json_value *value = find_source(field, response);
+        struct target to = {result, field->name, field->name,
+                            field->type == FC_MCP_ID ? SIZE_MAX : text_bytes_max,
+                            field->type == FC_MCP_NAMES};
+        if (!is_worth_copying(field->type, value))
+            continue;
+        if (field->type == FC_MCP_LINK && fc_json_as_text(value)) {
+            join(to, fc_span_str(result->origin), fc_json_as_text(value));
+        } else if (field->type == FC_MCP_PAGE) {
+            fc_json_array(result->json, field->name);
+            for (size_t i = 0; i < fc_json_count(value); i++) {
+                fc_json_object(result->json, NULL);
+                copy_fields(result, field->items, fc_json_at(value, i), MCP_ITEM_TEXT_BYTES_MAX);
+                fc_json_end(result->json);
+            }
+            fc_json_end(result->json);
+        } else {
+            copy_value(to, value);
+        }
+    }
+}
+
+void fc_mcp_result_copy(struct fc_mcp_result *result, const struct fc_mcp_field *table,
+                        const struct fc_json_value *response)
+{
+    copy_fields(result, table, response, MCP_TEXT_BYTES_MAX);
+}

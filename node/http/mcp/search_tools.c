@@ -1,0 +1,216 @@
+/* The tools `search` and `list_facet_values`, over GET /v1/search. */
+#include "node/http/mcp/tool.h"
+#include "store/search/run/query.h"
+
+enum { MCP_HITS_MAX = 50 };
+
+/* The filters are those of the facet table. Only `search` describes them. Two of the table's texts
+ * are about typed queries, where words of a name match too. */
+#define WHOLE_VALUE(field, values)                                                                 \
+    "Filter: " values ". For words of a name, put " field ":word in `query` instead."
+#define FILTER_TEXT(facet, values)                                                                 \
+    ((facet) == FC_FACET_PROVIDER ? WHOLE_VALUE("provider", "the whole IRI or name")               \
+     : (facet) == FC_FACET_PLACE                                                                   \
+         ? WHOLE_VALUE("place", "a country, whole name or IRI of a place that the data covers")    \
+         : "Filter: " values ".")
+#define FILTER(id, field, alias, values)                                                           \
+    {.name = (field),                                                                              \
+     .type = FC_MCP_ARG_TEXTS,                                                                     \
+     .description = FILTER_TEXT(FC_FACET_##id, values),                                            \
+     .parameter = (field)},
+#define BARE_FILTER(id, field, ...)                                                                \
+    {.name = (field), .type = FC_MCP_ARG_TEXTS, .parameter = (field)},
+#define DATE(id, field, alias, meaning)                                                            \
+    {.name = (field),                                                                              \
+     .description = "Filter by " meaning ": `2024`, `2024-06-30`, `2020..2024` or `>=2024-06`.",   \
+     .parameter = (field)},
+#define BARE_RANGE(id, field, ...) {.name = (field), .parameter = (field)},
+
+static const char *const orders[] = {"best",   "modified", "-modified", "newest",
+                                     "oldest", "name",     "-name",     NULL};
+static const char *const facets[] = {FC_FACET_TABLE(FC_FACET_NAME) NULL};
+
+static const struct fc_mcp_argument search_arguments[] = {
+    {.name = "query",
+     .description =
+         "A few topic words in any European language; synonyms and translations are searched too. "
+         "Operators: \"a phrase\", prefix*, a OR b, -word, name:word, provider:word, place:word, "
+         "keyword:word for a tag, "
+         "and -format:pdf to exclude a filter's value. Leave it out to browse by filters.",
+     .parameter = "q"},
+    /* clang-format off */
+    FC_FACET_TABLE(FILTER)
+    FC_FILTER_DATE_TABLE(DATE)
+    /* clang-format on */
+    {.name = "bbox",
+     .description = "Filter by area: `west,south,east,north` in degrees.",
+     .parameter = "bbox"},
+    {.name = "exact",
+     .type = FC_MCP_ARG_FLAG,
+     .description = "Require every word itself, without synonyms, translations or corrections.",
+     .parameter = "exact"},
+    {.name = "sort",
+     .description = "`best` (default): by relevance. `modified`: the data's latest change first. "
+                    "`newest`: the latest arrival at this node first. `-` reverses.",
+     .parameter = "sort",
+     .choices = orders},
+    {.name = "lang",
+     .description = "The user's language, such as `de`, for the query and the titles.",
+     .parameter = "lang"},
+    {.name = "limit",
+     .type = FC_MCP_ARG_COUNT,
+     .description = "Hits per page. For more, use `cursor`.",
+     .parameter = "limit",
+     .preset = 10,
+     .maximum = MCP_HITS_MAX},
+    {.name = "cursor",
+     .description = "`next` of the previous page. Repeat the other arguments unchanged.",
+     .parameter = "cursor"},
+    {0}};
+
+static const struct fc_mcp_field hit_fields[] = {
+    {"key", FC_MCP_ID, .description = "With `participant`, identifies it for the other tools."},
+    {"participant", FC_MCP_ID, .description = "The id of the member that published it."},
+    {.name = "participant_name", .type = FC_MCP_TEXT},
+    {"title", FC_MCP_TEXT, .source = "name.text"},
+    {"snippet", FC_MCP_TEXT, .description = "An excerpt; get_entry has the whole description.",
+     .source = "snippet.text"},
+    {.name = "kind", .type = FC_MCP_ID},
+    {.name = "provider", .type = FC_MCP_TEXT},
+    {"country", FC_MCP_ID, .description = "The provider's country."},
+    {.name = "licenses", .type = FC_MCP_NAMES},
+    {.name = "formats", .type = FC_MCP_NAMES},
+    {.name = "modified", .type = FC_MCP_ID},
+    {"price", FC_MCP_TEXT, .source = "facts.price"},
+    {"currency", FC_MCP_TEXT, .source = "facts.currency"},
+    {"price_unit", FC_MCP_TEXT, .source = "facts.price_unit"},
+    {"status", FC_MCP_ID, .description = "active, deprecated, ended or revoked."},
+    {.name = "valid_until", .type = FC_MCP_ID},
+    {"credential_status", FC_MCP_ID, .description = "What its issuer's status list says."},
+    {"contested", FC_MCP_FLAG, .description = "The participant's feed is frozen or in dispute."},
+    {"restricted", FC_MCP_FLAG, .description = "Not public: visible because of the user's token."},
+    {"partial", FC_MCP_FLAG, .description = "It has only some of the words, and is not counted."},
+    {"url", FC_MCP_LINK, .description = "Its web page, to cite.", .source = "page"},
+    {0}};
+
+static const struct fc_mcp_field suggestion_fields[] = {{.name = "field", .type = FC_MCP_ID},
+                                                        {.name = "value", .type = FC_MCP_ID},
+                                                        {.name = "count", .type = FC_MCP_NUMBER},
+                                                        {0}};
+
+static const struct fc_mcp_field count_fields[] = {
+    {"total", FC_MCP_NUMBER, .description = "The number of entries that match in full."},
+    {"at_most", FC_MCP_FLAG, .description = "`total` is an upper bound."},
+    {"as_of", FC_MCP_ID, .description = "When the least current of the hits' feeds was signed."},
+    {"note", FC_MCP_TEXT, .description = "A likely mistake in the query."},
+    {0}};
+
+static const struct fc_mcp_field search_fields[] = {
+    {"hits", FC_MCP_PAGE, .items = hit_fields},
+    {"next", FC_MCP_ID,
+     .description = "Pass it as `cursor` for more hits. The last page has none."},
+    {"suggested_filters", FC_MCP_PAGE, .description = "Filters that words of the query name.",
+     .items = suggestion_fields},
+    {"hint", FC_MCP_TEXT, .description = "What to try next."},
+    {0}};
+
+static void search(struct fc_mcp_run *run)
+{
+    struct fc_http_subrequest request = {.path = "/v1/search"};
+    fc_mcp_arguments_forward(search_arguments, run->arguments, &request);
+    struct fc_json_value *page = fc_mcp_run_fetch_json(run, &request);
+    if (!page)
+        return;
+    fc_mcp_result_copy(&run->result, count_fields, page);
+    fc_mcp_result_copy(&run->result, search_fields, page);
+    bool has_hits = fc_json_count(fc_json_get(page, "hits")) > 0;
+    if (has_hits && fc_json_as_int(fc_json_get(page, "total")) == 0)
+        fc_json_text(run->result.json, "hint",
+                     "No entry matches in full. These hits have only some of the words, or "
+                     "related ones: check that they are relevant, or try other words.");
+    else if (!has_hits && !fc_mcp_run_text(run, "cursor"))
+        fc_json_text(run->result.json, "hint",
+                     "Nothing matches. Use fewer or broader words, drop a filter, or call "
+                     "list_facet_values to see which values a filter has.");
+    long long loose = fc_json_as_int(fc_json_get(page, "loose_matches"));
+    if (loose > 0)
+        fc_mcp_result_cut(&run->result,
+                          "hits: %lld loose matches left out; add match:all to the query", loose);
+    fc_json_free(page);
+}
+
+const struct fc_mcp_tool fc_mcp_search = {
+    "search",
+    "Search the catalogue",
+    "Finds datasets, services and organisations in the catalogue. Put the topic in `query` and "
+    "conditions in the filters. A hit has one of the values of each filter given; an entry that "
+    "does not state a property fails its filter. `country` is where the provider is, `place` what "
+    "the data is about. Withdrawn entries are found too, unless `state` is [\"active\"]. "
+    "list_facet_values shows the values that a filter has. Hits have no download links: pass a "
+    "hit's `key` and `participant` to get_entry for its files and full description.",
+    search_arguments,
+    (const struct fc_mcp_field *const[]){count_fields, search_fields, NULL},
+    search};
+
+static const struct fc_mcp_argument facet_arguments[] = {
+    {.name = "facet",
+     .description = "The filter whose values to list.",
+     .parameter = "facets",
+     .choices = facets,
+     .required = true},
+    {.name = "limit",
+     .type = FC_MCP_ARG_COUNT,
+     .description = "How many values to list.",
+     .parameter = "facet_values",
+     .preset = 20,
+     .maximum = FC_QUERY_FACET_VALUES_MAX},
+    {.name = "query", .description = "Count only entries that match it.", .parameter = "q"},
+    {.name = "exact", .type = FC_MCP_ARG_FLAG, .parameter = "exact"},
+    {.name = "lang", .parameter = "lang"},
+    /* clang-format off */
+    FC_FACET_TABLE(BARE_FILTER)
+    FC_FILTER_TABLE(BARE_RANGE)
+    /* clang-format on */
+    {0}};
+
+static const struct fc_mcp_field value_fields[] = {
+    {"value", FC_MCP_ID, .description = "What to pass to the filter."},
+    {"name", FC_MCP_TEXT, .description = "What to show to the user."},
+    {"count", FC_MCP_NUMBER, .description = "The number of entries that have it."},
+    {0}};
+
+static const struct fc_mcp_field facet_fields[] = {
+    {"values", FC_MCP_PAGE, .description = "The most frequent first.", .items = value_fields}, {0}};
+
+static void list_facet_values(struct fc_mcp_run *run)
+{
+    struct fc_http_subrequest request = {.path = "/v1/search"};
+    fc_mcp_arguments_forward(facet_arguments, run->arguments, &request);
+    fc_http_subrequest_add(&request, "limit", "0");
+    struct fc_json_value *page = fc_mcp_run_fetch_json(run, &request);
+    if (!page)
+        return;
+    const struct fc_json_value *facet =
+        fc_json_get(fc_json_get(page, "facets"), fc_mcp_run_text(run, "facet"));
+    fc_mcp_result_copy(&run->result, count_fields, page);
+    fc_mcp_result_copy(&run->result, facet_fields, facet);
+    long long others = fc_json_as_int(fc_json_get(facet, "others"));
+    if (others > 0)
+        fc_mcp_result_cut(&run->result,
+                          "values: %lld more left out; raise \"limit\" (at most %d), or "
+                          "narrow the query or the filters",
+                          others, FC_QUERY_FACET_VALUES_MAX);
+    fc_json_free(page);
+}
+
+const struct fc_mcp_tool fc_mcp_list_facet_values = {
+    "list_facet_values",
+    "List a filter's values",
+    "Lists the values of one search filter, such as the formats, licences, themes or providers in "
+    "the catalogue, with the number of entries for each. Use it to choose filter values, and to "
+    "answer \"how many\" and \"which\" without paging through hits. `query` and the filters narrow "
+    "the entries that are counted, as in the search tool, but a filter on the listed facet itself "
+    "is ignored. An entry counts for each of its values.",
+    facet_arguments,
+    (const struct fc_mcp_field *const[]){count_fields, facet_fields, NULL},
+    list_facet_values};

@@ -1,0 +1,44 @@
+/* MCP tools. Each one asks /v1 through subrequests and returns a compact form of the response. */
+#ifndef FC_NODE_HTTP_MCP_TOOL_H
+#define FC_NODE_HTTP_MCP_TOOL_H
+
+#include "node/http/mcp/arguments.h"
+#include "node/http/mcp/result.h"
+
+struct fc_mcp_run;
+struct fc_mcp_tool {
+    const char *name, *title, *description;
+    const struct fc_mcp_argument *arguments;
+    const struct fc_mcp_field *const *fields; /* tables; the last is NULL */
+    void (*run)(struct fc_mcp_run *run);
+};
+
+/* One call of a tool. It has failed if `error` is not empty. */
+struct fc_mcp_run {
+    struct fc_http_call *call;
+    const struct fc_mcp_tool *tool;
+    const struct fc_json_value *arguments; /* checked; NULL: none */
+    struct fc_mcp_result result;
+    struct fc_buf error;
+    unsigned status; /* of the last subrequest */
+};
+
+extern const struct fc_mcp_tool fc_mcp_search, fc_mcp_list_facet_values; /* search_tools.c */
+extern const struct fc_mcp_tool fc_mcp_get_entry, fc_mcp_get_proof;      /* entry_tools.c */
+
+/* Writes the tool's definition as an item of a list. */
+void fc_mcp_tool_describe(struct fc_json *json, const struct fc_mcp_tool *tool);
+/* Runs the tool, and writes the members of a CallToolResult. */
+void fc_mcp_tool_call(struct fc_json *json, const struct fc_mcp_tool *tool,
+                      struct fc_http_call *call, const struct fc_json_value *arguments);
+
+/* A string argument; NULL if it is absent or empty. */
+const char *fc_mcp_run_text(const struct fc_mcp_run *run, const char *name);
+/* Runs a subrequest. False: the run has failed with the response's message. */
+bool fc_mcp_run_fetch(struct fc_mcp_run *run, struct fc_http_subrequest *request,
+                      struct fc_buf *body);
+/* The same for JSON, which the caller frees. NULL: the run has failed. */
+struct fc_json_value *fc_mcp_run_fetch_json(struct fc_mcp_run *run,
+                                            struct fc_http_subrequest *request);
+
+#endif
