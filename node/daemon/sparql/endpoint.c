@@ -1,0 +1,229 @@
+#include "node/daemon/sparql/endpoint.h"
+
+#include <stdlib.h>
+
+#include "store/base/append.h"
+#include "store/base/text.h"
+#include "store/os/file.h"
+#include "store/rdf/graph/characters.h"
+
+enum {
+    SECRET_BYTES = 16 * 1024,
+    RESPONSE_BYTES = 64 * 1024 * 1024,
+    TIMEOUT_MS = 120 * 1000,
+    REASON_BYTES = 200,
+};
+
+/* Appends a file's one line and a NUL, without a byte order mark or the line's end. */
+static enum fc_err read_secret(struct fc_sparql_endpoint *endpoint, const struct fc_home *home,
+                               const char *name, struct fc_buf *out)
+{
+    struct fc_buf file = {0};
+    char *path = name[0] == '/' ? strdup(name) : fc_home_path(home, name);
+    enum fc_err err = path ? fc_file_read(path, SECRET_BYTES, &file) : FC_E_NOMEM;
+    struct fc_span text = fc_buf_span(&file);
+    if (text.len >= 3 && memcmp(text.data, "\xef\xbb\xbf", 3) == 0)
+        text = fc_span(text.data + 3, text.len - 3);
+    while (text.len > 0 && text.data[text.len - 1] && strchr(" \t\r\n", text.data[text.len - 1]))
+        text.len--;
+    bool valid = err == FC_OK && fc_text_valid(text, 1, SECRET_BYTES);
+    if (valid) {
+        fc_buf_put(out, text);
+        fc_buf_append(out, "", 1);
+    } else {
+        snprintf(endpoint->fault, sizeof endpoint->fault, "cannot use %.200s: %s", name,
+                 err == FC_OK ? "it must contain one line of UTF-8 text" : fc_file_err_text(err));
+    }
+    fc_buf_finish(&file);
+    free(path);
+    return valid ? fc_buf_check(out) : FC_E_IO;
+}
+
+enum fc_err fc_sparql_open(struct fc_sparql_endpoint *endpoint,
+                           const struct fc_config_sparql *config, const struct fc_home *home,
+                           const atomic_bool *stop)
+{
+    struct fc_buf password = {0};
+    enum fc_err err = FC_OK;
+    *endpoint = (struct fc_sparql_endpoint){.config = config};
+    if (config->token_file) {
+        fc_buf_text(&endpoint->authorization, "Bearer ");
+        err = read_secret(endpoint, home, config->token_file, &endpoint->authorization);
+    } else if (config->password_file) {
+        err = read_secret(endpoint, home, config->password_file, &password);
+    }
+    const struct fc_fetch_setup setup = {
+        .timeout_ms = TIMEOUT_MS,
+        .bytes_max = RESPONSE_BYTES,
+        .accept = config->update ? "application/sparql-results+json, */*;q=0.1"
+                                 : "text/turtle, */*;q=0.1",
+        .no_redirects = true,
+        .user = config->user,
+        .password = (const char *)password.data,
+        .stop = stop};
+    if (err == FC_OK)
+        err = fc_fetch_create(&setup, &endpoint->fetch);
+    fc_buf_finish(&password);
+    return err;
+}
+
+void fc_sparql_close(struct fc_sparql_endpoint *endpoint)
+{
+    fc_fetch_destroy(endpoint->fetch);
+    fc_buf_finish(&endpoint->authorization);
+    fc_buf_finish(&endpoint->url);
+    fc_buf_finish(&endpoint->body);
+    fc_buf_finish(&endpoint->response);
+    *endpoint = (struct fc_sparql_endpoint){0};
+}
+
+static enum fc_err explain(struct fc_sparql_endpoint *endpoint, unsigned status)
+{
+    const struct fc_buf *response = &endpoint->response;
+    char line[REASON_BYTES + 1];
+    size_t len = 0;
+    /* Only the first line: stores go on to quote the whole request. */
+    for (; len < REASON_BYTES && len < response->len && response->data[len] >= ' '; len++)
+        line[len] = (char)(response->data[len] < 0x7f ? response->data[len] : '?');
+    line[len] = 0;
+    const char *reason = line;
+    if (status == 401 || status == 403)
+        reason = "check the credentials under sparql in fedcat.yaml, and their right to write";
+    else if (status / 100 == 3 || status == 404 || status == 405 || status == 415)
+        reason = "check the URLs under sparql in fedcat.yaml";
+    snprintf(endpoint->fault, sizeof endpoint->fault, "the store answered with status %u%s%s",
+             status, reason[0] ? ": " : "", reason);
+    return status == 400 || status == 413 || status == 422 || status == 500 ? FC_E_FORMAT : FC_E_IO;
+}
+
+/* `optional`: 404 means that the graph does not exist, which is no error. */
+static enum fc_err send_request(struct fc_sparql_endpoint *endpoint,
+                                struct fc_fetch_request request, bool optional)
+{
+    struct fc_fetch_head head;
+    unsigned status = 0;
+    if (endpoint->url.failed || endpoint->body.failed)
+        return FC_E_NOMEM;
+    request.authorization = (const char *)endpoint->authorization.data;
+    fc_buf_clear(&endpoint->response);
+    enum fc_err err = fc_fetch_ask(endpoint->fetch, &request, &endpoint->response, &head, &status,
+                                   endpoint->fault, sizeof endpoint->fault);
+    if (err != FC_OK)
+        return err == FC_E_NOMEM ? err : FC_E_IO;
+    if (optional && status == 404) {
+        fc_buf_clear(&endpoint->response);
+        return FC_OK;
+    }
+    return status / 100 == 2 ? FC_OK : explain(endpoint, status);
+}
+
+static void percent_encode(struct fc_buf *out, const char *text)
+{
+    for (const uint8_t *at = (const uint8_t *)text; *at; at++) {
+        char escape[4];
+        if (fc_ascii_letter(*at) || fc_ascii_digit(*at)) {
+            fc_buf_append(out, at, 1);
+        } else {
+            snprintf(escape, sizeof escape, "%%%02X", *at);
+            fc_buf_text(out, escape);
+        }
+    }
+}
+
+static const char *graph_url(struct fc_sparql_endpoint *endpoint, const char *name)
+{
+    fc_buf_clear(&endpoint->url);
+    fc_buf_text(&endpoint->url, endpoint->config->graph_store);
+    fc_buf_text(&endpoint->url, "?graph=");
+    percent_encode(&endpoint->url, name);
+    fc_buf_append(&endpoint->url, "", 1);
+    return (const char *)endpoint->url.data;
+}
+
+/* SPARQL may expand code point escapes before it parses (SPARQL 1.1 Query, 19.2), and would then
+ * find one where a literal has a backslash and a "u". Escaping that "u" is right either way. */
+static void put_triples(struct fc_buf *out, struct fc_span triples)
+{
+    size_t from = 0;
+    for (size_t i = 0; i + 2 < triples.len; i++) {
+        if (triples.data[i] != '\\')
+            continue;
+        i++;
+        uint8_t next = triples.data[i + 1];
+        if (triples.data[i] == '\\' && (next == 'u' || next == 'U')) {
+            fc_buf_append(out, triples.data + from, i + 1 - from);
+            fc_buf_text(out, next == 'u' ? "\\u0075" : "\\u0055");
+            from = i + 2;
+        }
+    }
+    fc_buf_append(out, triples.data + from, triples.len - from);
+}
+
+static enum fc_err update(struct fc_sparql_endpoint *endpoint, const struct fc_sparql_graph *graphs,
+                          size_t count)
+{
+    struct fc_buf *body = &endpoint->body;
+    bool inserts = false;
+    fc_buf_clear(body);
+    for (size_t i = 0; i < count; i++) {
+        fc_buf_text(body, i > 0 ? ";\nDROP SILENT GRAPH <" : "DROP SILENT GRAPH <");
+        fc_buf_text(body, graphs[i].name);
+        fc_buf_text(body, ">");
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (graphs[i].triples.len == 0)
+            continue;
+        fc_buf_text(body, inserts ? "GRAPH <" : ";\nINSERT DATA {\nGRAPH <");
+        fc_buf_text(body, graphs[i].name);
+        fc_buf_text(body, "> {\n");
+        put_triples(body, graphs[i].triples);
+        fc_buf_text(body, "}\n");
+        inserts = true;
+    }
+    fc_buf_text(body, inserts ? "}\n" : "\n");
+    return send_request(endpoint,
+                        (struct fc_fetch_request){.url = endpoint->config->update,
+                                                  .type = "application/sparql-update",
+                                                  .body = fc_buf_span(body)},
+                        false);
+}
+
+enum fc_err fc_sparql_write(struct fc_sparql_endpoint *endpoint,
+                            const struct fc_sparql_graph *graphs, size_t count)
+{
+    enum fc_err err = FC_OK;
+    if (count > 0 && endpoint->config->update)
+        return update(endpoint, graphs, count);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        bool drop = graphs[i].triples.len == 0;
+        err = send_request(endpoint,
+                           (struct fc_fetch_request){.url = graph_url(endpoint, graphs[i].name),
+                                                     .method = drop ? "DELETE" : "PUT",
+                                                     .type = drop ? NULL : "text/turtle",
+                                                     .body = graphs[i].triples},
+                           drop);
+    }
+    return err;
+}
+
+enum fc_err fc_sparql_read(struct fc_sparql_endpoint *endpoint, const char *name,
+                           struct fc_span *text)
+{
+    const struct fc_config_sparql *config = endpoint->config;
+    struct fc_fetch_request request = {0};
+    if (config->update) {
+        fc_buf_clear(&endpoint->body);
+        fc_buf_text(&endpoint->body, "query=");
+        percent_encode(&endpoint->body, "SELECT ?o WHERE { GRAPH <");
+        percent_encode(&endpoint->body, name);
+        percent_encode(&endpoint->body, "> { ?s ?p ?o } }");
+        request.url = config->query ? config->query : config->update;
+        request.type = "application/x-www-form-urlencoded";
+        request.body = fc_buf_span(&endpoint->body);
+    } else {
+        request.url = graph_url(endpoint, name);
+    }
+    enum fc_err err = send_request(endpoint, request, !config->update);
+    *text = fc_buf_span(&endpoint->response);
+    return err;
+}

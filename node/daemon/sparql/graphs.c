@@ -1,0 +1,269 @@
+#include "node/daemon/sparql/graphs.h"
+
+#include <stdlib.h>
+
+#include "node/formats/dcat_export/entry.h"
+#include "store/base/append.h"
+#include "store/rdf/graph/names.h"
+#include "store/rdf/graph/nquads.h"
+#include "store/record/part.h"
+#include "store/replica/taken_down.h"
+
+static bool is_public(const struct fc_replica *replica, const struct fc_hash *participant,
+                      const struct fc_entry *entry)
+{
+    return (entry->status == FC_STATUS_ACTIVE || entry->status == FC_STATUS_DEPRECATED) &&
+           entry->state == FC_CONTENT_PRESENT &&
+           !fc_replica_hidden(replica, participant, entry->version);
+}
+
+static struct fc_span name_of(const struct fc_replica *replica, const struct fc_hash *participant)
+{
+    struct fc_participant who;
+    return fc_ledger_participant(fc_replica_ledger(replica), participant, &who) == FC_OK
+               ? who.certificate->certificate.name
+               : fc_span_str("");
+}
+
+static enum fc_err list_takedown(void *ctx, const struct fc_hash *participant,
+                                 const struct fc_entry *entry)
+{
+    struct fc_sparql_item item = {.participant = *participant, .key_hash = entry->key_hash};
+    if (fc_part_is(entry->key))
+        item.key_hash = fc_key_hash(fc_part_whole(entry->key));
+    memcpy(item.stamp, entry->key_hash.b, sizeof item.stamp);
+    fc_buf_append(ctx, &item, sizeof item);
+    return fc_buf_check(ctx);
+}
+
+static int compare_items(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct fc_sparql_item));
+}
+
+enum fc_err fc_sparql_takedowns(struct fc_replica *replica, struct fc_buf *items)
+{
+    const size_t size = sizeof(struct fc_sparql_item);
+    enum fc_err err = fc_replica_taken_down(replica, list_takedown, items);
+    if (items->len > 0)
+        qsort(items->data, items->len / size, size, compare_items);
+    return err;
+}
+
+/* The takedowns of an entry's parts. The item's stamp is all zero, so it sorts before them. */
+static struct fc_span takedowns_of(struct fc_span takedowns, const struct fc_sparql_item *item)
+{
+    const size_t size = sizeof *item, count = takedowns.len / size;
+    size_t first = 0, end = count;
+    while (first < end) {
+        size_t middle = first + (end - first) / 2;
+        if (compare_items(takedowns.data + middle * size, item) < 0)
+            first = middle + 1;
+        else
+            end = middle;
+    }
+    while (end < count &&
+           memcmp(takedowns.data + end * size, item, offsetof(struct fc_sparql_item, stamp)) == 0)
+        end++;
+    return end > first ? fc_span(takedowns.data + first * size, (end - first) * size)
+                       : fc_span_str("");
+}
+
+/* The stamp covers withheld parts, and the release: another one may map the entry differently. */
+static struct fc_sparql_item item_of(struct fc_span takedowns, const struct fc_hash *participant,
+                                     struct fc_span name, const struct fc_entry *entry)
+{
+    struct fc_sparql_item item = {.participant = *participant, .key_hash = entry->key_hash};
+    uint8_t state[40 + sizeof FEDCAT_VERSION];
+    memcpy(state, entry->commitment.b, 32);
+    fc_put_be64(state + 32, entry->version);
+    memcpy(state + 40, FEDCAT_VERSION, sizeof FEDCAT_VERSION);
+    struct fc_hash hash = fc_hash2("fedcat.sparql.1", fc_span(state, sizeof state), name);
+    struct fc_span parts = takedowns_of(takedowns, &item);
+    if (parts.len > 0)
+        hash = fc_hash2("fedcat.sparql.1", fc_span(hash.b, sizeof hash.b), parts);
+    memcpy(item.stamp, hash.b, sizeof item.stamp);
+    return item;
+}
+
+struct listing {
+    struct fc_replica *replica;
+    struct fc_span takedowns;
+    unsigned shard;
+    struct fc_hash participant;
+    struct fc_span name;
+    struct fc_buf *items;
+};
+
+static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
+{
+    struct listing *listing = ctx;
+    if (entry->key_hash.b[0] != listing->shard)
+        return FC_E_AGAIN;
+    if (is_public(listing->replica, &listing->participant, entry)) {
+        struct fc_sparql_item item =
+            item_of(listing->takedowns, &listing->participant, listing->name, entry);
+        fc_buf_append(listing->items, &item, sizeof item);
+    }
+    return fc_buf_check(listing->items);
+}
+
+static enum fc_err list_feed(void *ctx, const struct fc_feed *feed)
+{
+    struct listing *listing = ctx;
+    struct fc_hash before;
+    memset(before.b, 0xff, sizeof before.b);
+    before.b[0] = (uint8_t)(listing->shard - 1);
+    listing->participant = feed->participant;
+    listing->name = name_of(listing->replica, &feed->participant);
+    enum fc_err err = fc_replica_entries(listing->replica, &feed->participant,
+                                         listing->shard > 0 ? &before : NULL, list_entry, listing);
+    /* A damaged feed is fetched again, and must not hold up the others until then. */
+    return err == FC_E_AGAIN || err == FC_E_MISSING || err == FC_E_CORRUPT ? FC_OK : err;
+}
+
+enum fc_err fc_sparql_list(struct fc_replica *replica, struct fc_span takedowns, unsigned shard,
+                           struct fc_buf *items)
+{
+    struct listing listing = {
+        .replica = replica, .takedowns = takedowns, .shard = shard, .items = items};
+    return fc_replica_feeds(replica, list_feed, &listing);
+}
+
+void fc_sparql_name(const char *prefix, const struct fc_sparql_item *item,
+                    char name[FC_SPARQL_NAME_BYTES])
+{
+    char participant[65], key_hash[65];
+    fc_hex(item->participant.b, 32, participant);
+    fc_hex(item->key_hash.b, 32, key_hash);
+    snprintf(name, FC_SPARQL_NAME_BYTES, "%s%s:%s", prefix, participant, key_hash);
+}
+
+struct rendering {
+    struct fc_replica *replica;
+    const char *prefix;
+    char name[FC_SPARQL_NAME_BYTES];
+    struct fc_rdf *rdf;
+    struct fc_sparql_rendered *out;
+};
+
+/* Finds an entry's parts, and the contexts that its publisher has published. */
+static enum fc_err find_document(void *ctx, const struct fc_hash *publisher, struct fc_span key,
+                                 struct fc_buf *content)
+{
+    struct rendering *rendering = ctx;
+    struct fc_hash key_hash = fc_key_hash(key);
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    if (fc_replica_entry(rendering->replica, publisher, &key_hash, &hold, &entry) == FC_OK &&
+        entry.state == FC_CONTENT_MISSING)
+        rendering->out->provisional = true;
+    fc_buf_finish(&hold);
+    return fc_replica_content(rendering->replica, publisher, &key_hash, content);
+}
+
+#define PARTICIPANT "urn:fedcat:participant:"
+
+/* Only the node describes graphs and participants' ids, so no entry can forge its origin. */
+static bool is_allowed(void *ctx, const struct fc_rdf_triple *triple)
+{
+    const struct rendering *rendering = ctx;
+    struct fc_span subject = fc_rdf_term(rendering->rdf, triple->s).text;
+    return !fc_span_begins(subject, fc_span_str(rendering->prefix)) &&
+           !fc_span_begins(subject, fc_span_str(PARTICIPANT));
+}
+
+static enum fc_err add_origin(const struct rendering *rendering, const struct fc_dcat_entry *entry)
+{
+    char id[65], agent[sizeof PARTICIPANT + 64];
+    struct fc_rdf *rdf = rendering->rdf;
+    fc_hex(entry->participant.b, 32, id);
+    snprintf(agent, sizeof agent, PARTICIPANT "%s", id);
+    enum fc_err err = fc_dcat_say_iri(rdf, rendering->name, FC_FOAF "primaryTopic",
+                                      (const char *)rendering->out->key.data);
+    if (err == FC_OK)
+        err = fc_dcat_say_iri(rdf, rendering->name, FC_PROV "wasAttributedTo", agent);
+    return err == FC_OK
+               ? fc_dcat_say_text(rdf, agent, FC_FOAF "name", entry->participant_name, NULL, NULL)
+               : err;
+}
+
+/* Blank nodes become IRIs (RDF 1.1 Concepts, 3.5): Virtuoso refuses them in INSERT DATA. */
+static void put_term(const struct rendering *rendering, fc_rdf_id id)
+{
+    struct fc_rdf_term term = fc_rdf_term(rendering->rdf, id);
+    char iri[FC_SPARQL_NAME_BYTES + 16];
+    if (term.kind == FC_RDF_BLANK) {
+        snprintf(iri, sizeof iri, "%s:b%u", rendering->name, id);
+        term = fc_rdf_iri(iri);
+    }
+    fc_nquads_put(&rendering->out->triples, &term);
+    fc_buf_text(&rendering->out->triples, " ");
+}
+
+static enum fc_err describe(struct rendering *rendering, const struct fc_dcat_entry *entry,
+                            const char *folder)
+{
+    const struct fc_contexts contexts = {folder, find_document, rendering, entry->participant};
+    struct fc_dcat_conformed conformed = {0};
+    struct fc_sparql_rendered *out = rendering->out;
+    enum fc_err err = fc_rdf_create(&rendering->rdf);
+    if (err == FC_OK)
+        err = fc_dcat_entry_describe(rendering->rdf, entry, &contexts);
+    if (err == FC_OK) {
+        fc_rdf_sort(rendering->rdf);
+        fc_rdf_filter(rendering->rdf, is_allowed, rendering);
+        err = fc_dcat_tidy(rendering->rdf, &conformed);
+    }
+    if (err == FC_OK)
+        err = add_origin(rendering, entry);
+    if (err == FC_OK) {
+        const struct fc_rdf_triple *all = fc_rdf_all(rendering->rdf, &out->triple_count);
+        for (size_t i = 0; i < out->triple_count; i++) {
+            put_term(rendering, all[i].s);
+            put_term(rendering, all[i].p);
+            put_term(rendering, all[i].o);
+            fc_buf_text(&out->triples, ".\n");
+        }
+        err = fc_buf_check(&out->triples);
+    }
+    fc_rdf_destroy(rendering->rdf);
+    return err;
+}
+
+enum fc_err fc_sparql_render(struct fc_replica *replica, struct fc_span takedowns,
+                             const char *prefix, const char *contexts,
+                             const struct fc_sparql_item *item, struct fc_sparql_rendered *out)
+{
+    struct rendering rendering = {.replica = replica, .prefix = prefix, .out = out};
+    struct fc_buf hold = {0}, content = {0};
+    struct fc_entry held;
+    fc_sparql_name(prefix, item, rendering.name);
+    enum fc_err err = fc_replica_entry(replica, &item->participant, &item->key_hash, &hold, &held);
+    if (err == FC_OK && !is_public(replica, &item->participant, &held))
+        err = FC_E_MISSING;
+    if (err == FC_OK)
+        err = fc_replica_content(replica, &item->participant, &item->key_hash, &content);
+    if (err == FC_OK) {
+        const struct fc_dcat_entry entry = {.key = held.key,
+                                            .content = fc_buf_span(&content),
+                                            .key_hash = item->key_hash,
+                                            .participant = item->participant,
+                                            .participant_name =
+                                                name_of(replica, &item->participant),
+                                            .version = held.version};
+        struct fc_sparql_item now =
+            item_of(takedowns, &item->participant, entry.participant_name, &held);
+        out->provisional = memcmp(now.stamp, item->stamp, sizeof now.stamp) != 0;
+        fc_buf_put(&out->key, held.key);
+        fc_buf_append(&out->key, "", 1);
+        err = out->key.failed ? FC_E_NOMEM : describe(&rendering, &entry, contexts);
+    }
+    fc_buf_finish(&hold);
+    fc_buf_finish(&content);
+    if (err == FC_OK || err == FC_E_NOMEM || err == FC_E_IO)
+        return err;
+    fc_buf_clear(&out->triples);
+    out->provisional = true;
+    return FC_OK;
+}

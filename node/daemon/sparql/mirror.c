@@ -1,0 +1,85 @@
+#include "node/daemon/sparql/mirror.h"
+
+#include <stdlib.h>
+
+#include "node/daemon/sparql/worker.h"
+#include "node/state/sparql/status.h"
+
+struct fc_sparql_mirror {
+    struct fc_sparql_setup setup;
+    pthread_t thread;
+    bool running;     /* the thread has not been joined */
+    atomic_bool done; /* joining it would not wait */
+};
+
+enum fc_err fc_sparql_mirror_create(const struct fc_home *home, const struct fc_log *log,
+                                    struct fc_readers *readers, struct fc_sparql_mirror **out)
+{
+    struct fc_sparql_mirror *mirror = *out = calloc(1, sizeof *mirror);
+    if (!mirror)
+        return FC_E_NOMEM;
+    mirror->setup.home = home;
+    mirror->setup.log = log;
+    mirror->setup.readers = readers;
+    pthread_mutex_init(&mirror->setup.mutex, NULL);
+    fc_sparql_status_remove(home);
+    return FC_OK;
+}
+
+static void end_worker(struct fc_sparql_mirror *mirror)
+{
+    mirror->setup.stop = true;
+    if (mirror->running)
+        pthread_join(mirror->thread, NULL);
+    mirror->running = false;
+    fc_config_sparql_finish(&mirror->setup.config);
+    free(mirror->setup.contexts);
+    mirror->setup.contexts = NULL;
+    fc_sparql_status_remove(mirror->setup.home);
+}
+
+void fc_sparql_mirror_destroy(struct fc_sparql_mirror *mirror)
+{
+    if (!mirror)
+        return;
+    end_worker(mirror);
+    pthread_mutex_destroy(&mirror->setup.mutex);
+    free(mirror);
+}
+
+static void *run_worker(void *arg)
+{
+    struct fc_sparql_mirror *mirror = arg;
+    fc_sparql_work(&mirror->setup);
+    mirror->done = true;
+    return NULL;
+}
+
+static void start_worker(struct fc_sparql_mirror *mirror, const struct fc_config *config)
+{
+    struct fc_sparql_setup *setup = &mirror->setup;
+    setup->stop = mirror->done = false;
+    setup->contexts = strdup(config->contexts);
+    mirror->running = setup->contexts &&
+                      fc_config_sparql_copy(&config->sparql, &setup->config) == FC_OK &&
+                      pthread_create(&mirror->thread, NULL, run_worker, mirror) == 0;
+    if (!mirror->running)
+        end_worker(mirror); /* the next turn tries again */
+}
+
+void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_config *config,
+                          const struct fc_privacy_state *privacy)
+{
+    struct fc_sparql_setup *setup = &mirror->setup;
+    pthread_mutex_lock(&setup->mutex);
+    setup->privacy = *privacy;
+    setup->privacy.setting = config->http.privacy;
+    pthread_mutex_unlock(&setup->mutex);
+    if (mirror->running && (!fc_config_sparql_same(&setup->config, &config->sparql) ||
+                            strcmp(setup->contexts, config->contexts) != 0))
+        setup->stop = true;
+    if (mirror->running && mirror->done)
+        end_worker(mirror);
+    if (!mirror->running && (config->sparql.update || config->sparql.graph_store))
+        start_worker(mirror, config);
+}

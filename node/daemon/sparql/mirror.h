@@ -1,0 +1,21 @@
+/* Triple store mirror (docs/sparql.md): the event loop's side, which starts and stops the worker
+ * as the configuration says. */
+#ifndef FC_NODE_DAEMON_SPARQL_MIRROR_H
+#define FC_NODE_DAEMON_SPARQL_MIRROR_H
+
+#include "node/state/access/privacy_state.h"
+#include "node/state/config/log.h"
+#include "store/replica/reader.h"
+
+struct fc_sparql_mirror;
+/* The arguments are borrowed. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sparql_mirror_create(const struct fc_home *home,
+                                                const struct fc_log *log,
+                                                struct fc_readers *readers,
+                                                struct fc_sparql_mirror **mirror);
+void fc_sparql_mirror_destroy(struct fc_sparql_mirror *mirror); /* NULL is fine */
+/* Call it on every turn, between a reload and the next commit. It never waits for the store. */
+void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_config *config,
+                          const struct fc_privacy_state *privacy);
+
+#endif

@@ -1,0 +1,212 @@
+#include "node/daemon/sparql/shard.h"
+
+#include <stdlib.h>
+
+#include "store/base/append.h"
+
+/* Virtuoso compiles an update, in a time that grows faster than its size. */
+enum { BATCH_GRAPHS = 50, BATCH_TRIPLES = 500, BATCH_BYTES = 512 * 1024 };
+enum { ITEMS_PER_LITERAL = 64, ID_BYTES = offsetof(struct fc_sparql_item, stamp) };
+enum { ITEM_DIGITS = 2 * sizeof(struct fc_sparql_item) };
+static const char marker[] = "entry=";
+
+struct row {
+    struct fc_sparql_item item; /* with the wanted stamp */
+    bool wanted, current;       /* current: the store is known to have what is wanted */
+};
+
+struct batch {
+    struct row *rows[BATCH_GRAPHS];
+    struct fc_sparql_rendered rendered[BATCH_GRAPHS];
+    struct fc_sparql_graph graphs[BATCH_GRAPHS];
+    char names[BATCH_GRAPHS][FC_SPARQL_NAME_BYTES];
+    size_t count, triples, bytes;
+};
+
+static int compare_ids(const void *a, const void *b)
+{
+    return memcmp(a, b, ID_BYTES);
+}
+
+static void manifest_name(const struct fc_sparql_shard_job *job, char name[FC_SPARQL_NAME_BYTES])
+{
+    snprintf(name, FC_SPARQL_NAME_BYTES, "%ssync:%02x", job->prefix, job->shard);
+}
+
+/* Items are a marker and hexadecimal digits, which look the same in every result format. */
+static enum fc_err read_manifest(const struct fc_sparql_shard_job *job, struct fc_buf *items)
+{
+    char name[FC_SPARQL_NAME_BYTES], digits[ITEM_DIGITS + 1] = "";
+    const size_t skip = sizeof marker - 1;
+    struct fc_span text;
+    manifest_name(job, name);
+    enum fc_err err = fc_sparql_read(job->endpoint, name, &text);
+    for (size_t at = 0; err == FC_OK && at + skip + ITEM_DIGITS <= text.len; at++) {
+        struct fc_sparql_item item;
+        if (memcmp(text.data + at, marker, skip) != 0)
+            continue;
+        memcpy(digits, text.data + at + skip, ITEM_DIGITS);
+        if (fc_unhex(digits, (uint8_t *)&item, sizeof item) == FC_OK) {
+            fc_buf_append(items, &item, sizeof item);
+            at += skip + ITEM_DIGITS - 1;
+        }
+    }
+    if (items->len > 0)
+        qsort(items->data, items->len / sizeof(struct fc_sparql_item),
+              sizeof(struct fc_sparql_item), compare_ids);
+    return err == FC_OK ? fc_buf_check(items) : err;
+}
+
+static enum fc_err write_manifest(const struct fc_sparql_shard_job *job, const struct row *rows,
+                                  size_t count)
+{
+    char name[FC_SPARQL_NAME_BYTES], digits[ITEM_DIGITS + 1];
+    struct fc_buf text = {0};
+    size_t listed = 0;
+    manifest_name(job, name);
+    for (size_t i = 0; i < count; i++) {
+        struct fc_sparql_item item = rows[i].item;
+        if (rows[i].current && !rows[i].wanted)
+            continue;
+        if (!rows[i].current)
+            memset(item.stamp, 0, sizeof item.stamp);
+        if (listed % ITEMS_PER_LITERAL == 0) {
+            fc_buf_text(&text, listed > 0 ? "\" .\n<" : "<");
+            fc_buf_text(&text, name);
+            fc_buf_text(&text, "> <urn:fedcat:sync> \"");
+        }
+        listed++;
+        fc_hex((const uint8_t *)&item, sizeof item, digits);
+        fc_buf_text(&text, marker);
+        fc_buf_text(&text, digits);
+        fc_buf_text(&text, " ");
+    }
+    fc_buf_text(&text, listed > 0 ? "\" .\n" : "");
+    const struct fc_sparql_graph graph = {name, fc_buf_span(&text)};
+    enum fc_err err = text.failed ? FC_E_NOMEM : fc_sparql_write(job->endpoint, &graph, 1);
+    fc_buf_finish(&text);
+    return err;
+}
+
+/* Merges both sorted lists into `rows`, and returns their number. */
+static size_t merge(struct fc_span wanted, struct fc_span held, struct row *rows)
+{
+    const size_t size = sizeof(struct fc_sparql_item);
+    size_t count = 0, w = 0, h = 0;
+    while (w < wanted.len || h < held.len) {
+        int order = w == wanted.len ? 1
+                    : h == held.len ? -1
+                                    : compare_ids(wanted.data + w, held.data + h);
+        struct row *row = &rows[count];
+        memcpy(&row->item, order <= 0 ? wanted.data + w : held.data + h, size);
+        row->wanted = order <= 0;
+        row->current = order == 0 && memcmp(wanted.data + w, held.data + h, size) == 0;
+        w += order <= 0 ? size : 0;
+        h += order >= 0 ? size : 0;
+        if (count > 0 && compare_ids(&row->item, &rows[count - 1].item) == 0)
+            rows[count - 1].current = false; /* listed twice, so neither stamp can be trusted */
+        else
+            count++;
+    }
+    return count;
+}
+
+static void note_written(struct fc_sparql_shard_job *job, struct batch *batch, size_t i)
+{
+    batch->rows[i]->current = !batch->rendered[i].provisional;
+    job->written++;
+}
+
+/* A refused entry's older version must not stay. If even that fails, the store is at fault. */
+static enum fc_err send_alone(struct fc_sparql_shard_job *job, struct batch *batch, size_t i)
+{
+    const struct fc_sparql_graph drop = {.name = batch->names[i]};
+    char reason[FC_SPARQL_TEXT_BYTES];
+    enum fc_err err = fc_sparql_write(job->endpoint, &batch->graphs[i], 1);
+    if (err == FC_OK)
+        note_written(job, batch, i);
+    if (err != FC_E_FORMAT || batch->graphs[i].triples.len == 0)
+        return err;
+    memcpy(reason, job->endpoint->fault, sizeof reason);
+    err = fc_sparql_write(job->endpoint, &drop, 1);
+    if (err == FC_OK)
+        job->refused(job->ctx, drop.name, (const char *)batch->rendered[i].key.data, reason);
+    return err;
+}
+
+static void clear(struct batch *batch)
+{
+    for (size_t i = 0; i < batch->count; i++) {
+        fc_buf_finish(&batch->rendered[i].key);
+        fc_buf_finish(&batch->rendered[i].triples);
+    }
+    batch->count = batch->triples = batch->bytes = 0;
+}
+
+static enum fc_err flush(struct fc_sparql_shard_job *job, struct batch *batch)
+{
+    enum fc_err err = fc_sparql_write(job->endpoint, batch->graphs, batch->count);
+    bool refused = err == FC_E_FORMAT;
+    err = refused ? FC_OK : err;
+    for (size_t i = 0; i < batch->count && err == FC_OK; i++) {
+        if (refused)
+            err = send_alone(job, batch, i);
+        else
+            note_written(job, batch, i);
+    }
+    clear(batch);
+    return err;
+}
+
+static enum fc_err add(struct fc_sparql_shard_job *job, struct batch *batch, struct row *row)
+{
+    size_t i = batch->count++;
+    struct fc_sparql_rendered *rendered = &batch->rendered[i];
+    *rendered = (struct fc_sparql_rendered){0};
+    enum fc_err err = row->wanted ? job->render(job->ctx, &row->item, rendered) : FC_OK;
+    fc_sparql_name(job->prefix, &row->item, batch->names[i]);
+    batch->rows[i] = row;
+    batch->graphs[i] = (struct fc_sparql_graph){batch->names[i], fc_buf_span(&rendered->triples)};
+    batch->triples += rendered->triple_count;
+    batch->bytes += rendered->triples.len;
+    bool full = batch->count == BATCH_GRAPHS || batch->triples >= BATCH_TRIPLES ||
+                batch->bytes >= BATCH_BYTES;
+    return err == FC_OK && full ? flush(job, batch) : err;
+}
+
+static enum fc_err send_changes(struct fc_sparql_shard_job *job, struct row *rows, size_t count)
+{
+    struct batch *batch = calloc(1, sizeof *batch);
+    if (!batch)
+        return FC_E_NOMEM;
+    enum fc_err err = write_manifest(job, rows, count);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = rows[i].current ? FC_OK : add(job, batch, &rows[i]);
+    if (err == FC_OK)
+        err = flush(job, batch);
+    clear(batch);
+    free(batch);
+    return err == FC_OK ? write_manifest(job, rows, count) : err;
+}
+
+enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job)
+{
+    struct fc_buf held = {0};
+    enum fc_err err = read_manifest(job, &held);
+    struct row *rows =
+        calloc((job->wanted.len + held.len) / sizeof(struct fc_sparql_item) + 1, sizeof *rows);
+    err = rows ? err : FC_E_NOMEM;
+    size_t count = err == FC_OK ? merge(job->wanted, fc_buf_span(&held), rows) : 0;
+    bool differs = false;
+    for (size_t i = 0; i < count; i++)
+        differs = differs || !rows[i].current;
+    if (differs)
+        err = send_changes(job, rows, count);
+    for (size_t i = 0; i < count; i++) {
+        job->graphs += rows[i].wanted && rows[i].current;
+        job->unfinished = job->unfinished || !rows[i].current;
+    }
+    free(rows);
+    fc_buf_finish(&held);
+    return err;
+}
