@@ -43,8 +43,8 @@ set(sim_guides ${guides})
 list(FILTER guides EXCLUDE REGEX "/(simulating[^/]*|SECURITY\\.md)$")
 list(FILTER sim_guides INCLUDE REGEX "/simulating[^/]*$")
 install(FILES copyright ${guides} ${made}/SECURITY.md DESTINATION share/doc/fedcat COMPONENT node)
-install(DIRECTORY monitoring container DESTINATION share/doc/fedcat/examples USE_SOURCE_PERMISSIONS
-        COMPONENT node)
+install(DIRECTORY monitoring container notifications DESTINATION share/doc/fedcat/examples
+        USE_SOURCE_PERMISSIONS COMPONENT node)
 install(FILES copyright ${sim_guides} DESTINATION share/doc/fedcat-sim COMPONENT sim)
 
 set(CPACK_GENERATOR DEB)

@@ -51,6 +51,8 @@ spec:
           ports:
             - {name: peers, containerPort: 7400}
             - {name: http, containerPort: 7480}
+            # With notify.listen 'tcp://*:7490' and notify.curve true in fedcat.yaml:
+            # - {name: notify, containerPort: 7490}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -1,0 +1,205 @@
+/* `fedcat notify`: the CURVE certificates of the notification socket and its subscribers. */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/control/cli/cli.h"
+#include "node/daemon/notify/certificates.h"
+
+struct input {
+    const char *verb, *name, *file;
+};
+
+static const struct fc_option options[] = {
+    FC_ARGUMENT(verb, NULL), FC_ARGUMENT(name, NULL), FC_ARGUMENT(file, NULL), {0}};
+
+static bool is(const struct input *input, const char *verb)
+{
+    return strcmp(input->verb, verb) == 0;
+}
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    fc_cli_check_subcommand(state, input->verb,
+                            (const char *const[]){"key", "new", "allow", "list", "remove", NULL});
+    if ((is(input, "key") || is(input, "list")) != !input->name ||
+        is(input, "allow") == !input->file)
+        argp_error(state, "expected key, new FILE, allow NAME FILE, list or remove NAME");
+    if ((is(input, "allow") || is(input, "remove")) && !fc_home_name_fits(input->name))
+        argp_error(state, "a subscriber's name has up to %d letters, digits, '-', '_' and '.'",
+                   FC_HOME_NAME_BYTES_MAX);
+}
+
+static enum fc_exit refuse(const struct fc_cli *cli, enum fc_exit status, const char *problem,
+                           const char *subject)
+{
+    fc_cli_warn(cli, "%s: %s", subject, problem);
+    return status;
+}
+
+/* `name` is NULL for a key that is not an allowed subscriber's. */
+static enum fc_exit print_json(struct fc_cli *cli, const char *name, const struct fc_curve_key *key)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    if (name)
+        fc_json_text(json, "name", name);
+    fc_json_text(json, "public_key", key->text);
+    fc_json_end(json);
+    const enum fc_err err = fc_json_print(json, stdout, false);
+    fc_json_destroy(json);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
+}
+
+static enum fc_exit run_key(struct fc_cli *cli)
+{
+    struct fc_curve_pair pair;
+    enum fc_err err = fc_curve_node_pair(&cli->home, &pair);
+    fc_wipe(&pair.secret_key, sizeof pair.secret_key);
+    if (err == FC_E_FORMAT)
+        return refuse(cli, FC_EXIT_FAILED,
+                      "not a secret CURVE certificate; delete it to get a new key pair",
+                      FC_CURVE_NODE_FILE);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/" FC_CURVE_NODE_FILE, cli->home.path);
+    if (cli->json)
+        return print_json(cli, NULL, &pair.public_key);
+    err = fc_curve_write("-", &pair.public_key, NULL);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
+}
+
+static enum fc_exit run_new(struct fc_cli *cli, const char *path)
+{
+    struct fc_curve_pair pair;
+    char *secret_path;
+    if (asprintf(&secret_path, "%s_secret", path) < 0)
+        return fc_cli_fail(cli, FC_E_NOMEM, "%s", path);
+    enum fc_err err = fc_curve_generate(&pair);
+    if (err == FC_OK)
+        err = fc_curve_write(secret_path, &pair.public_key, &pair.secret_key);
+    const bool has_secret = err == FC_OK;
+    if (has_secret)
+        err = fc_curve_write(path, &pair.public_key, NULL);
+    fc_wipe(&pair.secret_key, sizeof pair.secret_key);
+    const char *failed = has_secret ? path : secret_path;
+    enum fc_exit status = FC_EXIT_OK;
+    if (err == FC_E_KNOWN)
+        status = refuse(cli, FC_EXIT_USAGE, "the file exists; choose another name", failed);
+    else if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "%s", failed);
+    else if (cli->json)
+        status = print_json(cli, NULL, &pair.public_key);
+    else
+        fc_cli_note(cli, "keep %s secret, and give %s to the node's operator", secret_path, path);
+    if (err != FC_OK && has_secret)
+        unlink(secret_path);
+    free(secret_path);
+    return status;
+}
+
+/* A key under two names would stay allowed when one is removed. */
+static enum fc_exit check_key_is_new(struct fc_cli *cli, const struct fc_curve_key *key)
+{
+    struct fc_curve_subscriber *list;
+    size_t count;
+    enum fc_exit status = FC_EXIT_OK;
+    const enum fc_err err = fc_curve_subscribers(&cli->home, &list, &count);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/" FC_CURVE_SUBSCRIBERS, cli->home.path);
+    for (size_t i = 0; i < count && status == FC_EXIT_OK; i++) {
+        if (list[i].err == FC_OK && strcmp(list[i].key.text, key->text) == 0)
+            status = refuse(cli, FC_EXIT_USAGE, "this subscriber already has the same key",
+                            list[i].name);
+    }
+    free(list);
+    return status;
+}
+
+static enum fc_exit run_allow(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_curve_pair pair;
+    enum fc_err err = fc_curve_read(input->file, &pair);
+    fc_wipe(&pair.secret_key, sizeof pair.secret_key);
+    if (err == FC_E_FORMAT)
+        return refuse(cli, FC_EXIT_USAGE,
+                      "not a CURVE certificate (no valid public-key line); create one with "
+                      "fedcat notify new",
+                      input->file);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", input->file);
+    const enum fc_exit status = check_key_is_new(cli, &pair.public_key);
+    if (status != FC_EXIT_OK)
+        return status;
+    err = fc_curve_allow(&cli->home, input->name, &pair.public_key);
+    if (err == FC_E_KNOWN)
+        return refuse(cli, FC_EXIT_USAGE, "the name is in use; remove that subscriber first",
+                      input->name);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/" FC_CURVE_SUBSCRIBERS, cli->home.path);
+    return cli->json ? print_json(cli, input->name, &pair.public_key) : FC_EXIT_OK;
+}
+
+static enum fc_exit run_list(struct fc_cli *cli)
+{
+    struct fc_curve_subscriber *list;
+    size_t count;
+    enum fc_exit status = FC_EXIT_OK;
+    const enum fc_err err = fc_curve_subscribers(&cli->home, &list, &count);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/" FC_CURVE_SUBSCRIBERS, cli->home.path);
+    for (size_t i = 0; i < count; i++) {
+        if (list[i].err != FC_OK)
+            status = refuse(cli, FC_EXIT_PARTLY,
+                            "its file is not a readable CURVE certificate; remove the subscriber",
+                            list[i].name);
+        else if (!cli->json)
+            printf("%s  %s\n", list[i].key.text, list[i].name);
+        else if (print_json(cli, list[i].name, &list[i].key) != FC_EXIT_OK)
+            status = FC_EXIT_FAILED;
+    }
+    free(list);
+    return status;
+}
+
+static enum fc_exit run_remove(struct fc_cli *cli, const char *name)
+{
+    const enum fc_err err = fc_curve_remove(&cli->home, name);
+    if (err == FC_E_MISSING)
+        return refuse(cli, FC_EXIT_MISSING, "no such subscriber; see fedcat notify list", name);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", name);
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    const enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (is(&input, "new"))
+        return run_new(cli, input.name);
+    if (!fc_home_exists(&cli->home))
+        return refuse(cli, FC_EXIT_MISSING, "there is no node here; specify --home",
+                      cli->home.path);
+    if (is(&input, "key"))
+        return run_key(cli);
+    if (is(&input, "allow"))
+        return run_allow(cli, &input);
+    return is(&input, "list") ? run_list(cli) : run_remove(cli, input.name);
+}
+
+const struct fc_command fc_command_notify = {
+    .name = "notify",
+    .family = "life",
+    .args = "key | new FILE | allow NAME FILE | list | remove NAME",
+    .summary = "Manage the CURVE certificates for ZeroMQ notifications",
+    .help = "\"key\" prints the node's public certificate, which subscribers need. \"new\" writes "
+            "a subscriber's certificates to FILE and FILE_secret, and needs no node. \"allow\" "
+            "admits the owner of a public certificate, and \"remove\" disconnects it; a running "
+            "node applies both within a second. Certificates are required if notify.curve is true "
+            "in fedcat.yaml.",
+    .example = "fedcat notify allow portal portal.key",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,20 @@
+/* Notifier: announces changed entries on a ZeroMQ socket (docs/notifications.md). A thread of its
+ * own follows the changelog through snapshots, so the event loop waits for no subscriber. */
+#ifndef FC_NODE_DAEMON_NOTIFY_NOTIFIER_H
+#define FC_NODE_DAEMON_NOTIFY_NOTIFIER_H
+
+#include "node/state/access/privacy_state.h"
+#include "node/state/config/log.h"
+#include "store/replica/reader.h"
+
+struct fc_notifier;
+/* The arguments must outlive it. Its thread starts when it is first needed. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_notifier_create(const struct fc_home *home, struct fc_readers *readers,
+                                           const struct fc_log *log, struct fc_notifier **out);
+void fc_notifier_destroy(struct fc_notifier *notifier); /* NULL is fine */
+/* Applies the settings. Call it on every turn before the changelog writer runs: then nothing that
+ * is logged after the node became private is sent without consent. */
+void fc_notifier_run(struct fc_notifier *notifier, const struct fc_config_notify *config,
+                     const struct fc_privacy_state *privacy);
+
+#endif
