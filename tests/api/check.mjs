@@ -4,7 +4,9 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import Ajv2020 from "ajv/dist/2020.js";
 import addFormats from "ajv-formats";
 import { Examples } from "./examples.mjs";
+import { Parameters } from "./parameters.mjs";
 import { lenient, Released } from "./released.mjs";
+import { undeclared } from "./undeclared.mjs";
 
 const [base, scratch, sources] = process.argv.slice(2);
 const written = await (await fetch(`${base}/v1/openapi.json`)).text();
@@ -15,9 +17,11 @@ ajv.addSchema(description, "api");
 const faults = [];
 const examples = new Examples(description);
 // The descriptions of the releases, by commit. Each lists what was dropped since because it was wrong.
+// /v1/changes still streams on request (client.mjs), but the stream is described at /v1/changes/stream.
+const stream = "get /v1/changes, 200: has no text/event-stream";
 const corrected = {
-  dc251d5: ["put /xfsc/assets/{asset}: has no status 404"], // as XFSC's own, it makes what is not there
-  "3f56db3": [],
+  dc251d5: ["put /xfsc/assets/{asset}: has no status 404", stream], // as XFSC's own, it makes what is not there
+  "3f56db3": [stream],
 };
 const releasedFolder = process.env.DATA && `${process.env.DATA}/../released`;
 const releases = releasedFolder && existsSync(releasedFolder)
@@ -42,6 +46,7 @@ const archive = await keyOf("https://nimbus.example/offers/archive");
 const charter = (await json("/v1/charter")).hash;
 const certificate = (await json("/v1/changes")).changes.find((c) => c.type === "certificate");
 const none = "0".repeat(64);
+const switches = (await json("/v1/session")).pages ?? {};
 const file = (name) => readFileSync(`${scratch}/${name}`);
 const auth = { Authorization: `Bearer ${process.env.TOKEN}` };
 const accept = (type) => ({ headers: { Accept: type } });
@@ -66,6 +71,7 @@ const event = (name) => JSON.stringify({ specversion: "1.0", type: "eu.gaia-x.cr
 const events = await json("/credentials-events?size=1");
 const person = JSON.stringify({ id: url, type: ["VerifiableCredential"], issuer: url,
   credentialSubject: { id: `${url}#me`, type: "gx:LegalPerson", "gx:legalName": "X" } });
+const untitled = JSON.stringify({ "@id": iri("untitled"), "@type": "http://www.w3.org/ns/dcat#Dataset" });
 const signed = file("signed.jwt");
 const tooMuch = (bytes) => Buffer.alloc(bytes + 1, "x");
 const eventsAsked = [[{ query: { size: 2, page: 1, type: "eu.gaia-x.credential" } }, 200],
@@ -75,6 +81,8 @@ const eventAsked = [[{ path: { id: events[0].id } }, 200], [{ path: { id: "x" } 
 const publishAsked = (name) => [[sent({}, event(name)), 201], [sent({}, event(name)), 409],
   [sent({}, "{"), 400], [sent({}, event(name), {}), 401], [sent({}, tooMuch(2 << 20)), 413]];
 const pages = [[{ query: { limit: 2 } }, 200], [{ query: { page: "f".repeat(128) } }, 200],
+  [{ query: { q: "beds", modified_since: "2020-01-01" } }, 200],
+  [{ query: { q: "beds", page: "0".repeat(24) } }, 410],
   [{ query: { page: "x" } }, 400], [{ query: { limit: 1001 } }, 400]];
 const onward = [[{}, 303], [{ ...accept("application/ld+json"), query: { limit: 2 } }, 303],
   [{ query: { page: "x" } }, 400]];
@@ -90,6 +98,12 @@ const feed = [[{ query: { q: "offer", limit: 1 } }, 200], [{ query: { kind: "foo
 const asked = {
   health: [[{}, 200]],
   ready: [[{}, 200]],
+  session: [[{ headers: auth }, 200], [{}, 200]],
+  signIn: [[sent({}, JSON.stringify({ token: process.env.TOKEN }), { Origin: base, "Fedcat-CSRF": "none" }), 200],
+    [sent({}, "{}", {}), 403]],
+  signOut: [[{ headers: auth }, 204], [{}, 401]],
+  signInOidc: [[{}, 404]],
+  signInOidcCallback: [[{}, 404]],
   metrics: [[{}, 200]],
   index: [[{}, 200]],
   openapi: [[{}, 200]],
@@ -97,11 +111,18 @@ const asked = {
   peers: [[{}, 200]],
   nodes: [[{}, 200], [{ query: { limit: 1, after: none } }, 200], [{ query: { after: "x" } }, 400]],
   sources: [[{}, 200]],
+  entryVerdict: [[{ path: at() }, 200], [{ path: at(participant, none) }, 404]],
+  participantViolations: [[{ path: { participant } }, 200], [{ path: { participant: none } }, 404]],
+  sourceViolations: [[{ path: { name: "city" } }, 200], [{ path: { name: "none" } }, 404]],
   source: [[{ path: { name: "city" } }, 200], [{ path: { name: "none" } }, 404]],
   search: [[{ query: { q: "offer", facets: "all" } }, 200], [{ query: { q: 'kind:foo "offer' } }, 200], [{ query: { kind: "foo" } }, 400],
     [{ query: { state: "active", sort: "name", limit: 1 } }, 200], [{ query: { facets: "x" } }, 400],
     [{ query: { cursor: "x" } }, 400], [{ query: { cursor: "x", offset: 1 } }, 400],
     [{ query: { q: "offer", stat: "active" } }, 400]],
+  mcp: [[sent({}, '{"jsonrpc":"2.0","id":1,"method":"ping"}', {}), 200],
+    [sent({}, '{"jsonrpc":"2.0","method":"notifications/initialized"}', {}), 202],
+    [sent({}, "{", {}), 400], [sent({}, "{}", { Authorization: "Bearer x" }), 401],
+    [sent({}, "{}", { Origin: "https://other.example" }), 403], [sent({}, tooMuch(64 << 10), {}), 413]],
   searchAtom: feed,
   searchJsonFeed: feed,
   searchStructured: [[sent({}, JSON.stringify({ q: "offer", facets: ["all"], limit: 1 }), {}), 200],
@@ -138,6 +159,22 @@ const asked = {
   entryMeta: [[{ path: at() }, 200], [{ path: at(participant, archive) }, 200],
     [{ path: at(participant, await keyOf("https://alpha.example/vc/1")) }, 200], [{ path: at(participant, none) }, 404]],
   entryProof: [[{ path: at() }, 200], [{ path: at(participant, none) }, 404]],
+  replace: [[put(file("docs/storage.json")), 200], [{ ...put("{}"), path: at(participant, none) }, 404], [put('{"id"'), 400], [put("{}", {}), 401]],
+  offerForms: [[{ headers: auth }, 200], [{}, 401]],
+  offerForm: [[{ query: { kind: "dataset", class: "http://www.w3.org/ns/dcat#Dataset" }, headers: auth }, 200],
+    [{ query: { shape: 99999 }, headers: auth }, 404]],
+  offerForEditing: [[{ path: at(), headers: auth }, 200], [{ path: at(participant, none), headers: auth }, 404]],
+  offerPreview: [[put(untitled), 200]],
+  sheetTemplate: [[{ headers: auth }, 200], [{ query: { format: "pdf" }, headers: auth }, 400]],
+  sheetExport: [[{ path: at(), headers: auth }, 200]],
+  sheetPreview: [[put("Title,Description\nTrees,All trees\n"), 200]],
+  sheetPublish: [[put("Title,Description\nTrees,All trees\n"), 412]],
+  publishToGroup: [[{ path: { participant, group: "none" }, headers: auth, body: '{"id":"urn:x"}' }, 400]],
+  ownGroups: [[{ path: at(), headers: auth }, 200], [{ path: at(none), headers: auth }, 403]],
+  ownSources: [[{ path: at(), headers: auth }, 200], [{ path: at(none), headers: auth }, 403]],
+  ownSourceAdd: [[sent(at(), "{}"), 400]],
+  ...Object.fromEntries(["ownSource", "ownSourceRemove", "ownSourceViolations", "ownSourceRun"].map((id) =>
+    [id, [[{ path: { participant, name: "none" }, headers: auth }, 404]]])),
   setStatus: [[put('{"status":"deprecated"}'), 200], [put('{"status":"x"}'), 400],
     [put("{}", {}), 401]],
   delete: [[{ path: at(participant, none), headers: auth }, 404], [{ path: at() }, 401],
@@ -154,16 +191,33 @@ const asked = {
     [{ query: { after: "now", wait: 1 } }, 200],
     [{ query: { after: "x" } }, 400],
     [{ query: { after: "00000000000000ff.1" } }, 410],
-    [{ headers: { Accept: "text/event-stream" }, stream: true }, 200],
     [{ query: { signed: 1, limit: 1000 } }, 200],
     [{ query: { signed: 2 } }, 400],
-    [{ query: { signed: 1 }, headers: { Accept: "text/event-stream" }, stream: true }, 200],
+  ],
+  changesStream: [
+    [{ ...accept("text/event-stream"), query: { after: "now" }, stream: true }, 200],
+    [{ ...accept("text/event-stream"), stream: true }, 200],
+    [{ ...accept("text/event-stream"), query: { signed: 1 }, stream: true }, 200],
+    [{ ...accept("text/event-stream"), query: { after: "x" } }, 400],
+    [{}, 406],
   ],
   dcatTurtle: pages,
   dcatJsonLd: pages,
+  dcatRdfXml: pages,
+  dcatXml: pages,
+  dcatN3: pages,
   dcat: onward,
   dcatCatalog: onward,
   ldes: [[{}, 303], [accept("application/ld+json"), 303]],
+  ckanVersion: [[{}, 200]],
+  ckanAction: [[{ path: { action: "site_read" } }, 200], [{ path: { action: "package_show" } }, 409]],
+  ckanActionPost: [[{ path: { action: "site_read" }, body: "{}" }, 200],
+    [{ path: { action: "site_read" }, body: tooMuch(64 << 10) }, 413]],
+  ckanUnversioned: [[{ path: { action: "site_read" } }, 200], [{ path: { action: "package_show" } }, 409]],
+  ckanUnversionedPost: [[{ path: { action: "site_read" }, body: "{}" }, 200],
+    [{ path: { action: "site_read" }, body: tooMuch(64 << 10) }, 413]],
+  oai: [[{ query: { verb: "ListRecords", metadataPrefix: "dcat_ap" } }, 200], [{}, 200]],
+  oaiPost: [[{ body: "verb=Identify" }, 200], [{ body: tooMuch(16 << 10) }, 413]],
   ldesTrig: [[{}, 200]],
   ldesJsonLd: [[{}, 200]],
   ldesVolume: streamAsked(volume),
@@ -210,7 +264,7 @@ const asked = {
     [sent(asset(iri("asset")), made("asset"), {}), 401],
     [sent(asset("urn:x"), tooMuch(1 << 20)), 413]],
   xfscRevoke: [[{ path: asset(sha256("mail")), headers: auth }, 200],
-    [{ path: asset(sha256("mail")), headers: auth }, 400], [{ path: asset("x"), headers: auth }, 400],
+    [{ path: asset(sha256("mail")), headers: auth }, 409], [{ path: asset("x"), headers: auth }, 400],
     [{ path: asset(none), headers: auth }, 404], [{ path: asset(none) }, 401]],
   xfscDelete: [[{ path: asset(sha256("mail")), headers: auth }, 200],
     [{ path: asset(sha256("mail")), headers: auth }, 404], [{ path: asset("x"), headers: auth }, 400],
@@ -226,6 +280,25 @@ const asked = {
   xfscWithdrawParticipant: [[{ path: { id: url }, headers: auth }, 200], [{ path: { id: url }, headers: auth }, 404],
     [{ path: { id: url } }, 401]],
   xfscParticipantUsers: [[{ path: { id: url } }, 200], [{ path: { id: "urn:x" } }, 404]],
+  rules: [[{}, 200]],
+  rulesFile: [[{ path: { name: "shapes.ttl" } }, 200], [{ path: { name: "other.ttl" } }, 404]],
+  validate: [[{ body: file("docs/beds.json") }, 200], [{ body: untitled }, 200], [{ body: "{" }, 200], [{}, 400],
+    [{ body: tooMuch(1 << 20) }, 413]],
+  xfscValidate: [[sent({}, JSON.stringify({ assetIds: [iri("beds")], validateAgainstAllSchemas: true }), {}), 200],
+    [sent({}, JSON.stringify({ assetIds: [iri("beds")], schemaIds: ["other.ttl"] }), {}), 404], [sent({}, "{}", {}), 400]],
+  xfscSchemas: [[{}, 200]],
+  xfscSchema: [[{ path: { id: "shapes.ttl" } }, 200], [{ path: { id: "other.ttl" } }, 404]],
+  xfscLatestSchema: [[{ query: { type: "shape" } }, 200], [{ query: { type: "xml" } }, 404], [{}, 400]],
+  xfscAddSchema: [[{ body: "x", headers: auth }, 403]],
+  xfscReplaceSchema: [[{ path: { id: "shapes.ttl" }, body: "x", headers: auth }, 403]],
+  xfscRemoveSchema: [[{ path: { id: "shapes.ttl" }, headers: auth }, 403]],
+  progress: [[sent({}, JSON.stringify({ subjects: [none] }), {}), 200], [sent({}, "{}", {}), 400]],
+  applyWithoutAccount: [[sent({}, "{}", {}), switches.apply ? 422 : 404]],
+  hostingApplication: [[{}, switches.apply ? 401 : 404]],
+  applyForHosting: [[sent({}, "{}"), switches.apply ? 403 : 404]],
+  review: [[{ headers: auth }, switches.review ? 403 : 404]],
+  signDecision: [[{ path: { hash: none }, body: "x" }, switches.review ? 401 : 404]],
+  declineDecision: [[{ path: { hash: none }, body: "x" }, switches.review ? 401 : 404]],
   xfscUsers: [[{}, 200]],
   xfscRoles: [[{}, 200]],
   xfscSession: [[{ headers: auth }, 200], [{}, 401]],
@@ -250,11 +323,13 @@ async function ask(method, path, what) {
   return [answer, Buffer.from(value)];
 }
 
+const validators = {};
 /** Holds an answer against what a description, by its name here, says of it. */
 function holds(place, name, { paths }, [path, method, status, type], bytes) {
   const pointer = ["paths", path, method, "responses", status, "content", type, "schema"];
   if (!pointer.reduce((part, key) => part?.[key], { paths })) return;
-  const validate = ajv.compile({ $ref: `${name}#/${pointer.map(escape).join("/")}` });
+  const $ref = `${name}#/${pointer.map(escape).join("/")}`;
+  const validate = validators[$ref] ??= ajv.compile({ $ref });
   if (!validate(JSON.parse(bytes)))
     faults.push(`${place}: ${ajv.errorsText(validate.errors)} in ${bytes.toString().slice(0, 300)}`);
 }
@@ -272,6 +347,9 @@ function check(path, method, answer, bytes) {
   if (!fits) return faults.push(`${place}: ${type} is not in the description`);
   if (!type.endsWith("json") || fits === "*/*") return;
   holds(place, "api", description, [path, method, status, fits], bytes);
+  const unnamed = new Set(undeclared(description, [known.content[fits].schema], JSON.parse(bytes)));
+  if (unnamed.size && path !== "/v1/records/{hash}") // a record's members depend on its type
+    faults.push(`${place}: the schema does not name ${[...unnamed].join(", ")}`);
   for (const [commit, then] of releases)
     holds(`${place}, as released in ${commit}`, `release-${commit}`, then, [path, method, status, fits], bytes);
 }
@@ -282,8 +360,11 @@ const operations = Object.entries(description.paths).flatMap(([path, item]) =>
   Object.entries(item).map(([method, operation]) => [path, method, operation.operationId]));
 const turn = (id) => (id === "submitDelta" ? 0 : /^delete$|Delete$/.test(id) ? 2 : 1);
 operations.sort((a, b) => turn(a[2]) - turn(b[2]));
+const accepted = (id) => (asked[id].find(([, status]) => status < 400) ?? asked[id][0])[0];
+const parameters = new Parameters(description, ask, check, faults);
 for (const [path, method, id] of operations) {
   if (!asked[id]) faults.push(`${method} ${path}: nothing is asked of it`);
+  else await parameters.invalid(path, method, accepted(id));
   for (const [what, status] of asked[id] ?? []) {
     try {
       const [answer, bytes] = await ask(method.toUpperCase(), path, what);
@@ -297,6 +378,8 @@ for (const [path, method, id] of operations) {
     }
   }
 }
+for (const [path, method, id] of operations)
+  if (asked[id]) await parameters.booleans(path, method, accepted(id));
 /** What is wrong with a value by a schema of the description, whose references are its own. */
 function wrong(schema, value) {
   const local = JSON.parse(JSON.stringify(schema).replaceAll('"#/', '"api#/'));

@@ -45,6 +45,8 @@ function follow(pointer) {
 export function xfscCheck(path, method, status, type, value) {
     const operation = openapi.paths[path]?.[method];
     if (!operation) throw new Error(`${method} ${path} is not in the document`);
+    // XFSC's server and its tests have these conflicts; its document leaves them out.
+    if (status === "409" && ["/assets/{asset_hash}/revoke", "/participants"].includes(path)) status = "400";
     if (!operation.responses[status])
         throw new Error(`${method} ${path} has no ${status}: ${Object.keys(operation.responses)}`);
     const response = follow(`#/paths/${escape(path)}/${method}/responses/${status}`);

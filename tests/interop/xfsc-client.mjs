@@ -130,7 +130,7 @@ delete unissued.issuer;
 for (const [method, under, values] of [["POST", "/assets"], ["PUT", "/assets/{id}", ["urn:x:thing"]]])
     await call(method, under, values, { body: JSON.stringify(unissued), status: 422, checked: false });
 await call("POST", "/assets", [], { body: "x".repeat((1 << 20) + 1), status: 413, checked: false });
-await call("GET", "/schemas", [], { status: 404, checked: false }); // none are kept yet
+await call("GET", "/schemas", [], { status: 200, checked: false }); // empty without signed rules
 await call("POST", "/users", [], { body: "{}", status: 405, checked: false });
 
 for (const fault of faults) console.error(fault);

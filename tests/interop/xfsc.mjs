@@ -137,7 +137,7 @@ await call("DELETE", "/assets/xyz", { as: token, under: hash, status: 400 });
 await call("DELETE", `/assets/${sha256(two)}`, { under: hash, status: 401 });
 const revoked = (await call("POST", `/assets/${sha256(two)}/revoke`, { as: token, body: "", under: `${hash}/revoke` })).value;
 assert(revoked.status === "revoked", "not revoked");
-await call("POST", `/assets/${sha256(two)}/revoke`, { as: token, body: "", under: `${hash}/revoke`, status: 400 });
+await call("POST", `/assets/${sha256(two)}/revoke`, { as: token, body: "", under: `${hash}/revoke`, status: 409 });
 assert(!(await list("")).items.some((i) => i.meta.status !== "active"), "a list has more than what is active");
 assert((await list("statuses=revoked")).items[0].meta.assetHash === sha256(two), "the revoked one");
 await call("DELETE", `/assets/${sha256(two)}`, { as: token, under: hash });
@@ -190,6 +190,7 @@ await call("GET", "/participants?limit=0", { under: "/participants", status: 400
 const person = JSON.stringify({ "@context": [], id: self.id, type: ["VerifiableCredential", "gx:LegalPerson"], issuer: self.id,
     credentialSubject: { id: `${self.id}#me`, type: "gx:LegalPerson", "gx:legalName": "X" } });
 await call("POST", "/participants", { as: token, body: person, status: 201 });
+await call("POST", "/participants", { as: token, body: person, status: 409 });
 await call("POST", "/participants", { as: token, body: offer("three"), status: 400 });
 const own = async () => (await call("GET", `/participants/${encode(self.id)}`, { under: "/participants/{participantId}" })).value.asset;
 assert(await own() === person, "a credential that was published is not shown");
@@ -284,7 +285,8 @@ const good = credential({ validUntil: "2999-01-01T00:00:00Z", exp: Math.floor(se
 await verify("", good);
 await verify("", holding(good, good));
 await verify("", credential({ validFrom: new Date(Date.now() + 5000).toISOString() })); // clocks differ a little
-for (const dates of [{ validUntil: "2020-01-01T00:00:00Z" }, { validUntil: "2020-01-01" }, { expirationDate: "2020-01-01T00:00:00+02:00" },
+await verify("", credential({ validUntil: "2020-01-01" }), { status: 422 }); // the data model needs a time
+for (const dates of [{ validFrom: "2019-01-01T00:00:00Z", validUntil: "2020-01-01T00:00:00Z" }, { expirationDate: "2020-01-01T00:00:00+02:00" },
     { exp: Math.floor(seconds) - 10 }, { exp: seconds - 10.5 }, { validUntil: "2999-01-01T00:00:00Z", exp: 1577836800 }])
     for (const jwt of [credential(dates), holding(good, credential(dates))])
         for (const flags of ["", "verifyVCSignature=false&verifyVPSignature=false"])
@@ -292,6 +294,34 @@ for (const dates of [{ validUntil: "2020-01-01T00:00:00Z" }, { validUntil: "2020
 for (const dates of [{ validFrom: "2999-01-01T00:00:00Z" }, { issuanceDate: "2999-01-01T00:00:00Z" }, { nbf: Math.floor(seconds) + 3600 }])
     for (const jwt of [credential(dates), holding(good, credential(dates))])
         assert((await verify("", jwt, { status: 422 })).message.includes("not valid before"), JSON.stringify(dates));
+
+// 400 for what cannot be checked, 422 for what fails the check
+const part = (value) => Buffer.from(JSON.stringify(value)).toString("base64url");
+for (const body of ['{"some":"thing"}', `${part({ alg: "none" })}.${part({ iss: did })}.`, `${part({})}.${part({ iss: did })}.AAAA`,
+    `${part({ alg: "EdDSA" })}.${part({ sub: did })}.AAAA`, credential({ issuer: undefined }), sign(JSON.parse(offer("login")), "at+jwt")])
+    await verify("", body, { status: 400 });
+for (const path of ["/assets", "/verification"])
+    for (const [body, type] of [[good, "application/vc+ld+json"], [good, "application/vp+ld+json; charset=utf-8"], [one, "application/vc+jwt"]])
+        assert((await call("POST", path, { as: token, body, type, status: 400 })).value.message.includes("Content-Type"), type);
+for (const dates of [{ validUntil: "2020-01-01T00:00:00Z" }, { validFrom: "2999-01-01T00:00:00Z" }])
+    for (const body of [credential(dates), holding(credential(dates)), JSON.stringify({ ...JSON.parse(offer("dated")), ...dates })])
+        await call("POST", "/assets", { as: token, body, status: 422 });
+const untyped = JSON.stringify({ ...JSON.parse(offer("untyped")), credentialSubject: { id: "urn:example:untyped", name: "x" } });
+await call("POST", "/participants", { as: token, body: untyped, status: 201 });
+
+// envelopes under each name that drafts gave them, and presentations without a holder
+const v2 = { "@context": ["https://www.w3.org/ns/credentials/v2"] };
+const enveloped = (type, rest) => JSON.stringify({ ...v2, type: `EnvelopedVerifiable${type}`, id: `data:application/${rest}` });
+for (const suffix of ["jwt", "ld+jwt", "ld+json+jwt", "LD+JWT;charset=utf-8"]) {
+    await verify("", enveloped("Presentation", `vp+${suffix},${holding(good)}`));
+    await verify("", enveloped("Credential", `vc+${suffix},${good}`));
+    await verify("", enveloped("Credential", `vc+${suffix},${broken}`), { status: 422 });
+}
+const sealed = await verify("", enveloped("Credential", `vc+cose;base64,${"A".repeat(2000)}`), { status: 422 });
+assert(sealed.message.includes("vc+cose"), "a long envelope of an unknown kind is not named");
+const holderless = sign({ ...v2, type: ["VerifiablePresentation"] }, "vp+jwt");
+assert((await verify("", holderless)).validatorDids[0] === did, "the signer of a presentation without a holder");
+await verify("verifyVCSignature=0&verifyVPSignature=0", holderless);
 
 // queries, honestly
 const info = (await call("GET", "/query/info")).value;

@@ -144,11 +144,11 @@ static enum fc_err take_hits(struct fc_dsp_candidates *out, const struct fc_quer
 }
 
 /* FC_E_BOUND: too many. */
-static enum fc_err take_page(struct fc_replica *replica, const struct fc_query *query,
+static enum fc_err take_page(const struct fc_readable *readable, const struct fc_query *query,
                              struct fc_dsp_candidates *out, struct fc_buf *next)
 {
     struct fc_query_result *result = NULL;
-    enum fc_err err = fc_query_run(replica, query, &result);
+    enum fc_err err = fc_readable_search(readable, query, &result);
     if (err != FC_OK)
         return err;
     fc_buf_clear(next);
@@ -164,8 +164,46 @@ static enum fc_err take_page(struct fc_replica *replica, const struct fc_query *
     return err;
 }
 
-enum fc_err fc_dsp_candidates_find(struct fc_replica *replica, const struct fc_dsp_query *query,
-                                   struct fc_dsp_candidates *out)
+enum fc_err fc_dsp_candidates_open(struct fc_replica *replica, const struct fc_dsp_query *query,
+                                   struct fc_query **ask, struct fc_query_matches *matches)
+{
+    *matches = (struct fc_query_matches){0};
+    *ask = malloc(sizeof **ask);
+    if (!*ask)
+        return FC_E_NOMEM;
+    if (!fc_dsp_candidates_query(query, *ask))
+        return FC_OK;
+    enum fc_err err = fc_query_matches_open(replica, *ask, matches);
+    if (err != FC_OK)
+        *matches = (struct fc_query_matches){0};
+    return err == FC_E_MISSING || err == FC_E_STALE || err == FC_E_CORRUPT ? FC_OK : err;
+}
+
+/* Without views no document has to be read, as it has for a hit. FC_E_BOUND: too many. */
+static enum fc_err take_matches(struct fc_replica *replica, const struct fc_query *query,
+                                struct fc_dsp_candidates *out)
+{
+    struct fc_query_matches matches;
+    struct fc_query_document document = {0};
+    enum fc_err err = fc_query_matches_open(replica, query, &matches);
+    if (err != FC_OK)
+        return err;
+    if (matches.count > FC_DSP_CANDIDATES_MAX)
+        err = FC_E_BOUND;
+    else if (!(out->list = calloc(matches.count + 1, sizeof *out->list)))
+        err = FC_E_NOMEM;
+    for (uint32_t from = 0; err == FC_OK && out->count < matches.count;
+         from = document.number + 1) {
+        err = fc_query_matches_from(&matches, from, &document);
+        out->list[out->count++] =
+            (struct fc_interop_place){true, document.participant, document.key_hash};
+    }
+    fc_query_matches_close(&matches);
+    return err;
+}
+
+enum fc_err fc_dsp_candidates_find(const struct fc_readable *readable,
+                                   const struct fc_dsp_query *query, struct fc_dsp_candidates *out)
 {
     struct fc_query *ask = malloc(sizeof *ask);
     struct fc_buf next = {0};
@@ -175,7 +213,8 @@ enum fc_err fc_dsp_candidates_find(struct fc_replica *replica, const struct fc_d
         return FC_E_NOMEM;
     if (fc_dsp_candidates_query(query, ask)) {
         do {
-            err = take_page(replica, ask, out, &next);
+            err = readable->view_count == 0 ? take_matches(readable->replica, ask, out)
+                                            : take_page(readable, ask, out, &next);
             ask->cursor = fc_buf_span(&next);
         } while (err == FC_OK && next.len > 0);
         out->found = err == FC_OK;
@@ -199,9 +238,13 @@ void fc_dsp_candidates_finish(struct fc_dsp_candidates *candidates)
     *candidates = (struct fc_dsp_candidates){0};
 }
 
-size_t fc_dsp_candidates_of(const struct fc_dsp_candidates *candidates,
-                            const struct fc_hash *participant)
+size_t fc_dsp_candidates_after(const struct fc_dsp_candidates *candidates,
+                               const struct fc_hash *participant, const struct fc_hash *after)
 {
+    if (after) {
+        const struct fc_interop_place place = {true, *participant, *after};
+        return fc_lower_bound(i, candidates->count, compare(&candidates->list[i], &place) <= 0);
+    }
     return fc_lower_bound(i, candidates->count,
                           fc_hash_cmp(&candidates->list[i].participant, participant) < 0);
 }

@@ -4,6 +4,7 @@
 #define FC_NODE_HTTP_DSP_CANDIDATES_H
 
 #include "node/http/dsp/token.h"
+#include "node/http/views/readable.h"
 #include "store/search/run/query.h"
 
 /* With more of them, some are met often enough by looking at one entry after the other. */
@@ -17,13 +18,21 @@ struct fc_dsp_candidates { /* all zero: not found, look at every entry */
 };
 /* `found` stays false where no criterion is one of the index, where too many entries are left, and
  * where there is no index to ask. Store errors; FC_E_NOMEM. Finish it either way. */
-FC_MUST_USE enum fc_err fc_dsp_candidates_find(struct fc_replica *replica,
+FC_MUST_USE enum fc_err fc_dsp_candidates_find(const struct fc_readable *readable,
                                                const struct fc_dsp_query *query,
                                                struct fc_dsp_candidates *out);
 void fc_dsp_candidates_finish(struct fc_dsp_candidates *candidates);
-/* The first candidate of a participant, or of a later one; `count`: there is none. */
-size_t fc_dsp_candidates_of(const struct fc_dsp_candidates *candidates,
-                            const struct fc_hash *participant);
+/* The first candidate of a participant after a key hash (NULL: any), or else of a later
+ * participant; `count`: there is none. */
+size_t fc_dsp_candidates_after(const struct fc_dsp_candidates *candidates,
+                               const struct fc_hash *participant, const struct fc_hash *after);
+
+/* The public candidates as a set, however many they are; `matches` stays closed if the index cannot
+ * tell. Close it, and then free `*ask`. Store errors; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_dsp_candidates_open(struct fc_replica *replica,
+                                               const struct fc_dsp_query *query,
+                                               struct fc_query **ask,
+                                               struct fc_query_matches *matches);
 
 /* What the index is asked; false: nothing that it could narrow down. */
 bool fc_dsp_candidates_query(const struct fc_dsp_query *query, struct fc_query *out);

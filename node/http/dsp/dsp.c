@@ -4,17 +4,20 @@
 #include <string.h>
 #include <strings.h>
 
+#include "node/http/dsp/background.h"
 #include "node/http/dsp/fault.h"
-#include "node/http/dsp/scan.h"
 #include "node/http/interop/interop.h"
 #include "node/http/server/http.h"
 #include "node/http/server/text.h"
+#include "node/http/views/views.h"
 #include "node/os/clock.h"
 #include "store/base/date.h"
 
 enum {
     BODY_BYTES_MAX = 256 * 1024,
-    SCAN_US_MAX = 20 * 1000 * 1000, /* then the page is as long as it came: EDC waits for 30 s */
+    SCAN_US_MAX = 20 * 1000 * 1000, /* for a page by offset: EDC waits for 30 s */
+    PAGE_WORK = 50 * 1000,          /* see struct fc_dsp_scan */
+    NEAR_SKIP = 500,                /* datasets that a request may pass over by itself */
     READING_MS_MAX = 10 * 1000,     /* for fc_dsp_sharing, which is read once */
 };
 static const char *const base_path = "/dsp/2025-1";
@@ -38,17 +41,59 @@ static void get_versions(struct fc_http_call *call)
     fc_http_reply_json(call, 200, json);
 }
 
+/* -- waiting for the scanner ------------------------------------------------------------------- */
+
+/* Whether the request is so young that it rather waits than answers with what is known by now. */
+static bool is_patient(const struct fc_http_call *call)
+{
+    return fc_clock_wall_ms() < fc_http_now_ms(call) + READING_MS_MAX && !fc_http_stopping(call);
+}
+
+static bool is_running(struct fc_scanner_task *task)
+{
+    return task && fc_scanner_result(task) == FC_E_AGAIN;
+}
+
+/* Looks again after an eighth of the request's age, so a long wait has few wake-ups. No arrival
+ * ends it. */
+static void wait_for_scanner(struct fc_http_call *call, struct fc_replica *replica,
+                             fc_http_handler *then)
+{
+    uint64_t wait_ms = (fc_clock_wall_ms() - fc_http_now_ms(call)) / 8;
+    const struct fc_arrival_mark never = {fc_replica_arrival_mark(replica).epoch, UINT64_MAX};
+    fc_http_wait(call, never, wait_ms < 2 ? 2 : wait_ms > 250 ? 250 : wait_ms, then);
+}
+
+/* Continues after a slice. If that ended because the index of policy ids is far behind, the scanner
+ * updates it. A reader's own views may be the cause too, and only the request can index those. */
+static void pause_for_policies(struct fc_http_call *call, struct fc_dsp_sharing *sharing,
+                               struct fc_scanner_task **indexing, fc_http_handler *then)
+{
+    if (sharing->err == FC_E_AGAIN && !sharing->read && !is_running(*indexing)) {
+        struct fc_scanner *scanner = fc_http_scanner(call);
+        fc_scanner_release(*indexing);
+        if (fc_dsp_indexing_start(scanner, sharing->index, indexing) != FC_OK) {
+            *indexing = NULL; /* the next slice tries again */
+        }
+    }
+    fc_http_pause(call, then);
+}
+
 /* -- the catalogue ----------------------------------------------------------------------------- */
 
 struct asking {
     struct fc_dsp_scan scan;
     uint64_t offset; /* of the page's first */
     uint64_t give_up_us;
+    bool by_reader; /* shares no places and no filters with other clients */
+    struct fc_scanner_task *locating, *indexing;
 };
 
 static void asking_destroy(void *kept)
 {
     struct asking *asking = kept;
+    fc_scanner_release(asking->locating);
+    fc_scanner_release(asking->indexing);
     fc_dsp_scan_finish(&asking->scan);
     free(asking);
 }
@@ -80,13 +125,15 @@ static void set_links(struct fc_http_call *call, const struct asking *asking)
     fc_http_base(call, base);
     token.hashed = token.filter.len > FC_DSP_TOKEN_FILTER_BYTES_MAX;
     if (token.hashed) {
-        fc_interop_keep_filter(fc_http_interop(call), &scan->query.hash, token.filter);
+        if (!asking->by_reader) {
+            fc_interop_keep_filter(fc_http_interop(call), &scan->query.hash, token.filter);
+        }
         token.filter = fc_span(scan->query.hash.b, sizeof scan->query.hash.b);
     }
     if (scan->more || !scan->done) {
         token.offset = asking->offset + scan->count;
         token.skip = scan->skip - scan->passed;
-        token.place = scan->done ? scan->last : scan->at;
+        token.place = scan->done || scan->fills ? scan->last : scan->at;
         add_link(&links, base, &token, "next");
     }
     if (asking->offset > 0) {
@@ -165,12 +212,6 @@ static enum fc_err write_services(struct fc_json *json, struct fc_http_call *cal
     return err;
 }
 
-/* Whether the request is so young that it rather waits than answers with what is known by now. */
-static bool is_patient(const struct fc_http_call *call)
-{
-    return fc_clock_wall_ms() < fc_http_now_ms(call) + READING_MS_MAX && !fc_http_stopping(call);
-}
-
 static void reply_catalog(struct fc_http_call *call, struct fc_replica *replica,
                           struct asking *asking)
 {
@@ -179,7 +220,7 @@ static void reply_catalog(struct fc_http_call *call, struct fc_replica *replica,
     struct fc_json *json = fc_json_create();
     struct fc_buf list = {0};
     char as_of[FC_DATE_TEXT_BYTES];
-    if (scan->done && scan->passed == scan->skip && scan->more) {
+    if ((scan->more || (scan->fills && !scan->done)) && !asking->by_reader) {
         fc_interop_remember(interop, &scan->query.hash, asking->offset + scan->count, &scan->last);
     }
     set_links(call, asking);
@@ -197,6 +238,10 @@ static void reply_catalog(struct fc_http_call *call, struct fc_replica *replica,
         fc_json_made(json, "dataset", fc_buf_span(&list));
     }
     write_left_out(json, scan);
+    if (!scan->done && scan->count < scan->limit) {
+        /* Crawlers give up on a run of identical empty pages. */
+        fc_json_hash(json, "urn:fedcat:cutShortAfter", &scan->at.key_hash);
+    }
     fc_json_end(json);
     err = err == FC_OK ? fc_buf_check(&list) : err;
     fc_buf_finish(&list);
@@ -208,23 +253,94 @@ static void reply_catalog(struct fc_http_call *call, struct fc_replica *replica,
     fc_http_reply_json(call, 200, json);
 }
 
+/* A client that pages by offset takes a short page for the last one, so it gets an error instead.
+ * The scanner goes on counting for its retry. EDC retries only five times, and other clients never
+ * had to, which is why a request waits long. */
+static void refuse_short_page(struct fc_http_call *call)
+{
+    fc_http_set(call, "Retry-After", "1");
+    fc_dsp_refuse(call, 503, "AGAIN",
+                  "The page at this offset could not be filled in time. Try again, narrow the "
+                  "filter, or leave out offset and follow the Link headers.");
+}
+
+static void go_on(struct fc_http_call *call);
+
+static bool is_late(const struct fc_http_call *call, const struct asking *asking)
+{
+    return fc_clock_mono_us() > asking->give_up_us || fc_http_stopping(call);
+}
+
+static void await_page(struct fc_http_call *call)
+{
+    struct asking *asking = fc_http_kept(call);
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica) {
+        return;
+    }
+    enum fc_err err = fc_scanner_result(asking->locating);
+    if (err == FC_OK) {
+        asking->scan.located = fc_dsp_located(asking->locating);
+        go_on(call);
+    } else if (err != FC_E_AGAIN) {
+        fc_dsp_refuse_err(call, err);
+    } else if (is_late(call, asking)) {
+        refuse_short_page(call);
+    } else {
+        wait_for_scanner(call, replica, await_page);
+    }
+}
+
+/* Leaves it to the scanner to find the rest of the page, as soon as its queue has room. */
+static void hand_over(struct fc_http_call *call)
+{
+    struct asking *asking = fc_http_kept(call);
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica) {
+        return;
+    }
+    fc_scanner_release(asking->locating);
+    enum fc_err err = fc_dsp_locate_start(fc_http_scanner(call), &asking->scan, &asking->locating);
+    if (err == FC_OK) {
+        await_page(call);
+    } else if (err != FC_E_AGAIN) {
+        fc_dsp_refuse_err(call, err);
+    } else if (is_late(call, asking)) {
+        refuse_short_page(call);
+    } else {
+        wait_for_scanner(call, replica, hand_over);
+    }
+}
+
 /* One slice; then the answer, or a moment for others. */
 static void go_on(struct fc_http_call *call)
 {
     struct asking *asking = fc_http_kept(call);
-    struct fc_replica *replica = fc_http_replica(call);
-    uint64_t now_us = fc_clock_mono_us();
-    if (!replica) {
+    struct fc_dsp_scan *scan = &asking->scan;
+    struct fc_readable readable;
+    if (!fc_http_readable(call, &readable)) {
         return;
     }
-    asking->scan.sharing.waits = is_patient(call);
-    enum fc_err err = fc_dsp_scan_run(&asking->scan, replica, now_us + FC_HTTP_SLICE_US);
+    struct fc_replica *replica = readable.replica;
+    fc_dsp_sharing_use(&scan->sharing, &readable);
+    scan->sharing.waits = is_patient(call);
+    if (scan->sharing.waits && is_running(asking->indexing)) {
+        wait_for_scanner(call, replica, go_on);
+        return;
+    }
+    enum fc_err err = fc_dsp_scan_run(scan, replica, fc_clock_mono_us() + FC_HTTP_SLICE_US);
+    bool late = is_late(call, asking) && !scan->located;
+    bool is_short = !scan->done && scan->fills && scan->count < scan->limit;
     if (err != FC_OK) {
         fc_dsp_refuse_err(call, err);
-    } else if (asking->scan.done || now_us > asking->give_up_us || fc_http_stopping(call)) {
+    } else if (is_short && late) {
+        refuse_short_page(call);
+    } else if (is_short && scan->spent) {
+        hand_over(call);
+    } else if (scan->done || scan->spent || late) {
         reply_catalog(call, replica, asking);
     } else {
-        fc_http_pause(call, go_on);
+        pause_for_policies(call, &scan->sharing, &asking->indexing, go_on);
     }
 }
 
@@ -281,7 +397,7 @@ static bool take_token(struct fc_http_call *call, struct fc_span text, struct as
         fc_dsp_refuse(call, 400, "TOKEN",
                       "The continuationToken was not issued by this catalogue.");
     }
-    if (err == FC_OK && !token.place.placed && token.skip > 0) {
+    if (err == FC_OK && !token.place.placed && token.skip > 0 && !asking->by_reader) {
         asking->scan.skip -= fc_interop_recall(fc_http_interop(call), &asking->scan.query.hash,
                                                token.skip, &asking->scan.at);
     }
@@ -302,9 +418,17 @@ static bool take_body(struct fc_http_call *call, struct asking *asking)
         return false;
     }
     scan->limit = scan->query.limit;
+    scan->fills = scan->query.has_offset;
     asking->offset = scan->query.offset;
-    scan->skip = asking->offset - fc_interop_recall(fc_http_interop(call), &scan->query.hash,
-                                                    asking->offset, &scan->at);
+    scan->skip = asking->offset;
+    if (!asking->by_reader) {
+        scan->skip -=
+            fc_interop_recall(fc_http_interop(call), &scan->query.hash, asking->offset, &scan->at);
+    }
+    scan->hands_over = scan->fills && !asking->by_reader;
+    if (scan->hands_over) { /* the other half is for the datasets that the scanner locates */
+        scan->work_max /= 2;
+    }
     return true;
 }
 
@@ -330,6 +454,8 @@ static void post_request(struct fc_http_call *call)
     fc_http_keep(call, asking, asking_destroy);
     asking->scan.default_policy = fc_interop_default_policy(fc_http_interop(call));
     asking->scan.sharing.index = fc_interop_policy_index(fc_http_interop(call));
+    asking->scan.work_max = PAGE_WORK;
+    asking->by_reader = fc_http_is_reader(call);
     asking->give_up_us = fc_clock_mono_us() + SCAN_US_MAX;
     if (!is_json(fc_http_header(call, "Content-Type"))) {
         fc_dsp_refuse(call, 415, "CONTENT_TYPE", "The Content-Type must be application/json.");
@@ -338,7 +464,9 @@ static void post_request(struct fc_http_call *call)
     bool good = fc_http_query(call, "continuationToken", &token)
                     ? take_token(call, token, asking, fault, sizeof fault)
                     : take_body(call, asking);
-    if (good) {
+    if (good && asking->scan.hands_over && asking->scan.skip > NEAR_SKIP) {
+        hand_over(call);
+    } else if (good) {
         go_on(call);
     }
 }
@@ -361,26 +489,38 @@ static const char *why_not(enum fc_dsp_outcome outcome)
     return "";
 }
 
-static void get_dataset(struct fc_http_call *call)
+struct finding {
+    struct fc_dsp_sharing sharing;
+    struct fc_scanner_task *indexing;
+};
+
+/* Continues after a pause, with what is indexed by then. */
+static void find_dataset(struct fc_http_call *call)
 {
-    struct fc_replica *replica = fc_http_replica(call);
+    struct finding *finding = fc_http_kept(call);
+    struct fc_dsp_sharing *sharing = &finding->sharing;
+    struct fc_readable readable;
     struct fc_span id = fc_http_param(call, "id");
     struct fc_buf body = {0};
     struct fc_feed feed = {.version = 0};
     enum fc_dsp_outcome outcome;
     char as_of[FC_DATE_TEXT_BYTES], lack[FC_WITHHELD_BYTES];
-    if (!replica) {
+    if (!fc_http_readable(call, &readable)) {
         return;
     }
     struct fc_interop *interop = fc_http_interop(call);
-    struct fc_dsp_sharing sharing = {.index = fc_interop_policy_index(interop),
-                                     .replica = replica,
-                                     .until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US,
-                                     .waits = is_patient(call)};
+    fc_dsp_sharing_use(sharing, &readable);
+    sharing->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
+    sharing->waits = is_patient(call);
+    sharing->err = FC_OK;
+    if (sharing->waits && is_running(finding->indexing)) {
+        wait_for_scanner(call, readable.replica, find_dataset);
+        return;
+    }
     enum fc_err err =
-        fc_dsp_find(&sharing, id, fc_interop_default_policy(interop), &body, &feed, &outcome, lack);
+        fc_dsp_find(sharing, id, fc_interop_default_policy(interop), &body, &feed, &outcome, lack);
     if (err == FC_E_AGAIN) {
-        fc_http_pause(call, get_dataset);
+        pause_for_policies(call, sharing, &finding->indexing, find_dataset);
     } else if (err == FC_OK) {
         fc_http_set(call, "Fedcat-As-Of", fc_date_text(feed.time_ms, as_of));
         fc_http_reply(call, 200, "application/json", &body);
@@ -402,10 +542,30 @@ static void get_dataset(struct fc_http_call *call)
     fc_buf_finish(&body);
 }
 
+static void finding_destroy(void *kept)
+{
+    struct finding *finding = kept;
+    fc_scanner_release(finding->indexing);
+    fc_dsp_sharing_finish(&finding->sharing);
+    free(finding);
+}
+
+static void get_dataset(struct fc_http_call *call)
+{
+    struct finding *finding = calloc(1, sizeof *finding);
+    if (!finding) {
+        fc_dsp_refuse_err(call, FC_E_NOMEM);
+        return;
+    }
+    finding->sharing.index = fc_interop_policy_index(fc_http_interop(call));
+    fc_http_keep(call, finding, finding_destroy);
+    find_dataset(call);
+}
+
 static const struct fc_http_route routes[] = {
-    {FC_HTTP_GET, "/.well-known/dspace-version", get_versions, 0, 0},
-    {FC_HTTP_POST, "/dsp/2025-1/catalog/request", post_request, BODY_BYTES_MAX, 0},
-    {FC_HTTP_GET, "/dsp/2025-1/catalog/datasets/{id*}", get_dataset, 0, 0},
+    {FC_HTTP_GET, "/.well-known/dspace-version", get_versions, 0, FC_HTTP_OPEN},
+    {FC_HTTP_POST, "/dsp/2025-1/catalog/request", post_request, BODY_BYTES_MAX, FC_HTTP_VIEWS},
+    {FC_HTTP_GET, "/dsp/2025-1/catalog/datasets/{id*}", get_dataset, 0, FC_HTTP_VIEWS},
     {FC_HTTP_POST, "/dsp/2025-1/negotiations/{rest*}", fc_dsp_no_negotiation, BODY_BYTES_MAX, 0},
     {FC_HTTP_POST, "/dsp/2025-1/transfers/{rest*}", fc_dsp_no_transfer, BODY_BYTES_MAX, 0},
 };

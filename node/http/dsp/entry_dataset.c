@@ -2,11 +2,13 @@
 
 #include <string.h>
 
+#include "store/record/restricted.h"
+
 /* Whether an entry is on offer: not hidden, not ended, and its content is stored here. */
 static bool is_on_offer(struct fc_replica *replica, const struct fc_hash *participant,
                         const struct fc_entry *entry)
 {
-    return entry->state == FC_CONTENT_PRESENT &&
+    return entry->state == FC_CONTENT_PRESENT && !fc_restricted_is(entry->key) &&
            (entry->status == FC_STATUS_ACTIVE || entry->status == FC_STATUS_DEPRECATED) &&
            !fc_replica_hidden(replica, participant, entry->version);
 }
@@ -23,15 +25,24 @@ struct around {
 static enum fc_err find_content(void *ctx, const char *id, struct fc_buf *content)
 {
     const struct around *around = ctx;
-    struct fc_replica *replica = around->look->replica;
+    const struct fc_readable own = {.replica = around->look->replica};
+    const struct fc_readable *readable = around->look->readable ? around->look->readable : &own;
+    struct fc_replica *replica;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(id));
     struct fc_buf hold = {0};
     struct fc_entry entry;
-    enum fc_err err = fc_replica_entry(replica, around->participant, &key_hash, &hold, &entry);
+    if (around->look->refers) {
+        around->look->refers(around->look->refers_ctx, around->entry, &key_hash);
+    }
+    enum fc_err err =
+        fc_readable_entry(readable, around->participant, &key_hash, &hold, &entry, &replica);
     if (err == FC_OK) {
         err = is_on_offer(replica, around->participant, &entry)
                   ? fc_replica_content(replica, around->participant, &key_hash, content)
                   : FC_E_MISSING;
+    }
+    if (around->look->parsed && err == FC_OK) {
+        *around->look->parsed += content->len;
     }
     fc_buf_finish(&hold);
     return err == FC_OK || err == FC_E_NOMEM || err == FC_E_IO ? err : FC_E_MISSING;
@@ -73,6 +84,9 @@ enum fc_err fc_dsp_look_into(const struct fc_dsp_look *look, const struct fc_has
     *outcome = FC_DSP_OTHER;
     if (look->query && !fc_dsp_query_may_match_bytes(look->query, content)) {
         return FC_OK;
+    }
+    if (look->parsed) {
+        *look->parsed += content.len;
     }
     enum fc_err err = fc_dsp_offer_read(entry->key, participant, content, &offer, outcome);
     offer.entries = &entries;

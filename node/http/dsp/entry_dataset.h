@@ -4,10 +4,13 @@
 #define FC_NODE_HTTP_DSP_ENTRY_DATASET_H
 
 #include "node/http/dsp/query.h"
+#include "node/http/views/readable.h"
 #include "store/replica/replica.h"
 
 struct fc_dsp_look {
-    struct fc_replica *replica;
+    struct fc_replica *replica; /* has the entry */
+    /* For a restricted offer, whose references may lead to any of these; else NULL. */
+    const struct fc_readable *readable;
     const struct fc_dsp_query *query; /* a filter it must match, or NULL */
     struct fc_span default_policy;
     struct fc_dsp_services *services; /* collects services, or NULL */
@@ -17,6 +20,10 @@ struct fc_dsp_look {
      * fc_dsp_own). May be NULL. */
     bool (*shares)(void *ctx, const struct fc_entry *entry, const char *policy, bool kept);
     void *ctx;
+    /* Told of each entry in the same feed that is looked up. May be NULL. */
+    void (*refers)(void *ctx, const struct fc_entry *from, const struct fc_hash *to);
+    void *refers_ctx;
+    uint64_t *parsed; /* counts the bytes of documents that were parsed, or NULL */
 };
 
 /* Classifies an entry, and appends it to `out` if it is a matching dataset. `content` receives the

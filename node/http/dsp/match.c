@@ -294,11 +294,10 @@ static const char *tail_of(const char *text, size_t len)
  */
 static bool may_have_value(const struct fc_dsp_criterion *criterion, struct fc_span content)
 {
-    enum { SOUGHT_VALUES = 100 }; /* beyond this, parsing is faster than searching */
     double number;
     bool equal = criterion->op == FC_DSP_EQUAL || criterion->op == FC_DSP_CONTAINS ||
                  criterion->op == FC_DSP_IN;
-    if (criterion->right_count > SOUGHT_VALUES) {
+    if (criterion->right_count > FC_DSP_SOUGHT_VALUES) {
         return true;
     }
     for (size_t i = 0; equal && i < criterion->right_count; i++) {

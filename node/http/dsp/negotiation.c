@@ -126,17 +126,18 @@ static enum fc_err write(const struct fc_json_value *dataset, const struct fc_do
     return err;
 }
 
-enum fc_err fc_dsp_negotiation(struct fc_interop *interop, struct fc_replica *replica,
-                               const struct fc_hash *participant, const struct fc_entry *entry,
-                               struct fc_buf *out)
+enum fc_err fc_dsp_negotiation(struct fc_interop *interop, const struct fc_readable *readable,
+                               struct fc_replica *from, const struct fc_hash *participant,
+                               const struct fc_entry *entry, struct fc_buf *out)
 {
     struct fc_dsp_sharing sharing = {.index = fc_interop_policy_index(interop),
-                                     .replica = replica,
                                      .until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US};
     struct fc_buf content = {0}, text = {0};
     struct fc_json_value *dataset = NULL;
     struct fc_document document = {.key = NULL};
-    enum fc_err err = fc_dsp_dataset_of(&sharing, participant, entry, &content, &text);
+    fc_dsp_sharing_use(&sharing, readable);
+    enum fc_err err = fc_dsp_dataset_of(&sharing, from, participant, entry, &content, &text);
+    fc_dsp_sharing_finish(&sharing);
     if (err == FC_OK) {
         err = fc_json_parse(fc_buf_span(&text), &dataset, NULL);
     }
@@ -144,7 +145,7 @@ enum fc_err fc_dsp_negotiation(struct fc_interop *interop, struct fc_replica *re
         err = fc_document_describe(fc_buf_span(&content), &document, NULL);
     }
     if (err == FC_OK) {
-        err = write(dataset, &document, publisher_of(replica, participant), out);
+        err = write(dataset, &document, publisher_of(readable->replica, participant), out);
     }
     fc_document_finish(&document);
     fc_json_free(dataset);

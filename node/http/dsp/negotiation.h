@@ -4,13 +4,16 @@
 #define FC_NODE_HTTP_DSP_NEGOTIATION_H
 
 #include "node/http/interop/interop.h"
+#include "node/http/views/readable.h"
 
 /* Appends a JSON object with "connector" (the protocol endpoint), "participant_id" (null if
  * unknown), "asset_id" and "offer_ids". Appends nothing if the entry is not a protocol dataset, has
  * no offer of its own, or names no connector. Never waits: until all policies of a large catalogue
  * have been indexed, an offer may have the id of a shared policy (node/http/dsp/sharing.h).
- * FC_E_NOMEM; store errors. */
-FC_MUST_USE enum fc_err fc_dsp_negotiation(struct fc_interop *interop, struct fc_replica *replica,
+ * `from`, one of `readable`, has the entry. FC_E_NOMEM; store errors. */
+FC_MUST_USE enum fc_err fc_dsp_negotiation(struct fc_interop *interop,
+                                           const struct fc_readable *readable,
+                                           struct fc_replica *from,
                                            const struct fc_hash *participant,
                                            const struct fc_entry *entry, struct fc_buf *out);
 

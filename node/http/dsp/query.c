@@ -256,6 +256,7 @@ static enum fc_err read_spec(struct reading *r, const struct fc_json_value *spec
         err = check_type(r, spec, "QuerySpec");
     }
     if (err == FC_OK) {
+        r->out->has_offset = fc_dsp_member(spec, "offset") != NULL;
         err = read_number(r, spec, "offset", 0, FC_DSP_OFFSET_MAX, &r->out->offset);
     }
     if (err == FC_OK) {

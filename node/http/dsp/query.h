@@ -12,6 +12,7 @@ enum {
     FC_DSP_RIGHT_MAX = 1000,              /* values of "in" */
     FC_DSP_RIGHTS_MAX = 2000,             /* of all criteria together */
     FC_DSP_FILTER_BYTES_MAX = 192 * 1024, /* of a filter, compact */
+    FC_DSP_SOUGHT_VALUES = 100, /* with more, parsing a document is faster than searching it */
     FC_DSP_OFFSET_MAX = 100000000,
     FC_DSP_PAGE_DEFAULT = 50,
     FC_DSP_PAGE_MAX = 500,
@@ -38,6 +39,7 @@ struct fc_dsp_criterion {
 };
 struct fc_dsp_query {
     uint64_t offset, limit;
+    bool has_offset; /* even if it is 0 */
     struct fc_dsp_criterion criteria[FC_DSP_CRITERIA_MAX];
     size_t count;
     struct fc_buf filter; /* compact, as it was given; empty: none */

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/rpc/precedence.h"
 #include "node/formats/dsp/upstream.h"
 #include "node/http/dsp/entry_dataset.h"
 #include "node/os/clock.h"
@@ -16,6 +15,19 @@ void fc_dsp_scan_finish(struct fc_dsp_scan *scan)
     fc_dsp_services_finish(&scan->services);
     fc_buf_finish(&scan->items);
     fc_buf_finish(&scan->content);
+    fc_buf_finish(&scan->places);
+    fc_dsp_sharing_finish(&scan->sharing);
+}
+
+/* How to look at an entry of `from`, one of `readable`. */
+static struct fc_dsp_look look_from(const struct fc_readable *readable, struct fc_replica *from,
+                                    struct fc_dsp_sharing *sharing)
+{
+    bool restricted = from != readable->replica;
+    return (struct fc_dsp_look){.replica = from,
+                                .readable = restricted ? readable : NULL,
+                                .shares = restricted ? fc_dsp_restricted_shares : fc_dsp_shares,
+                                .ctx = sharing};
 }
 
 /* -- a page ------------------------------------------------------------------------------------ */
@@ -29,27 +41,98 @@ static void note_page(struct fc_dsp_scan *scan)
     }
 }
 
-/* FC_E_AGAIN stops: for now, or for good with `done`. */
-static enum fc_err step(void *ctx, const struct fc_entry *entry)
+/* The work for an entry's row, and how many bytes are read or parsed for one unit. */
+enum { ROW_WORK = 3, READ_BYTES = 110, PARSED_BYTES = 48, PARSE_WORK = 10 };
+
+/* Likewise for the values of a filter: those compared with a parsed document, and the bytes that
+ * are searched for one. */
+enum { COMPARED_VALUES = 16, SEARCHED_BYTES = 4000 };
+/* A bucket is counted only if one slice reads all of it, so a slice waits for so many entries. */
+enum { BUCKET_OVERTIME = 64 };
+
+static uint64_t filter_work(const struct fc_dsp_query *query, size_t read, bool parsed)
 {
-    struct fc_dsp_scan *scan = ctx;
+    uint64_t values = 0, searched = 0;
+    for (size_t i = 0; i < query->count; i++) {
+        size_t count = query->criteria[i].right_count;
+        values += count;
+        searched += count <= FC_DSP_SOUGHT_VALUES ? count : 0;
+    }
+    return searched * read / SEARCHED_BYTES + (parsed ? values / COMPARED_VALUES : 0);
+}
+
+/* Counts the work for the entry at `scan->at`. FC_E_AGAIN: it is time to stop. */
+static enum fc_err spend(struct fc_dsp_scan *scan, size_t read, uint64_t parsed)
+{
+    scan->work += ROW_WORK + read / READ_BYTES + (parsed ? PARSE_WORK + parsed / PARSED_BYTES : 0) +
+                  filter_work(&scan->query, read, parsed > 0);
+    scan->spent = scan->work_max > 0 && scan->work >= scan->work_max && !scan->located &&
+                  (!scan->fills || scan->hands_over || scan->count == scan->limit);
+    bool may_pause = !scan->bucket.tally || ++scan->bucket.entries > BUCKET_OVERTIME;
+    return scan->spent || (may_pause && fc_clock_mono_us() >= scan->until_us) ? FC_E_AGAIN : FC_OK;
+}
+
+static void note_reference(void *ctx, const struct fc_entry *from, const struct fc_hash *to)
+{
+    fc_dsp_tally_refer(ctx, &from->key_hash, to);
+}
+
+/* Records the bucket at hand and the empty ones after it, and moves to the start of `next`. */
+static void leave_bucket(struct fc_dsp_scan *scan, uint32_t next)
+{
+    static const uint64_t none[FC_DSP_OUTCOMES];
+    struct fc_dsp_tally *tally = scan->bucket.tally;
+    if (scan->bucket.whole) {
+        fc_dsp_tally_set(tally, scan->bucket.number, scan->bucket.counts);
+    }
+    for (uint32_t empty = scan->bucket.number + 1; empty < next; empty++) {
+        fc_dsp_tally_set(tally, empty, none);
+    }
+    scan->at = (struct fc_interop_place){true, scan->feed->participant,
+                                         fc_dsp_tally_last_key(tally, next - 1)};
+    scan->bucket = (struct fc_dsp_bucket){.tally = tally, .number = next, .whole = true};
+}
+
+/* Before an entry is read. FC_E_KNOWN: it begins a bucket that is counted already. FC_E_AGAIN: it
+ * is time to stop. */
+static enum fc_err enter_bucket(struct fc_dsp_scan *scan, const struct fc_hash *key_hash)
+{
+    const struct fc_dsp_tally *tally = scan->bucket.tally;
+    if (!tally || fc_dsp_tally_bucket(tally, key_hash) == scan->bucket.number) {
+        return FC_OK;
+    }
+    leave_bucket(scan, fc_dsp_tally_bucket(tally, key_hash));
+    if (fc_clock_mono_us() >= scan->until_us) {
+        return FC_E_AGAIN;
+    }
+    return fc_dsp_tally_has(tally, scan->bucket.number) ? FC_E_KNOWN : FC_OK;
+}
+
+/* FC_E_AGAIN stops: for now, or for good with `done` or `spent`. */
+static enum fc_err step(struct fc_dsp_scan *scan, struct fc_replica *from,
+                        const struct fc_entry *entry)
+{
     struct fc_buf *items = &scan->items;
     enum fc_dsp_outcome outcome;
     size_t start = items->len;
+    uint64_t parsed = 0;
     bool emits = scan->passed == scan->skip && scan->count < scan->limit;
-    if (emits && scan->count > 0) {
+    bool writes = emits && !scan->tallies;
+    if (writes && scan->count > 0) {
         fc_buf_append(items, ",", 1);
     }
-    const struct fc_dsp_look look = {.replica = scan->replica,
-                                     .query = &scan->query,
-                                     .default_policy = scan->default_policy,
-                                     .services = emits ? &scan->services : NULL,
-                                     .shares = emits ? fc_dsp_shares : NULL,
-                                     .ctx = &scan->sharing};
+    struct fc_dsp_look look = look_from(&scan->readable, from, &scan->sharing);
+    look.query = &scan->query;
+    look.parsed = &parsed;
+    look.default_policy = scan->default_policy;
+    look.services = writes ? &scan->services : NULL;
+    look.shares = writes ? look.shares : NULL;
+    look.refers = scan->bucket.tally ? note_reference : NULL;
+    look.refers_ctx = scan->bucket.tally;
     enum fc_err err =
         fc_dsp_look_at(&look, &scan->feed->participant, entry, &scan->content, items, &outcome);
     err = err == FC_OK ? scan->sharing.err : err;
-    if (err != FC_OK || outcome != FC_DSP_DATASET || !emits) {
+    if (err != FC_OK || outcome != FC_DSP_DATASET || !writes) {
         items->len = start;
     }
     if (err != FC_OK) {
@@ -63,17 +146,20 @@ static enum fc_err step(void *ctx, const struct fc_entry *entry)
     }
     scan->at = (struct fc_interop_place){true, scan->feed->participant, entry->key_hash};
     scan->pending[outcome] += scan->passed == scan->skip;
+    scan->bucket.counts[outcome]++;
+    scan->bucket.whole = scan->bucket.whole && entry->state != FC_CONTENT_MISSING;
     if (outcome == FC_DSP_DATASET && !emits) {
         scan->passed++;
         scan->last = scan->at;
     } else if (outcome == FC_DSP_DATASET) {
         scan->count++;
+        fc_buf_append(&scan->places, &scan->at, sizeof scan->at);
         note_page(scan);
         if (scan->as_of_ms == 0 || scan->feed->time_ms < scan->as_of_ms) {
             scan->as_of_ms = scan->feed->time_ms;
         }
     }
-    return fc_clock_mono_us() >= scan->until_us ? FC_E_AGAIN : FC_OK;
+    return spend(scan, scan->content.len, parsed);
 }
 
 /* The key that the query asks for and no other; NULL: it asks for more, or for an id that may be
@@ -97,10 +183,11 @@ static enum fc_err step_key(struct fc_dsp_scan *scan, const struct fc_hash *key_
     if (after && fc_hash_cmp(key_hash, after) <= 0) {
         return FC_OK;
     }
-    enum fc_err err =
-        fc_replica_entry(scan->replica, &scan->feed->participant, key_hash, &hold, &entry);
+    struct fc_replica *from;
+    enum fc_err err = fc_readable_entry(&scan->readable, &scan->feed->participant, key_hash, &hold,
+                                        &entry, &from);
     if (err == FC_OK) {
-        err = step(scan, &entry);
+        err = step(scan, from, &entry);
     }
     fc_buf_finish(&hold);
     return err == FC_E_MISSING ? FC_OK : err;
@@ -111,12 +198,125 @@ static enum fc_err step_candidates(struct fc_dsp_scan *scan, const struct fc_has
     const struct fc_dsp_candidates *candidates = &scan->candidates;
     const struct fc_hash *participant = &scan->feed->participant;
     enum fc_err err = FC_OK;
-    for (size_t i = fc_dsp_candidates_of(candidates, participant);
+    for (size_t i = fc_dsp_candidates_after(candidates, participant, after);
          err == FC_OK && i < candidates->count &&
          fc_hash_eq(&candidates->list[i].participant, participant);
          i++) {
-        err = step_key(scan, &candidates->list[i].key_hash, after);
+        err = enter_bucket(scan, &candidates->list[i].key_hash);
+        err = err == FC_OK ? step_key(scan, &candidates->list[i].key_hash, NULL) : err;
     }
+    return err;
+}
+
+static enum fc_err seek_restricted(struct fc_dsp_scan *scan, const struct fc_hash *after)
+{
+    enum fc_err err = fc_readable_next_restricted(&scan->readable, &scan->feed->participant, after,
+                                                  &scan->next_restricted);
+    scan->has_restricted = err == FC_OK;
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* The feed's restricted offers before this key hash; NULL: all that are left. */
+static enum fc_err step_restricted(struct fc_dsp_scan *scan, const struct fc_hash *before)
+{
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && scan->has_restricted) {
+        const struct fc_hash key_hash = scan->next_restricted;
+        int order = before ? fc_hash_cmp(&key_hash, before) : -1;
+        if (order > 0) {
+            break;
+        }
+        err = order < 0 ? step_key(scan, &key_hash, NULL) : FC_OK;
+        err = err == FC_OK ? seek_restricted(scan, &key_hash) : err;
+    }
+    return err;
+}
+
+/* The index knows nothing of a missing content, whose bucket must not be counted. */
+static bool trusts_index(const struct fc_dsp_scan *scan)
+{
+    return !scan->tallies || scan->feed->missing == 0;
+}
+
+static enum fc_err step_public(void *ctx, const struct fc_entry *entry)
+{
+    struct fc_dsp_scan *scan = ctx;
+    enum fc_err err = step_restricted(scan, &entry->key_hash);
+    const struct fc_hash *participant = &scan->feed->participant;
+    bool may_match = true;
+    err = err == FC_OK ? enter_bucket(scan, &entry->key_hash) : err;
+    if (err == FC_OK && scan->matches.run && trusts_index(scan)) {
+        err = fc_query_matches_has(&scan->matches, participant, &entry->key_hash, &may_match);
+    }
+    if (err != FC_OK || may_match) {
+        return err == FC_OK ? step(scan, scan->readable.replica, entry) : err;
+    }
+    scan->at = (struct fc_interop_place){true, *participant, entry->key_hash};
+    return spend(scan, 0, 0);
+}
+
+/* Public and restricted offers form one sequence, so that a place fits both. */
+static enum fc_err step_entries(struct fc_dsp_scan *scan, const struct fc_hash *after)
+{
+    enum fc_err err = seek_restricted(scan, after);
+    if (err == FC_OK) {
+        err = fc_replica_entries(scan->readable.replica, &scan->feed->participant, after,
+                                 step_public, scan);
+    }
+    return err == FC_OK ? step_restricted(scan, NULL) : err;
+}
+
+static enum fc_err step_after(struct fc_dsp_scan *scan, const struct fc_hash *after)
+{
+    return scan->candidates.found && trusts_index(scan) ? step_candidates(scan, after)
+                                                        : step_entries(scan, after);
+}
+
+/* Passes over counted buckets, up to one that has a dataset of the page, or the last one before
+ * it. */
+static void pass_buckets(struct fc_dsp_scan *scan)
+{
+    struct fc_dsp_bucket *bucket = &scan->bucket;
+    uint64_t counts[FC_DSP_OUTCOMES] = {0}, skip = scan->skip - scan->passed;
+    bucket->number = fc_dsp_tally_pass(bucket->tally, bucket->number, skip ? skip : 1, counts);
+    if (bucket->number > 0) {
+        scan->at =
+            (struct fc_interop_place){true, scan->feed->participant,
+                                      fc_dsp_tally_last_key(bucket->tally, bucket->number - 1)};
+    }
+    scan->passed += counts[FC_DSP_DATASET];
+    for (size_t i = 0; i < FC_DSP_OUTCOMES && skip == 0; i++) {
+        scan->pending[i] += counts[i];
+    }
+}
+
+/* Reads only the buckets that are not counted yet, or that the page needs. */
+static enum fc_err step_buckets(struct fc_dsp_scan *scan, const struct fc_hash *after)
+{
+    struct fc_dsp_tally *tally;
+    struct fc_dsp_bucket *bucket = &scan->bucket;
+    enum fc_err err =
+        fc_dsp_tallies_open(scan->tallies, scan->readable.replica, scan->feed, &tally);
+    if (err != FC_OK) {
+        return err;
+    }
+    *bucket = (struct fc_dsp_bucket){.tally = tally, .whole = true};
+    if (after) {
+        const struct fc_hash last = fc_dsp_tally_last_key(tally, fc_dsp_tally_bucket(tally, after));
+        bucket->whole = fc_hash_eq(after, &last);
+        bucket->number = fc_dsp_tally_bucket(tally, after) + bucket->whole;
+    }
+    for (err = FC_E_KNOWN; err == FC_E_KNOWN;) {
+        if (bucket->whole) {
+            pass_buckets(scan);
+        }
+        const struct fc_hash place = scan->at.key_hash;
+        err = step_after(scan, bucket->whole && bucket->number == 0 ? NULL : &place);
+    }
+    if (err == FC_OK && bucket->number < fc_dsp_tally_size(tally)) {
+        leave_bucket(scan, fc_dsp_tally_size(tally));
+    }
+    bucket->tally = NULL;
     return err;
 }
 
@@ -136,24 +336,106 @@ static enum fc_err step_feed(void *ctx, const struct fc_feed *feed)
         const struct fc_hash key_hash = fc_key_hash(fc_span_str(id));
         return step_key(scan, &key_hash, after);
     }
-    if (scan->candidates.found) {
-        return step_candidates(scan, after);
+    return scan->tallies ? step_buckets(scan, after) : step_after(scan, after);
+}
+
+static void copy_progress(struct fc_dsp_scan *to, const struct fc_dsp_scan *from)
+{
+    to->at = from->at;
+    to->last = from->last;
+    to->passed = from->passed;
+    memcpy(to->left_out, from->left_out, sizeof to->left_out);
+    memcpy(to->pending, from->pending, sizeof to->pending);
+}
+
+enum fc_err fc_dsp_scan_fork(const struct fc_dsp_scan *scan, struct fc_dsp_scan *fork)
+{
+    struct fc_json_value *filter = NULL;
+    char fault[300];
+    *fork = (struct fc_dsp_scan){.default_policy = scan->default_policy,
+                                 .limit = scan->limit,
+                                 .skip = scan->skip,
+                                 .count = scan->count,
+                                 .work_max = scan->work_max,
+                                 .fills = true,
+                                 .every_entry = scan->every_entry};
+    copy_progress(fork, scan);
+    const struct fc_span text = fc_buf_span(&scan->query.filter);
+    enum fc_err err = text.len > 0 ? fc_json_parse(text, &filter, NULL) : FC_OK;
+    err = err == FC_OK ? fc_dsp_query_read(filter, &fork->query, fault, sizeof fault) : err;
+    fc_json_free(filter);
+    return err;
+}
+
+/* Reads the datasets that a fork has located; the scan goes on if one of them has gone meanwhile.
+ * FC_E_AGAIN: the slice is over, or the page is finished. */
+static enum fc_err join(struct fc_dsp_scan *scan, struct fc_replica *replica)
+{
+    const struct fc_dsp_scan *fork = scan->located;
+    struct fc_interop_place place;
+    struct fc_feed feed;
+    enum fc_err err = fc_buf_check(&fork->places);
+    scan->passed = fork->passed;
+    for (size_t at = 0; at < fork->places.len && err == FC_OK; at += sizeof place) {
+        memcpy(&place, fork->places.data + at, sizeof place);
+        int order = scan->at.placed ? fc_hash_cmp(&place.participant, &scan->at.participant) : 1;
+        const struct fc_hash after = scan->at.key_hash;
+        scan->feed = &feed;
+        err = order >= 0 ? fc_replica_feed(replica, &place.participant, &feed) : FC_E_MISSING;
+        err = err == FC_OK ? step_key(scan, &place.key_hash, order == 0 ? &after : NULL) : err;
+        err = err == FC_E_MISSING ? FC_OK : err;
+        scan->feed = NULL;
     }
-    return fc_replica_entries(scan->replica, &feed->participant, after, step, scan);
+    if (err != FC_OK) {
+        return err;
+    }
+    copy_progress(scan, fork);
+    scan->located = NULL;
+    if (scan->count < fork->count) {
+        return FC_OK;
+    }
+    scan->done = fork->done;
+    scan->more = fork->more;
+    scan->spent = fork->spent;
+    return FC_E_AGAIN;
+}
+
+static enum fc_err step_feeds(struct fc_dsp_scan *scan, struct fc_replica *replica)
+{
+    enum fc_err err = FC_OK;
+    if (scan->tallies) { /* what is counted must be true of this commit */
+        fc_dsp_candidates_finish(&scan->candidates);
+        scan->asked = false;
+        err = fc_dsp_tallies_use(scan->tallies, replica, &scan->query.hash);
+    }
+    if (err == FC_OK && !scan->asked && !scan->every_entry && !only_id(&scan->query)) {
+        err = fc_dsp_candidates_find(&scan->readable, &scan->query, &scan->candidates);
+    }
+    scan->asked = true;
+    struct fc_query *ask = NULL;
+    if (err == FC_OK && scan->candidates.too_many && scan->readable.view_count == 0) {
+        err = fc_dsp_candidates_open(replica, &scan->query, &ask, &scan->matches);
+    }
+    if (err == FC_OK) {
+        err = fc_replica_feeds(replica, step_feed, scan);
+    }
+    fc_query_matches_close(&scan->matches);
+    scan->matches = (struct fc_query_matches){0};
+    free(ask);
+    return err;
 }
 
 enum fc_err fc_dsp_scan_run(struct fc_dsp_scan *scan, struct fc_replica *replica, uint64_t until_us)
 {
-    enum fc_err err = FC_OK;
-    scan->replica = scan->sharing.replica = replica;
+    scan->sharing.replica = replica;
+    scan->readable = fc_dsp_sharing_readable(&scan->sharing);
     scan->until_us = scan->sharing.until_us = until_us;
     scan->sharing.err = FC_OK;
-    if (!scan->asked && !scan->every_entry && !only_id(&scan->query)) {
-        err = fc_dsp_candidates_find(replica, &scan->query, &scan->candidates);
-    }
-    scan->asked = true;
-    if (err == FC_OK) {
-        err = fc_replica_feeds(replica, step_feed, scan);
+    scan->spent = false;
+    enum fc_err err = scan->located ? join(scan, replica) : FC_OK;
+    err = err == FC_OK ? step_feeds(scan, replica) : err;
+    if (scan->spent && !scan->fills) {
+        note_page(scan);
     }
     if (err == FC_OK) {
         scan->done = true;
@@ -164,20 +446,20 @@ enum fc_err fc_dsp_scan_run(struct fc_dsp_scan *scan, struct fc_replica *replica
 
 /* -- one dataset ------------------------------------------------------------------------------- */
 
-enum fc_err fc_dsp_dataset_of(struct fc_dsp_sharing *sharing, const struct fc_hash *participant,
-                              const struct fc_entry *entry, struct fc_buf *content,
-                              struct fc_buf *out)
+enum fc_err fc_dsp_dataset_of(struct fc_dsp_sharing *sharing, struct fc_replica *from,
+                              const struct fc_hash *participant, const struct fc_entry *entry,
+                              struct fc_buf *content, struct fc_buf *out)
 {
     enum fc_dsp_outcome outcome;
-    const struct fc_dsp_look look = {
-        .replica = sharing->replica, .shares = fc_dsp_shares, .ctx = sharing};
+    const struct fc_readable readable = fc_dsp_sharing_readable(sharing);
+    const struct fc_dsp_look look = look_from(&readable, from, sharing);
     enum fc_err err = fc_dsp_look_at(&look, participant, entry, content, out, &outcome);
     err = err == FC_OK ? sharing->err : err;
     return err == FC_OK && outcome != FC_DSP_DATASET ? FC_E_MISSING : err;
 }
 
 struct finding {
-    struct fc_replica *replica;
+    struct fc_readable readable;
     struct fc_dsp_sharing *sharing;
     const struct fc_dsp_query *query; /* what it has to match as well; NULL: nothing */
     struct fc_span default_policy;
@@ -212,11 +494,11 @@ static void note_lack(struct finding *finding, const struct fc_hash *participant
                        : entry->status == FC_STATUS_ENDED   ? "has ended"
                        : entry->status == FC_STATUS_REVOKED ? "is revoked"
                                                             : NULL;
-    if (fc_replica_hidden(finding->replica, participant, entry->version)) {
+    if (fc_replica_hidden(finding->readable.replica, participant, entry->version)) {
         return;
     }
     if (entry->state == FC_CONTENT_REFUSED) {
-        fc_withheld_text(finding->replica, participant, entry, finding->lack, NULL);
+        fc_withheld_text(finding->readable.replica, participant, entry, finding->lack, NULL);
         finding->withheld = true;
     } else if (!finding->withheld && lack) {
         snprintf(finding->lack, FC_WITHHELD_BYTES, "The %s with that id %s",
@@ -225,18 +507,16 @@ static void note_lack(struct finding *finding, const struct fc_hash *participant
 }
 
 /* FC_E_KNOWN stops: it was found. */
-static enum fc_err look_in(void *ctx, const struct fc_hash *participant,
+static enum fc_err look_in(void *ctx, struct fc_replica *from, const struct fc_hash *participant,
                            const struct fc_entry *entry)
 {
     struct finding *finding = ctx;
     enum fc_dsp_outcome outcome = FC_DSP_OTHER;
-    const struct fc_dsp_look look = {.replica = finding->replica,
-                                     .query = finding->query,
-                                     .default_policy = finding->default_policy,
-                                     .root = true,
-                                     .reason = finding->reason,
-                                     .shares = fc_dsp_shares,
-                                     .ctx = finding->sharing};
+    struct fc_dsp_look look = look_from(&finding->readable, from, finding->sharing);
+    look.query = finding->query;
+    look.default_policy = finding->default_policy;
+    look.root = true;
+    look.reason = finding->reason;
     enum fc_err err =
         fc_dsp_look_at(&look, participant, entry, &finding->content, finding->out, &outcome);
     err = err == FC_OK ? finding->sharing->err : err;
@@ -244,7 +524,7 @@ static enum fc_err look_in(void *ctx, const struct fc_hash *participant,
     note_lack(finding, participant, entry);
     if (err == FC_OK && outcome == FC_DSP_DATASET) {
         add_choice(finding, entry->key);
-        err = fc_replica_feed(finding->replica, participant, finding->feed);
+        err = fc_replica_feed(finding->readable.replica, participant, finding->feed);
         return err == FC_OK ? FC_E_KNOWN : err;
     }
     return err == FC_E_MISSING ? FC_OK : err;
@@ -265,7 +545,7 @@ static enum fc_err look_by_id(struct finding *finding, const char *id)
         .count = 1};
     struct fc_dsp_candidates found;
     size_t start = finding->out->len, end = start, datasets = 0;
-    enum fc_err err = fc_dsp_candidates_find(finding->replica, &query, &found);
+    enum fc_err err = fc_dsp_candidates_find(&finding->readable, &query, &found);
     if (err == FC_OK && found.too_many) {
         snprintf(finding->lack, FC_WITHHELD_BYTES,
                  "More than %d entries mention that id: request the dataset by its entry's key",
@@ -279,7 +559,7 @@ static enum fc_err look_by_id(struct finding *finding, const char *id)
         if (i > 0 && by_key(&found.list[i - 1], &found.list[i]) == 0) {
             continue;
         }
-        err = fc_precedence_holders(finding->replica, &found.list[i].key_hash, look_in, finding);
+        err = fc_readable_holders(&finding->readable, &found.list[i].key_hash, look_in, finding);
         if (err == FC_E_KNOWN) {
             end = datasets++ == 0 ? finding->out->len : start;
             err = FC_OK;
@@ -295,7 +575,7 @@ enum fc_err fc_dsp_find(struct fc_dsp_sharing *sharing, struct fc_span key,
                         struct fc_span default_policy, struct fc_buf *out, struct fc_feed *feed,
                         enum fc_dsp_outcome *outcome, char lack[FC_WITHHELD_BYTES])
 {
-    struct finding finding = {.replica = sharing->replica,
+    struct finding finding = {.readable = fc_dsp_sharing_readable(sharing),
                               .sharing = sharing,
                               .default_policy = default_policy,
                               .out = out,
@@ -306,7 +586,7 @@ enum fc_err fc_dsp_find(struct fc_dsp_sharing *sharing, struct fc_span key,
     lack[0] = 0;
     char *id = (char *)fc_span_dup(key);
     enum fc_err err =
-        id ? fc_precedence_holders(sharing->replica, &key_hash, look_in, &finding) : FC_E_NOMEM;
+        id ? fc_readable_holders(&finding.readable, &key_hash, look_in, &finding) : FC_E_NOMEM;
     if (err == FC_OK && !fc_dsp_upstream_is_key(id)) {
         err = look_by_id(&finding, id);
     }

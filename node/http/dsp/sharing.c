@@ -58,6 +58,12 @@ static enum fc_err note_policies(void *ctx, struct fc_name_index *index,
     return err == FC_OK ? noting.err : err;
 }
 
+enum fc_err fc_dsp_sharing_update(struct fc_dsp_sharing *sharing)
+{
+    return fc_name_index_update(sharing->index, sharing->replica, sharing->until_us, note_policies,
+                                sharing);
+}
+
 /* -- look-up ----------------------------------------------------------------------------------- */
 
 struct seeking {
@@ -141,10 +147,63 @@ bool fc_dsp_shares(void *ctx, const struct fc_entry *entry, const char *policy, 
         return false;
     }
     if (!sharing->read) {
-        enum fc_err err = fc_name_index_update(sharing->index, sharing->replica, sharing->until_us,
-                                               note_policies, sharing);
+        enum fc_err err = fc_dsp_sharing_update(sharing);
         sharing->read = err == FC_OK || (err == FC_E_AGAIN && !sharing->waits);
         sharing->err = sharing->read ? FC_OK : err;
     }
     return sharing->read && is_shared(sharing, entry, policy);
+}
+
+/* -- restricted offers ------------------------------------------------------------------------- */
+
+static bool is_shared_in_view(struct fc_dsp_sharing *sharing, size_t view,
+                              const struct fc_entry *entry, const char *policy)
+{
+    if (!sharing->of_views[view].index) {
+        sharing->err = fc_name_index_create(&sharing->of_views[view].index);
+    }
+    struct fc_dsp_sharing inner = {.index = sharing->of_views[view].index,
+                                   .replica = sharing->views[view],
+                                   .until_us = sharing->until_us,
+                                   .waits = sharing->waits,
+                                   .read = sharing->of_views[view].read,
+                                   .err = sharing->err};
+    bool shared = fc_dsp_shares(&inner, entry, policy, false);
+    sharing->of_views[view].read = inner.read;
+    sharing->err = inner.err;
+    return shared;
+}
+
+bool fc_dsp_restricted_shares(void *ctx, const struct fc_entry *entry, const char *policy,
+                              bool kept)
+{
+    struct fc_dsp_sharing *sharing = ctx;
+    if (kept || !sharing->index || is_named_after(policy, entry->key)) {
+        return false;
+    }
+    bool shared = fc_dsp_shares(sharing, entry, policy, kept);
+    for (size_t i = 0; i < sharing->view_count && !shared && sharing->err == FC_OK; i++) {
+        shared = is_shared_in_view(sharing, i, entry, policy);
+    }
+    return shared;
+}
+
+void fc_dsp_sharing_use(struct fc_dsp_sharing *sharing, const struct fc_readable *readable)
+{
+    sharing->replica = readable->replica;
+    sharing->views = readable->views;
+    sharing->view_count = readable->view_count;
+}
+
+struct fc_readable fc_dsp_sharing_readable(const struct fc_dsp_sharing *sharing)
+{
+    return (struct fc_readable){sharing->replica, sharing->views, sharing->view_count};
+}
+
+void fc_dsp_sharing_finish(struct fc_dsp_sharing *sharing)
+{
+    for (size_t i = 0; i < FC_QUERY_VIEWS_MAX; i++) {
+        fc_name_index_destroy(sharing->of_views[i].index);
+    }
+    memset(sharing->of_views, 0, sizeof sharing->of_views);
 }

@@ -1,186 +1,154 @@
 #include "node/http/interop/asset_index.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-#include "node/http/interop/name_index.h"
-#include "store/base/list.h"
-#include "store/description/document.h"
+#include "node/os/clock.h"
+#include "store/search/read/key_order.h"
+#include "store/search/run/identifiers.h"
+#include "store/search/run/query.h"
 
-struct fc_asset_index {
-    struct fc_name_index *names; /* prefixes of both hashes */
-};
+enum { POLL_MS = 50 };
 
-enum fc_err fc_asset_index_create(struct fc_asset_index **out)
+bool fc_asset_index_waits(struct fc_http_call *call, struct fc_replica *replica,
+                          uint64_t patience_ms, fc_http_handler *again)
 {
-    struct fc_asset_index *index = calloc(1, sizeof *index);
-    enum fc_err err = index ? fc_name_index_create(&index->names) : FC_E_NOMEM;
-    if (err != FC_OK) {
-        free(index);
-        index = NULL;
-    }
-    *out = index;
-    return err;
-}
-
-void fc_asset_index_destroy(struct fc_asset_index *index)
-{
-    if (index) {
-        fc_name_index_destroy(index->names);
-        free(index);
-    }
-}
-
-/* -- names ------------------------------------------------------------------------------------- */
-
-static uint64_t hash_name(const struct fc_hash *sha256)
-{
-    return fc_get_be64(sha256->b);
-}
-
-static uint64_t subject_name(struct fc_span subject)
-{
-    struct fc_hash hash = fc_hash("fedcat.subject.1", subject);
-    return fc_get_be64(hash.b);
-}
-
-/* Whether a document has this subject but is stored under another key. */
-static bool is_about(struct fc_span content, const struct fc_hash *key_hash, struct fc_span subject)
-{
-    struct fc_document document;
-    struct fc_hash own = fc_key_hash(subject);
-    if (fc_hash_eq(&own, key_hash) || fc_document_index(content, &document, NULL, NULL) != FC_OK) {
+    if (fc_replica_index_state(replica) == FC_INDEX_READY || fc_http_stopping(call) ||
+        fc_clock_wall_ms() >= fc_http_now_ms(call) + patience_ms) {
         return false;
     }
-    bool same = document.subject && fc_span_eq(fc_span_str(document.subject), subject);
-    fc_document_finish(&document);
-    return same;
-}
-
-static enum fc_err add_names(void *ctx, struct fc_name_index *names,
-                             const struct fc_hash *participant, const struct fc_entry *entry,
-                             struct fc_span content)
-{
-    struct fc_hash sha = fc_sha256(content);
-    struct fc_document document;
-    (void)ctx;
-    (void)participant;
-    enum fc_err err = fc_name_index_add(names, hash_name(&sha), &entry->key_hash);
-    if (err == FC_OK && fc_document_index(content, &document, NULL, NULL) == FC_OK) {
-        struct fc_span subject = fc_span_str(document.subject ? document.subject : "");
-        if (subject.len > 0 && !fc_span_eq(subject, entry->key)) {
-            err = fc_name_index_add(names, subject_name(subject), &entry->key_hash);
-        }
-        fc_document_finish(&document);
-    }
-    return err;
-}
-
-enum fc_err fc_asset_index_update(struct fc_asset_index *index, struct fc_replica *replica,
-                                  uint64_t until_us)
-{
-    return fc_name_index_update(index->names, replica, until_us, add_names, NULL);
-}
-
-size_t fc_asset_index_names(struct fc_asset_index *index)
-{
-    return fc_name_index_count(index->names);
-}
-
-/* -- look-up ----------------------------------------------------------------------------------- */
-
-static int compare(const void *a, const void *b)
-{
-    const struct fc_named *left = a, *right = b;
-    int order = fc_hash_cmp(&left->participant, &right->participant);
-    return order ? order : (left->key > right->key) - (left->key < right->key);
-}
-
-/* Collects the entries that have had this name, possibly with duplicates. */
-static enum fc_err gather(struct fc_asset_index *index, uint64_t name,
-                          const struct fc_hash *participant, struct fc_named **list, size_t *count)
-{
-    struct fc_named named;
-    size_t cap = 0;
-    for (uint32_t at = 0; fc_name_index_next(index->names, name, &at, &named);) {
-        if (participant && !fc_hash_eq(participant, &named.participant)) {
-            continue;
-        }
-        if (!fc_list_room(*list, *count, cap)) {
-            return FC_E_NOMEM;
-        }
-        (*list)[(*count)++] = named;
-    }
-    return FC_OK;
+    fc_http_wait(call, fc_replica_arrival_mark(replica), POLL_MS, again);
+    return true;
 }
 
 struct finding {
     struct fc_replica *replica;
-    const struct fc_hash *sha256; /* NULL: match by subject */
+    const struct fc_hash *participant;
+    const struct fc_hash *sha256; /* one for each value; NULL: match by subject */
     struct fc_span subject;
-    unsigned found;
     fc_asset_found *each;
     void *ctx;
+    struct fc_query query;
+    struct fc_query_matches matches;
+    struct fc_buf row, content;
 };
 
-static enum fc_err check(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry)
+static enum fc_err open_index(struct finding *finding)
 {
-    struct finding *finding = ctx;
-    struct fc_buf content = {0};
-    enum fc_err err = fc_replica_content(finding->replica, participant, &entry->key_hash, &content);
+    char id[2 * sizeof(struct fc_hash) + 1];
+    struct fc_query *query = &finding->query;
+    enum fc_err err = FC_OK;
+    fc_query_init(query);
+    if (finding->participant) {
+        fc_hex(finding->participant->b, sizeof finding->participant->b, id);
+        err = fc_query_clause(query, false);
+        if (err == FC_OK) {
+            err = fc_query_term(query, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL, fc_span_str(id));
+        }
+    }
+    return err == FC_OK ? fc_query_matches_open(finding->replica, query, &finding->matches) : err;
+}
+
+/* Whether the content that was read has the identifier, and not only the same short hash. */
+static bool has_identifier(const struct finding *finding, size_t which, struct fc_span key)
+{
+    struct fc_span content = fc_buf_span(&finding->content);
+    struct fc_document document;
+    if (finding->sha256) {
+        const struct fc_hash sha256 = fc_sha256(content);
+        return fc_hash_eq(&sha256, &finding->sha256[which]);
+    }
+    if (fc_span_eq(key, finding->subject) ||
+        fc_document_index(content, &document, NULL, NULL) != FC_OK) {
+        return false;
+    }
+    bool same = document.subject && fc_span_eq(fc_span_str(document.subject), finding->subject);
+    fc_document_finish(&document);
+    return same;
+}
+
+static enum fc_err check(struct finding *finding, size_t which, const struct fc_query_document *at)
+{
+    struct fc_entry entry;
+    fc_buf_clear(&finding->row);
+    fc_buf_clear(&finding->content);
+    enum fc_err err =
+        fc_replica_entry(finding->replica, &at->participant, &at->key_hash, &finding->row, &entry);
     if (err == FC_OK) {
-        struct fc_hash sha = fc_sha256(fc_buf_span(&content));
-        bool fits = finding->sha256
-                        ? fc_hash_eq(&sha, finding->sha256)
-                        : is_about(fc_buf_span(&content), &entry->key_hash, finding->subject);
-        if (fits && ++finding->found > FC_ASSETS_FOUND_MAX) {
-            err = FC_E_BOUND;
-        } else if (fits) {
-            err = finding->each(finding->ctx, participant, entry);
-        }
-    } else if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT) {
-        err = FC_OK; /* it has no content to check */
+        err = fc_replica_content(finding->replica, &at->participant, &at->key_hash,
+                                 &finding->content);
     }
-    fc_buf_finish(&content);
-    return err;
+    if (err == FC_OK && has_identifier(finding, which, entry.key)) {
+        return finding->each(finding->ctx, &at->participant, &entry);
+    }
+    bool no_content = err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT;
+    return no_content ? FC_OK : err;
 }
 
-static enum fc_err find(struct fc_asset_index *index, uint64_t name,
-                        const struct fc_hash *participant, struct finding *finding)
+static enum fc_err report(struct finding *finding, size_t which, const struct fc_docs *docs)
 {
-    struct fc_named *list = NULL;
-    size_t count = 0;
-    enum fc_err err = gather(index, name, participant, &list, &count);
-    if (count > 0) {
-        qsort(list, count, sizeof *list, compare);
-    }
+    uint64_t total = fc_docs_count(docs);
+    size_t count = total < FC_ASSETS_FOUND_MAX ? (size_t)total : FC_ASSETS_FOUND_MAX;
+    const struct fc_key_order order = {.few = FC_KEY_ORDER_FEW};
+    struct fc_query_document *page = calloc(count + 1, sizeof *page);
+    enum fc_err err =
+        page ? fc_key_order_page(&finding->matches, docs, order, 0, count, page) : FC_E_NOMEM;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        if (i == 0 || compare(&list[i - 1], &list[i]) != 0) {
-            err = fc_named_read(finding->replica, &list[i], check, finding);
-        }
+        err = check(finding, which, &page[i]);
     }
-    free(list);
+    free(page);
     return err;
 }
 
-enum fc_err fc_asset_index_hash(struct fc_asset_index *index, struct fc_replica *replica,
-                                const struct fc_hash *sha256, fc_asset_found *each, void *ctx)
+static enum fc_err find(struct finding *finding, enum fc_column column, const uint32_t *values,
+                        size_t count)
 {
-    return fc_asset_index_hash_in(index, replica, sha256, NULL, each, ctx);
+    struct fc_docs **docs = (struct fc_docs **)calloc(count + 1, sizeof(struct fc_docs *));
+    enum fc_err err = docs ? open_index(finding) : FC_E_NOMEM;
+    bool truncated = false;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        docs[i] = fc_docs_create();
+        err = docs[i] ? FC_OK : FC_E_NOMEM;
+    }
+    err = err == FC_OK ? fc_identifiers_find(&finding->matches, column, values, count, docs) : err;
+    for (size_t i = 0; docs && i < count; i++) {
+        err = err == FC_OK ? report(finding, i, docs[i]) : err;
+        truncated = truncated || fc_docs_count(docs[i]) > FC_ASSETS_FOUND_MAX;
+        fc_docs_destroy(docs[i]);
+    }
+    free((void *)docs);
+    fc_query_matches_close(&finding->matches);
+    fc_buf_finish(&finding->row);
+    fc_buf_finish(&finding->content);
+    return err == FC_OK && truncated ? FC_E_BOUND : err;
 }
 
-enum fc_err fc_asset_index_hash_in(struct fc_asset_index *index, struct fc_replica *replica,
-                                   const struct fc_hash *sha256, const struct fc_hash *participant,
-                                   fc_asset_found *each, void *ctx)
+enum fc_err fc_asset_index_hashes(struct fc_replica *replica, const struct fc_hash *sha256,
+                                  size_t count, const struct fc_hash *participant,
+                                  fc_asset_found *each, void *ctx)
 {
-    struct finding finding = {.replica = replica, .sha256 = sha256, .each = each, .ctx = ctx};
-    return find(index, hash_name(sha256), participant, &finding);
+    struct finding finding = {
+        .replica = replica, .participant = participant, .sha256 = sha256, .each = each, .ctx = ctx};
+    uint32_t *values = calloc(count + 1, sizeof *values);
+    if (!values) {
+        return FC_E_NOMEM;
+    }
+    for (size_t i = 0; i < count; i++) {
+        values[i] = fc_column_of_sha256(&sha256[i]);
+    }
+    enum fc_err err = find(&finding, FC_COLUMN_SHA256, values, count);
+    free(values);
+    return err;
 }
 
-enum fc_err fc_asset_index_subject(struct fc_asset_index *index, struct fc_replica *replica,
-                                   struct fc_span subject, const struct fc_hash *participant,
-                                   fc_asset_found *each, void *ctx)
+enum fc_err fc_asset_index_subject(struct fc_replica *replica, struct fc_span subject,
+                                   const struct fc_hash *participant, fc_asset_found *each,
+                                   void *ctx)
 {
-    struct finding finding = {.replica = replica, .subject = subject, .each = each, .ctx = ctx};
-    return find(index, subject_name(subject), participant, &finding);
+    struct finding finding = {.replica = replica,
+                              .participant = participant,
+                              .subject = subject,
+                              .each = each,
+                              .ctx = ctx};
+    const uint32_t value = fc_column_of_subject(subject);
+    return find(&finding, FC_COLUMN_SUBJECT, &value, 1);
 }

@@ -6,14 +6,18 @@
 #include "node/formats/events/ces_event.h"
 #include "node/formats/input/documents.h"
 #include "node/http/interop/interop_publish.h"
+#include "node/http/interop/news_of_kind.h"
+#include "node/http/rules/rules.h"
 #include "node/os/clock.h"
 #include "store/record/part.h"
+#include "store/record/restricted.h"
 
 enum {
     PAGE_DEFAULT = 20,
     PAGE_MAX = 100,
     PAGE_BYTES_MAX = 4 * 1024 * 1024, /* of contents in one answer */
     SKIP_MAX = 100000,                /* events that `page` may count past */
+    NEAR_EVENTS = 500,                /* to pass over more, the search index is asked */
     BODY_BYTES_MAX = 2 * FC_CONTENT_BYTES_MAX,
 };
 
@@ -32,6 +36,8 @@ struct page {
     uint64_t epoch, skip, max;
     size_t count, bytes;
     bool full;
+    uint64_t read;             /* entries so far */
+    bool unindexed;            /* the search index could not help */
     struct fc_news_mark after; /* how far it came */
     uint64_t until_us;
     struct fc_buf content;
@@ -62,6 +68,10 @@ static struct fc_span source_of(struct fc_replica *replica, const struct fc_hash
 static enum fc_err write_one(struct page *page, const struct fc_news *news)
 {
     char own[96];
+    if (page->skip > 0 && page->type.len == 0) { /* no need to read the content */
+        page->skip--;
+        return FC_OK;
+    }
     struct fc_ces_arrival arrival = {
         .id = {page->epoch,
                {news->index, news->entry.version, news->entry.key_hash},
@@ -105,10 +115,12 @@ static enum fc_err each_news(void *ctx, const struct fc_news *news)
 {
     struct page *page = ctx;
     bool told = news->entry.state == FC_CONTENT_PRESENT && !fc_part_is(news->entry.key) &&
+                !fc_restricted_is(news->entry.key) &&
                 !fc_replica_hidden(page->replica, &news->participant, news->entry.version);
     enum fc_err err = told ? write_one(page, news) : FC_OK;
     if (err == FC_OK) {
         page->after = (struct fc_news_mark){news->index, news->entry.version, news->entry.key_hash};
+        page->read++;
         err = fc_clock_mono_us() >= page->until_us ? FC_E_AGAIN : FC_OK;
     }
     return err;
@@ -150,6 +162,31 @@ static bool read_page(struct fc_http_call *call, struct page *page)
     return true;
 }
 
+/* Writes the events that the search index finds, or else reads on for one slice. */
+static enum fc_err add_events(struct page *page)
+{
+    const struct fc_news_search search = {page->type, page->after, page->skip,
+                                          page->skip + page->read > NEAR_EVENTS};
+    struct fc_news_mark marks[PAGE_MAX];
+    size_t wanted = page->max - page->count, count;
+    if (page->unindexed ||
+        fc_news_of_kind(page->replica, &search, wanted, marks, &count) != FC_OK) {
+        page->unindexed = search.far;
+        page->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
+        return fc_replica_news(page->replica, &search.after, each_news, page);
+    }
+    page->skip = 0;
+    page->until_us = UINT64_MAX;
+    for (size_t i = 0; i < count; i++) {
+        enum fc_err err = fc_news_at(page->replica, &marks[i], each_news, page);
+        if (err != FC_OK) {
+            return err;
+        }
+        page->after = marks[i];
+    }
+    return count < wanted ? FC_OK : FC_E_AGAIN;
+}
+
 /* One slice; then the answer, or a moment for others. */
 static void go_on(struct fc_http_call *call)
 {
@@ -158,9 +195,11 @@ static void go_on(struct fc_http_call *call)
     if (!page->replica) {
         return;
     }
-    page->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
-    struct fc_news_mark after = page->after;
-    enum fc_err err = fc_replica_news(page->replica, &after, each_news, page);
+    const char *kind = NULL;
+    enum fc_err err = FC_OK;
+    if (page->type.len == 0 || fc_ces_type_find(page->type, &kind)) {
+        err = add_events(page);
+    }
     if (err == FC_E_AGAIN && !page->full && !fc_http_stopping(call)) {
         fc_http_pause(call, go_on);
     } else if (err == FC_OK || page->full) {
@@ -328,7 +367,7 @@ static void publish(struct fc_http_call *call, struct fc_replica *replica, struc
         posting->key_hash = fc_key_hash(op.key);
         if (fc_interop_holds(replica, &posting->participant, &posting->key_hash, content)) {
             refuse_known(call);
-        } else {
+        } else if (fc_http_conforms_if_strict(call, content)) {
             fc_interop_author(call, &posting->participant, &op, 1, content, false, posted);
         }
     }
@@ -343,16 +382,14 @@ static bool authorize(struct fc_http_call *call, struct fc_replica *replica,
     if (err == FC_OK) {
         return true;
     }
-    if (err == FC_E_MISSING || err == FC_E_DENIED) {
+    if (err == FC_E_DENIED) {
         fc_http_set(call, "WWW-Authenticate", "Bearer realm=\"fedcat\"");
         refuse(call, 401, "TOKEN", "A valid bearer token is required.");
     } else if (err == FC_E_PERMISSION) {
         refuse(call, 403, "TOKEN",
                "The token is not valid for the feed that \"participant\" specifies.");
-    } else if (err == FC_E_ARG) {
-        refuse(call, 400, "QUERY", "\"participant\" must be 64 hexadecimal digits.");
     } else {
-        fc_http_fail_err(call, err, "the tokens cannot be read");
+        refuse(call, 400, "QUERY", "\"participant\" must be 64 hexadecimal digits.");
     }
     return false;
 }
@@ -398,10 +435,10 @@ static void post(struct fc_http_call *call)
 
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/credentials-events", list_v1, 0, 0},
-    {FC_HTTP_POST, "/credentials-events", post, BODY_BYTES_MAX, 0},
+    {FC_HTTP_POST, "/credentials-events", post, BODY_BYTES_MAX, FC_HTTP_PUBLISHER},
     {FC_HTTP_GET, "/credentials-events/{id}", get_v1, 0, 0},
     {FC_HTTP_GET, "/v2/credentials-events", list_v2, 0, 0},
-    {FC_HTTP_POST, "/v2/credentials-events", post, BODY_BYTES_MAX, 0},
+    {FC_HTTP_POST, "/v2/credentials-events", post, BODY_BYTES_MAX, FC_HTTP_PUBLISHER},
     {FC_HTTP_GET, "/v2/credentials-events/{id}", get_v2, 0, 0},
 };
 const struct fc_http_group fc_ces_group = {"ces", routes, sizeof routes / sizeof routes[0]};

@@ -8,6 +8,7 @@
 #include "node/formats/dcat_export/export.h"
 #include "node/formats/dcat_import/origins.h"
 #include "node/http/interop/dcat_others.h"
+#include "node/http/interop/dcat_request.h"
 #include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"
 #include "node/http/server/http.h"
@@ -16,48 +17,49 @@
 #include "store/record/part.h"
 
 enum {
-    PAGE_ENTRIES_DEFAULT = 100,
-    PAGE_ENTRIES_MAX = 1000,
-    PAGE_CONTENT_BYTES = 4 * 1024 * 1024, /* after which it ends with the entry it is at */
-    INDEX_WAIT_MS = 10 * 1000, /* then a page goes out without the agents not yet indexed */
-    CURSOR_DIGITS = 128,       /* participant and H(key) */
+    PAGE_CONTENT_BYTES = 512 * 1024, /* about 50 ms to convert; the page ends after so many */
+    ENTRY_OVERHEAD_BYTES = 256,      /* what an entry counts beyond its content */
+    INDEX_WAIT_MS = 10 * 1000,       /* then a page goes out without the agents not yet indexed */
+    LOG_WAIT_MS = 5 * 1000,          /* for the changelog to catch up */
+    LOG_LOOK_MS = 50,
+    COUNTED_ROWS = 50 * 1000, /* a larger catalogue has no total unless the index knows it */
     ADDRESS_BYTES = FC_HTTP_BASE_BYTES + 256,
 };
 
-#define PROFILE "dcat-ap"
-
-struct cursor {
-    struct fc_hash participant, key_hash;
+struct format {
+    const char *extension;
+    enum fc_dcat_syntax syntax;
+    const char *media_type; /* NULL: that of the syntax */
 };
 struct page {
     struct fc_replica *replica;
-    enum fc_dcat_syntax syntax;
+    struct format format;
+    struct fc_dcat_request request;
+    struct fc_dcat_walk walk;
     const char *contexts; /* the operator's folder */
-    uint64_t limit, written;
-    bool profile; /* no more than the shapes of DCAT-AP allow */
-    bool resumed, more;
-    struct cursor after, last;  /* where it begins; its last entry */
+    uint64_t written;
+    uint64_t arrival;           /* the last one before the request */
     struct fc_dcat_entry entry; /* what is the same for a feed's entries */
     struct fc_feed_times times;
     uint64_t feed_ms, content_bytes;
     struct fc_dcat_entry *entries; /* of this page; texts in `texts` */
     struct fc_buf *texts;          /* two for each: key and content */
-    struct fc_asset_index *assets;
-    bool behind; /* the index was needed, and was not up to date */
+    bool behind;                   /* the index was needed, and was not up to date */
     bool waited;
-    uint64_t items; /* of the whole catalogue */
+    uint64_t items; /* of the whole catalogue, if no filter is given */
+    bool counted;
 
-    /* while they are counted: how far that came */
-    bool placed;
-    struct cursor at;
-    uint64_t until_us;
+    /* while they are counted */
+    struct fc_hash participant;
+    uint64_t rows;
 };
 
 static void page_destroy(void *kept)
 {
     struct page *page = kept;
-    for (uint64_t i = 0; page->texts && i < 2 * page->limit; i++)
+    for (uint64_t i = 0; page->texts && i < 2 * page->request.limit; i++)
         fc_buf_finish(&page->texts[i]);
+    fc_dcat_request_finish(&page->request);
     free(page->texts);
     free(page->entries);
     free(page);
@@ -67,42 +69,53 @@ static void page_destroy(void *kept)
 
 static enum fc_err count_entry(void *ctx, const struct fc_entry *held)
 {
-    enum { LOOK_EVERY = 256 };
     struct page *page = ctx;
-    page->items += fc_dcat_http_shows(page->replica, &page->at.participant, held);
-    page->at.key_hash = held->key_hash;
-    page->placed = true;
-    bool look = held->key_hash.b[31] % LOOK_EVERY == 0;
-    return look && fc_clock_mono_us() >= page->until_us ? FC_E_AGAIN : FC_OK;
+    page->items += fc_dcat_http_shows(page->replica, &page->participant, held);
+    return FC_OK;
 }
 
-/* FC_E_AGAIN: there is more. */
+/* FC_E_BOUND: there are too many. */
 static enum fc_err count_feed(void *ctx, const struct fc_feed *feed)
 {
     struct page *page = ctx;
-    int order = page->placed ? fc_hash_cmp(&feed->participant, &page->at.participant) : 1;
-    struct fc_hash after = page->at.key_hash;
-    if (order < 0)
-        return FC_OK;
-    page->at.participant = feed->participant;
-    return fc_replica_entries(page->replica, &feed->participant, order == 0 ? &after : NULL,
-                              count_entry, page);
+    page->participant = feed->participant;
+    page->rows += feed->entries;
+    return page->rows > COUNTED_ROWS
+               ? FC_E_BOUND
+               : fc_replica_entries(page->replica, &feed->participant, NULL, count_entry, page);
 }
 
 /* Gathering a page. */
 
-static enum fc_err gather_entry(void *ctx, const struct fc_entry *held)
+/* Notes what all entries of a feed have in common. */
+static enum fc_err enter_feed(struct page *page, const struct fc_hash *id)
+{
+    struct fc_participant participant;
+    struct fc_feed feed;
+    page->entry = (struct fc_dcat_entry){.participant = *id};
+    if (fc_ledger_participant(fc_replica_ledger(page->replica), id, &participant) == FC_OK) {
+        page->entry.participant_name = participant.certificate->certificate.name;
+        page->entry.participant_url = participant.certificate->certificate.url;
+    }
+    page->times.count = 0;
+    enum fc_err err = fc_replica_feed(page->replica, id, &feed);
+    if (err != FC_OK)
+        return err;
+    page->feed_ms = feed.time_ms;
+    return fc_feed_times_read(&page->times, page->replica, id);
+}
+
+static enum fc_err gather_entry(void *ctx, const struct fc_hash *participant,
+                                const struct fc_entry *held)
 {
     struct page *page = ctx;
-    if (!fc_dcat_http_shows(page->replica, &page->entry.participant, held))
-        return FC_OK;
-    if (page->written == page->limit || page->content_bytes >= PAGE_CONTENT_BYTES) {
-        page->more = true;
+    if (page->written == page->request.limit || page->content_bytes >= PAGE_CONTENT_BYTES)
         return FC_E_AGAIN;
-    }
     struct fc_buf *key = &page->texts[2 * page->written], *content = key + 1;
-    enum fc_err err =
-        fc_replica_content(page->replica, &page->entry.participant, &held->key_hash, content);
+    bool same_feed = page->written > 0 && fc_hash_eq(participant, &page->entry.participant);
+    enum fc_err err = same_feed ? FC_OK : enter_feed(page, participant);
+    if (err == FC_OK)
+        err = fc_replica_content(page->replica, participant, &held->key_hash, content);
     if (err != FC_OK)
         return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
     fc_buf_append(key, held->key.data, held->key.len);
@@ -116,62 +129,32 @@ static enum fc_err gather_entry(void *ctx, const struct fc_entry *held)
     entry->signed_ms = signed_ms ? signed_ms : page->feed_ms;
     if (fc_part_has(held->key, entry->content)) /* parts come with it: that is enough for a page */
         page->content_bytes = PAGE_CONTENT_BYTES;
-    page->content_bytes += content->len;
-    page->last = (struct cursor){page->entry.participant, held->key_hash};
+    page->content_bytes += content->len + ENTRY_OVERHEAD_BYTES;
     return fc_buf_check(key);
 }
 
-static enum fc_err gather_feed(void *ctx, const struct fc_feed *feed)
+static enum fc_err gather(struct page *page)
 {
-    struct page *page = ctx;
-    struct fc_participant participant;
-    int order = page->resumed ? fc_hash_cmp(&feed->participant, &page->after.participant) : 1;
-    if (order < 0 || page->more)
-        return FC_OK;
-    page->entry = (struct fc_dcat_entry){.participant = feed->participant};
-    if (fc_ledger_participant(fc_replica_ledger(page->replica), &feed->participant, &participant) ==
-        FC_OK) {
-        page->entry.participant_name = participant.certificate->certificate.name;
-        page->entry.participant_url = participant.certificate->certificate.url;
-    }
-    page->feed_ms = feed->time_ms;
-    page->times.count = 0;
-    enum fc_err err = fc_feed_times_read(&page->times, page->replica, &feed->participant);
-    if (err == FC_OK)
-        err = fc_replica_entries(page->replica, &feed->participant,
-                                 order == 0 ? &page->after.key_hash : NULL, gather_entry, page);
-    return err == FC_E_AGAIN ? FC_OK : err;
+    for (uint64_t i = 0; i < 2 * page->request.limit; i++)
+        fc_buf_clear(&page->texts[i]);
+    page->written = page->content_bytes = 0;
+    page->walk =
+        (struct fc_dcat_walk){.take = gather_entry, .ctx = page, .at = page->request.after};
+    return fc_dcat_selection_walk(&page->request.selection, page->replica, &page->walk);
+}
+
+static bool is_filtered(const struct page *page)
+{
+    return page->request.selection.by_time || page->request.selection.query;
 }
 
 /* Writing it. */
-
-static void address_of(const char *base, const struct page *page, const struct cursor *after,
-                       char out[ADDRESS_BYTES])
-{
-    char participant[65], key_hash[65];
-    const char *ending = page->syntax == FC_DCAT_TURTLE ? "ttl" : "jsonld", *with = "?";
-    int len = snprintf(out, ADDRESS_BYTES, "%s/dcat/catalog.%s", base, ending);
-    if (after) {
-        fc_hex(after->participant.b, 32, participant);
-        fc_hex(after->key_hash.b, 32, key_hash);
-        len +=
-            snprintf(out + len, ADDRESS_BYTES - (size_t)len, "?page=%s%s", participant, key_hash);
-        with = "&";
-    }
-    if (page->limit != PAGE_ENTRIES_DEFAULT) {
-        len += snprintf(out + len, ADDRESS_BYTES - (size_t)len, "%slimit=%llu", with,
-                        (unsigned long long)page->limit);
-        with = "&";
-    }
-    if (page->profile)
-        snprintf(out + len, ADDRESS_BYTES - (size_t)len, "%sprofile=" PROFILE, with);
-}
 
 static enum fc_err write_page(const struct page *page, const struct fc_dcat_catalog *catalog,
                               const struct fc_dcat_page *frame, FILE *out)
 {
     struct fc_dcat_export *dcat = NULL;
-    enum fc_err err = fc_dcat_export_create(page->syntax, out, catalog, frame, &dcat);
+    enum fc_err err = fc_dcat_export_create(page->format.syntax, out, catalog, frame, &dcat);
     for (uint64_t i = 0; i < page->written && err == FC_OK; i++)
         err = fc_dcat_export_add(dcat, &page->entries[i]);
     if (err == FC_OK)
@@ -206,7 +189,6 @@ static enum fc_err describe(struct page *page, const char *base, const struct fc
     snprintf(node, sizeof node, "%s/", base);
     struct fc_dcat_http_others others;
     enum fc_err err = fc_dcat_http_others_init(&others, page->replica);
-    others.assets = page->assets;
     const struct fc_dcat_catalog catalog = {
         .iri = iri,
         .title = title,
@@ -220,7 +202,7 @@ static enum fc_err describe(struct page *page, const char *base, const struct fc
         .federation = fc_dcat_origin(&id, federation),
         .contexts = {page->contexts, find_context, page->replica, {{0}}},
         .others = fc_dcat_http_others(&others),
-        .strict = page->profile,
+        .strict = page->request.profile,
     };
     if (err == FC_OK)
         err = write_page(page, &catalog, frame, out);
@@ -229,99 +211,124 @@ static enum fc_err describe(struct page *page, const char *base, const struct fc
     return err;
 }
 
-static void await_index(struct fc_http_call *call);
-
-static void reply(struct fc_http_call *call, struct page *page)
+/* How many entries all pages have together. False: finding out would mean reading them all. */
+static bool count_items(const struct page *page, uint64_t *items)
 {
-    char base[FC_HTTP_BASE_BYTES], self[ADDRESS_BYTES], first[ADDRESS_BYTES], next[ADDRESS_BYTES];
-    char link[ADDRESS_BYTES + 32], *text = NULL;
+    bool whole = page->request.after.order == FC_DCAT_AT_START && !page->walk.more;
+    *items = page->counted ? page->items : whole ? page->written : page->walk.count;
+    return page->counted || whole || page->walk.counted;
+}
+
+/* `next`: NULL on the last page. */
+static enum fc_err render(struct page *page, const char *base, const char *next,
+                          struct fc_buf *body)
+{
+    const struct fc_dcat_request *request = &page->request;
+    char *self = fc_dcat_request_url(request, base, page->format.extension, &request->after);
+    char *first = fc_dcat_request_url(request, base, page->format.extension, NULL);
+    char *text = NULL;
     size_t len = 0;
-    struct fc_buf body = {0};
-    fc_http_base(call, base);
-    address_of(base, page, page->resumed ? &page->after : NULL, self);
-    address_of(base, page, NULL, first);
-    address_of(base, page, &page->last, next);
-    const struct fc_dcat_page frame = {
+    struct fc_dcat_page frame = {
         .collection = first,
         .self = self,
         .first = first,
-        .next = page->more ? next : NULL,
-        .items = page->items,
-        .items_per_page = page->limit,
+        .next = next,
+        .items_per_page = request->limit,
     };
-    FILE *out = open_memstream(&text, &len);
+    frame.uncounted = !count_items(page, &frame.items);
+    FILE *out = self && first ? open_memstream(&text, &len) : NULL;
     enum fc_err err = out ? describe(page, base, &frame, out) : FC_E_NOMEM;
     if (out && fclose(out) != 0)
         err = FC_E_NOMEM;
     if (err == FC_OK)
-        fc_buf_append(&body, text, len);
+        fc_buf_append(body, text, len);
     free(text);
-    if (err == FC_OK && page->behind && !page->waited) {
-        fc_buf_finish(&body);
-        fc_http_pause(call, await_index);
-        return;
-    }
+    free(first);
+    free(self);
+    return err;
+}
+
+static void await_index(struct fc_http_call *call);
+
+static void reply(struct fc_http_call *call, struct page *page)
+{
+    char base[FC_HTTP_BASE_BYTES], *next = NULL, *link = NULL;
+    const struct format *format = &page->format;
+    struct fc_buf body = {0};
+    fc_http_base(call, base);
+    if (page->walk.more)
+        next = fc_dcat_request_url(&page->request, base, format->extension, &page->walk.at);
+    if (next && asprintf(&link, "<%s>; rel=\"next\"", next) < 0)
+        link = NULL;
+    enum fc_err err = page->walk.more && !link ? FC_E_NOMEM : render(page, base, next, &body);
     if (err != FC_OK) {
-        fc_buf_finish(&body);
         fc_http_fail_err(call, err, "the catalogue cannot be written");
-        return;
+    } else if (page->behind && !page->waited) {
+        fc_http_pause(call, await_index);
+    } else {
+        if (link)
+            fc_http_set(call, "Link", link);
+        fc_http_reply(call, 200,
+                      format->media_type ? format->media_type : fc_dcat_media_type(format->syntax),
+                      &body);
     }
-    if (page->more) {
-        snprintf(link, sizeof link, "<%s>; rel=\"next\"", next);
-        fc_http_set(call, "Link", link);
-    }
-    fc_http_reply(call, 200, fc_dcat_media_type(page->syntax), &body);
+    fc_buf_finish(&body);
+    free(link);
+    free(next);
 }
 
 /* Asking. */
 
-static bool read_cursor(struct fc_http_call *call, struct page *page)
-{
-    struct fc_span text;
-    char digits[CURSOR_DIGITS + 1] = "";
-    page->resumed = fc_http_query(call, "page", &text);
-    if (page->resumed && text.len == CURSOR_DIGITS)
-        memcpy(digits, text.data, CURSOR_DIGITS);
-    if (!page->resumed || fc_unhex(digits, (uint8_t *)&page->after, sizeof page->after) == FC_OK)
-        return true;
-    fc_http_fail(call, 400, "QUERY",
-                 "\"page\" must be the value from the URL of the next page, or be omitted.");
-    return false;
-}
-_Static_assert(sizeof(struct cursor) == CURSOR_DIGITS / 2, "a cursor consists of two hashes");
-
-/* What is asked for, but for the syntax; false: it was refused. */
-static bool read_query(struct fc_http_call *call, struct page *page)
-{
-    struct fc_span profile;
-    page->limit = PAGE_ENTRIES_DEFAULT;
-    page->profile = fc_http_query(call, "profile", &profile);
-    if (page->profile && !fc_span_eq(profile, fc_span_str(PROFILE))) {
-        fc_http_fail(call, 400, "QUERY",
-                     "\"profile\" must be \"" PROFILE
-                     "\", or be omitted to get entries with all their properties.");
-        return false;
-    }
-    return fc_http_query_uint(call, "limit", PAGE_ENTRIES_MAX, &page->limit) &&
-           read_cursor(call, page);
-}
-
-/* False: each has to be looked at, or some have been by now. */
-static bool is_counted(struct page *page, struct fc_interop *interop)
+/* Later pages repeat the total of the first. */
+static enum fc_err count_catalogue(struct page *page, struct fc_interop *interop)
 {
     const unsigned shown = 1u << FC_STATUS_ACTIVE | 1u << FC_STATUS_DEPRECATED;
-    uint64_t items = 0;
-    if (page->placed)
+    page->counted = page->request.after.order != FC_DCAT_AT_START &&
+                    fc_interop_dcat_items(interop, &page->items) && page->items != UINT64_MAX;
+    if (page->counted)
+        return FC_OK;
+    enum fc_err err = fc_entry_count_whole(page->replica, shown, &page->items);
+    if (err != FC_OK) {
+        page->items = page->rows = 0;
+        err = fc_replica_feeds(page->replica, count_feed, page);
+    }
+    page->counted = err == FC_OK;
+    fc_interop_set_dcat_items(interop, page->counted ? page->items : UINT64_MAX);
+    return err == FC_E_BOUND ? FC_OK : err;
+}
+
+static void go_on(struct fc_http_call *call);
+
+/* The changelog is written a moment after the catalogue. A list that depends on it must not end
+ * before it has what arrived before the request. True: the call waits, or has been answered. */
+static bool awaits_log(struct fc_http_call *call, struct page *page)
+{
+    bool lags = false;
+    if (!page->request.selection.by_time ||
+        (page->walk.more && page->walk.at.order == FC_DCAT_BY_TIME))
         return false;
-    bool known = page->resumed && fc_interop_dcat_items(interop, &items);
-    if (!known && fc_entry_count_whole(page->replica, shown, &items) != FC_OK)
+    enum fc_err err = fc_dcat_selection_lags(page->replica, page->arrival, &lags);
+    if (err != FC_OK) {
+        fc_http_fail_err(call, err, "the catalogue cannot be read");
+        return true;
+    }
+    if (!lags)
         return false;
-    page->items = items;
-    fc_interop_set_dcat_items(interop, items);
+    if (fc_clock_wall_ms() < fc_http_now_ms(call) + LOG_WAIT_MS && !fc_http_stopping(call)) {
+        fc_http_wait(call, fc_replica_arrival_mark(page->replica), LOG_LOOK_MS, go_on);
+        return true;
+    }
+    if (page->written > 0 && page->walk.at.order == FC_DCAT_BY_TIME) {
+        page->walk.more = true; /* the rest will follow in the log */
+        return false;
+    }
+    fc_http_set(call, "Retry-After", "30");
+    fc_http_fail(call, 503, "AGAIN",
+                 "The node is still recording recent changes, which \"modified_since\" needs. "
+                 "Try again shortly.");
     return true;
 }
 
-/* A slice of counting, and when that is done, the page. */
 static void go_on(struct fc_http_call *call)
 {
     struct page *page = fc_http_kept(call);
@@ -329,50 +336,36 @@ static void go_on(struct fc_http_call *call)
     enum fc_err err = FC_OK;
     page->replica = fc_http_replica(call);
     page->contexts = fc_interop_contexts(interop);
-    page->assets = fc_interop_asset_index(interop);
     if (!page->replica)
         return;
-    if (!page->waited && !is_counted(page, interop)) {
-        page->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
-        err = fc_replica_feeds(page->replica, count_feed, page);
-        if (err == FC_E_AGAIN && !fc_http_stopping(call)) {
-            fc_http_pause(call, go_on);
-            return;
-        }
-        if (err == FC_OK)
-            fc_interop_set_dcat_items(interop, page->items);
-    }
+    if (!page->waited && !is_filtered(page))
+        err = count_catalogue(page, interop);
     if (err == FC_OK)
-        err = fc_replica_feeds(page->replica, gather_feed, page);
-    if (err == FC_OK)
-        reply(call, page);
-    else
+        err = gather(page);
+    if (err == FC_E_MISSING && page->request.selection.query)
+        fc_http_fail_index(call, page->replica);
+    else if (err == FC_E_STALE)
+        fc_http_fail(call, 410, "CURSOR",
+                     "The search index was rebuilt since this link was made. Start again from the "
+                     "first page.");
+    else if (err != FC_OK)
         fc_http_fail_err(call, err, "the catalogue cannot be read");
+    else if (!awaits_log(call, page))
+        reply(call, page);
 }
 
-/* A slice of indexing, and when that is done, the page once more. */
+/* Waits for the search index, and then writes the page once more. */
 static void await_index(struct fc_http_call *call)
 {
     struct page *page = fc_http_kept(call);
     struct fc_replica *replica = fc_http_replica(call);
-    if (!replica)
+    if (!replica || fc_asset_index_waits(call, replica, INDEX_WAIT_MS, await_index))
         return;
-    enum fc_err err =
-        fc_asset_index_update(page->assets, replica, fc_clock_mono_us() + FC_HTTP_SLICE_US);
-    if (err == FC_E_AGAIN && fc_clock_wall_ms() < fc_http_now_ms(call) + INDEX_WAIT_MS &&
-        !fc_http_stopping(call)) {
-        fc_http_pause(call, await_index);
-        return;
-    }
-    for (uint64_t i = 0; i < 2 * page->limit; i++)
-        fc_buf_clear(&page->texts[i]);
-    page->written = page->content_bytes = 0;
-    page->more = false;
     page->waited = true;
     go_on(call);
 }
 
-static void give(struct fc_http_call *call, enum fc_dcat_syntax syntax)
+static void give(struct fc_http_call *call, struct format format)
 {
     struct page *page = calloc(1, sizeof *page);
     if (!page) {
@@ -380,12 +373,14 @@ static void give(struct fc_http_call *call, enum fc_dcat_syntax syntax)
         return;
     }
     fc_http_keep(call, page, page_destroy);
-    page->syntax = syntax;
-    if (!read_query(call, page))
+    page->format = format;
+    struct fc_replica *replica =
+        fc_dcat_request_read(&page->request, call) ? fc_http_replica(call) : NULL;
+    if (!replica)
         return;
-    page->limit = page->limit ? page->limit : 1;
-    page->entries = calloc(page->limit, sizeof *page->entries);
-    page->texts = calloc(2 * page->limit, sizeof *page->texts);
+    page->arrival = fc_replica_arrival_mark(replica).index;
+    page->entries = calloc(page->request.limit, sizeof *page->entries);
+    page->texts = calloc(2 * page->request.limit, sizeof *page->texts);
     if (page->entries && page->texts)
         go_on(call);
     else
@@ -394,12 +389,27 @@ static void give(struct fc_http_call *call, enum fc_dcat_syntax syntax)
 
 static void get_turtle(struct fc_http_call *call)
 {
-    give(call, FC_DCAT_TURTLE);
+    give(call, (struct format){"ttl", FC_DCAT_TURTLE, NULL});
+}
+
+static void get_n3(struct fc_http_call *call)
+{
+    give(call, (struct format){"n3", FC_DCAT_TURTLE, "text/n3"}); /* Turtle is a subset of N3 */
+}
+
+static void get_rdf(struct fc_http_call *call)
+{
+    give(call, (struct format){"rdf", FC_DCAT_RDF_XML, NULL});
+}
+
+static void get_xml(struct fc_http_call *call)
+{
+    give(call, (struct format){"xml", FC_DCAT_RDF_XML, NULL});
 }
 
 static void get_json_ld(struct fc_http_call *call)
 {
-    give(call, FC_DCAT_JSON_LD);
+    give(call, (struct format){"jsonld", FC_DCAT_JSON_LD, NULL});
 }
 
 /* Whether JSON-LD is wanted more than Turtle, or as much and named before it. */
@@ -414,23 +424,52 @@ static bool wants_json_ld(const char *accept)
     return wanted > other || (wanted == other && json && (!turtle || json < turtle));
 }
 
+/* RDF/XML cannot express every statement, so it loses a tie. Browsers prefer application/xml to
+ * anything they do not name: that counts only if nothing else is acceptable. */
+static const char *negotiate(const char *accept)
+{
+    bool json = wants_json_ld(accept);
+    unsigned best = fc_accept_weight(accept, json ? "application/ld+json" : "text/turtle");
+    unsigned plain = json ? fc_accept_weight(accept, "application/json") : 0;
+    best = plain > best ? plain : best;
+    unsigned xml = fc_accept_weight(accept, "application/rdf+xml");
+    unsigned n3 = fc_accept_weight(accept, "text/n3");
+    if (n3 > best && n3 >= xml)
+        return "n3";
+    if (xml > best ||
+        (best == 0 && (fc_accepts(accept, "application/xml") || fc_accepts(accept, "text/xml"))))
+        return "rdf";
+    return json ? "jsonld" : "ttl";
+}
+
 /* On to the one that is asked for. A copy on the way then holds one form under one address. */
 static void get_either(struct fc_http_call *call)
 {
-    struct page page = {.syntax = wants_json_ld(fc_http_header(call, "Accept")) ? FC_DCAT_JSON_LD
-                                                                                : FC_DCAT_TURTLE};
-    char base[FC_HTTP_BASE_BYTES], address[ADDRESS_BYTES];
-    if (!read_query(call, &page))
+    struct fc_dcat_request request;
+    char base[FC_HTTP_BASE_BYTES];
+    if (!fc_dcat_request_read(&request, call)) {
+        fc_dcat_request_finish(&request);
         return;
-    address_of(fc_http_base(call, base), &page, page.resumed ? &page.after : NULL, address);
-    fc_http_set(call, "Location", address);
-    fc_http_set(call, "Vary", "Accept");
-    fc_http_reply_empty(call, 303);
+    }
+    char *url = fc_dcat_request_url(&request, fc_http_base(call, base),
+                                    negotiate(fc_http_header(call, "Accept")), &request.after);
+    if (url) {
+        fc_http_set(call, "Location", url);
+        fc_http_set(call, "Vary", "Accept");
+        fc_http_reply_empty(call, 303);
+    } else {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    }
+    free(url);
+    fc_dcat_request_finish(&request);
 }
 
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/dcat/catalog.ttl", get_turtle, 0, 0},
     {FC_HTTP_GET, "/dcat/catalog.jsonld", get_json_ld, 0, 0},
+    {FC_HTTP_GET, "/dcat/catalog.rdf", get_rdf, 0, 0},
+    {FC_HTTP_GET, "/dcat/catalog.xml", get_xml, 0, 0},
+    {FC_HTTP_GET, "/dcat/catalog.n3", get_n3, 0, 0},
     {FC_HTTP_GET, "/dcat/catalog", get_either, 0, 0},
     {FC_HTTP_GET, "/dcat", get_either, 0, 0},
 };

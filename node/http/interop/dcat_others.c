@@ -1,7 +1,6 @@
 #include "node/http/interop/dcat_others.h"
 
-#include "node/http/server/http.h"
-#include "node/os/clock.h"
+#include "store/record/restricted.h"
 
 enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others, struct fc_replica *replica)
 {
@@ -26,7 +25,7 @@ bool fc_dcat_http_shows(const struct fc_replica *replica, const struct fc_hash *
                         const struct fc_entry *entry)
 {
     return (entry->status == FC_STATUS_ACTIVE || entry->status == FC_STATUS_DEPRECATED) &&
-           entry->state == FC_CONTENT_PRESENT &&
+           entry->state == FC_CONTENT_PRESENT && !fc_restricted_is(entry->key) &&
            !fc_replica_hidden(replica, participant, entry->version);
 }
 
@@ -86,17 +85,12 @@ static enum fc_err find_about(void *ctx, const char *iri, fc_dcat_other_entry *e
 {
     struct fc_dcat_http_others *others = ctx;
     struct passing passing = {others->replica, each, each_ctx};
-    enum fc_err err = FC_OK;
-    if (!others->assets)
+    if (fc_replica_index_state(others->replica) != FC_INDEX_READY) {
+        others->behind = true;
         return FC_OK;
-    if (!others->updated)
-        err = fc_asset_index_update(others->assets, others->replica,
-                                    fc_clock_mono_us() + FC_HTTP_SLICE_US);
-    others->updated = true;
-    others->behind = others->behind || err == FC_E_AGAIN;
-    if (err == FC_OK || err == FC_E_AGAIN)
-        err = fc_asset_index_subject(others->assets, others->replica, fc_span_str(iri), NULL,
-                                     pass_on, &passing);
+    }
+    enum fc_err err =
+        fc_asset_index_subject(others->replica, fc_span_str(iri), NULL, pass_on, &passing);
     return err == FC_E_BOUND ? FC_OK : err;
 }
 

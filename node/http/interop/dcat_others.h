@@ -9,10 +9,7 @@
 struct fc_dcat_http_others {
     struct fc_replica *replica;
     struct fc_dcat_members members;
-    /* Finds credentials by their subject; set after init, or NULL. It is brought up to date at the
-     * first look-up, for one time slice. */
-    struct fc_asset_index *assets;
-    bool updated, behind; /* `behind`: that was not enough, so look-ups may have missed entries */
+    bool behind; /* the search index is being rebuilt, so look-ups by subject found nothing */
 };
 /* Store errors; FC_E_NOMEM. Finish it even on error. */
 FC_MUST_USE enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others,

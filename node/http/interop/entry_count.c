@@ -1,10 +1,13 @@
 #include "node/http/interop/entry_count.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "store/record/restricted.h"
+#include "store/replica/taken_down.h"
 #include "store/search/run/query.h"
 
-static enum fc_err ask_for(struct fc_query *query, unsigned statuses)
+enum fc_err fc_entry_count_query(struct fc_query *query, unsigned statuses)
 {
     fc_query_init(query);
     query->limit = 0;
@@ -23,7 +26,7 @@ enum fc_err fc_entry_count(struct fc_replica *replica, unsigned statuses, uint64
     struct fc_query *query = malloc(sizeof *query);
     struct fc_query_result *result = NULL;
     *count = 0;
-    enum fc_err err = query ? ask_for(query, statuses) : FC_E_NOMEM;
+    enum fc_err err = query ? fc_entry_count_query(query, statuses) : FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_query_run(replica, query, &result);
     if (err == FC_OK)
@@ -39,10 +42,43 @@ static enum fc_err look_for_gaps(void *ctx, const struct fc_feed *feed)
     return feed->missing > 0 ? FC_E_MISSING : FC_OK;
 }
 
+struct withheld {
+    struct fc_replica *replica;
+    unsigned statuses;
+    struct fc_buf names; /* participant and H(key) of each, once per takedown */
+};
+enum { NAME_BYTES = 2 * sizeof(struct fc_hash) };
+
+static enum fc_err note_withheld(void *ctx, const struct fc_hash *participant,
+                                 const struct fc_entry *entry)
+{
+    struct withheld *withheld = ctx;
+    if ((!withheld->statuses || withheld->statuses >> entry->status & 1) &&
+        !fc_restricted_is(entry->key) &&
+        !fc_replica_hidden(withheld->replica, participant, entry->version)) {
+        fc_buf_append(&withheld->names, participant->b, sizeof participant->b);
+        fc_buf_append(&withheld->names, entry->key_hash.b, sizeof entry->key_hash.b);
+    }
+    return fc_buf_check(&withheld->names);
+}
+
+static int compare_names(const void *a, const void *b)
+{
+    return memcmp(a, b, NAME_BYTES);
+}
+
 enum fc_err fc_entry_count_whole(struct fc_replica *replica, unsigned statuses, uint64_t *count)
 {
-    if (fc_replica_withholds(replica))
-        return FC_E_MISSING;
+    struct withheld withheld = {.replica = replica, .statuses = statuses};
     enum fc_err err = fc_replica_feeds(replica, look_for_gaps, NULL);
-    return err == FC_OK ? fc_entry_count(replica, statuses, count) : err;
+    err = err == FC_OK ? fc_entry_count(replica, statuses, count) : err;
+    err = err == FC_OK ? fc_replica_taken_down(replica, note_withheld, &withheld) : err;
+    uint8_t *names = withheld.names.data;
+    if (err == FC_OK && names)
+        qsort(names, withheld.names.len / NAME_BYTES, NAME_BYTES, compare_names);
+    for (size_t at = 0; err == FC_OK && names && at<withheld.names.len && * count> 0;
+         at += NAME_BYTES)
+        *count -= at == 0 || compare_names(names + at - NAME_BYTES, names + at) != 0;
+    fc_buf_finish(&withheld.names);
+    return err;
 }

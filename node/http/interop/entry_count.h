@@ -9,8 +9,12 @@
 FC_MUST_USE enum fc_err fc_entry_count(struct fc_replica *replica, unsigned statuses,
                                        uint64_t *count);
 
-/* Likewise, for entries whose content is stored here. FC_E_MISSING also if that would need a scan.
- */
+/* Builds the query for those entries. Errors as fc_query_term. */
+struct fc_query;
+FC_MUST_USE enum fc_err fc_entry_count_query(struct fc_query *query, unsigned statuses);
+
+/* Like fc_entry_count, for entries whose content is stored here. FC_E_MISSING also while contents
+ * have yet to arrive. */
 FC_MUST_USE enum fc_err fc_entry_count_whole(struct fc_replica *replica, unsigned statuses,
                                              uint64_t *count);
 

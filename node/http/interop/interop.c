@@ -8,7 +8,6 @@ struct fc_interop {
     struct fc_key node_key;
     struct fc_buf policy;
     char *contexts;
-    struct fc_asset_index *assets;
     struct fc_name_index *policies;
     pthread_mutex_t mutex;
     struct {
@@ -23,6 +22,7 @@ struct fc_interop {
         uint64_t turn; /* of its last use; 0: the place is free */
     } filters[FC_INTEROP_FILTERS_KEPT];
     uint64_t filter_turn;
+    uint64_t log_busy_until_ms;
     uint64_t dcat_items;
     bool dcat_counted;
 };
@@ -37,8 +37,7 @@ enum fc_err fc_interop_create(const struct fc_interop_setup *setup, struct fc_in
     }
     interop->node_key = setup->node_key;
     interop->contexts = strdup(setup->contexts ? setup->contexts : "");
-    enum fc_err err = fc_asset_index_create(&interop->assets);
-    err = err == FC_OK ? fc_name_index_create(&interop->policies) : err;
+    enum fc_err err = fc_name_index_create(&interop->policies);
     fc_buf_append(&interop->policy, setup->default_policy.data, setup->default_policy.len);
     err = err == FC_OK ? fc_buf_check(&interop->policy) : err;
     err = err == FC_OK && !interop->contexts ? FC_E_NOMEM : err;
@@ -53,7 +52,6 @@ enum fc_err fc_interop_create(const struct fc_interop_setup *setup, struct fc_in
 void fc_interop_destroy(struct fc_interop *interop)
 {
     if (interop) {
-        fc_asset_index_destroy(interop->assets);
         fc_name_index_destroy(interop->policies);
         pthread_mutex_destroy(&interop->mutex);
         fc_buf_finish(&interop->policy);
@@ -83,11 +81,6 @@ bool fc_interop_operator(const struct fc_interop *interop, const struct fc_ledge
            fc_ledger_participant(ledger, &node.participant, out) == FC_OK;
 }
 
-struct fc_asset_index *fc_interop_asset_index(struct fc_interop *interop)
-{
-    return interop->assets;
-}
-
 struct fc_name_index *fc_interop_policy_index(struct fc_interop *interop)
 {
     return interop->policies;
@@ -108,6 +101,21 @@ bool fc_interop_dcat_items(struct fc_interop *interop, uint64_t *items)
     *items = interop->dcat_items;
     pthread_mutex_unlock(&interop->mutex);
     return counted;
+}
+
+void fc_interop_set_log_busy_until(struct fc_interop *interop, uint64_t time_ms)
+{
+    pthread_mutex_lock(&interop->mutex);
+    interop->log_busy_until_ms = time_ms;
+    pthread_mutex_unlock(&interop->mutex);
+}
+
+uint64_t fc_interop_log_busy_until(struct fc_interop *interop)
+{
+    pthread_mutex_lock(&interop->mutex);
+    uint64_t time_ms = interop->log_busy_until_ms;
+    pthread_mutex_unlock(&interop->mutex);
+    return time_ms;
 }
 
 void fc_interop_remember(struct fc_interop *interop, const struct fc_hash *query, uint64_t offset,

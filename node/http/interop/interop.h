@@ -4,7 +4,6 @@
 #ifndef FC_NODE_HTTP_INTEROP_INTEROP_H
 #define FC_NODE_HTTP_INTEROP_INTEROP_H
 
-#include "node/http/interop/asset_index.h"
 #include "node/http/interop/name_index.h"
 #include "store/ledger/ledger.h"
 
@@ -25,7 +24,6 @@ const char *fc_interop_contexts(const struct fc_interop *interop);
 /* Who runs this node; false before it is admitted. */
 bool fc_interop_operator(const struct fc_interop *interop, const struct fc_ledger *ledger,
                          struct fc_participant *out);
-struct fc_asset_index *fc_interop_asset_index(struct fc_interop *interop);
 /* Entries by the policies that they name (node/http/dsp/sharing.h). */
 struct fc_name_index *fc_interop_policy_index(struct fc_interop *interop);
 
@@ -33,6 +31,11 @@ struct fc_name_index *fc_interop_policy_index(struct fc_interop *interop);
  * page counts them; false: nobody has asked yet. */
 void fc_interop_set_dcat_items(struct fc_interop *interop, uint64_t items);
 bool fc_interop_dcat_items(struct fc_interop *interop, uint64_t *items);
+
+/* When the changelog's writer finished its last batch, in Unix milliseconds; UINT64_MAX during a
+ * batch. */
+void fc_interop_set_log_busy_until(struct fc_interop *interop, uint64_t time_ms);
+uint64_t fc_interop_log_busy_until(struct fc_interop *interop);
 
 /* Clients that page by offset alone come back for the next one: the last places are kept, so that
  * nobody counts from the start again. */

@@ -4,10 +4,9 @@
 
 #include "node/control/rpc/message.h"
 #include "node/http/interop/interop.h"
-#include "node/http/server/text.h"
 
-/* Checks every ?participant= against the token. `*named`: there is one. */
-static enum fc_err read_named(struct fc_http_call *call, const struct fc_token *token,
+/* Checks every ?participant= against the caller. `*named`: there is one. */
+static enum fc_err read_named(struct fc_http_call *call, const struct fc_caller *caller,
                               struct fc_hash *participant, bool *named)
 {
     struct fc_span text;
@@ -21,7 +20,7 @@ static enum fc_err read_named(struct fc_http_call *call, const struct fc_token *
         if (text.len != 64 || fc_unhex(digits, id.b, 32) != FC_OK) {
             return FC_E_ARG;
         }
-        if (!token->any && !fc_hash_eq(&id, &token->participant)) {
+        if (!fc_caller_publishes(caller, &id)) {
             return FC_E_PERMISSION;
         }
         if (!*named) {
@@ -35,39 +34,25 @@ static enum fc_err read_named(struct fc_http_call *call, const struct fc_token *
 enum fc_err fc_interop_caller(struct fc_http_call *call, struct fc_replica *replica,
                               struct fc_hash *participant)
 {
-    struct fc_span text = fc_bearer(fc_http_header(call, "Authorization"));
+    const struct fc_caller *caller = fc_http_caller(call);
     struct fc_participant self;
-    struct fc_token token;
     bool named = false;
-    if (text.len == 0) {
-        return FC_E_MISSING;
+    if (!caller->any_participant && caller->participant_count == 0) {
+        return FC_E_DENIED;
     }
-    enum fc_err err = fc_http_token(call, text, &token);
-    if (err == FC_OK) {
-        *participant = token.participant;
-        err = read_named(call, &token, participant, &named);
-    }
-    if (err != FC_OK || named || !token.any) {
+    *participant = caller->participants[0];
+    enum fc_err err = read_named(call, caller, participant, &named);
+    if (err != FC_OK || named) {
         return err;
+    }
+    if (!caller->any_participant) {
+        return caller->participant_count == 1 ? FC_OK : FC_E_ARG;
     }
     if (!fc_interop_operator(fc_http_interop(call), fc_replica_ledger(replica), &self)) {
         return FC_E_DENIED;
     }
     *participant = self.id;
     return FC_OK;
-}
-
-enum fc_err fc_interop_may(struct fc_http_call *call, const struct fc_hash *participant, bool *may)
-{
-    struct fc_span text = fc_bearer(fc_http_header(call, "Authorization"));
-    struct fc_token token;
-    *may = false;
-    if (text.len == 0) {
-        return FC_E_MISSING;
-    }
-    enum fc_err err = fc_http_token(call, text, &token);
-    *may = err == FC_OK && (token.any || fc_hash_eq(&token.participant, participant));
-    return err;
 }
 
 void fc_interop_author(struct fc_http_call *call, const struct fc_hash *participant,
@@ -77,6 +62,7 @@ void fc_interop_author(struct fc_http_call *call, const struct fc_hash *particip
     struct fc_buf arguments = {0};
     struct fc_content plain = {.bytes = content};
     uint32_t puts = 0;
+    fc_http_audit(call, participant, op_count > 0 ? ops[0].key : fc_span(NULL, 0));
     fc_pack_array(&arguments, 5);
     fc_message_put_hash(&arguments, participant);
     fc_pack_array(&arguments, op_count);

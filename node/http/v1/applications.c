@@ -1,15 +1,11 @@
 /* Requests for admission, and what a governor has signed and others have yet to: kept for governors
  * to find. */
-#include <pthread.h>
 #include <string.h>
 
 #include "node/http/v1/v1.h"
 #include "node/state/home/applications.h"
 #include "node/state/pending/drafts.h"
 #include "node/state/pending/intake.h"
-
-/* Merging reads and rewrites a file: two requests at once must not lose a signature. */
-static pthread_mutex_t queue_lock = PTHREAD_MUTEX_INITIALIZER;
 
 static void refuse(struct fc_http_call *call, enum fc_err err)
 {
@@ -49,6 +45,7 @@ static void answer(struct fc_http_call *call, enum fc_err err, const struct fc_h
         refuse(call, err);
         return;
     }
+    fc_http_audit_hash(call, NULL, hash);
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_hash(json, "application", hash);
@@ -78,12 +75,11 @@ static void query_hex(const struct fc_http_call *call, const char *name, uint8_t
 /* Returns false if the call has been answered. */
 static bool read_intake(struct fc_http_call *call, struct fc_intake *intake)
 {
-    struct fc_span text;
-    *intake = (struct fc_intake){.now_ms = fc_http_now_ms(call),
-                                 .forwarded = fc_http_query(call, "forwarded", &text)};
+    *intake = (struct fc_intake){.now_ms = fc_http_now_ms(call)};
     query_hex(call, "by", intake->voucher.b, sizeof intake->voucher.b);
     query_hex(call, "signature", intake->signature.b, sizeof intake->signature.b);
-    return fc_http_query_uint(call, "received", FC_NUMBER_MAX, &intake->receipt.received_ms) &&
+    return fc_http_query_bool(call, "forwarded", &intake->forwarded) &&
+           fc_http_query_uint(call, "received", FC_NUMBER_MAX, &intake->receipt.received_ms) &&
            fc_http_query_uint(call, "generation", FC_NUMBER_MAX, &intake->receipt.generation);
 }
 
@@ -117,25 +113,24 @@ static void post_application(struct fc_http_call *call)
         refuse(call, err);
         return;
     }
-    pthread_mutex_lock(&queue_lock);
+    fc_intake_lock();
     take(call, fc_replica_ledger(replica), &intake, &record);
-    pthread_mutex_unlock(&queue_lock);
+    fc_intake_unlock();
 }
 
 static void post_draft(struct fc_http_call *call)
 {
     struct fc_hash hash;
-    struct fc_span text;
+    bool forwarded = false;
     const struct fc_home *home = fc_http_home(call);
     struct fc_replica *replica = fc_http_replica(call);
-    if (!replica) {
+    if (!replica || !fc_http_query_bool(call, "forwarded", &forwarded)) {
         return;
     }
-    bool forwarded = fc_http_query(call, "forwarded", &text);
-    pthread_mutex_lock(&queue_lock);
+    fc_intake_lock();
     enum fc_err err =
         fc_drafts_keep(home, fc_replica_ledger(replica), fc_http_body(call), forwarded, &hash);
-    pthread_mutex_unlock(&queue_lock);
+    fc_intake_unlock();
     if (err == FC_E_FORMAT) {
         fc_http_fail(call, 400, fc_err_name(err),
                      "The body is not a charter written by fedcat charter rotate.");
@@ -149,8 +144,10 @@ static void post_draft(struct fc_http_call *call)
 }
 
 static const struct fc_http_route routes[] = {
-    {FC_HTTP_POST, "/v1/applications", post_application, FC_APPLICATION_BYTES_MAX, 0},
-    {FC_HTTP_POST, "/v1/charter/drafts", post_draft, FC_CHARTER_DRAFT_BYTES_MAX, 0},
+    {FC_HTTP_POST, "/v1/applications", post_application, FC_APPLICATION_BYTES_MAX,
+     FC_HTTP_SIGNED_BODY},
+    {FC_HTTP_POST, "/v1/charter/drafts", post_draft, FC_CHARTER_DRAFT_BYTES_MAX,
+     FC_HTTP_SIGNED_BODY},
 };
 const struct fc_http_group fc_api_v1_applications = {"applications", routes,
                                                      sizeof routes / sizeof routes[0]};

@@ -1,17 +1,17 @@
 /* What arrived here, in order, from a cursor that survives restarts: as pages, as a page that is
  * waited for, or as a stream of events (WHATWG HTML, 9.2). */
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/control/render/show.h"
 #include "node/http/server/text.h"
+#include "node/http/v1/cursor.h"
 #include "node/http/v1/v1.h"
 #include "store/json/base64.h"
 #include "store/replica/news.h"
 
-enum { WAIT_SECONDS_MAX = 60, STREAM_PAGE = 100, SILENCE_MS = 15000, CURSOR_BYTES = 48 };
+enum { WAIT_SECONDS_MAX = 60, STREAM_PAGE = 100, SILENCE_MS = 15000 };
 enum { SIGNED_BYTES_MAX = 1 << 20 }; /* of a page, but for its last change */
 
 /* One reader of the log. */
@@ -23,16 +23,10 @@ struct following {
     bool names_now; /* a stream from now on: its client has no id yet to come back with */
 };
 
-static char *cursor_text(struct fc_arrival_mark mark, char out[CURSOR_BYTES])
-{
-    snprintf(out, CURSOR_BYTES, "%016" PRIx64 ".%" PRIu64, mark.epoch, mark.index);
-    return out;
-}
-
 static bool read_cursor(struct fc_span text, struct fc_arrival_mark *mark)
 {
     uint8_t epoch[8];
-    char digits[CURSOR_BYTES], *end;
+    char digits[FC_ARRIVAL_CURSOR_BYTES], *end;
     if (text.len < 18 || text.len >= sizeof digits || text.data[16] != '.') {
         return false;
     }
@@ -62,7 +56,7 @@ struct page {
 static void put_event(struct fc_buf *out, const char *id, const char *name, struct fc_json *json)
 {
     struct fc_buf data = {0};
-    char lead[CURSOR_BYTES + 32];
+    char lead[FC_ARRIVAL_CURSOR_BYTES + 32];
     int len = snprintf(lead, sizeof lead, "id: %s\nevent: %s\ndata: ", id, name);
     enum fc_err err = fc_json_write(json, &data); /* one line: JSON has none but escaped */
     fc_buf_append(out, lead, (size_t)len);
@@ -130,7 +124,7 @@ static void signed_json(struct page *page, const struct fc_arrival *arrival, str
 static enum fc_err add_signed(void *ctx, const struct fc_arrival *arrival, struct fc_span ops)
 {
     struct page *page = ctx;
-    char cursor[CURSOR_BYTES];
+    char cursor[FC_ARRIVAL_CURSOR_BYTES];
     if (page->left == 0 || page->signed_bytes >= SIGNED_BYTES_MAX) {
         page->more = true;
         return FC_E_AGAIN;
@@ -138,7 +132,7 @@ static enum fc_err add_signed(void *ctx, const struct fc_arrival *arrival, struc
     page->left--;
     page->at.index = arrival->index;
     fc_json_object(page->json, NULL);
-    fc_json_text(page->json, "cursor", cursor_text(page->at, cursor));
+    fc_json_text(page->json, "cursor", fc_arrival_cursor_text(page->at, cursor));
     fc_json_text(page->json, "type", fc_record_type_name(arrival->type));
     fc_json_hash(page->json, "record", &arrival->hash);
     if (arrival->type == FC_RECORD_HEAD)
@@ -205,7 +199,7 @@ static bool begin(struct fc_http_call *call, struct fc_replica *replica, bool st
 static void reply_page(struct fc_http_call *call, struct fc_replica *replica,
                        const struct following *following)
 {
-    char cursor[CURSOR_BYTES];
+    char cursor[FC_ARRIVAL_CURSOR_BYTES];
     struct page page = {.replica = replica,
                         .json = fc_json_create(),
                         .left = following->limit,
@@ -215,7 +209,7 @@ static void reply_page(struct fc_http_call *call, struct fc_replica *replica,
     fc_json_array(page.json, "changes");
     enum fc_err err = add_changes(&page);
     fc_json_end(page.json);
-    fc_json_text(page.json, "cursor", cursor_text(page.at, cursor));
+    fc_json_text(page.json, "cursor", fc_arrival_cursor_text(page.at, cursor));
     fc_json_bool(page.json, "more", page.more);
     fc_json_end(page.json);
     fc_http_set(call, "Cache-Control", "no-store");
@@ -246,11 +240,11 @@ static void look_again(struct fc_http_call *call)
 /* The log was begun anew: the client is told, with an id it can go on from. */
 static void put_reset(struct fc_buf *out, struct following *following, struct fc_arrival_mark now)
 {
-    char cursor[CURSOR_BYTES];
+    char cursor[FC_ARRIVAL_CURSOR_BYTES];
     struct fc_json *json = fc_json_create();
     following->at = (struct fc_arrival_mark){.epoch = now.epoch};
     fc_json_object(json, NULL);
-    fc_json_text(json, "cursor", cursor_text(following->at, cursor));
+    fc_json_text(json, "cursor", fc_arrival_cursor_text(following->at, cursor));
     fc_json_text(json, "detail", "the arrival log was reset: everything is sent again");
     fc_json_end(json);
     put_event(out, cursor, "reset", json);
@@ -271,8 +265,9 @@ static void produce(struct fc_http_call *call, struct fc_buf *out)
         return;
     }
     if (following->names_now) { /* an event without data: the id is kept, and nothing happens */
-        char cursor[CURSOR_BYTES], line[CURSOR_BYTES + 8];
-        int len = snprintf(line, sizeof line, "id: %s\n\n", cursor_text(following->at, cursor));
+        char cursor[FC_ARRIVAL_CURSOR_BYTES], line[FC_ARRIVAL_CURSOR_BYTES + 8];
+        int len = snprintf(line, sizeof line, "id: %s\n\n",
+                           fc_arrival_cursor_text(following->at, cursor));
         fc_buf_append(out, line, (size_t)len);
         following->names_now = false;
     }
@@ -308,10 +303,16 @@ static void start_stream(struct fc_http_call *call)
     fc_http_stream(call, "text/event-stream", produce);
 }
 
+static bool accepts_stream(struct fc_http_call *call)
+{
+    const char *accept = fc_http_header(call, "Accept");
+    return fc_accept_weight(accept, "text/event-stream") >
+           fc_accept_weight(accept, "application/json");
+}
+
 static void get_changes(struct fc_http_call *call)
 {
-    uint64_t wait_s = 0, as_signed = 0;
-    const char *accept = fc_http_header(call, "Accept");
+    uint64_t wait_s = 0;
     struct following *following = calloc(1, sizeof *following);
     if (!following) {
         fc_http_fail_err(call, FC_E_NOMEM, NULL);
@@ -320,15 +321,13 @@ static void get_changes(struct fc_http_call *call)
     fc_http_keep(call, following, free);
     following->limit = FC_API_PAGE_DEFAULT;
     struct fc_replica *replica = fc_http_replica(call);
-    bool stream = !fc_http_is_head(call) && fc_accept_weight(accept, "text/event-stream") >
-                                                fc_accept_weight(accept, "application/json");
+    bool stream = !fc_http_is_head(call) && accepts_stream(call);
     if (!replica || !fc_http_query_uint(call, "wait", WAIT_SECONDS_MAX, &wait_s) ||
-        !fc_http_query_uint(call, "signed", 1, &as_signed) ||
+        !fc_http_query_bool(call, "signed", &following->as_signed) ||
         !fc_http_query_count(call, "limit", FC_API_PAGE_MAX, &following->limit) ||
         !begin(call, replica, stream, following)) {
         return;
     }
-    following->as_signed = as_signed == 1;
     bool nothing_new = following->at.index == fc_replica_arrival_mark(replica).index;
     if (stream) {
         start_stream(call);
@@ -339,8 +338,23 @@ static void get_changes(struct fc_http_call *call)
     }
 }
 
+/* The stream also has a route of its own, because generated clients cannot select the type of a
+ * response by the Accept header. Crawlers, which do not ask for it, must not be held forever. */
+static void get_stream(struct fc_http_call *call)
+{
+    bool as_signed = false;
+    if (accepts_stream(call)) {
+        get_changes(call);
+    } else if (fc_http_query_bool(call, "signed", &as_signed)) {
+        fc_http_fail(call, 406, "ACCEPT",
+                     "This is an event stream. Send \"Accept: text/event-stream\", or use "
+                     "/v1/changes for JSON.");
+    }
+}
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/changes", get_changes, 0, 0},
+    {FC_HTTP_GET, "/v1/changes/stream", get_stream, 0, 0},
 };
 const struct fc_http_group fc_api_v1_changes = {"changes", routes,
                                                 sizeof routes / sizeof routes[0]};

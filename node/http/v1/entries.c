@@ -1,10 +1,11 @@
 /* Entries: their original bytes, what is known of them, proofs. */
 #include <string.h>
 
-#include "node/control/rpc/precedence.h"
 #include "node/control/rpc/withheld.h"
 #include "node/http/v1/v1.h"
+#include "node/http/views/views.h"
 #include "store/proof/proof.h"
+#include "store/record/restricted.h"
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
@@ -59,16 +60,26 @@ static void note_entry(struct fc_http_call *call, const struct fc_hash *particip
     }
 }
 
-/* Finds the entry a path names; `hold` backs it. False: answered. */
-static bool find_entry(struct fc_http_call *call, struct fc_replica *replica,
-                       const struct fc_hash *participant, const struct fc_hash *key_hash,
-                       struct fc_buf *hold, struct fc_entry *entry)
+struct found {
+    struct fc_hash participant, key_hash;
+    struct fc_readable readable;
+    struct fc_replica *from; /* one of `readable` */
+    struct fc_entry entry;
+    struct fc_buf hold; /* backs the entry */
+};
+
+/* Finds the entry with this participant and key hash. False: answered. */
+static bool find_entry(struct fc_http_call *call, struct found *found)
 {
     struct fc_feed feed;
-    enum fc_err err = fc_replica_feed(replica, participant, &feed);
+    if (!fc_http_readable_for(call, &found->participant, &found->key_hash, &found->readable)) {
+        return false;
+    }
+    enum fc_err err = fc_replica_feed(found->readable.replica, &found->participant, &feed);
     if (err == FC_OK) {
-        fc_api_note_feed(call, replica, &feed);
-        err = fc_replica_entry(replica, participant, key_hash, hold, entry);
+        fc_api_note_feed(call, found->readable.replica, &feed);
+        err = fc_readable_entry(&found->readable, &found->participant, &found->key_hash,
+                                &found->hold, &found->entry, &found->from);
     }
     if (err == FC_E_MISSING) {
         fc_http_fail(call, 404, "MISSING", "This feed has no such entry.");
@@ -78,51 +89,52 @@ static bool find_entry(struct fc_http_call *call, struct fc_replica *replica,
     return err == FC_OK;
 }
 
-static void reply_entry(struct fc_http_call *call, struct fc_replica *replica,
-                        const struct fc_hash *participant, const struct fc_hash *key_hash)
+/* The same for the entry that the path names. */
+static bool find_named(struct fc_http_call *call, struct found *found)
 {
-    struct fc_buf hold = {0};
-    struct fc_entry entry;
-    if (find_entry(call, replica, participant, key_hash, &hold, &entry)) {
-        if (fc_replica_hidden(replica, participant, entry.version)) {
-            fc_http_fail(call, 404, "HIDDEN",
-                         "Governors froze the feed before this entry was published.");
-        } else {
-            note_entry(call, participant, &entry);
-            reply_bytes(call, replica, participant, &entry);
-        }
+    return fc_http_param_hash(call, "participant", &found->participant) &&
+           fc_http_param_hash(call, "key", &found->key_hash) && find_entry(call, found);
+}
+
+static void reply_entry(struct fc_http_call *call, const struct found *found)
+{
+    if (fc_replica_hidden(found->readable.replica, &found->participant, found->entry.version)) {
+        fc_http_fail(call, 404, "HIDDEN",
+                     "Governors froze the feed before this entry was published.");
+        return;
     }
-    fc_buf_finish(&hold);
+    if (found->from != found->readable.replica) {
+        fc_http_set(call, "Fedcat-Restricted", "true");
+    }
+    note_entry(call, &found->participant, &found->entry);
+    reply_bytes(call, found->from, &found->participant, &found->entry);
 }
 
 static void get_entry(struct fc_http_call *call)
 {
-    struct fc_hash participant, key_hash;
-    struct fc_replica *replica;
-    if (fc_http_param_hash(call, "participant", &participant) &&
-        fc_http_param_hash(call, "key", &key_hash) && (replica = fc_http_replica(call))) {
-        reply_entry(call, replica, &participant, &key_hash);
+    struct found found = {0};
+    if (find_named(call, &found)) {
+        reply_entry(call, &found);
     }
+    fc_buf_finish(&found.hold);
 }
 
 static void get_meta(struct fc_http_call *call)
 {
-    struct fc_hash participant, key_hash;
-    struct fc_replica *replica;
-    struct fc_buf hold = {0};
-    struct fc_entry entry;
-    if (fc_http_param_hash(call, "participant", &participant) &&
-        fc_http_param_hash(call, "key", &key_hash) && (replica = fc_http_replica(call)) &&
-        find_entry(call, replica, &participant, &key_hash, &hold, &entry)) {
+    struct found found = {0};
+    /* An encrypted entry refers its readers to the offer. */
+    if (find_named(call, &found) && (fc_restricted_kind(found.entry.key) != FC_RESTRICTED_OFFER ||
+                                     fc_http_readable(call, &found.readable))) {
         struct fc_json *json = fc_json_create();
         struct fc_api_about about = {.signature = true,
                                      .now_ms = fc_http_now_ms(call),
                                      .roots = fc_http_roots(call),
                                      .interop = fc_http_interop(call)};
-        fc_api_entry_json(json, fc_http_root(call), replica, &participant, &entry, &about);
+        fc_api_entry_json(json, fc_http_root(call), &found.readable, found.from, &found.participant,
+                          &found.entry, &about);
         fc_http_reply_json(call, 200, json);
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&found.hold);
 }
 
 /* -- by key, wherever it is -------------------------------------------------------------------- */
@@ -130,14 +142,14 @@ static void get_meta(struct fc_http_call *call)
 enum { HOLDERS_MAX = 100 };
 struct holders {
     const char *root;
-    struct fc_replica *replica;
+    struct fc_readable readable;
     struct fc_json *json;
     struct fc_hash first;
     unsigned count;
     bool more; /* than HOLDERS_MAX */
 };
 
-static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
+static enum fc_err add_holder(void *ctx, struct fc_replica *from, const struct fc_hash *participant,
                               const struct fc_entry *entry)
 {
     struct holders *holders = ctx;
@@ -148,7 +160,8 @@ static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
     if (holders->count++ == 0) {
         holders->first = *participant;
     }
-    fc_api_entry_json(holders->json, holders->root, holders->replica, participant, entry, NULL);
+    fc_api_entry_json(holders->json, holders->root, &holders->readable, from, participant, entry,
+                      NULL);
     return FC_OK;
 }
 
@@ -166,7 +179,8 @@ static void reply_choices(struct fc_http_call *call, struct holders *holders, bo
 /* One holder: its bytes. More: a list of them to choose from, under 300. With list=1: always. */
 static void get_by_key(struct fc_http_call *call)
 {
-    struct fc_span key, list;
+    struct fc_span key;
+    bool as_list = false;
     struct holders holders = {.root = fc_http_root(call)};
     if (!fc_http_query(call, "key", &key) || key.len == 0 || key.len > FC_KEY_BYTES_MAX) {
         fc_http_fail(call, 400, "QUERY",
@@ -174,22 +188,24 @@ static void get_by_key(struct fc_http_call *call)
                      FC_KEY_BYTES_MAX);
         return;
     }
-    holders.replica = fc_http_replica(call);
-    if (!holders.replica) {
+    if (!fc_http_query_bool(call, "list", &as_list) || !fc_http_readable(call, &holders.readable)) {
         return;
     }
-    bool as_list = fc_http_query(call, "list", &list) && fc_span_eq(list, fc_span_str("1"));
     struct fc_hash key_hash = fc_key_hash(key);
     holders.json = fc_json_create();
     fc_json_object(holders.json, NULL);
     fc_json_array(holders.json, "entries");
-    enum fc_err err = fc_precedence_holders(holders.replica, &key_hash, add_holder, &holders);
+    enum fc_err err = fc_readable_holders(&holders.readable, &key_hash, add_holder, &holders);
     if (err != FC_OK && err != FC_E_BOUND) {
         fc_http_fail_err(call, err, "the entry cannot be looked up");
     } else if (holders.count == 0 && !as_list) {
         fc_http_fail(call, 404, "MISSING", "No feed has an entry with this key.");
     } else if (holders.count == 1 && !as_list) {
-        reply_entry(call, holders.replica, &holders.first, &key_hash);
+        struct found found = {.participant = holders.first, .key_hash = key_hash};
+        if (find_entry(call, &found)) {
+            reply_entry(call, &found);
+        }
+        fc_buf_finish(&found.hold);
     } else {
         reply_choices(call, &holders, as_list);
     }
@@ -219,7 +235,9 @@ static enum fc_err list_one(void *ctx, const struct fc_entry *entry)
     }
     page->left--;
     page->last = entry->key_hash;
-    fc_api_entry_json(page->json, page->root, page->replica, page->participant, entry, page->about);
+    const struct fc_readable readable = {.replica = page->replica};
+    fc_api_entry_json(page->json, page->root, &readable, page->replica, page->participant, entry,
+                      page->about);
     return FC_OK;
 }
 
@@ -228,14 +246,14 @@ static void get_entries(struct fc_http_call *call)
     struct fc_hash id, after;
     struct fc_message_participant participant;
     struct page page = {.root = fc_http_root(call), .participant = &id};
-    struct fc_span about;
-    bool resumed;
+    bool resumed, about = false;
     page.replica = fc_http_replica(call);
     if (!page.replica || !fc_api_participant(call, page.replica, &id, &participant) ||
-        !fc_api_page(call, &page.left, &after, &resumed)) {
+        !fc_api_page(call, &page.left, &after, &resumed) ||
+        !fc_http_query_bool(call, "about", &about)) {
         return;
     }
-    if (fc_http_query(call, "about", &about) && fc_span_eq(about, fc_span_str("1"))) {
+    if (about) {
         page.about = &page.document;
     }
     page.json = fc_json_create();
@@ -244,7 +262,8 @@ static void get_entries(struct fc_http_call *call)
     enum fc_err err = FC_OK;
     if (participant.feed.version) {
         fc_api_note_feed(call, page.replica, &participant.feed);
-        err = fc_replica_entries(page.replica, &id, resumed ? &after : NULL, list_one, &page);
+        err =
+            fc_replica_entries_listed(page.replica, &id, resumed ? &after : NULL, list_one, &page);
     }
     fc_json_end(page.json);
     if (page.more) {
@@ -276,18 +295,24 @@ static void reply_proof(struct fc_http_call *call, struct fc_replica *replica,
     fc_http_fail_err(call, err, "the proof cannot be created");
 }
 
+/* The proof of a restricted offer is that of its encrypted entry. */
 static void get_entry_proof(struct fc_http_call *call)
 {
-    struct fc_hash participant, key_hash;
-    struct fc_replica *replica;
-    struct fc_buf hold = {0};
-    struct fc_entry entry;
-    if (fc_http_param_hash(call, "participant", &participant) &&
-        fc_http_param_hash(call, "key", &key_hash) && (replica = fc_http_replica(call)) &&
-        find_entry(call, replica, &participant, &key_hash, &hold, &entry)) {
-        reply_proof(call, replica, &participant, entry.key);
+    struct found found = {0};
+    if (find_named(call, &found)) {
+        enum fc_err err = FC_OK;
+        if (found.from != found.readable.replica) {
+            fc_buf_clear(&found.hold);
+            err = fc_readable_encrypted(&found.readable, found.from, &found.participant,
+                                        &found.key_hash, &found.hold, &found.entry);
+        }
+        if (err == FC_OK) {
+            reply_proof(call, found.readable.replica, &found.participant, found.entry.key);
+        } else {
+            fc_http_fail_err(call, err, "the proof cannot be created");
+        }
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&found.hold);
 }
 
 /* Of any key: that it is in the feed, or that it is not. */
@@ -312,12 +337,13 @@ static void get_proof(struct fc_http_call *call)
 }
 
 static const struct fc_http_route routes[] = {
-    {FC_HTTP_GET, "/v1/participants/{participant}/entries/{key}", get_entry, 0, 0},
-    {FC_HTTP_GET, "/v1/participants/{participant}/entries/{key}/meta", get_meta, 0, 0},
-    {FC_HTTP_GET, "/v1/participants/{participant}/entries/{key}/proof", get_entry_proof, 0, 0},
+    {FC_HTTP_GET, "/v1/participants/{participant}/entries/{key}", get_entry, 0, FC_HTTP_VIEWS},
+    {FC_HTTP_GET, "/v1/participants/{participant}/entries/{key}/meta", get_meta, 0, FC_HTTP_VIEWS},
+    {FC_HTTP_GET, "/v1/participants/{participant}/entries/{key}/proof", get_entry_proof, 0,
+     FC_HTTP_VIEWS},
     {FC_HTTP_GET, "/v1/participants/{participant}/entries", get_entries, 0, 0},
     {FC_HTTP_GET, "/v1/participants/{participant}/proof", get_proof, 0, 0},
-    {FC_HTTP_GET, "/v1/entries", get_by_key, 0, 0},
+    {FC_HTTP_GET, "/v1/entries", get_by_key, 0, FC_HTTP_VIEWS},
 };
 const struct fc_http_group fc_api_v1_entries = {"entries", routes,
                                                 sizeof routes / sizeof routes[0]};

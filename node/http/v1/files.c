@@ -1,6 +1,7 @@
 /* GET /v1/files: the files of a dataset, by its key. */
 #include "node/control/render/description.h"
 #include "node/http/v1/v1.h"
+#include "node/http/views/views.h"
 
 enum { FILES_PAGE_MAX = 10000 };
 
@@ -10,12 +11,15 @@ struct request {
     struct fc_files_position after;
     uint64_t limit;
     unsigned holders;
+    struct fc_readable readable;
+    struct fc_replica *from; /* has the entry */
 };
 
-static enum fc_err count_holder(void *ctx, const struct fc_hash *participant,
-                                const struct fc_entry *entry)
+static enum fc_err count_holder(void *ctx, struct fc_replica *from,
+                                const struct fc_hash *participant, const struct fc_entry *entry)
 {
     struct request *request = ctx;
+    (void)from;
     (void)entry;
     request->participant = *participant;
     request->holders++;
@@ -44,8 +48,7 @@ static bool read_query(struct fc_http_call *call, struct request *request)
 }
 
 /* False: the call has been answered. */
-static bool choose_feed(struct fc_http_call *call, struct fc_replica *replica,
-                        struct request *request)
+static bool choose_feed(struct fc_http_call *call, struct request *request)
 {
     struct fc_span id;
     char digits[65] = "";
@@ -57,7 +60,8 @@ static bool choose_feed(struct fc_http_call *call, struct fc_replica *replica,
         fc_http_fail(call, 400, "QUERY", "\"participant\" must be 64 hexadecimal digits.");
         return false;
     }
-    enum fc_err err = fc_replica_holders(replica, &request->key_hash, count_holder, request);
+    enum fc_err err =
+        fc_readable_holders(&request->readable, &request->key_hash, count_holder, request);
     if (err != FC_OK)
         fc_http_fail_err(call, err, "the entry cannot be looked up");
     else if (request->holders == 0)
@@ -70,30 +74,32 @@ static bool choose_feed(struct fc_http_call *call, struct fc_replica *replica,
     return err == FC_OK && request->holders == 1;
 }
 
-static enum fc_err read_content(struct fc_http_call *call, struct fc_replica *replica,
-                                const struct request *request, struct fc_buf *content)
+static enum fc_err read_content(struct fc_http_call *call, struct request *request,
+                                struct fc_buf *content)
 {
+    struct fc_replica *replica = request->readable.replica;
     struct fc_buf hold = {0};
     struct fc_entry entry;
     struct fc_feed feed;
     enum fc_err err = fc_replica_feed(replica, &request->participant, &feed);
     if (err == FC_OK) {
         fc_api_note_feed(call, replica, &feed);
-        err = fc_replica_entry(replica, &request->participant, &request->key_hash, &hold, &entry);
+        err = fc_readable_entry(&request->readable, &request->participant, &request->key_hash,
+                                &hold, &entry, &request->from);
     }
     if (err == FC_OK && fc_replica_hidden(replica, &request->participant, entry.version))
         err = FC_E_MISSING;
     fc_buf_finish(&hold);
-    return err == FC_OK
-               ? fc_replica_content(replica, &request->participant, &request->key_hash, content)
-               : err;
+    return err == FC_OK ? fc_replica_content(request->from, &request->participant,
+                                             &request->key_hash, content)
+                        : err;
 }
 
-static enum fc_err write_files(struct fc_json *json, struct fc_replica *replica,
-                               const struct request *request, struct fc_span content)
+static enum fc_err write_files(struct fc_json *json, const struct request *request,
+                               struct fc_span content)
 {
     struct fc_document document = {0};
-    struct fc_files_feed feed = {replica, &request->participant};
+    struct fc_files_feed feed = {request->from, &request->participant};
     struct fc_files files = {.key = request->key,
                              .content = content,
                              .about = &document.about,
@@ -108,6 +114,8 @@ static enum fc_err write_files(struct fc_json *json, struct fc_replica *replica,
         document = (struct fc_document){0};
     fc_json_object(json, NULL);
     err = fc_description_files_json(json, &files);
+    if (request->from != request->readable.replica)
+        fc_json_bool(json, "restricted", true);
     fc_json_end(json);
     fc_document_finish(&document);
     return err;
@@ -117,13 +125,13 @@ static void get_files(struct fc_http_call *call)
 {
     struct request request = {.limit = FILES_PAGE_MAX};
     struct fc_buf content = {0};
-    struct fc_replica *replica = fc_http_replica(call);
-    if (!replica || !read_query(call, &request) || !choose_feed(call, replica, &request))
+    if (!fc_http_readable(call, &request.readable) || !read_query(call, &request) ||
+        !choose_feed(call, &request))
         return;
     struct fc_json *json = fc_json_create();
-    enum fc_err err = read_content(call, replica, &request, &content);
+    enum fc_err err = read_content(call, &request, &content);
     if (err == FC_OK)
-        err = write_files(json, replica, &request, fc_buf_span(&content));
+        err = write_files(json, &request, fc_buf_span(&content));
     fc_buf_finish(&content);
     if (err == FC_OK) {
         fc_http_reply_json(call, 200, json);
@@ -133,5 +141,6 @@ static void get_files(struct fc_http_call *call)
     fc_http_fail_err(call, err, "the entry's document cannot be read");
 }
 
-static const struct fc_http_route routes[] = {{FC_HTTP_GET, "/v1/files", get_files, 0, 0}};
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/v1/files", get_files, 0, FC_HTTP_VIEWS}};
 const struct fc_http_group fc_api_v1_files = {"files", routes, sizeof routes / sizeof routes[0]};

@@ -14,6 +14,8 @@
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/pending/summary.h"
+#include "node/state/sparql/status.h"
+#include "store/search/read/counts.h"
 
 static const char text_plain[] = "text/plain; charset=utf-8";
 
@@ -41,13 +43,28 @@ static bool read_status(struct fc_http_call *call, enum fc_err code, struct fc_s
     return true;
 }
 
+static void public_entries_json(struct fc_json *json, struct fc_http_call *call)
+{
+    struct fc_replica *replica = fc_http_replica_if_readable(call);
+    struct fc_search_counts *counts;
+    if (replica && fc_search_counts_create(replica, &counts) == FC_OK) {
+        fc_json_uint(json, "public_entries", fc_search_counts_total(counts));
+        fc_search_counts_destroy(counts);
+    } else {
+        fc_json_null(json, "public_entries");
+    }
+}
+
 static void then_status(struct fc_http_call *call, enum fc_err code, struct fc_span text,
                         struct fc_span body)
 {
     struct fc_message_status status;
     if (read_status(call, code, text, body, &status)) {
         struct fc_json *json = fc_json_create();
-        fc_show_status_json(json, &status);
+        fc_json_object(json, NULL);
+        fc_show_status_members(json, &status);
+        public_entries_json(json, call);
+        fc_json_end(json);
         fc_http_reply_json(call, 200, json);
     }
 }
@@ -222,6 +239,15 @@ static void network_metrics(struct fc_buf *out, const struct fc_message_status *
            "Nodes whose checkpoints differ from this node's state.", status->witness_count);
 }
 
+static void verdict_metrics(struct fc_buf *out, const struct fc_verdict_counts *counts)
+{
+    family(out, "fedcat_verdict_entries", "gauge",
+           "Entries by their verdict under the federation's rules; all 0 without rules.");
+    for (enum fc_verdict verdict = FC_VERDICT_YES; verdict <= FC_VERDICT_PENDING; verdict++)
+        say(out, "fedcat_verdict_entries{conforms=\"%s\"} %" PRIu64 "\n", fc_verdict_name(verdict),
+            counts->entries[verdict]);
+}
+
 static void count_problem(void *ctx, const struct fc_key_problem *problem)
 {
     ((uint64_t *)ctx)[problem->reason]++;
@@ -285,7 +311,7 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     fc_http_stats_of(call, &stats);
     catalogue_metrics(&out, &status);
     metric(&out, "fedcat_index_ready", "gauge",
-           "1 if the search index is usable, 0 while searches wait for a rebuild.",
+           "1 if the search index is usable, 0 while it is built and searches are refused.",
            status.index_ready);
     metric(&out, "fedcat_indexed_entries", "gauge", "Entries indexed so far.", status.indexed);
     metric(&out, "fedcat_index_waiting_entries", "gauge",
@@ -294,12 +320,14 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     metric(&out, "fedcat_blocked_entries", "gauge",
            "Entries of participants hosted on this node whose keys the governors have blocked.",
            fc_blocked_entries(replica, fc_http_home(call)));
+    verdict_metrics(&out, &status.health.verdicts);
     network_metrics(&out, &status);
     key_metrics(&out, fc_http_home(call), replica);
     http_metrics(&out, &stats);
     fc_pending_summary_metrics(fc_http_home(call), &out);
     fc_api_source_metrics(fc_http_home(call), &out);
     fc_erasure_metrics(fc_http_home(call), fc_clock_wall_ms(), &out);
+    fc_sparql_status_metrics(fc_http_home(call), &out);
     process_metrics(&out, status.started_ms);
     fc_http_reply(call, 200, "text/plain; version=0.0.4; charset=utf-8", &out);
 }
@@ -350,12 +378,12 @@ static void get_index(struct fc_http_call *call)
 }
 
 static const struct fc_http_route routes[] = {
-    {FC_HTTP_GET, "/healthz", get_health, 0, 0},
-    {FC_HTTP_GET, "/readyz", get_ready, 0, 0},
-    {FC_HTTP_GET, "/metrics", get_metrics, 0, 0},
+    {FC_HTTP_GET, "/healthz", get_health, 0, FC_HTTP_OPEN},
+    {FC_HTTP_GET, "/readyz", get_ready, 0, FC_HTTP_OPEN},
+    {FC_HTTP_GET, "/metrics", get_metrics, 0, FC_HTTP_MONITORING},
     {FC_HTTP_GET, "/v1", get_index, 0, 0},
-    {FC_HTTP_GET, "/v1/status", get_status, 0, 0},
+    {FC_HTTP_GET, "/v1/status", get_status, 0, FC_HTTP_MONITORING},
     {FC_HTTP_GET, "/v1/peers", get_peers, 0, 0},
-    {FC_HTTP_GET, "/v1/openapi.json", get_openapi, 0, 0},
+    {FC_HTTP_GET, "/v1/openapi.json", get_openapi, 0, FC_HTTP_MONITORING},
 };
 const struct fc_http_group fc_api_v1_node = {"node", routes, sizeof routes / sizeof routes[0]};

@@ -1,6 +1,7 @@
 /* The federation's nodes: who operates them, where, and what each last said it holds. */
 #include <stdlib.h>
 
+#include "node/http/server/privacy.h"
 #include "node/http/v1/v1.h"
 #include "store/base/sorted.h"
 
@@ -101,6 +102,42 @@ static void write_page(struct fc_json *json, const struct fc_ledger *ledger,
     fc_json_end(json);
 }
 
+static void put_contact(struct fc_json *json, const struct fc_node *node)
+{
+    fc_json_object(json, NULL);
+    fc_json_key(json, "key", &node->key);
+    fc_json_array(json, "endpoints");
+    fc_json_span(json, NULL, node->endpoints[0]);
+    fc_json_end(json);
+    fc_json_end(json);
+}
+
+/* What joining a private federation needs: this node or, if it cannot be dialled, a few others.
+ * They are always the same, so that nobody can page through the members. */
+static void write_contacts(struct fc_json *json, const struct fc_ledger *ledger,
+                           const struct fc_key *self)
+{
+    enum { CONTACTS = 3 };
+    struct fc_node node;
+    fc_json_object(json, NULL);
+    fc_json_array(json, "nodes");
+    if (self && fc_ledger_node(ledger, self, &node) == FC_OK && node.endpoint_count > 0) {
+        put_contact(json, &node);
+    } else {
+        for (size_t i = 0, written = 0; i < fc_ledger_node_count(ledger) && written < CONTACTS;
+             i++) {
+            fc_ledger_node_at(ledger, i, &node);
+            if (node.endpoint_count > 0) {
+                put_contact(json, &node);
+                written++;
+            }
+        }
+    }
+    fc_json_end(json);
+    fc_json_null(json, "next");
+    fc_json_end(json);
+}
+
 static void get_nodes(struct fc_http_call *call)
 {
     struct sightings sightings = {0};
@@ -121,13 +158,17 @@ static void get_nodes(struct fc_http_call *call)
         after_key.b[i] = after.b[i];
     }
     struct fc_json *json = fc_json_create();
-    write_page(json, ledger, &sightings, limit, resumed ? &after_key : NULL);
+    if (fc_http_may_read(call)) {
+        write_page(json, ledger, &sightings, limit, resumed ? &after_key : NULL);
+    } else {
+        write_contacts(json, ledger, fc_http_node_key(call));
+    }
     free(sightings.list);
     fc_http_set(call, "Cache-Control", "no-store");
     fc_http_reply_json(call, 200, json);
 }
 
 static const struct fc_http_route routes[] = {
-    {FC_HTTP_GET, "/v1/nodes", get_nodes, 0, 0},
+    {FC_HTTP_GET, "/v1/nodes", get_nodes, 0, FC_HTTP_JOINING},
 };
 const struct fc_http_group fc_api_v1_nodes = {"nodes", routes, sizeof routes / sizeof routes[0]};

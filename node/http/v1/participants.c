@@ -3,15 +3,31 @@
 
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
+#include "node/http/server/privacy.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/v1.h"
+#include "store/search/read/counts.h"
 
-static void participant_json(struct fc_json *json, const struct fc_message_participant *message)
+/* NULL if the index cannot tell at the moment. */
+static struct fc_search_counts *counts_of(struct fc_replica *replica)
+{
+    struct fc_search_counts *counts;
+    return fc_search_counts_create(replica, &counts) == FC_OK ? counts : NULL;
+}
+
+static void participant_json(struct fc_json *json, const struct fc_message_participant *message,
+                             const struct fc_search_counts *counts)
 {
     struct fc_show_participant participant;
     fc_show_participant_read(message, &participant);
     fc_json_object(json, NULL);
     fc_show_participant_json(json, &participant);
+    uint64_t count;
+    if (counts && fc_search_counts_of(counts, &message->id, &count) == FC_OK) {
+        fc_json_uint(json, "public_entries", count);
+    } else {
+        fc_json_null(json, "public_entries");
+    }
     fc_json_end(json);
 }
 
@@ -28,6 +44,7 @@ static void get_participants(struct fc_http_call *call)
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_array(json, "participants");
+    struct fc_search_counts *counts = counts_of(replica);
     for (size_t i = 0; i < fc_ledger_participant_count(ledger) && good && !more; i++) {
         struct fc_participant participant;
         struct fc_message_participant message;
@@ -40,9 +57,10 @@ static void get_participants(struct fc_http_call *call)
             left--;
             last = participant.id;
             good = fc_message_participant_of(replica, &participant, &message) == FC_OK;
-            participant_json(json, &message);
+            participant_json(json, &message, counts);
         }
     }
+    fc_search_counts_destroy(counts);
     fc_json_end(json);
     if (more) {
         fc_json_hash(json, "next", &last);
@@ -65,7 +83,9 @@ static void get_participant(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     if (replica && fc_api_participant(call, replica, &id, &participant)) {
         struct fc_json *json = fc_json_create();
-        participant_json(json, &participant);
+        struct fc_search_counts *counts = counts_of(replica);
+        participant_json(json, &participant, counts);
+        fc_search_counts_destroy(counts);
         fc_http_reply_json(call, 200, json);
     }
 }
@@ -170,6 +190,11 @@ static void get_record(struct fc_http_call *call)
     }
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     const struct fc_held *held = fc_ledger_find(ledger, &hash);
+    const struct fc_hash federation = fc_replica_federation(replica);
+    if (!fc_hash_eq(&hash, &federation) && !fc_http_may_read(call)) {
+        fc_http_refuse_reader(call); /* joining needs only the first charter */
+        return;
+    }
     const char *accept = fc_http_header(call, "Accept");
     if (!held) {
         fc_http_fail(call, 404, "MISSING",
@@ -206,9 +231,13 @@ static void get_charter(struct fc_http_call *call)
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_hash(json, "federation", &federation);
-    fc_json_hash(json, "hash", &held->record.hash);
-    fc_json_bool(json, "disputed", disputed);
-    fc_record_json(json, "charter", &held->record, ledger);
+    if (fc_http_may_read(call)) {
+        fc_json_hash(json, "hash", &held->record.hash);
+        fc_json_bool(json, "disputed", disputed);
+        fc_record_json(json, "charter", &held->record, ledger);
+    } else {
+        fc_http_set(call, "Cache-Control", "no-store");
+    }
     fc_json_end(json);
     fc_http_reply_json(call, 200, json);
 }
@@ -217,8 +246,8 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/participants", get_participants, 0, 0},
     {FC_HTTP_GET, "/v1/participants/{participant}", get_participant, 0, 0},
     {FC_HTTP_GET, "/v1/participants/{participant}/history", get_history, 0, 0},
-    {FC_HTTP_GET, "/v1/records/{hash}", get_record, 0, 0},
-    {FC_HTTP_GET, "/v1/charter", get_charter, 0, 0},
+    {FC_HTTP_GET, "/v1/records/{hash}", get_record, 0, FC_HTTP_JOINING},
+    {FC_HTTP_GET, "/v1/charter", get_charter, 0, FC_HTTP_JOINING},
 };
 const struct fc_http_group fc_api_v1_participants = {"participants", routes,
                                                      sizeof routes / sizeof routes[0]};

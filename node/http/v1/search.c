@@ -6,6 +6,7 @@
 #include "node/http/v1/search_filters.h"
 #include "node/http/v1/search_form.h"
 #include "node/http/v1/v1.h"
+#include "node/http/views/views.h"
 
 /* -- what is asked ----------------------------------------------------------------------------- */
 
@@ -72,23 +73,13 @@ static bool read_sort(struct fc_http_call *call, struct fc_query *query)
     return false;
 }
 
-static bool read_flag(struct fc_http_call *call, const char *name, bool *flag)
-{
-    struct fc_span value;
-    *flag = fc_http_query(call, name, &value) && fc_span_eq(value, fc_span_str("true"));
-    if (*flag || !fc_http_query(call, name, &value) || fc_span_eq(value, fc_span_str("false"))) {
-        return true;
-    }
-    fc_http_fail(call, 400, "QUERY", "\"%s\" must be true or false.", name);
-    return false;
-}
-
 /* How typed words are taken: "exact=true", "without=hospital"; and hits: "together=true". */
 static bool read_manner(struct fc_http_call *call, struct fc_query *query)
 {
     struct fc_span value;
-    bool exact;
-    if (!read_flag(call, "exact", &exact) || !read_flag(call, "together", &query->together)) {
+    bool exact = false;
+    if (!fc_http_query_bool(call, "exact", &exact) ||
+        !fc_http_query_bool(call, "together", &query->together)) {
         return false;
     }
     if (exact) {
@@ -157,6 +148,17 @@ static void set_headers(struct fc_http_call *call)
     fc_http_set(call, "Vary", "Accept-Language");
 }
 
+/* Growing the response step by step would copy it several times. */
+static void make_room(struct fc_json *json, uint32_t hit_count)
+{
+    enum { HIT_BYTES = 1536 };
+    struct fc_buf *out = fc_json_members(json);
+    size_t bytes = (size_t)hit_count * HIT_BYTES;
+    if (out && fc_buf_extend(out, bytes)) {
+        out->len -= bytes;
+    }
+}
+
 static void reply_result(struct fc_http_call *call, const struct fc_query_result *result,
                          const struct fc_query_fault *note, const enum fc_standing_state *standings)
 {
@@ -166,6 +168,7 @@ static void reply_result(struct fc_http_call *call, const struct fc_query_result
     fc_json_bool(json, "at_most", result->at_most);
     fc_json_uint(json, "entries", result->entries);
     fc_json_time(json, "as_of", result->as_of_ms);
+    make_room(json, result->hit_count);
     fc_json_array(json, "hits");
     for (uint32_t i = 0; i < result->hit_count; i++) {
         fc_search_hit_json(json, &result->hits[i], fc_http_root(call),
@@ -182,6 +185,9 @@ static void reply_result(struct fc_http_call *call, const struct fc_query_result
     fc_search_filters_json(json, result->filters, result->filter_count);
     fc_json_uint(json, "truncated_entries", result->truncated);
     fc_json_uint(json, "loose_matches", result->loose);
+    if (result->by_verdict) {
+        fc_search_pending_json(json, result->has_rules, result->pending_verdicts);
+    }
     fc_search_note_json(json, note);
     fc_json_end(json);
     set_headers(call);
@@ -208,15 +214,17 @@ static void answer(struct fc_http_call *call, const struct fc_query *query,
                    const struct fc_query_fault *note)
 {
     struct fc_query_result *result = NULL;
-    struct fc_replica *replica = fc_http_replica(call);
+    struct fc_readable readable;
     enum fc_standing_state standings[FC_QUERY_LIMIT_MAX];
-    if (!replica) {
+    if (!fc_http_readable(call, &readable)) {
         return;
     }
-    enum fc_err err = fc_query_run(replica, query, &result);
+    struct fc_replica *replica = readable.replica;
+    enum fc_err err = fc_readable_search(&readable, query, &result);
     if (err != FC_OK) {
         refuse_run(call, replica, err);
-    } else if ((err = fc_signature_of_hits(replica, result, fc_http_now_ms(call), standings))) {
+    } else if ((err = fc_signature_of_hits(replica, readable.views, result, fc_http_now_ms(call),
+                                           standings))) {
         fc_http_fail_err(call, err, "status lists cannot be read");
     } else {
         reply_result(call, result, note, standings);
@@ -277,7 +285,7 @@ static void post_search(struct fc_http_call *call)
 }
 
 static const struct fc_http_route routes[] = {
-    {FC_HTTP_GET, "/v1/search", get_search, 0, 0},
-    {FC_HTTP_POST, "/v1/search", post_search, FC_SEARCH_BODY_BYTES_MAX, 0},
+    {FC_HTTP_GET, "/v1/search", get_search, 0, FC_HTTP_VIEWS},
+    {FC_HTTP_POST, "/v1/search", post_search, FC_SEARCH_BODY_BYTES_MAX, FC_HTTP_VIEWS},
 };
 const struct fc_http_group fc_api_v1_search = {"search", routes, sizeof routes / sizeof routes[0]};

@@ -9,11 +9,22 @@
 #include "node/http/v1/v1.h"
 #include "node/state/sources/source.h"
 
+enum fc_err fc_api_sources(struct fc_http_call *call, struct fc_source **list, size_t *count)
+{
+    size_t kept = 0;
+    enum fc_err err = fc_source_list(fc_http_home(call), list, count);
+    for (size_t i = 0; i < *count; i++)
+        if (fc_source_is_listed(&(*list)[i]))
+            memmove(&(*list)[kept++], &(*list)[i], sizeof **list);
+    *count = kept;
+    return err;
+}
+
 static void get_sources(struct fc_http_call *call)
 {
     struct fc_source *list;
     size_t count;
-    enum fc_err err = fc_source_list(fc_http_home(call), &list, &count);
+    enum fc_err err = fc_api_sources(call, &list, &count);
     if (err != FC_OK) {
         fc_http_fail_err(call, err, "sources");
         return;
@@ -37,7 +48,7 @@ bool fc_api_source(struct fc_http_call *call, struct fc_source *source)
     if (name.len >= sizeof text)
         return false;
     snprintf(text, sizeof text, "%.*s", (int)name.len, (const char *)name.data);
-    return fc_source_find(fc_http_home(call), text, source) == FC_OK;
+    return fc_source_find(fc_http_home(call), text, source) == FC_OK && fc_source_is_listed(source);
 }
 
 static void get_source(struct fc_http_call *call)

@@ -12,7 +12,9 @@
 #include "node/http/dsp/negotiation.h"
 #include "node/os/clock.h"
 #include "store/base/date.h"
+#include "store/record/restricted.h"
 #include "store/replica/news.h"
+#include "store/verdict/verdict.h"
 
 void fc_api_note_feed(struct fc_http_call *call, struct fc_replica *replica,
                       const struct fc_feed *feed)
@@ -27,23 +29,26 @@ void fc_api_note_feed(struct fc_http_call *call, struct fc_replica *replica,
     fc_http_set(call, "Fedcat-Feed", text);
 }
 
+static char *put_hash(char *at, const struct fc_hash *hash)
+{
+    fc_hex(hash->b, sizeof hash->b, at);
+    return at + 2 * sizeof hash->b;
+}
+
 char *fc_api_entry_path(const char *root, const struct fc_hash *participant,
                         const struct fc_hash *key_hash, char out[FC_API_ENTRY_PATH_BYTES])
 {
-    char id[65], key[65];
-    fc_hex(participant->b, 32, id);
-    fc_hex(key_hash->b, 32, key);
-    snprintf(out, FC_API_ENTRY_PATH_BYTES, "%s/v1/participants/%s/entries/%s", root, id, key);
+    char *at = mempcpy(out, root, strnlen(root, FC_HTTP_BASE_BYTES));
+    at = put_hash(stpcpy(at, "/v1/participants/"), participant);
+    put_hash(stpcpy(at, "/entries/"), key_hash);
     return out;
 }
 
 char *fc_api_page_path(const struct fc_hash *participant, const struct fc_hash *key_hash,
                        char out[FC_API_PAGE_PATH_BYTES])
 {
-    char id[65], key[65];
-    fc_hex(participant->b, 32, id);
-    fc_hex(key_hash->b, 32, key);
-    snprintf(out, FC_API_PAGE_PATH_BYTES, "/entry/%s/%s", id, key);
+    char *at = put_hash(stpcpy(out, "/entry/"), participant);
+    put_hash(stpcpy(at, "/"), key_hash);
     return out;
 }
 
@@ -63,14 +68,15 @@ char *fc_api_entry_tag(const struct fc_entry *entry, char out[FC_API_TAG_BYTES])
     return out;
 }
 
-static void about_json(struct fc_json *json, struct fc_replica *replica,
+static void about_json(struct fc_json *json, struct fc_replica *replica, struct fc_replica *from,
                        const struct fc_message_entry *message, const struct fc_api_about *about)
 {
     const struct fc_signature_setup setup = {.now_ms = about->now_ms, .roots = about->roots};
     struct fc_credential credential;
     struct fc_buf content = {0};
     bool here = !message->hidden && message->entry.state == FC_CONTENT_PRESENT &&
-                fc_replica_content(replica, &message->participant, &message->entry.key_hash,
+                !fc_restricted_is(message->entry.key) &&
+                fc_replica_content(from, &message->participant, &message->entry.key_hash,
                                    &content) == FC_OK;
     const struct fc_files files = {.key = message->entry.key, .content = fc_buf_span(&content)};
     enum fc_err err = FC_OK;
@@ -116,11 +122,12 @@ static void times_json(struct fc_json *json, struct fc_replica *replica,
 
 /* What a connector needs to negotiate for it; null where there is nothing to negotiate. */
 static void negotiation_json(struct fc_json *json, struct fc_interop *interop,
-                             struct fc_replica *replica, const struct fc_hash *participant,
-                             const struct fc_entry *entry)
+                             const struct fc_readable *readable, struct fc_replica *from,
+                             const struct fc_hash *participant, const struct fc_entry *entry)
 {
     struct fc_buf text = {0};
-    if (fc_dsp_negotiation(interop, replica, participant, entry, &text) == FC_OK && text.len > 0) {
+    if (fc_dsp_negotiation(interop, readable, from, participant, entry, &text) == FC_OK &&
+        text.len > 0) {
         fc_json_made(json, "negotiation", fc_buf_span(&text));
     } else {
         fc_json_null(json, "negotiation");
@@ -150,20 +157,79 @@ static void withheld_json(struct fc_json *json, struct fc_replica *replica,
     fc_json_end(json);
 }
 
-void fc_api_entry_json(struct fc_json *json, const char *root, struct fc_replica *replica,
-                       const struct fc_hash *participant, const struct fc_entry *entry,
-                       const struct fc_api_about *about)
+static void verdict_json(struct fc_json *json, struct fc_replica *replica,
+                         const struct fc_hash *participant, const struct fc_entry *entry)
+{
+    enum fc_verdict verdict;
+    if (fc_verdict_of(replica, participant, &entry->key_hash, &verdict) == FC_OK &&
+        verdict != FC_VERDICT_NONE) {
+        fc_json_text(json, "conforms", fc_verdict_name(verdict));
+    }
+}
+
+/* Refers from a decrypted offer to its encrypted entry, or the other way round. */
+static void counterpart_json(struct fc_json *json, const char *name, const char *root,
+                             const struct fc_hash *participant, const struct fc_entry *entry)
 {
     char path[FC_API_ENTRY_PATH_BYTES];
+    fc_json_object(json, name);
+    fc_json_span(json, "key", entry->key);
+    fc_json_hash(json, "key_hash", &entry->key_hash);
+    fc_json_text(json, "href", fc_api_entry_path(root, participant, &entry->key_hash, path));
+    fc_json_end(json);
+}
+
+static void decrypted_json(struct fc_json *json, const char *root,
+                           const struct fc_readable *readable, const struct fc_hash *participant,
+                           const struct fc_entry *encrypted)
+{
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    struct fc_replica *from;
+    struct fc_hash key_hash;
+    if (fc_readable_decrypted(readable, participant, &encrypted->key_hash, &key_hash) &&
+        fc_readable_entry(readable, participant, &key_hash, &hold, &entry, &from) == FC_OK &&
+        from != readable->replica) {
+        counterpart_json(json, "decrypted", root, participant, &entry);
+    }
+    fc_buf_finish(&hold);
+}
+
+void fc_api_entry_json(struct fc_json *json, const char *root, const struct fc_readable *readable,
+                       struct fc_replica *from, const struct fc_hash *participant,
+                       const struct fc_entry *entry, const struct fc_api_about *about)
+{
+    char path[FC_API_ENTRY_PATH_BYTES];
+    struct fc_replica *replica = readable->replica;
+    struct fc_buf hold = {0};
+    struct fc_entry encrypted;
     struct fc_message_entry message = {
         .participant = *participant,
         .entry = *entry,
         .hidden = fc_replica_hidden(replica, participant, entry->version),
     };
+    bool linked =
+        from != replica && fc_readable_encrypted(readable, from, participant, &entry->key_hash,
+                                                 &hold, &encrypted) == FC_OK;
+    if (linked) { /* only this one is signed */
+        message.entry.commitment = encrypted.commitment;
+    }
     fc_json_object(json, NULL);
     fc_show_entry_json(json, &message);
     fc_json_hash(json, "key_hash", &entry->key_hash);
     fc_json_text(json, "href", fc_api_entry_path(root, participant, &entry->key_hash, path));
+    if (from == replica) {
+        decrypted_json(json, root, readable, participant, entry);
+    } else {
+        fc_json_bool(json, "restricted", true);
+    }
+    if (linked) {
+        counterpart_json(json, "encrypted", root, participant, &encrypted);
+    }
+    fc_buf_finish(&hold);
+    if (!message.hidden && from == replica && !fc_restricted_is(entry->key)) {
+        verdict_json(json, replica, participant, entry);
+    }
     if (about && about->signature) {
         times_json(json, replica, participant, entry->version);
     }
@@ -171,10 +237,10 @@ void fc_api_entry_json(struct fc_json *json, const char *root, struct fc_replica
         withheld_json(json, replica, participant, entry);
     }
     if (about) {
-        about_json(json, replica, &message, about);
+        about_json(json, replica, from, &message, about);
     }
     if (about && about->signature) {
-        negotiation_json(json, about->interop, replica, participant, entry);
+        negotiation_json(json, about->interop, readable, from, participant, entry);
     }
     fc_json_end(json);
 }

@@ -4,6 +4,7 @@
 
 #include "node/control/rpc/message.h"
 #include "node/http/server/http.h"
+#include "node/http/views/readable.h"
 
 enum { FC_API_PAGE_DEFAULT = 100, FC_API_PAGE_MAX = 1000 };
 static const char fc_api_record_type[] = "application/vnd.fedcat.record";
@@ -36,9 +37,10 @@ struct fc_api_about {
     const struct fc_roots *roots; /* of certificates; NULL: none */
     struct fc_interop *interop;   /* fc_http_interop, with `signature` */
 };
-void fc_api_entry_json(struct fc_json *json, const char *root, struct fc_replica *replica,
-                       const struct fc_hash *participant, const struct fc_entry *entry,
-                       const struct fc_api_about *about);
+/* `from`, one of `readable`, has the entry. */
+void fc_api_entry_json(struct fc_json *json, const char *root, const struct fc_readable *readable,
+                       struct fc_replica *from, const struct fc_hash *participant,
+                       const struct fc_entry *entry, const struct fc_api_about *about);
 /* An entry's ETag is over its commitment, its status and whether its content is here. */
 enum { FC_API_TAG_BYTES = 48 };
 char *fc_api_entry_tag(const struct fc_entry *entry, char out[FC_API_TAG_BYTES]);

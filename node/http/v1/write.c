@@ -1,5 +1,6 @@
 /* Writing: documents by those who hold a token, signed deltas and records by whoever brings them,
  * since their signatures are what counts. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -7,8 +8,11 @@
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/render/record_text.h"
+#include "node/control/render/show.h"
 #include "node/formats/input/documents.h"
+#include "node/http/rules/rules.h"
 #include "node/http/server/text.h"
+#include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
 #include "store/base/pack.h"
 
@@ -17,6 +21,7 @@
 /* What was asked to be written, and how the entry had to be. */
 struct writing {
     struct fc_hash participant, key_hash;
+    struct fc_api_audience audience;
     bool conditional;
     struct fc_message_condition condition;
 };
@@ -28,6 +33,17 @@ static void refuse_condition(struct fc_http_call *call)
                  "nothing was changed.");
 }
 
+/* An entry of the feed, or else the restricted offer with this real key. Only the latter has a
+ * group. */
+static enum fc_err find_entry(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
+                              struct fc_buf *hold, struct fc_own_offer *found)
+{
+    *found = (struct fc_own_offer){.stored = *key_hash};
+    enum fc_err err =
+        fc_replica_entry(feed->replica, &feed->participant, key_hash, hold, &found->entry.entry);
+    return err == FC_E_MISSING ? fc_own_feed_offer(feed, key_hash, hold, found) : err;
+}
+
 /* If-Match and If-None-Match (RFC 9110, 13.1), looked at here and, since others write meanwhile,
  * once more by the daemon, which is asked for the entry that was seen. False: answered. */
 static bool meets_condition(struct fc_http_call *call, struct writing *writing)
@@ -37,16 +53,16 @@ static bool meets_condition(struct fc_http_call *call, struct writing *writing)
     struct fc_message_condition *condition = &writing->condition;
     char tag[FC_API_TAG_BYTES];
     struct fc_buf hold = {0};
-    struct fc_entry entry;
-    struct fc_replica *replica;
+    struct fc_own_offer found;
+    struct fc_own_feed feed;
     if (!match && !none) {
         return true;
     }
-    if (!(replica = fc_http_replica(call))) {
+    if (!fc_own_feed_open(call, &writing->participant, &feed)) {
         return false;
     }
-    enum fc_err err =
-        fc_replica_entry(replica, &writing->participant, &writing->key_hash, &hold, &entry);
+    enum fc_err err = find_entry(&feed, &writing->key_hash, &hold, &found);
+    const struct fc_entry entry = found.entry.entry;
     condition->there = err == FC_OK;
     condition->key_hash = writing->key_hash;
     writing->conditional = true;
@@ -92,6 +108,9 @@ static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc
     fc_json_bool(json, "changed", count > 0);
     fc_json_hash(json, "key_hash", &writing->key_hash);
     fc_api_href_json(json, call, path);
+    if (writing->audience.group[0]) {
+        fc_json_text(json, "group", writing->audience.group);
+    }
     if (text.len > 0) {
         fc_json_span(json, "note", text);
     }
@@ -100,73 +119,47 @@ static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc
     fc_http_reply_json(call, 200, json);
 }
 
-static void author(struct fc_http_call *call, const struct fc_hash *participant,
-                   const struct fc_op *op, const struct fc_content *content)
+/* Where a request writes, and for whom. */
+struct target {
+    struct fc_hash participant;
+    struct fc_api_audience audience;
+    bool restricted; /* it addresses a restricted offer */
+};
+
+static void author(struct fc_http_call *call, const struct target *target, const struct fc_op *op,
+                   const struct fc_content *content)
 {
     struct fc_buf arguments = {0};
+    const struct fc_hash *participant = &target->participant;
     struct writing *writing = calloc(1, sizeof *writing);
     if (!writing) {
         fc_http_fail_err(call, FC_E_NOMEM, NULL);
         return;
     }
-    *writing = (struct writing){.participant = *participant, .key_hash = op->key_hash};
+    *writing = (struct writing){
+        .participant = *participant, .key_hash = op->key_hash, .audience = target->audience};
     fc_http_keep(call, writing, free);
+    /* The hash of a real key would confirm a guess. */
+    if (!target->restricted && !target->audience.group[0]) {
+        fc_http_audit_hash(call, participant, &op->key_hash);
+    }
     if (!meets_condition(call, writing)) {
         return;
     }
-    fc_pack_array(&arguments, writing->conditional ? 4 : 3);
+    fc_pack_array(&arguments, fc_api_author_arguments(&writing->audience, writing->conditional));
     fc_message_put_hash(&arguments, participant);
     fc_pack_array(&arguments, 1);
     fc_message_put_op(&arguments, op);
     fc_message_put_contents(&arguments, content, content ? 1 : 0);
-    if (writing->conditional) {
-        fc_message_put_condition(&arguments, &writing->condition);
-    }
+    fc_api_put_audience(&arguments, &writing->audience,
+                        writing->conditional ? &writing->condition : NULL);
     if (fc_buf_check(&arguments) == FC_OK) {
-        fc_http_ask(call, FC_VERB_AUTHOR, fc_buf_span(&arguments), then_authored);
+        fc_http_ask(call, fc_api_author_verb(&writing->audience), fc_buf_span(&arguments),
+                    then_authored);
     } else {
         fc_http_fail_err(call, FC_E_NOMEM, NULL);
     }
     fc_buf_finish(&arguments);
-}
-
-/* The participant a path names, if the token is good for it. False: answered. */
-static bool may_write(struct fc_http_call *call, struct fc_hash *participant)
-{
-    if (!fc_http_param_hash(call, "participant", participant)) {
-        return false;
-    }
-    if (!fc_http_may(call, participant)) {
-        fc_http_fail(call, 403, "TOKEN", "This token is for another participant's feed.");
-        return false;
-    }
-    return true;
-}
-
-/* What a document is written in, by its media type (RFC 6839). */
-enum family { NEITHER, JSON, JWT };
-static enum family family_of(struct fc_span type)
-{
-    static const struct {
-        const char *suffix;
-        enum family family;
-    } rows[] = {{"json", JSON}, {"jwt", JWT}, {"sd-jwt", JWT}};
-    static const char *const credentials[] = {"application/vc", "application/vp"}; /* as JSON-LD */
-    for (size_t i = 0; i < sizeof credentials / sizeof credentials[0]; i++) {
-        if (type.len == strlen(credentials[i]) &&
-            strncasecmp((const char *)type.data, credentials[i], type.len) == 0) {
-            return JSON;
-        }
-    }
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        size_t len = strlen(rows[i].suffix);
-        if (type.len > len + 1 &&
-            strncasecmp((const char *)type.data + type.len - len, rows[i].suffix, len) == 0 &&
-            strchr("+/", type.data[type.len - len - 1])) {
-            return rows[i].family;
-        }
-    }
-    return NEITHER;
 }
 
 /* Types that say nothing of what is in a body, as clients send them by themselves (curl's forms,
@@ -198,14 +191,14 @@ static bool media_type_of(struct fc_http_call *call, const struct fc_document *d
         return true;
     }
     bool fits = type->len <= FC_MEDIA_TYPE_BYTES_MAX && strspn(given, plain) >= type->len &&
-                family_of(*type) == family_of(found);
+                fc_syntax_of(*type) == fc_syntax_of(found);
     if (!fits) {
         fc_http_fail(call, 415, "MEDIA_TYPE",
                      "The body is %s, which does not match its Content-Type. Use %s/%s or another "
                      "type that ends in +%s, or omit the header.",
-                     family_of(found) == JWT ? "a JWT" : "JSON", "application",
-                     family_of(found) == JWT ? "vc+jwt" : "ld+json",
-                     family_of(found) == JWT ? "jwt" : "json");
+                     fc_syntax_of(found) == FC_SYNTAX_JWT ? "a JWT" : "JSON", "application",
+                     fc_syntax_of(found) == FC_SYNTAX_JWT ? "vc+jwt" : "ld+json",
+                     fc_syntax_of(found) == FC_SYNTAX_JWT ? "jwt" : "json");
     }
     return fits;
 }
@@ -234,14 +227,14 @@ static bool is_no_form(struct fc_http_call *call)
     return !form;
 }
 
-static void post_entry(struct fc_http_call *call)
+/* An empty `key`: the document's own. */
+static void put_document(struct fc_http_call *call, const struct target *target, struct fc_span key)
 {
-    struct fc_hash participant;
     struct fc_document document = {0};
     struct fc_document_fault fault = {0};
     struct fc_buf hold = {0};
     struct fc_span bytes;
-    if (!may_write(call, &participant) || !is_no_form(call)) {
+    if (!is_no_form(call)) {
         return;
     }
     enum fc_err err = fc_documents_single(fc_http_body(call), &hold, &bytes, &fault);
@@ -251,54 +244,91 @@ static void post_entry(struct fc_http_call *call)
     }
     if (err != FC_OK) {
         refuse_document(call, err, &fault);
-    } else if (media_type_of(call, &document, &op.media_type)) {
-        op.key = fc_span_str(document.key);
+    } else if (media_type_of(call, &document, &op.media_type) &&
+               fc_http_conforms_if_strict(call, bytes)) {
+        op.key = key.len > 0 ? key : fc_span_str(document.key);
         op.key_hash = fc_key_hash(op.key);
         struct fc_content content = {.key_hash = op.key_hash, .bytes = bytes};
-        author(call, &participant, &op, &content);
+        author(call, target, &op, &content);
     }
     fc_document_finish(&document);
     fc_buf_finish(&hold);
 }
 
-/* The key behind H(key) in a path: operations name keys. False: answered. */
-static bool find_key(struct fc_http_call *call, const struct fc_hash *participant,
-                     struct fc_buf *hold, struct fc_op *op)
+static void post_entry(struct fc_http_call *call)
 {
-    struct fc_entry entry;
-    struct fc_replica *replica;
-    if (!fc_http_param_hash(call, "key", &op->key_hash) || !(replica = fc_http_replica(call))) {
+    struct target target = {.restricted = false};
+    if (fc_http_param_hash(call, "participant", &target.participant) &&
+        fc_api_read_audience(call, &target.audience)) {
+        put_document(call, &target, fc_span_str(""));
+    }
+}
+
+/* The key behind H(key) in a path: operations name keys. False: answered. */
+static bool find_key(struct fc_http_call *call, struct target *target, struct fc_buf *hold,
+                     struct fc_op *op)
+{
+    struct fc_own_offer found;
+    struct fc_own_feed feed;
+    if (!fc_http_param_hash(call, "key", &op->key_hash) ||
+        !fc_own_feed_open(call, &target->participant, &feed)) {
         return false;
     }
-    enum fc_err err = fc_replica_entry(replica, participant, &op->key_hash, hold, &entry);
+    enum fc_err err = find_entry(&feed, &op->key_hash, hold, &found);
+    const struct fc_entry entry = found.entry.entry;
+    target->restricted = err == FC_OK && found.group.len > 0;
+    if (target->restricted && !feed.readable) {
+        err = FC_E_MISSING;
+    } else if (target->restricted && op->kind == FC_OP_PUT && !target->audience.is_public &&
+               !target->audience.group[0]) { /* an edit keeps the group */
+        (void)snprintf(target->audience.group, sizeof target->audience.group, "%.*s",
+                       (int)found.group.len, (const char *)found.group.data);
+    }
     if (err == FC_E_MISSING) {
         fc_http_fail(call, 404, "MISSING", "This feed has no such entry.");
     } else if (err != FC_OK) {
         fc_http_fail_err(call, err, "the entry cannot be read");
     }
+    const char *reason = err == FC_OK ? fc_show_protected(entry.key) : NULL;
+    if (reason) {
+        fc_http_fail(call, 403, "PROTECTED", "Nothing was changed, because %s.", reason);
+    }
     op->key = entry.key;
-    return err == FC_OK;
+    return err == FC_OK && !reason;
+}
+
+static void replace_entry(struct fc_http_call *call)
+{
+    struct target target = {.restricted = false};
+    struct fc_buf hold = {0};
+    struct fc_op found = {.kind = FC_OP_PUT};
+    if (fc_http_param_hash(call, "participant", &target.participant) &&
+        fc_api_read_audience(call, &target.audience) && find_key(call, &target, &hold, &found)) {
+        put_document(call, &target, found.key);
+    }
+    fc_buf_finish(&hold);
 }
 
 static void delete_entry(struct fc_http_call *call)
 {
-    struct fc_hash participant;
+    struct target target = {.restricted = false};
     struct fc_buf hold = {0};
     struct fc_op op = {.kind = FC_OP_DELETE};
-    if (may_write(call, &participant) && find_key(call, &participant, &hold, &op)) {
-        author(call, &participant, &op, NULL);
+    if (fc_http_param_hash(call, "participant", &target.participant) &&
+        find_key(call, &target, &hold, &op)) {
+        author(call, &target, &op, NULL);
     }
     fc_buf_finish(&hold);
 }
 
 static void put_status(struct fc_http_call *call)
 {
-    struct fc_hash participant;
+    struct target target = {.restricted = false};
     struct fc_buf hold = {0};
     struct fc_op op = {.kind = FC_OP_STATUS};
     struct fc_json_value *value = NULL;
     const char *word = NULL;
-    if (!may_write(call, &participant)) {
+    if (!fc_http_param_hash(call, "participant", &target.participant)) {
         return;
     }
     if (fc_json_parse(fc_http_body(call), &value, NULL) == FC_OK) {
@@ -308,8 +338,8 @@ static void put_status(struct fc_http_call *call)
         fc_http_fail(
             call, 400, "STATUS",
             "The body must be {\"status\": \"active\", \"deprecated\", \"ended\" or \"revoked\"}.");
-    } else if (find_key(call, &participant, &hold, &op)) {
-        author(call, &participant, &op, NULL);
+    } else if (find_key(call, &target, &hold, &op)) {
+        author(call, &target, &op, NULL);
     }
     fc_json_free(value);
     fc_buf_finish(&hold);
@@ -337,6 +367,14 @@ static void then_delta(struct fc_http_call *call, enum fc_err code, struct fc_sp
     fc_http_reply_json(call, 200, json);
 }
 
+static void audit_delta(struct fc_http_call *call, struct fc_span bytes)
+{
+    struct fc_delta delta;
+    if (fc_delta_parse(bytes, &delta) == FC_OK) {
+        fc_http_audit_hash(call, &delta.head.participant, &delta.record.hash);
+    }
+}
+
 static void post_delta(struct fc_http_call *call)
 {
     struct fc_bundle bundle = {0};
@@ -346,6 +384,7 @@ static void post_delta(struct fc_http_call *call)
         fc_http_fail(call, 400, "UNSIGNED",
                      "The delta is prepared but not signed. Sign it with fedcat sign.");
     } else if (err == FC_OK) {
+        audit_delta(call, bundle.delta);
         fc_pack_array(&arguments, 2);
         fc_pack_bin(&arguments, bundle.delta);
         fc_message_put_contents(&arguments, bundle.contents, bundle.content_count);
@@ -391,6 +430,7 @@ static void post_record(struct fc_http_call *call)
                      "The body is not a record written by fedcat's governance commands.");
         return;
     }
+    fc_http_audit_hash(call, NULL, &record.hash);
     fc_pack_array(&arguments, 1);
     fc_pack_bin(&arguments, fc_http_body(call));
     fc_http_ask(call, FC_VERB_SUBMIT_RECORD, fc_buf_span(&arguments), then_record);
@@ -399,12 +439,16 @@ static void post_record(struct fc_http_call *call)
 
 static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/v1/participants/{participant}/entries", post_entry, FC_CONTENT_BYTES_MAX,
-     FC_HTTP_TOKEN},
+     FC_HTTP_PUBLISHER},
+    {FC_HTTP_POST, "/v1/participants/{participant}/groups/{group}/entries", post_entry,
+     FC_CONTENT_BYTES_MAX, FC_HTTP_PUBLISHER},
+    {FC_HTTP_PUT, "/v1/participants/{participant}/entries/{key}", replace_entry,
+     FC_CONTENT_BYTES_MAX, FC_HTTP_PUBLISHER},
     {FC_HTTP_DELETE, "/v1/participants/{participant}/entries/{key}", delete_entry, 0,
-     FC_HTTP_TOKEN},
+     FC_HTTP_PUBLISHER},
     {FC_HTTP_PUT, "/v1/participants/{participant}/entries/{key}/status", put_status, 1024,
-     FC_HTTP_TOKEN},
-    {FC_HTTP_POST, "/v1/deltas", post_delta, FC_REQUEST_BYTES_MAX - 4096, 0},
-    {FC_HTTP_POST, "/v1/records", post_record, FC_CARRY_BYTES_MAX, 0},
+     FC_HTTP_PUBLISHER},
+    {FC_HTTP_POST, "/v1/deltas", post_delta, FC_REQUEST_BYTES_MAX - 4096, FC_HTTP_SIGNED_BODY},
+    {FC_HTTP_POST, "/v1/records", post_record, FC_CARRY_BYTES_MAX, FC_HTTP_SIGNED_BODY},
 };
 const struct fc_http_group fc_api_v1_write = {"write", routes, sizeof routes / sizeof routes[0]};

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/http/server/text.h"
-#include "node/state/home/token.h"
+#include "node/http/xfsc/xfsc_schemas.h"
 
 enum {
     BODY_BYTES_MAX = FC_CONTENT_BYTES_MAX,
@@ -66,19 +66,14 @@ static void get_session(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_hash participant;
-    struct fc_token token;
     if (!replica || !fc_xfsc_authorize(call, replica, &participant)) {
         return;
     }
-    enum fc_err err = fc_http_token(call, fc_bearer(fc_http_header(call, "Authorization")), &token);
-    if (err != FC_OK) {
-        fc_xfsc_refuse_err(call, err, "The tokens cannot be read");
-        return;
-    }
+    const struct fc_caller *caller = fc_http_caller(call);
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
-    fc_json_text(json, "userId", token.name);
-    fc_json_time(json, "creationDatetime", token.created_ms);
+    fc_json_text(json, "userId", caller->subject);
+    fc_json_time(json, "creationDatetime", caller->token_created_ms);
     fc_json_text(json, "status", "ACTIVE");
     fc_json_array(json, "roleIds");
     fc_json_end(json);
@@ -86,29 +81,43 @@ static void get_session(struct fc_http_call *call)
     fc_http_reply_json(call, 200, json);
 }
 
+static void refuse_access(struct fc_http_call *call, unsigned status, const char *detail)
+{
+    fc_xfsc_refuse(call, status, status == 401 ? "unauthorized" : "forbidden_error", "%s", detail);
+}
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/xfsc/assets", fc_xfsc_list, 0, 0},
-    {FC_HTTP_POST, "/xfsc/assets", fc_xfsc_add, BODY_BYTES_MAX, 0},
-    {FC_HTTP_DELETE, "/xfsc/assets/by-id/{id*}", fc_xfsc_delete_by_id, 0, 0},
+    {FC_HTTP_POST, "/xfsc/assets", fc_xfsc_add, BODY_BYTES_MAX, FC_HTTP_PUBLISHER},
+    {FC_HTTP_POST, "/xfsc/assets/validate", fc_xfsc_validate, QUERY_BYTES_MAX, FC_HTTP_NO_CHANGE},
+    {FC_HTTP_DELETE, "/xfsc/assets/by-id/{id*}", fc_xfsc_delete_by_id, 0, FC_HTTP_PUBLISHER},
     {FC_HTTP_GET, "/xfsc/assets/{id}/versions", fc_xfsc_versions, 0, 0},
     {FC_HTTP_POST, "/xfsc/assets/{id}/versions/{version}/revoke", fc_xfsc_revoke_version,
-     QUERY_BYTES_MAX, 0},
+     QUERY_BYTES_MAX, FC_HTTP_PUBLISHER},
     {FC_HTTP_GET, "/xfsc/assets/{id}/provenance", fc_xfsc_provenance, 0, 0},
-    {FC_HTTP_POST, "/xfsc/assets/{hash}/revoke", fc_xfsc_revoke, QUERY_BYTES_MAX, 0},
-    {FC_HTTP_DELETE, "/xfsc/assets/{hash}", fc_xfsc_delete, 0, 0},
+    {FC_HTTP_POST, "/xfsc/assets/{hash}/revoke", fc_xfsc_revoke, QUERY_BYTES_MAX,
+     FC_HTTP_PUBLISHER},
+    {FC_HTTP_DELETE, "/xfsc/assets/{hash}", fc_xfsc_delete, 0, FC_HTTP_PUBLISHER},
     {FC_HTTP_GET, "/xfsc/assets/{id*}", fc_xfsc_get, 0, 0},
-    {FC_HTTP_PUT, "/xfsc/assets/{id*}", fc_xfsc_update, BODY_BYTES_MAX, 0},
+    {FC_HTTP_PUT, "/xfsc/assets/{id*}", fc_xfsc_update, BODY_BYTES_MAX, FC_HTTP_PUBLISHER},
     {FC_HTTP_GET, "/xfsc/participants", fc_xfsc_members, 0, 0},
-    {FC_HTTP_POST, "/xfsc/participants", fc_xfsc_join, BODY_BYTES_MAX, 0},
+    {FC_HTTP_POST, "/xfsc/participants", fc_xfsc_join, BODY_BYTES_MAX, FC_HTTP_PUBLISHER},
     {FC_HTTP_GET, "/xfsc/participants/{id}/users", fc_xfsc_users, 0, 0},
     {FC_HTTP_GET, "/xfsc/participants/{id*}", fc_xfsc_member, 0, 0},
-    {FC_HTTP_PUT, "/xfsc/participants/{id*}", fc_xfsc_member_renew, BODY_BYTES_MAX, 0},
-    {FC_HTTP_DELETE, "/xfsc/participants/{id*}", fc_xfsc_member_withdraw, 0, 0},
+    {FC_HTTP_PUT, "/xfsc/participants/{id*}", fc_xfsc_member_renew, BODY_BYTES_MAX,
+     FC_HTTP_PUBLISHER},
+    {FC_HTTP_DELETE, "/xfsc/participants/{id*}", fc_xfsc_member_withdraw, 0, FC_HTTP_PUBLISHER},
+    {FC_HTTP_GET, "/xfsc/schemas", fc_xfsc_schemas, 0, 0},
+    {FC_HTTP_POST, "/xfsc/schemas", fc_xfsc_schema_change, BODY_BYTES_MAX, FC_HTTP_NO_CHANGE},
+    {FC_HTTP_GET, "/xfsc/schemas/latest", fc_xfsc_schema_latest, 0, 0},
+    {FC_HTTP_GET, "/xfsc/schemas/{id}", fc_xfsc_schema, 0, 0},
+    {FC_HTTP_PUT, "/xfsc/schemas/{id}", fc_xfsc_schema_change, BODY_BYTES_MAX, FC_HTTP_NO_CHANGE},
+    {FC_HTTP_DELETE, "/xfsc/schemas/{id}", fc_xfsc_schema_change, 0, FC_HTTP_NO_CHANGE},
     {FC_HTTP_GET, "/xfsc/users", fc_xfsc_users, 0, 0},
     {FC_HTTP_GET, "/xfsc/roles", get_roles, 0, 0},
-    {FC_HTTP_GET, "/xfsc/session", get_session, 0, 0},
+    {FC_HTTP_GET, "/xfsc/session", get_session, 0, FC_HTTP_PUBLISHER},
     {FC_HTTP_POST, "/xfsc/verification", fc_xfsc_verify, BODY_BYTES_MAX, 0},
-    {FC_HTTP_GET, "/xfsc/actuator/health", get_health, 0, 0},
+    {FC_HTTP_GET, "/xfsc/actuator/health", get_health, 0, FC_HTTP_OPEN},
     {FC_HTTP_GET, "/xfsc/query/info", get_query_info, 0, 0},
     {FC_HTTP_POST, "/xfsc/query/search", post_search, QUERY_BYTES_MAX, 0},
     {FC_HTTP_POST, "/xfsc/query", post_query, QUERY_BYTES_MAX, 0},
@@ -117,4 +126,5 @@ const struct fc_http_group fc_xfsc_group = {.name = "xfsc",
                                             .routes = routes,
                                             .count = sizeof routes / sizeof routes[0],
                                             .below = "/xfsc/",
-                                            .fault = fc_xfsc_fault};
+                                            .fault = fc_xfsc_fault,
+                                            .refuse = refuse_access};

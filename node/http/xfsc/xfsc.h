@@ -2,6 +2,7 @@
 #ifndef FC_NODE_HTTP_XFSC_XFSC_H
 #define FC_NODE_HTTP_XFSC_XFSC_H
 
+#include "node/formats/vc_jwt/credential.h"
 #include "node/http/interop/asset_index.h"
 #include "node/http/server/http.h"
 #include "node/http/xfsc/xfsc_map.h"
@@ -21,8 +22,16 @@ bool fc_xfsc_document(struct fc_http_call *call, struct fc_buf *hold, struct fc_
 /* The same of one that is to be judged and not kept: it needs no identifier. */
 bool fc_xfsc_statement(struct fc_http_call *call, struct fc_buf *hold, struct fc_span *content,
                        struct fc_document *document);
-/* Whether it is no credential, or says who issued it. False: refused. */
-bool fc_xfsc_is_issued(struct fc_http_call *call, const struct fc_document *document);
+/* Also one that holds no credential. */
+bool fc_xfsc_is_presentation(const struct fc_document *document);
+/* Whether it is a credential or a presentation. */
+bool fc_xfsc_is_credential(const struct fc_document *document);
+/* Whether it is valid today, with every credential in it. False: refused. */
+bool fc_xfsc_is_valid_now(struct fc_http_call *call, const struct fc_credential *credential);
+/* Whether it may be uploaded: a credential needs an issuer and must be valid today. False: refused.
+ */
+bool fc_xfsc_is_acceptable(struct fc_http_call *call, const struct fc_document *document,
+                           struct fc_span content);
 /* Whether that is the media type of a DID document: what such a one and a credential about the DID
  * are known by is the same, and neither takes the other's place. */
 bool fc_xfsc_is_identity(struct fc_span media_type);
@@ -40,22 +49,16 @@ FC_MUST_USE enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span
 /* In the same order, of a feed the newest first, those whose documents are about it, and which have
  * another id of their own.
  * Only when fc_xfsc_ready says so. FC_E_BOUND: there are more than are shown. */
-FC_MUST_USE enum fc_err fc_xfsc_about(struct fc_http_call *call, struct fc_replica *replica,
-                                      struct fc_span id, const struct fc_hash *first,
-                                      fc_asset_found *each, void *ctx);
-/* True: what entries are about is still being read, and the call goes on with `again` in a moment.
- * `*err`: FC_OK when all is read, FC_E_AGAIN when time is up, store errors. */
-bool fc_xfsc_waits(struct fc_http_call *call, struct fc_replica *replica, uint64_t patience_ms,
-                   fc_http_handler *again, enum fc_err *err);
-/* The same for what cannot be answered before. False: it waits, or has been refused. */
+FC_MUST_USE enum fc_err fc_xfsc_about(struct fc_replica *replica, struct fc_span id,
+                                      const struct fc_hash *first, fc_asset_found *each, void *ctx);
+/* Whether the search index can be asked. False: it is being rebuilt, and the call goes on with
+ * `again` in a moment, or has waited too long and was refused. */
 bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again);
 /* Both, but DID documents of that id last: a credential about a DID is not what says its keys.
  * Conditions and errors of fc_xfsc_about. */
-FC_MUST_USE enum fc_err fc_xfsc_called(struct fc_http_call *call, struct fc_replica *replica,
-                                       struct fc_span id, const struct fc_hash *first,
-                                       fc_asset_found *each, void *ctx);
-/* Responds 404 with this message, plus a note if the asset index is full. */
-void fc_xfsc_refuse_missing(struct fc_http_call *call, const char *sentence);
+FC_MUST_USE enum fc_err fc_xfsc_called(struct fc_replica *replica, struct fc_span id,
+                                       const struct fc_hash *first, fc_asset_found *each,
+                                       void *ctx);
 struct fc_xfsc_found {
     bool about;     /* the first is about the id and has another key */
     bool truncated; /* there are more than were shown */

@@ -4,14 +4,12 @@
 #include <string.h>
 
 #include "node/control/rpc/precedence.h"
-#include "node/http/interop/interop.h"
-#include "node/http/interop/name_index.h"
 #include "node/http/xfsc/xfsc.h"
-#include "node/os/clock.h"
 #include "store/base/list.h"
+#include "store/record/restricted.h"
 #include "store/replica/news.h"
 
-enum { READING_MS_MAX = 30 * 1000 };
+enum { READING_MS_MAX = 10 * 1000 }; /* well below the usual client timeout of 30 s */
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
@@ -58,46 +56,17 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
 
 /* -- look-up ----------------------------------------------------------------------------------- */
 
-bool fc_xfsc_waits(struct fc_http_call *call, struct fc_replica *replica, uint64_t patience_ms,
-                   fc_http_handler *again, enum fc_err *err)
-{
-    struct fc_asset_index *index = fc_interop_asset_index(fc_http_interop(call));
-    uint64_t until_ms = fc_http_now_ms(call) + patience_ms;
-    *err = fc_asset_index_update(index, replica, fc_clock_mono_us() + FC_HTTP_SLICE_US);
-    if (*err != FC_E_AGAIN || fc_clock_wall_ms() >= until_ms || fc_http_stopping(call)) {
-        return false;
-    }
-    fc_http_pause(call, again);
-    return true;
-}
-
 bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again)
 {
-    enum fc_err err;
-    if (fc_xfsc_waits(call, replica, READING_MS_MAX, again, &err)) {
-        return false;
+    if (fc_replica_index_state(replica) == FC_INDEX_READY) {
+        return true;
     }
-    if (err == FC_E_AGAIN) {
+    if (!fc_asset_index_waits(call, replica, READING_MS_MAX, again)) {
         fc_http_set(call, "Retry-After", "10");
         fc_xfsc_refuse(call, 503, "server_error",
-                       "This node is still building its asset index; try again later.");
-    } else if (err != FC_OK) {
-        fc_xfsc_refuse_err(call, err, "The assets cannot be read");
+                       "This node is rebuilding its search index; try again later.");
     }
-    return err == FC_OK;
-}
-
-void fc_xfsc_refuse_missing(struct fc_http_call *call, const char *sentence)
-{
-    if (fc_asset_index_names(fc_interop_asset_index(fc_http_interop(call))) < FC_NAMES_MAX) {
-        fc_xfsc_refuse(call, 404, "not_found_error", "%s", sentence);
-        return;
-    }
-    fc_xfsc_refuse(
-        call, 404, "not_found_error",
-        "%s The index has reached its limit of %d credential subjects and hashes, so some assets "
-        "are found only by their key.",
-        sentence, FC_NAMES_MAX);
+    return false;
 }
 
 struct by_id {
@@ -113,7 +82,8 @@ static enum fc_err take_holder(void *ctx, const struct fc_hash *participant,
 {
     struct by_id *by = ctx;
     bool other = !by->first || !fc_hash_eq(by->first, participant);
-    if (other != by->others || fc_replica_hidden(by->replica, participant, entry->version)) {
+    if (other != by->others || fc_restricted_is(entry->key) ||
+        fc_replica_hidden(by->replica, participant, entry->version)) {
         return FC_OK;
     }
     return by->each(by->ctx, participant, entry);
@@ -230,10 +200,8 @@ static enum fc_err show(const struct mentions *mentions, unsigned passes, enum w
 /* Gathers and sorts the entries that are about the id. Each preferred participant is searched
  * separately, so that the entries of others cannot use up its limit. FC_E_BOUND: some are missing.
  */
-static enum fc_err gather_about(struct fc_http_call *call, struct mentions *mentions,
-                                enum whose whose)
+static enum fc_err gather_about(struct mentions *mentions, enum whose whose)
 {
-    struct fc_asset_index *index = fc_interop_asset_index(fc_http_interop(call));
     const struct fc_ledger *ledger = fc_replica_ledger(mentions->replica);
     size_t participants = fc_ledger_participant_count(ledger);
     enum fc_err err = FC_OK;
@@ -243,7 +211,7 @@ static enum fc_err gather_about(struct fc_http_call *call, struct mentions *ment
         fc_ledger_participant_at(ledger, i, &participant);
         struct mention mention = mention_of(mentions, &participant.id);
         if (is_preferred(&mention)) {
-            err = fc_asset_index_subject(index, mentions->replica, mentions->id, &participant.id,
+            err = fc_asset_index_subject(mentions->replica, mentions->id, &participant.id,
                                          note_mention, mentions);
             truncated = truncated || err == FC_E_BOUND;
             err = err == FC_E_BOUND ? FC_OK : err;
@@ -251,8 +219,7 @@ static enum fc_err gather_about(struct fc_http_call *call, struct mentions *ment
     }
     if (err == FC_OK && (whose & OTHERS)) {
         mentions->skip_preferred = true;
-        err = fc_asset_index_subject(index, mentions->replica, mentions->id, NULL, note_mention,
-                                     mentions);
+        err = fc_asset_index_subject(mentions->replica, mentions->id, NULL, note_mention, mentions);
     }
     if (mentions->count > 1) {
         qsort(mentions->list, mentions->count, sizeof *mentions->list, compare_mentions);
@@ -260,11 +227,11 @@ static enum fc_err gather_about(struct fc_http_call *call, struct mentions *ment
     return err == FC_OK && truncated ? FC_E_BOUND : err;
 }
 
-static enum fc_err show_about(struct fc_http_call *call, const struct mentions *asked,
-                              enum whose whose, fc_asset_found *each, void *ctx)
+static enum fc_err show_about(const struct mentions *asked, enum whose whose, fc_asset_found *each,
+                              void *ctx)
 {
     struct mentions about = {.replica = asked->replica, .id = asked->id, .first = asked->first};
-    enum fc_err err = gather_about(call, &about, whose);
+    enum fc_err err = gather_about(&about, whose);
     if (err == FC_OK || err == FC_E_BOUND) {
         enum fc_err shown = show(&about, ALL, whose, each, ctx);
         err = shown == FC_OK ? err : shown;
@@ -273,20 +240,20 @@ static enum fc_err show_about(struct fc_http_call *call, const struct mentions *
     return err;
 }
 
-enum fc_err fc_xfsc_about(struct fc_http_call *call, struct fc_replica *replica, struct fc_span id,
+enum fc_err fc_xfsc_about(struct fc_replica *replica, struct fc_span id,
                           const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {
     const struct mentions asked = {.replica = replica, .id = id, .first = first};
-    return show_about(call, &asked, ANYONE, each, ctx);
+    return show_about(&asked, ANYONE, each, ctx);
 }
 
-enum fc_err fc_xfsc_called(struct fc_http_call *call, struct fc_replica *replica, struct fc_span id,
+enum fc_err fc_xfsc_called(struct fc_replica *replica, struct fc_span id,
                            const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {
     struct mentions keyed = {.replica = replica, .id = id, .first = first}, about = keyed;
     enum fc_err err = fc_xfsc_by_id(replica, id, first, note_mention, &keyed);
     if (err == FC_OK) {
-        err = gather_about(call, &about, ANYONE);
+        err = gather_about(&about, ANYONE);
     }
     bool truncated = err == FC_E_BOUND;
     err = truncated ? FC_OK : err;
@@ -365,8 +332,7 @@ bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http
             free(keyed.list);
             return false;
         }
-        err = show_about(call, &keyed, has_asset(&keyed) ? PREFERRED : ANYONE, count_and_show,
-                         &finding);
+        err = show_about(&keyed, has_asset(&keyed) ? PREFERRED : ANYONE, count_and_show, &finding);
         found->about = finding.count > 0;
     }
     for (unsigned pass = HELD; pass <= IDENTITIES && err == FC_OK; pass <<= 1) {

@@ -80,7 +80,7 @@ void fc_xfsc_get(struct fc_http_call *call)
     fc_json_object(holders.json, NULL);
     if (fc_xfsc_find(call, holders.replica, fc_xfsc_get, add_holder, &holders, &found)) {
         if (holders.count == 0) {
-            fc_xfsc_refuse_missing(call, "No feed has an asset with this id.");
+            fc_xfsc_refuse(call, 404, "not_found_error", "No feed has an asset with this id.");
         } else if (holders.shown == 0) {
             fc_xfsc_refuse(call, 451, "withheld", "%s", holders.lack);
         } else {

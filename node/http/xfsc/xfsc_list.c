@@ -6,14 +6,18 @@
 #include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"
 #include "node/http/xfsc/xfsc.h"
+#include "node/http/xfsc/xfsc_issuers.h"
 #include "node/os/clock.h"
 #include "store/replica/news.h"
+#include "store/search/read/key_order.h"
+#include "store/search/run/query.h"
 
 enum {
     LIMIT_MAX = 1000,
     LIST_VALUES_MAX = 100,
     PAGE_BYTES_MAX = 16 * 1024 * 1024, /* of contents in one answer */
     LISTING_US_MAX = 30 * 1000 * 1000,
+    FEW_ROWS = 8000, /* are quicker to step over than to ask the index */
 };
 
 struct range {
@@ -36,8 +40,8 @@ struct listing {
     struct fc_buf hold;
     struct fc_span ids_left, id; /* the one that is looked for now */
     uint64_t total, bytes;
-    bool counted; /* how many match is known, so that the page is all that is looked for */
-    uint64_t count;
+    bool counted;         /* how many match is known, so that the page is all that is looked for */
+    uint64_t count, rows; /* rows: scanned so far */
     struct fc_hash question; /* where its pages begin and end is remembered by */
     struct fc_interop_place begin;
     bool placed;
@@ -183,13 +187,14 @@ static enum fc_err add(struct listing *listing, const struct fc_hash *participan
     if (!row_matches(listing, participant, entry)) {
         return FC_OK;
     }
-    if (!in_page && !listing->by_issuer) {
+    bool checks = listing->by_issuer && !listing->counted; /* else the index has chosen it */
+    if (!in_page && !checks) {
         listing->total++;
         return FC_OK;
     }
     enum fc_err err =
         fc_xfsc_asset_load(listing->replica, participant, entry, &listing->hold, &asset);
-    if (err != FC_OK || (listing->by_issuer && !fc_xfsc_is_issued_by(&asset, listing->issuers))) {
+    if (err != FC_OK || (checks && !fc_xfsc_is_issued_by(&asset, listing->issuers))) {
         return err;
     }
     listing->total++;
@@ -246,7 +251,7 @@ static bool is_full(const struct listing *listing)
     return listing->counted && listing->total >= listing->offset + listing->limit;
 }
 
-/* FC_E_CLOSED: what is wanted is there. */
+/* FC_E_CLOSED: what is wanted is there. FC_E_BOUND: the index is quicker. */
 static enum fc_err scan_entry(void *ctx, const struct fc_entry *entry)
 {
     struct listing *listing = ctx;
@@ -258,6 +263,9 @@ static enum fc_err scan_entry(void *ctx, const struct fc_entry *entry)
     }
     if (err == FC_OK && is_full(listing)) {
         return FC_E_CLOSED;
+    }
+    if (err == FC_OK && listing->counted && ++listing->rows >= FEW_ROWS) {
+        return FC_E_BOUND;
     }
     if (err == FC_OK && fc_clock_mono_us() >= listing->until_us) {
         return FC_E_AGAIN;
@@ -278,17 +286,24 @@ static enum fc_err scan_feed(void *ctx, const struct fc_feed *feed)
                               scan_entry, listing);
 }
 
+static bool is_filtered(const struct listing *listing)
+{
+    return listing->uploaded.given || listing->changed.given || listing->by_issuer;
+}
+
 /* Which statuses alone is asked of the index, and the page begins where the one before ended. */
 static void begin_scan(struct fc_http_call *call, struct listing *listing)
 {
     struct fc_interop_place place;
     uint8_t statuses = (uint8_t)listing->statuses;
     if (listing->by_id || listing->by_hash || listing->by_issuer || listing->by_validator ||
-        listing->uploaded.given || listing->changed.given ||
         fc_entry_count(listing->replica, listing->statuses, &listing->count) != FC_OK) {
         return;
     }
     listing->counted = true;
+    if (is_filtered(listing)) {
+        return;
+    }
     listing->question = fc_hash("fedcat.xfsc.1", fc_span(&statuses, 1));
     listing->total =
         fc_interop_recall(fc_http_interop(call), &listing->question, listing->offset, &place);
@@ -297,9 +312,84 @@ static void begin_scan(struct fc_http_call *call, struct listing *listing)
     listing->key_hash = place.key_hash;
 }
 
+/* Both ranges are about the time of an entry's last change. */
+static enum fc_err find_within_times(const struct listing *listing,
+                                     const struct fc_query_matches *matches, struct fc_docs **docs)
+{
+    const struct range *ranges[] = {&listing->uploaded, &listing->changed};
+    uint64_t from_ms = 0, to_ms = INT64_MAX;
+    for (size_t i = 0; i < 2; i++) {
+        if (ranges[i]->given) {
+            from_ms = ranges[i]->from_ms > from_ms ? ranges[i]->from_ms : from_ms;
+            to_ms = ranges[i]->to_ms < to_ms ? ranges[i]->to_ms : to_ms;
+        }
+    }
+    return fc_key_order_matches_within(matches, (int64_t)from_ms, (int64_t)to_ms, docs);
+}
+
+/* Counts the list, and finds what is left of the page. */
+static enum fc_err find_by_rank(struct listing *listing, struct fc_query_document *page,
+                                size_t *count)
+{
+    struct fc_query *query = malloc(sizeof *query);
+    struct fc_query_matches matches = {0};
+    struct fc_docs *docs = NULL;
+    enum fc_err err = query ? fc_entry_count_query(query, listing->statuses) : FC_E_NOMEM;
+    err = err == FC_OK ? fc_query_matches_open(listing->replica, query, &matches) : err;
+    err = err == FC_OK ? find_within_times(listing, &matches, &docs) : err;
+    if (err == FC_OK && listing->by_issuer) {
+        err = fc_xfsc_issuers_keep(listing->replica, &matches, listing->issuers, docs);
+    }
+    listing->count = fc_docs_count(docs);
+    listing->total = listing->total > listing->offset ? listing->total : listing->offset;
+    uint64_t end = listing->offset + listing->limit;
+    end = end < listing->count ? end : listing->count;
+    *count = end > listing->total ? (size_t)(end - listing->total) : 0;
+    if (err == FC_OK) {
+        err = fc_key_order_page(&matches, docs, (struct fc_key_order){.few = FC_KEY_ORDER_FEW},
+                                listing->total, *count, page);
+    }
+    fc_docs_destroy(docs);
+    fc_query_matches_close(&matches);
+    free(query);
+    return err;
+}
+
+/* FC_E_CLOSED: the page is full. */
+static enum fc_err list_by_rank(struct listing *listing)
+{
+    struct fc_query_document *page = calloc(listing->limit, sizeof *page);
+    struct fc_buf row = {0};
+    struct fc_entry entry;
+    size_t count = 0;
+    enum fc_err err = page ? find_by_rank(listing, page, &count) : FC_E_NOMEM;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        listing->participant = page[i].participant;
+        listing->key_hash = page[i].key_hash;
+        fc_buf_clear(&row);
+        err = fc_replica_entry(listing->replica, &page[i].participant, &page[i].key_hash, &row,
+                               &entry);
+        err = err == FC_OK ? add(listing, &page[i].participant, &entry) : err;
+    }
+    fc_buf_finish(&row);
+    free(page);
+    return err == FC_OK && count > 0 && is_full(listing) ? FC_E_CLOSED : err;
+}
+
 static enum fc_err scan(struct fc_http_call *call, struct listing *listing)
 {
-    enum fc_err err = fc_replica_feeds(listing->replica, scan_feed, listing);
+    if (listing->by_validator) { /* no asset has one */
+        return FC_OK;
+    }
+    bool far = listing->counted && (is_filtered(listing) || listing->count <= FC_KEY_ORDER_FEW ||
+                                    listing->offset > listing->total + FEW_ROWS);
+    enum fc_err err = far ? FC_E_BOUND : fc_replica_feeds(listing->replica, scan_feed, listing);
+    if (err == FC_E_BOUND && listing->counted) {
+        err = list_by_rank(listing);
+    }
+    if (is_filtered(listing)) {
+        return err == FC_E_CLOSED ? FC_OK : err;
+    }
     if (listing->counted && listing->begin.placed) {
         fc_interop_remember(fc_http_interop(call), &listing->question, listing->offset,
                             &listing->begin);
@@ -312,12 +402,12 @@ static enum fc_err scan(struct fc_http_call *call, struct listing *listing)
     return FC_OK;
 }
 
-static enum fc_err list_by_id(struct fc_http_call *call, struct listing *listing)
+static enum fc_err list_by_id(struct listing *listing)
 {
     const struct fc_hash *first = listing->caller_known ? &listing->caller : NULL;
     enum fc_err err = FC_OK;
     while (err == FC_OK && fc_xfsc_next(&listing->ids_left, &listing->id)) {
-        err = fc_xfsc_called(call, listing->replica, listing->id, first, add_called, listing);
+        err = fc_xfsc_called(listing->replica, listing->id, first, add_called, listing);
         listing->truncated = listing->truncated || err == FC_E_BOUND;
         err = err == FC_E_BOUND ? FC_OK : err;
         if (err == FC_OK && listing->ids_left.len > 0 && fc_clock_mono_us() >= listing->until_us) {
@@ -327,34 +417,39 @@ static enum fc_err list_by_id(struct fc_http_call *call, struct listing *listing
     return err;
 }
 
+static enum fc_err list_by_hash(struct listing *listing)
+{
+    struct fc_hash hashes[LIST_VALUES_MAX];
+    struct fc_span rest = listing->hashes, value;
+    size_t count = 0;
+    while (count < LIST_VALUES_MAX && fc_xfsc_next(&rest, &value)) {
+        count += fc_xfsc_hash_read(value, &hashes[count]);
+    }
+    enum fc_err err =
+        fc_asset_index_hashes(listing->replica, hashes, count, NULL, add_by_hash, listing);
+    listing->truncated = err == FC_E_BOUND;
+    return listing->truncated ? FC_OK : err;
+}
+
 /* FC_E_AGAIN: there is more to do. */
 static enum fc_err work(struct fc_http_call *call, struct listing *listing)
 {
-    struct fc_asset_index *index = fc_interop_asset_index(fc_http_interop(call));
-    struct fc_span rest = listing->hashes, value;
-    struct fc_hash hash;
-    if (!listing->by_id && !listing->by_hash) {
-        return scan(call, listing);
+    if (listing->by_id) {
+        return list_by_id(listing);
     }
-    enum fc_err err = fc_asset_index_update(index, listing->replica, listing->until_us);
-    if (err == FC_OK && listing->by_id) {
-        return list_by_id(call, listing);
+    if (listing->by_hash) {
+        return list_by_hash(listing);
     }
-    while (err == FC_OK && fc_xfsc_next(&rest, &value)) {
-        if (fc_xfsc_hash_read(value, &hash)) {
-            err = fc_asset_index_hash(index, listing->replica, &hash, add_by_hash, listing);
-            listing->truncated = listing->truncated || err == FC_E_BOUND;
-            err = err == FC_E_BOUND ? FC_OK : err;
-        }
-    }
-    return err;
+    listing->counted = listing->counted || listing->by_issuer;
+    return scan(call, listing);
 }
 
 static void go_on(struct fc_http_call *call)
 {
     struct listing *listing = fc_http_kept(call);
     listing->replica = fc_http_replica(call);
-    if (!listing->replica) {
+    bool needs_index = listing->by_id || listing->by_hash || listing->by_issuer;
+    if (!listing->replica || (needs_index && !fc_xfsc_ready(call, listing->replica, go_on))) {
         return;
     }
     listing->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;

@@ -113,8 +113,8 @@ bool fc_xfsc_is_issued_by(const struct fc_xfsc_asset *asset, struct fc_span list
     struct fc_document document = {.key = NULL};
     struct fc_span issuer = asset->publisher, value;
     bool found = false;
-    if (asset->content.len > 0 && fc_document_read(asset->content, &document, NULL) == FC_OK &&
-        document.issuer) {
+    if (asset->content.len > 0 &&
+        fc_document_index(asset->content, &document, NULL, NULL) == FC_OK && document.issuer) {
         issuer = fc_span_str(document.issuer);
     }
     while (!found && fc_xfsc_next(&list, &value)) {

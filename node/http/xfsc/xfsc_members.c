@@ -5,16 +5,14 @@
 #include <string.h>
 
 #include "node/control/rpc/precedence.h"
-#include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"
 #include "node/http/interop/interop_publish.h"
-#include "node/http/xfsc/xfsc.h"
+#include "node/http/xfsc/xfsc_schemas.h"
 #include "store/search/run/query.h"
 
 enum {
     PAGE_MAX = 1000,
-    FOUND_MAX = 100,      /* newest participant credentials examined */
-    SELVES_MS_MAX = 5000, /* wait without a search index; then self-descriptions may be missing */
+    FOUND_MAX = 100, /* newest participant credentials examined */
 };
 
 /* -- self-descriptions ------------------------------------------------------------------------- */
@@ -101,8 +99,7 @@ static enum fc_err take_found(struct self *self, const struct fc_hash *participa
 
 /* Prefers a credential under the participant's own id, then one about it, then any entry with that
  * id. */
-static void read_self(struct fc_http_call *call, const struct fc_participant *participant,
-                      struct self *self)
+static void read_self(const struct fc_participant *participant, struct self *self)
 {
     char own[FC_XFSC_URN_BYTES];
     struct fc_span id = fc_xfsc_participant_id(participant, own);
@@ -115,11 +112,6 @@ static void read_self(struct fc_http_call *call, const struct fc_participant *pa
     if (err == FC_OK && self->key.len == 0) {
         err = take_found(self, &participant->id, id);
     }
-    if (err == FC_E_MISSING) {
-        self->subject = (struct fc_span){0};
-        err = fc_asset_index_subject(fc_interop_asset_index(fc_http_interop(call)), self->replica,
-                                     id, &participant->id, take_self, self);
-    }
     if (self->key.len == 0 && held &&
         fc_replica_content(self->replica, &participant->id, &key_hash, &credential) == FC_OK) {
         err = keep(self, &entry, &credential);
@@ -131,11 +123,11 @@ static void read_self(struct fc_http_call *call, const struct fc_participant *pa
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
-static void write_member(struct fc_http_call *call, struct fc_json *json,
-                         struct fc_replica *replica, const struct fc_participant *participant)
+static void write_member(struct fc_json *json, struct fc_replica *replica,
+                         const struct fc_participant *participant)
 {
     struct self self = {.replica = replica};
-    read_self(call, participant, &self);
+    read_self(participant, &self);
     fc_xfsc_participant(json, participant, fc_buf_span(&self.credential));
     self_finish(&self);
 }
@@ -144,7 +136,7 @@ static void reply_member(struct fc_http_call *call, struct fc_replica *replica,
                          const struct fc_participant *participant)
 {
     struct fc_json *json = fc_json_create();
-    write_member(call, json, replica, participant);
+    write_member(json, replica, participant);
     fc_http_reply_json(call, 200, json);
 }
 
@@ -167,21 +159,13 @@ static bool read_page(struct fc_http_call *call, uint64_t *offset, uint64_t *lim
     return false;
 }
 
-/* Waits until subjects are indexed, unless the search index is available. True: the request resumes
- * later. */
-static bool waits(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again)
-{
-    uint64_t count;
-    enum fc_err err = fc_entry_count(replica, 0, &count);
-    return err != FC_OK && fc_xfsc_waits(call, replica, SELVES_MS_MAX, again, &err);
-}
-
 void fc_xfsc_members(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_participant participant;
     uint64_t offset, limit, total = 0;
-    if (!replica || !read_page(call, &offset, &limit) || waits(call, replica, fc_xfsc_members)) {
+    if (!replica || !read_page(call, &offset, &limit) ||
+        !fc_xfsc_ready(call, replica, fc_xfsc_members)) {
         return;
     }
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
@@ -192,7 +176,7 @@ void fc_xfsc_members(struct fc_http_call *call)
         fc_ledger_participant_at(ledger, i, &participant);
         if (is_member(&participant)) {
             if (total >= offset && total - offset < limit) {
-                write_member(call, json, replica, &participant);
+                write_member(json, replica, &participant);
             }
             total++;
         }
@@ -217,7 +201,6 @@ static bool is_called(const struct fc_participant *participant, struct fc_span i
 }
 
 struct holder {
-    struct fc_http_call *call;
     struct fc_replica *replica;
     struct fc_participant *out;
 };
@@ -231,7 +214,7 @@ static enum fc_err take_describer(void *ctx, const struct fc_hash *id, const str
         !is_member(holder->out)) {
         return FC_OK;
     }
-    read_self(holder->call, holder->out, &self);
+    read_self(holder->out, &self);
     bool same = fc_span_eq(fc_buf_span(&self.key), entry->key);
     self_finish(&self);
     return same ? FC_E_CLOSED : FC_OK;
@@ -243,7 +226,7 @@ static bool find_member(struct fc_http_call *call, struct fc_replica *replica,
                         struct fc_participant *out)
 {
     struct fc_span id = fc_http_param(call, "id");
-    struct holder holder = {call, replica, out};
+    struct holder holder = {replica, out};
     struct fc_hash key_hash = fc_key_hash(id);
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
@@ -263,7 +246,7 @@ void fc_xfsc_member(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_participant participant;
-    if (replica && !waits(call, replica, fc_xfsc_member) &&
+    if (replica && fc_xfsc_ready(call, replica, fc_xfsc_member) &&
         find_member(call, replica, &participant)) {
         reply_member(call, replica, &participant);
     }
@@ -275,7 +258,8 @@ void fc_xfsc_users(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_participant participant;
     if (!replica ||
-        (fc_http_param(call, "id").len > 0 && !find_member(call, replica, &participant))) {
+        (fc_http_param(call, "id").len > 0 && (!fc_xfsc_ready(call, replica, fc_xfsc_users) ||
+                                               !find_member(call, replica, &participant)))) {
         return;
     }
     struct fc_json *json = fc_json_create();
@@ -295,12 +279,11 @@ static bool begin(struct fc_http_call *call, struct fc_replica *replica, fc_http
                   struct fc_participant *participant)
 {
     struct fc_hash caller;
-    bool may;
     if (!replica || !fc_xfsc_authorize(call, replica, &caller) ||
         !fc_xfsc_ready(call, replica, again) || !find_member(call, replica, participant)) {
         return false;
     }
-    if (fc_interop_may(call, &participant->id, &may) != FC_OK || !may) {
+    if (!fc_http_may(call, &participant->id)) {
         fc_xfsc_refuse(call, 403, "forbidden_error",
                        "The token is not valid for this participant's feed.");
         return false;
@@ -345,7 +328,7 @@ static void renew(struct fc_http_call *call, struct fc_replica *replica,
                   struct fc_span content)
 {
     struct self self = {.replica = replica};
-    read_self(call, participant, &self);
+    read_self(participant, &self);
     if (describes(call, participant, &self, document)) {
         struct fc_span old = fc_buf_span(&self.key), new = fc_span_str(document->key);
         struct fc_op ops[2] = {{.kind = FC_OP_PUT,
@@ -368,7 +351,9 @@ void fc_xfsc_member_renew(struct fc_http_call *call)
     struct fc_buf hold = {0};
     struct fc_span content;
     if (begin(call, replica, fc_xfsc_member_renew, &participant) &&
-        fc_xfsc_document(call, &hold, &content, &document) && fc_xfsc_is_issued(call, &document)) {
+        fc_xfsc_document(call, &hold, &content, &document) &&
+        fc_xfsc_is_acceptable(call, &document, content) &&
+        fc_xfsc_check_schema(call, content, NULL)) {
         renew(call, replica, &participant, &document, content);
     }
     fc_document_finish(&document);
@@ -406,7 +391,7 @@ void fc_xfsc_member_withdraw(struct fc_http_call *call)
     if (!begin(call, replica, fc_xfsc_member_withdraw, &participant)) {
         return;
     }
-    read_self(call, &participant, &self);
+    read_self(&participant, &self);
     struct fc_buf *answer = calloc(1, sizeof *answer);
     struct fc_json *json = fc_json_create();
     fc_xfsc_participant(json, &participant, fc_buf_span(&self.credential)); /* before deletion */

@@ -2,11 +2,15 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "node/formats/input/documents.h"
 #include "node/http/interop/interop_publish.h"
 #include "node/http/server/text.h"
 #include "node/http/xfsc/xfsc.h"
+#include "store/base/date.h"
+
+enum { CLOCKS_DIFFER_MS = 60 * 1000 }; /* what was issued just now, by a clock that is ahead */
 
 void fc_xfsc_refuse(struct fc_http_call *call, unsigned status, const char *code,
                     const char *format, ...)
@@ -43,6 +47,38 @@ void fc_xfsc_fault(struct fc_json *json, const char *detail)
     fc_json_text(json, "message", detail);
 }
 
+/* Only the types of JWTs and credentials count, as in XFSC: its clients send application/json with
+ * any body. False: refused. */
+static bool matches_type(struct fc_http_call *call, const char *header,
+                         const struct fc_document *document)
+{
+    struct fc_span type = fc_span(header, header ? strcspn(header, "; \t") : 0);
+    enum fc_syntax declared = fc_syntax_of(type);
+    enum fc_syntax found = fc_syntax_of(fc_span_str(document->media_type));
+    if (!header || declared == FC_SYNTAX_OTHER || declared == found ||
+        (declared == FC_SYNTAX_JSON && strncasecmp(header, "application/vc", 14) != 0 &&
+         strncasecmp(header, "application/vp", 14) != 0)) {
+        return true;
+    }
+    fc_xfsc_refuse(call, 400, "client_error",
+                   "The body is %s, which does not match its Content-Type. Use %s.",
+                   found == FC_SYNTAX_JWT ? "a JWT" : "JSON", document->media_type);
+    return false;
+}
+
+/* Reads a document whose id is missing or too long for a key; `err` is returned for any other. */
+static enum fc_err read_keyless(struct fc_span content, struct fc_document *document,
+                                enum fc_err err)
+{
+    fc_document_finish(document);
+    enum fc_err again = fc_document_index(content, document, NULL, NULL);
+    if (again != FC_OK || err == FC_E_SUBJECT) {
+        return again;
+    }
+    const char *key = document->statements.key;
+    return key && strlen(key) > FC_KEY_BYTES_MAX ? FC_OK : err;
+}
+
 static bool read_document(struct fc_http_call *call, bool is_entry, struct fc_buf *hold,
                           struct fc_span *content, struct fc_document *document)
 {
@@ -57,9 +93,9 @@ static bool read_document(struct fc_http_call *call, bool is_entry, struct fc_bu
     enum fc_err err = fc_documents_single(body, hold, content, &fault);
     if (err == FC_OK) {
         err = fc_document_read(*content, document, &fault);
-    }
-    if (err == FC_E_SUBJECT && !is_entry) {
-        err = fc_document_index(*content, document, NULL, NULL);
+        if ((err == FC_E_SUBJECT || err == FC_E_BOUND) && !is_entry) {
+            err = read_keyless(*content, document, err);
+        }
     }
     if (err != FC_OK) {
         if (fault.line > 0) {
@@ -68,7 +104,7 @@ static bool read_document(struct fc_http_call *call, bool is_entry, struct fc_bu
         fc_xfsc_refuse(call, 400, "client_error", "%s%s.", place,
                        fault.text[0] ? fault.text : fc_err_text(err));
     }
-    return err == FC_OK;
+    return err == FC_OK && matches_type(call, type, document);
 }
 
 bool fc_xfsc_document(struct fc_http_call *call, struct fc_buf *hold, struct fc_span *content,
@@ -77,18 +113,77 @@ bool fc_xfsc_document(struct fc_http_call *call, struct fc_buf *hold, struct fc_
     return read_document(call, true, hold, content, document);
 }
 
-bool fc_xfsc_is_issued(struct fc_http_call *call, const struct fc_document *document)
+static bool has_node_of_type(const struct fc_statements *statements, const char *type)
+{
+    for (uint32_t i = 0; i < statements->node_count; i++) {
+        if (fc_stmt_has_type_named(statements->nodes[i], type)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool fc_xfsc_is_presentation(const struct fc_document *document)
+{
+    return document->statements.presentation ||
+           has_node_of_type(&document->statements, "VerifiablePresentation");
+}
+
+bool fc_xfsc_is_credential(const struct fc_document *document)
+{
+    return document->statements.credential_count > 0 || fc_xfsc_is_presentation(document) ||
+           has_node_of_type(&document->statements, "VerifiableCredential");
+}
+
+bool fc_xfsc_is_valid_now(struct fc_http_call *call, const struct fc_credential *credential)
+{
+    bool early = credential->period == FC_CREDENTIAL_NOT_YET &&
+                 credential->valid_from_ms > fc_http_now_ms(call) + CLOCKS_DIFFER_MS;
+    if (credential->period == FC_CREDENTIAL_EXPIRED || early) {
+        char when[32];
+        fc_time_text(
+            (int64_t)((early ? credential->valid_from_ms : credential->valid_until_ms) / 1000),
+            when);
+        fc_xfsc_refuse(call, 422, "verification_error", "%s %s.",
+                       early ? "The credential is not valid before"
+                             : "The credential has expired: it was valid until",
+                       when);
+        return false;
+    }
+    return true;
+}
+
+static bool is_issued(struct fc_http_call *call, const struct fc_document *document)
 {
     static const char *const types[] = {"application/vc", "application/vp"};
     bool enveloped = strncmp(document->media_type, types[0], strlen(types[0])) == 0 ||
                      strncmp(document->media_type, types[1], strlen(types[1])) == 0;
     bool credential =
         strcmp(document->format, "loire") == 0 || strcmp(document->format, "tagus") == 0;
-    if (!enveloped || !credential || (document->issuer && document->issuer[0])) {
+    if (!enveloped || !credential ||
+        (fc_xfsc_is_presentation(document) && document->statements.credential_count == 0) ||
+        (document->issuer && document->issuer[0])) {
         return true;
     }
     fc_xfsc_refuse(call, 422, "verification_error", "The credential has no issuer.");
     return false;
+}
+
+bool fc_xfsc_is_acceptable(struct fc_http_call *call, const struct fc_document *document,
+                           struct fc_span content)
+{
+    struct fc_credential credential;
+    if (!is_issued(call, document)) {
+        return false;
+    }
+    if (!fc_xfsc_is_credential(document)) {
+        return true;
+    }
+    enum fc_err err = fc_credential_check(content, NULL, fc_http_now_ms(call), &credential);
+    if (err != FC_OK) {
+        fc_xfsc_refuse_err(call, err, "The credential cannot be checked");
+    }
+    return err == FC_OK && fc_xfsc_is_valid_now(call, &credential);
 }
 
 bool fc_xfsc_statement(struct fc_http_call *call, struct fc_buf *hold, struct fc_span *content,
@@ -100,15 +195,11 @@ bool fc_xfsc_statement(struct fc_http_call *call, struct fc_buf *hold, struct fc
 bool fc_xfsc_query_bool(struct fc_http_call *call, const char *name, bool *out)
 {
     struct fc_span text;
-    if (!fc_http_query(call, name, &text)) {
+    if (!fc_http_query(call, name, &text) || fc_http_parse_bool(text, out)) {
         return true;
     }
-    *out = fc_span_eq(text, fc_span_str("true"));
-    if (!*out && !fc_span_eq(text, fc_span_str("false"))) {
-        fc_xfsc_refuse(call, 400, "client_error", "%s must be true or false.", name);
-        return false;
-    }
-    return true;
+    fc_xfsc_refuse(call, 400, "client_error", "%s must be " FC_HTTP_BOOL_WORDS ".", name);
+    return false;
 }
 
 bool fc_xfsc_caller(struct fc_http_call *call, struct fc_replica *replica, struct fc_hash *out)
@@ -119,7 +210,7 @@ bool fc_xfsc_caller(struct fc_http_call *call, struct fc_replica *replica, struc
 bool fc_xfsc_authorize(struct fc_http_call *call, struct fc_replica *replica, struct fc_hash *out)
 {
     enum fc_err err = fc_interop_caller(call, replica, out);
-    if (err == FC_E_MISSING || err == FC_E_DENIED) {
+    if (err == FC_E_DENIED) {
         fc_http_set(call, "WWW-Authenticate", "Bearer realm=\"fedcat\"");
         fc_xfsc_refuse(call, 401, "unauthorized", "A valid bearer token is required.");
     } else if (err == FC_E_PERMISSION) {
@@ -127,8 +218,6 @@ bool fc_xfsc_authorize(struct fc_http_call *call, struct fc_replica *replica, st
                        "The token is not valid for the feed that \"participant\" specifies.");
     } else if (err == FC_E_ARG) {
         fc_xfsc_refuse(call, 400, "client_error", "\"participant\" must be 64 hexadecimal digits.");
-    } else if (err != FC_OK) {
-        fc_xfsc_refuse_err(call, err, "The tokens cannot be read");
     }
     return err == FC_OK;
 }

@@ -1,14 +1,15 @@
 /* POST /verification: whether a credential is signed by whom it says. */
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "node/control/rpc/signature.h"
-#include "node/http/xfsc/xfsc.h"
+#include "node/formats/vc_jwt/data_model.h"
+#include "node/http/xfsc/xfsc_schemas.h"
 #include "store/base/date.h"
 #include "store/description/document.h"
 #include "store/description/status.h"
 #include "store/document/text.h"
-
-enum { CLOCKS_DIFFER_MS = 60 * 1000 }; /* what was issued just now, by a clock that is ahead */
 
 /* What there is to say of a document, however far it was checked. */
 struct findings {
@@ -17,6 +18,7 @@ struct findings {
     bool checked;          /* its signatures */
     bool unvouched;        /* the key is of a DID document of someone else's */
     bool semantics_waived; /* nobody wanted them checked */
+    bool conforms;         /* it was checked against shapes of the rules */
     bool status_unknown;   /* its status list cannot be asked */
     bool dateless;         /* it does not say when it was issued, which it may leave out */
 };
@@ -27,10 +29,14 @@ static void write_warnings(struct fc_json *json, const struct findings *findings
     if (!findings->checked) {
         fc_json_text(json, NULL, "Signatures were not checked, as requested.");
     }
-    fc_json_text(json, NULL,
-                 findings->semantics_waived
-                     ? "Schemas were not checked."
-                     : "Semantics and schemas were not checked: this node does not support that.");
+    if (!findings->conforms) {
+        fc_json_text(json, NULL,
+                     "Schemas were not checked: that needs verifySchema=true, and shapes for this "
+                     "document in the federation's rules.");
+    }
+    if (!findings->semantics_waived) {
+        fc_json_text(json, NULL, "Semantics were checked only against the W3C data model.");
+    }
     if (findings->status_unknown) {
         fc_json_text(json, NULL,
                      "The revocation status is unknown: the catalogue does not have the issuer's "
@@ -52,7 +58,8 @@ static void write_warnings(struct fc_json *json, const struct findings *findings
 static void reply_verified(struct fc_http_call *call, const struct findings *findings,
                            const struct fc_document *document)
 {
-    if (!findings->issuer || !findings->issuer[0]) {
+    const char *issuer = findings->issuer ? findings->issuer : "";
+    if (!issuer[0] && !fc_xfsc_is_presentation(document)) { /* a holder is optional */
         fc_xfsc_refuse(call, 422, "verification_error", "%sthe credential has no issuer.",
                        findings->checked ? "The signature is valid, but "
                                          : "The signature was not checked, but ");
@@ -62,7 +69,7 @@ static void reply_verified(struct fc_http_call *call, const struct findings *fin
     fc_json_object(json, NULL);
     fc_json_time(json, "verificationTimestamp", fc_http_now_ms(call));
     fc_json_text(json, "lifecycleStatus", "active");
-    fc_json_text(json, "issuer", findings->issuer);
+    fc_json_text(json, "issuer", issuer);
     fc_json_time(json, "issuedDateTime", findings->issued_ms);
     fc_json_array(json, "validatorDids");
     if (findings->validator) {
@@ -127,7 +134,7 @@ static bool read_flags(struct fc_http_call *call, const struct fc_document *docu
                        "verifyVCSignature=false.");
         return false;
     }
-    if (flags->vc != flags->vp && document->statements.presentation) {
+    if (flags->vc != flags->vp && fc_xfsc_is_presentation(document)) {
         fc_xfsc_refuse(
             call, 400, "client_error",
             "The signatures of a presentation and of its credentials are checked together: "
@@ -138,25 +145,6 @@ static bool read_flags(struct fc_http_call *call, const struct fc_document *docu
 }
 
 /* -- the answer -------------------------------------------------------------------------------- */
-
-/* Whether it is valid today, all that is in it included. False: refused. */
-static bool is_current(struct fc_http_call *call, const struct fc_credential *credential)
-{
-    bool early = credential->period == FC_CREDENTIAL_NOT_YET &&
-                 credential->valid_from_ms > fc_http_now_ms(call) + CLOCKS_DIFFER_MS;
-    if (credential->period == FC_CREDENTIAL_EXPIRED || early) {
-        char when[32];
-        fc_time_text(
-            (int64_t)((early ? credential->valid_from_ms : credential->valid_until_ms) / 1000),
-            when);
-        fc_xfsc_refuse(call, 422, "verification_error", "%s %s.",
-                       early ? "The credential is not valid before"
-                             : "The credential has expired: it was valid until",
-                       when);
-        return false;
-    }
-    return true;
-}
 
 /* Whether its issuer still stands by it. False: refused. */
 static bool is_standing(struct fc_http_call *call, const struct fc_standing *standing)
@@ -179,21 +167,52 @@ static bool is_standing(struct fc_http_call *call, const struct fc_standing *sta
     return false;
 }
 
+/* XFSC answers 400 for a JWT that is unfit for a signature check, and 422 if the check fails. */
+static bool is_malformed(const struct fc_credential *credential)
+{
+    enum fc_credential_code code = credential->code;
+    if (code == FC_CREDENTIAL_ISSUER_MISSING || code == FC_CREDENTIAL_ISSUER_NO_DID) {
+        return !credential->issuer[0];
+    }
+    return code == FC_CREDENTIAL_TOKEN_BARE || code == FC_CREDENTIAL_TOKEN_NO_ALGORITHM ||
+           code == FC_CREDENTIAL_TOKEN_UNREADABLE || code == FC_CREDENTIAL_TOKEN_TYPE;
+}
+
+/* Who signed: the issuer or holder, or for a presentation without a holder the DID of the key. */
+static const char *signer_of(const struct fc_credential *credential,
+                             char did[FC_CREDENTIAL_NAME_BYTES])
+{
+    if (credential->issuer[0]) {
+        return credential->issuer;
+    }
+    (void)snprintf(did, FC_CREDENTIAL_NAME_BYTES, "%.*s", (int)strcspn(credential->key_id, "#?"),
+                   credential->key_id);
+    return did[0] ? did : NULL;
+}
+
 static void judge(struct fc_http_call *call, const struct fc_credential *credential,
                   const struct fc_document *document, struct findings *findings)
 {
-    if (findings->checked && credential->state != FC_CREDENTIAL_VERIFIED) {
-        fc_xfsc_refuse(call, 422, "verification_error", "Signature check failed: %s%s%s.",
-                       fc_credential_state_name(credential->state), credential->why[0] ? ": " : "",
-                       credential->why);
+    char did[FC_CREDENTIAL_NAME_BYTES];
+    if (credential->state == FC_CREDENTIAL_UNSIGNED && !fc_xfsc_is_credential(document)) {
+        fc_xfsc_refuse(call, 400, "client_error",
+                       "The document is neither a verifiable credential nor a presentation.");
         return;
     }
-    if (!is_current(call, credential) || !is_standing(call, &credential->standing)) {
+    if (findings->checked && credential->state != FC_CREDENTIAL_VERIFIED) {
+        bool malformed = is_malformed(credential);
+        fc_xfsc_refuse(
+            call, malformed ? 400 : 422, malformed ? "client_error" : "verification_error",
+            "Signature check failed: %s%s%s.", fc_credential_state_name(credential->state),
+            credential->why[0] ? ": " : "", credential->why);
+        return;
+    }
+    if (!fc_xfsc_is_valid_now(call, credential) || !is_standing(call, &credential->standing)) {
         return;
     }
     findings->status_unknown = credential->standing.state == FC_STANDING_UNKNOWN;
     if (findings->checked) {
-        findings->validator = credential->issuer[0] ? credential->issuer : NULL;
+        findings->validator = signer_of(credential, did);
         findings->issuer = findings->validator ? findings->validator : findings->issuer;
         findings->public_key = credential->key_id;
         findings->unvouched = credential->source.text[0] && !credential->source.vouched;
@@ -222,6 +241,29 @@ static enum fc_err check(struct fc_http_call *call, struct fc_replica *replica,
     return err == FC_OK ? fc_signature_standing(replica, content, setup.now_ms, out) : err;
 }
 
+enum { PROBLEM_BYTES = 400 };
+
+static void keep_first_problem(void *ctx, const struct fc_data_model_problem *problem)
+{
+    char *text = ctx;
+    if (!text[0] && !problem->tolerated) {
+        (void)snprintf(text, PROBLEM_BYTES, "%.150s: %s", problem->pointer, problem->message);
+    }
+}
+
+/* False: refused. */
+static bool follows_data_model(struct fc_http_call *call, struct fc_span content)
+{
+    char problem[PROBLEM_BYTES] = "";
+    enum fc_err err = fc_data_model_check(content, keep_first_problem, problem);
+    if (err != FC_OK) {
+        fc_xfsc_refuse_err(call, err, "The credential cannot be checked");
+    } else if (problem[0]) {
+        fc_http_fail(call, 422, "verification_error", "Semantic error: %s.", problem);
+    }
+    return err == FC_OK && !problem[0];
+}
+
 static void verify(struct fc_http_call *call, struct fc_replica *replica,
                    const struct fc_document *document, struct fc_span content)
 {
@@ -229,9 +271,12 @@ static void verify(struct fc_http_call *call, struct fc_replica *replica,
     struct flags flags = {.vc = true, .vp = true};
     struct findings findings = {.issuer = document->issuer};
     struct fc_span text;
-    if (read_flags(call, document, &flags)) {
+    findings.semantics_waived = fc_http_query(call, "verifySemantics", &text);
+    /* A signature check includes the data model. */
+    if (read_flags(call, document, &flags) &&
+        (findings.semantics_waived || flags.vc || follows_data_model(call, content)) &&
+        fc_xfsc_check_schema(call, content, &findings.conforms)) {
         findings.checked = flags.vc;
-        findings.semantics_waived = fc_http_query(call, "verifySemantics", &text);
         if (document->valid_from) {
             (void)fc_time_read(document->valid_from, &findings.issued_ms);
         }

@@ -5,7 +5,7 @@
 #include "node/http/interop/interop.h"
 #include "node/http/interop/interop_publish.h"
 #include "node/http/server/text.h"
-#include "node/http/xfsc/xfsc.h"
+#include "node/http/xfsc/xfsc_schemas.h"
 #include "store/base/pack.h"
 #include "store/base/percent.h"
 
@@ -94,10 +94,9 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
     fc_buf_finish(&hold);
 }
 
-static void refuse_held(struct fc_http_call *call, const struct writing *writing)
+static void refuse_held(struct fc_http_call *call)
 {
-    fc_xfsc_refuse(call, writing->what == ADD ? 409 : 400, "conflict_error",
-                   "The feed already contains this exact document.");
+    fc_xfsc_refuse(call, 409, "conflict_error", "The feed already contains this exact document.");
 }
 
 static void refuse_others(struct fc_http_call *call)
@@ -109,7 +108,7 @@ static void refuse_others(struct fc_http_call *call)
 
 static void refuse_revoked(struct fc_http_call *call)
 {
-    fc_xfsc_refuse(call, 400, "client_error", "Only an active asset can be revoked.");
+    fc_xfsc_refuse(call, 409, "conflict_error", "Only an active asset can be revoked.");
 }
 
 static void written(struct fc_http_call *call, enum fc_err code, struct fc_span text,
@@ -129,7 +128,7 @@ static void written(struct fc_http_call *call, enum fc_err code, struct fc_span 
     } else if (nothing && writing->what == REVOKE) {
         refuse_revoked(call);
     } else if (nothing && (writing->what == ADD || writing->what == JOIN)) {
-        refuse_held(call, writing);
+        refuse_held(call);
     } else if (code != FC_OK) {
         fc_xfsc_refuse_answer(call, code, text);
     } else if (writing->what == DELETE_HASH) {
@@ -174,7 +173,7 @@ static bool look_up(struct fc_http_call *call, struct fc_replica *replica, struc
     }
     enum fc_err err = fc_xfsc_by_id(replica, id, &writing->participant, note, writing);
     if (err == FC_OK) {
-        err = fc_xfsc_about(call, replica, id, &writing->participant, note, writing);
+        err = fc_xfsc_about(replica, id, &writing->participant, note, writing);
     }
     if (err == FC_E_BOUND && writing->other_count < FC_ASSETS_FOUND_MAX) {
         err = FC_OK; /* the caller's own were all found */
@@ -257,6 +256,13 @@ static bool check_update(struct fc_http_call *call, struct fc_replica *replica,
     return writing->other_count == 1 || (writing->other_count == 0 && !writing->elsewhere);
 }
 
+/* A credential whose subject has no known type may be about a participant too. */
+static bool may_describe_participant(const struct fc_document *document)
+{
+    return document->kind && (strcmp(document->kind, "participant") == 0 ||
+                              strcmp(document->kind, "credential") == 0);
+}
+
 /* What the document must be for this route. False: refused, or not known yet. */
 static bool check_document(struct fc_http_call *call, struct fc_replica *replica,
                            struct writing *writing, const struct fc_document *document,
@@ -266,12 +272,12 @@ static bool check_document(struct fc_http_call *call, struct fc_replica *replica
     if (writing->what == UPDATE) {
         return check_update(call, replica, writing, document);
     }
-    if (writing->what == JOIN && (!document->kind || strcmp(document->kind, "participant") != 0)) {
+    if (writing->what == JOIN && !may_describe_participant(document)) {
         fc_xfsc_refuse(call, 400, "client_error", "The document is not a participant credential.");
         return false;
     }
     if (fc_interop_holds(replica, &writing->participant, &writing->key_hash, content)) {
-        refuse_held(call, writing);
+        refuse_held(call);
         return false;
     }
     return true;
@@ -282,8 +288,10 @@ static void put(struct fc_http_call *call, struct fc_replica *replica, struct wr
     struct fc_document document = {.key = NULL};
     struct fc_buf hold = {0};
     struct fc_span content;
-    if (fc_xfsc_document(call, &hold, &content, &document) && fc_xfsc_is_issued(call, &document) &&
-        check_document(call, replica, writing, &document, content)) {
+    if (fc_xfsc_document(call, &hold, &content, &document) &&
+        fc_xfsc_is_acceptable(call, &document, content) &&
+        check_document(call, replica, writing, &document, content) &&
+        fc_xfsc_check_schema(call, content, NULL)) {
         struct fc_op op = {.kind = FC_OP_PUT,
                            .key = fc_span_str(document.key),
                            .media_type = fc_span_str(document.media_type),
@@ -376,11 +384,10 @@ static void find(struct fc_http_call *call)
     if (!replica || !fc_xfsc_ready(call, replica, find)) {
         return;
     }
-    struct fc_asset_index *index = fc_interop_asset_index(fc_http_interop(call));
-    enum fc_err err = fc_asset_index_hash_in(index, replica, &writing->sha, &writing->participant,
-                                             found, writing);
+    enum fc_err err =
+        fc_asset_index_hashes(replica, &writing->sha, 1, &writing->participant, found, writing);
     if (err == FC_OK && !writing->found) {
-        err = fc_asset_index_hash(index, replica, &writing->sha, found, writing);
+        err = fc_asset_index_hashes(replica, &writing->sha, 1, NULL, found, writing);
     }
     if (err != FC_OK && err != FC_E_BOUND) {
         fc_xfsc_refuse_err(call, err, "The hash cannot be looked up");
@@ -389,7 +396,7 @@ static void find(struct fc_http_call *call)
     } else if (writing->elsewhere) {
         refuse_others(call);
     } else {
-        fc_xfsc_refuse_missing(call, "No asset has this hash.");
+        fc_xfsc_refuse(call, 404, "not_found_error", "No asset has this hash.");
     }
 }
 

@@ -36,6 +36,7 @@ struct fixture {
     size_t value_count;
     uint64_t rng;
     size_t by_index, compared;
+    struct fc_dsp_tallies *tallies;
 };
 
 static void setup(struct fixture *f, uint64_t seed)
@@ -43,6 +44,7 @@ static void setup(struct fixture *f, uint64_t seed)
     static const char *const labels[PARTIES] = {"acme", "other", "third"};
     memset(f, 0, sizeof *f);
     f->rng = seed;
+    f->tallies = fc_dsp_tallies_create();
     fc_test_federation_init(&f->fed, "candidates", 3);
     fc_test_node_init_index(&f->node, FC_TEST_MEMORY, &f->fed, "node");
     for (size_t i = 0; i < PARTIES; i++) {
@@ -59,6 +61,7 @@ static void teardown(struct fixture *f)
         fc_test_party_finish(&f->parties[i]);
     fc_test_node_finish(&f->node);
     fc_test_federation_finish(&f->fed);
+    fc_dsp_tallies_destroy(f->tallies);
 }
 
 static void note(struct fixture *f, const char *operand, const char *text)
@@ -256,6 +259,38 @@ static void run(struct fixture *f, const char *filter, const struct fc_interop_p
     assert_true(scan->done);
 }
 
+/* As a request with hardly any budget, which hands over to a fork. Returns the fork's work. */
+static uint64_t compare_located(struct fixture *f, const char *filter,
+                                const struct fc_interop_place *from,
+                                const struct fc_dsp_scan *whole)
+{
+    struct fc_dsp_scan fork, scan = {.default_policy = fc_span_str(policy),
+                                     .limit = whole->limit,
+                                     .skip = whole->skip,
+                                     .at = *from,
+                                     .work_max = 1,
+                                     .fills = true,
+                                     .hands_over = true};
+    read_query(filter, &scan.query);
+    assert_ok(fc_dsp_scan_run(&scan, f->node.replica, UINT64_MAX));
+    scan.work_max = 0;
+    assert_ok(fc_dsp_scan_fork(&scan, &fork));
+    fork.tallies = f->tallies;
+    while (!fork.done)
+        assert_ok(fc_dsp_scan_run(&fork, f->node.replica, f->compared % 2 ? 0 : UINT64_MAX));
+    for (scan.located = &fork; !scan.done;)
+        assert_ok(fc_dsp_scan_run(&scan, f->node.replica, 0));
+    assert_true(fc_span_eq(fc_buf_span(&scan.items), fc_buf_span(&whole->items)));
+    assert_int_equal(scan.more, whole->more);
+    assert_int_equal(scan.passed, whole->passed);
+    for (int i = FC_DSP_NO_POLICY; i < FC_DSP_OUTCOMES; i++)
+        assert_int_equal(scan.left_out[i], whole->left_out[i]);
+    uint64_t work = fork.work;
+    fc_dsp_scan_finish(&fork);
+    fc_dsp_scan_finish(&scan);
+    return work;
+}
+
 static void compare_page(struct fixture *f, const char *filter, const struct fc_interop_place *from,
                          uint64_t limit, uint64_t skip, struct fc_interop_place *next, bool *more)
 {
@@ -273,6 +308,8 @@ static void compare_page(struct fixture *f, const char *filter, const struct fc_
         assert_int_equal(quick.left_out[i], slow.left_out[i]);
     if (slow.more)
         assert_memory_equal(&quick.last.key_hash, &slow.last.key_hash, sizeof slow.last.key_hash);
+    if (f->compared % 11 < 2)
+        compare_located(f, filter, from, &quick);
     f->by_index += quick.candidates.found;
     f->compared++;
     *next = slow.last;
@@ -482,12 +519,33 @@ static bool is_found(struct fixture *f, const char *filter, size_t *count)
     struct fc_dsp_candidates candidates;
     struct fc_dsp_query query;
     read_query(filter, &query);
-    assert_ok(fc_dsp_candidates_find(f->node.replica, &query, &candidates));
+    assert_ok(fc_dsp_candidates_find(&(struct fc_readable){.replica = f->node.replica}, &query,
+                                     &candidates));
     bool found = candidates.found;
     *count = candidates.count;
     fc_dsp_candidates_finish(&candidates);
     fc_dsp_query_finish(&query);
     return found;
+}
+
+/* Reads all pages; returns the number of entries without an endpoint. */
+static uint64_t read_with_little_work(struct fixture *f, const char *filter)
+{
+    enum { WORK = 5000, ONE_ENTRY = 100 };
+    struct fc_interop_place at = {.placed = false};
+    uint64_t left_out = 0;
+    for (bool done = false; !done;) {
+        struct fc_dsp_scan scan = {
+            .default_policy = fc_span_str(policy), .limit = 10, .at = at, .work_max = WORK};
+        read_query(filter, &scan.query);
+        assert_ok(fc_dsp_scan_run(&scan, f->node.replica, UINT64_MAX));
+        assert_in_range(scan.work, scan.done ? 0 : WORK, WORK + ONE_ENTRY);
+        left_out += scan.left_out[FC_DSP_NO_ENDPOINT];
+        done = scan.done;
+        at = scan.at;
+        fc_dsp_scan_finish(&scan);
+    }
+    return left_out;
 }
 
 static void too_many_are_looked_at_one_by_one(void **state)
@@ -510,10 +568,105 @@ static void too_many_are_looked_at_one_by_one(void **state)
     fc_test_batch_finish(&batch);
     assert_true(is_found(&f, filter, &count));
     assert_int_equal(count, FC_DSP_CANDIDATES_MAX);
+    assert_int_equal(read_with_little_work(&f, filter), FC_DSP_CANDIDATES_MAX);
     fc_test_publish_one(&f.node, &f.parties[1], "urn:more",
                         "{\"@id\":\"urn:more\",\"@type\":\"dcat:Dataset\"}");
     assert_false(is_found(&f, filter, &count));
     assert_int_equal(count, 0);
+    fc_test_publish_one(&f.node, &f.parties[1], "urn:other", "{}");
+    assert_int_equal(read_with_little_work(&f, filter), FC_DSP_CANDIDATES_MAX + 1);
+    teardown(&f);
+}
+
+/* Returns the work for the page at an offset, as a percentage of that without a tally. */
+static uint64_t jump(struct fixture *f, uint64_t offset, uint64_t count)
+{
+    const struct fc_interop_place start = {.placed = false};
+    struct fc_dsp_scan whole;
+    run(f, "{}", &start, 5, offset, true, &whole);
+    assert_int_equal(whole.count, count);
+    uint64_t percent = 100 * compare_located(f, "{}", &start, &whole) / whole.work;
+    fc_dsp_scan_finish(&whole);
+    return percent;
+}
+
+/* Of 600 entries, 200 have an endpoint and 200 refer to a service that comes later. */
+static void publish_sets(struct fixture *f)
+{
+    static const char *const ways[] = {"dcat:accessURL", "dcat:accessService", "dct:relation"};
+    static char keys[600][32], contents[600][200];
+    struct fc_test_batch batch = {0};
+    for (size_t i = 0; i < 600; i++) {
+        snprintf(keys[i], sizeof keys[i], "urn:set:%zu", i);
+        snprintf(contents[i], sizeof contents[i],
+                 "{\"@id\":\"urn:set:%zu\",\"@type\":\"dcat:Dataset\",\"dcat:distribution\":"
+                 "{\"%s\":{\"@id\":\"https://x.example/api\"}}}",
+                 i, ways[i % 3]);
+        fc_test_batch_put(&batch, keys[i], contents[i]);
+    }
+    assert_ok(fc_test_publish(&f->node, &f->parties[0], &batch, NULL));
+    fc_test_batch_finish(&batch);
+}
+
+static void tallies_follow_changes(void **state)
+{
+    static struct fixture f;
+    struct fc_test_batch batch = {0};
+    (void)state;
+    setup(&f, 1);
+    publish_sets(&f);
+    assert_true(jump(&f, 1000, 0) > 90);
+    assert_true(jump(&f, 190, 5) < 10);
+    fc_test_batch_delete(&batch, "urn:set:0");
+    fc_test_batch_put(&batch, "urn:set:3", "{}");
+    assert_ok(fc_test_publish(&f.node, &f.parties[0], &batch, NULL));
+    assert_true(jump(&f, 1000, 0) < 10);
+    fc_test_publish_one(&f.node, &f.parties[0], "https://x.example/api",
+                        "{\"@id\":\"https://x.example/api\",\"@type\":\"dcat:DataService\","
+                        "\"dcat:endpointURL\":\"https://x.example/dsp\"}");
+    assert_true(jump(&f, 1000, 0) > 30);
+    for (uint64_t offset = 0; offset < 390; offset += 13)
+        jump(&f, offset, 5);
+    fc_test_batch_finish(&batch);
+    teardown(&f);
+}
+
+static void take_down(struct fixture *f, const char *key, bool on)
+{
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    assert_ok(fc_replica_begin(f->node.replica));
+    assert_ok(fc_replica_takedown_local(f->node.replica, &f->parties[0].id, &key_hash,
+                                        fc_span_str("test"), on));
+    assert_ok(fc_replica_commit(f->node.replica));
+}
+
+static void expect_datasets(struct fixture *f, uint64_t total)
+{
+    jump(f, 1000, 0);
+    jump(f, total - 2, 2);
+}
+
+static void tallies_follow_takedowns(void **state)
+{
+    static struct fixture f;
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str("urn:set:6"));
+    struct fc_buf record = {0}, row = {0};
+    struct fc_entry entry;
+    (void)state;
+    setup(&f, 1);
+    publish_sets(&f);
+    expect_datasets(&f, 200);
+    take_down(&f, "urn:set:0", true);
+    expect_datasets(&f, 199);
+    take_down(&f, "urn:set:3", true); /* and lifted before the next request: its content is gone */
+    take_down(&f, "urn:set:3", false);
+    expect_datasets(&f, 198);
+    assert_ok(fc_replica_entry(f.node.replica, &f.parties[0].id, &key_hash, &row, &entry));
+    fc_test_takedown(&f.parties[0], &f.fed, &key_hash, &entry.commitment, &record);
+    assert_ok(fc_test_add(&f.node, &record));
+    expect_datasets(&f, 197);
+    fc_buf_finish(&record);
+    fc_buf_finish(&row);
     teardown(&f);
 }
 
@@ -540,6 +693,8 @@ static void without_an_index(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(tallies_follow_changes),
+        cmocka_unit_test(tallies_follow_takedowns),
         cmocka_unit_test(the_samples_both_ways),
         cmocka_unit_test(random_catalogues_both_ways),
         cmocka_unit_test(only_what_the_index_keeps_is_asked),

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "node/http/interop/asset_index.h"
+#include "store/index/analyser/identifier_terms.h"
 #include "tests/support/replica.h"
 
 #define THING "https://acme.example/thing"
@@ -24,7 +25,6 @@ struct world {
     struct fc_test_federation fed;
     struct fc_test_party acme, other;
     struct fc_test_node node;
-    struct fc_asset_index *index;
     struct fc_test_batch batch;
     struct {
         char key[64], content[256];
@@ -39,10 +39,9 @@ static int setup(void **state)
     fc_test_federation_init(&world->fed, "assets", 3);
     fc_test_party_init(&world->acme, &world->fed, "acme");
     fc_test_party_init(&world->other, &world->fed, "other");
-    fc_test_node_init(&world->node, FC_TEST_MEMORY, &world->fed, "node");
+    fc_test_node_init_index(&world->node, FC_TEST_MEMORY, &world->fed, "node");
     fc_test_admit(&world->node, &world->fed, &world->acme);
     fc_test_admit(&world->node, &world->fed, &world->other);
-    assert_ok(fc_asset_index_create(&world->index));
     *state = world;
     return 0;
 }
@@ -50,7 +49,6 @@ static int setup(void **state)
 static int teardown(void **state)
 {
     struct world *world = *state;
-    fc_asset_index_destroy(world->index);
     fc_test_batch_finish(&world->batch);
     fc_test_node_finish(&world->node);
     fc_test_party_finish(&world->acme);
@@ -97,19 +95,12 @@ static enum fc_err stop(void *ctx, const struct fc_hash *participant, const stru
     return FC_E_CLOSED;
 }
 
-/* How many there are of that subject, after the index was brought up to date in slices of nothing.
- */
+/* How many there are of that subject. */
 static unsigned about(struct world *world, const char *subject, const struct fc_test_party *party)
 {
     struct seen seen = {0};
-    enum fc_err err = FC_E_AGAIN;
-    for (unsigned slices = 0; err == FC_E_AGAIN; slices++) {
-        assert_true(slices < 100000);
-        err = fc_asset_index_update(world->index, world->node.replica, 0);
-    }
-    assert_ok(err);
-    err = fc_asset_index_subject(world->index, world->node.replica, fc_span_str(subject),
-                                 party ? &party->id : NULL, see, &seen);
+    enum fc_err err = fc_asset_index_subject(world->node.replica, fc_span_str(subject),
+                                             party ? &party->id : NULL, see, &seen);
     assert_int_equal(err, seen.count == FC_ASSETS_FOUND_MAX ? FC_E_BOUND : FC_OK);
     return seen.count;
 }
@@ -127,9 +118,9 @@ static void an_entry_is_known_by_its_subject(void **state)
     assert_int_equal(about(world, THING, &world->acme), 1);
     assert_int_equal(about(world, THING "#other", &world->other), 0);
     struct seen seen = {0};
-    assert_int_equal(fc_asset_index_subject(world->index, world->node.replica, fc_span_str(THING),
-                                            NULL, stop, &seen),
-                     FC_E_CLOSED);
+    assert_int_equal(
+        fc_asset_index_subject(world->node.replica, fc_span_str(THING), NULL, stop, &seen),
+        FC_E_CLOSED);
     assert_int_equal(seen.count, 1);
     /* its own id is found in the replica, and is no other name of it */
     fc_test_publish_one(&world->node, &world->acme, THING, "{\"id\":\"" THING "\"}");
@@ -159,21 +150,58 @@ static void many_about_one_have_a_bound(void **state)
     assert_int_equal(about(world, THING, &world->other), 1); /* whatever others publish */
 }
 
-/* An entry that changes again and again does not fill the memory, and is found all the while. */
-static void what_was_is_forgotten(void **state)
+static unsigned with_content(struct world *world, const char *first, const char *second,
+                             const struct fc_test_party *party)
+{
+    struct seen seen = {0};
+    const struct fc_hash hashes[2] = {fc_sha256(fc_span_str(first)),
+                                      fc_sha256(fc_span_str(second))};
+    assert_ok(fc_asset_index_hashes(world->node.replica, hashes, 2, party ? &party->id : NULL, see,
+                                    &seen));
+    return seen.count;
+}
+
+/* The index holds 32 bits of each hash, which are the same for these pairs. */
+static void short_hashes_are_verified(void **state)
+{
+    static const char *const subjects[] = {"urn:thing:38036", "urn:thing:48342"};
+    static const char *const texts[] = {"text 859", "text 4460"};
+    struct world *world = *state;
+    const struct fc_hash first = fc_sha256(fc_span_str(texts[0])),
+                         second = fc_sha256(fc_span_str(texts[1]));
+    assert_int_equal(fc_column_of_sha256(&first), fc_column_of_sha256(&second));
+    assert_int_equal(fc_column_of_subject(fc_span_str(subjects[0])),
+                     fc_column_of_subject(fc_span_str(subjects[1])));
+    put(world, 0, subjects[0], 1);
+    fc_test_batch_put(&world->batch, "urn:text", texts[0]);
+    publish(world, &world->acme);
+    for (unsigned round = 0; round < 2; round++) { /* the second after a merge */
+        assert_int_equal(about(world, subjects[0], NULL), 1);
+        assert_int_equal(about(world, subjects[1], NULL), 0);
+        assert_int_equal(with_content(world, texts[1], texts[0], NULL), 1);
+        assert_int_equal(with_content(world, texts[0], "other", &world->acme), 1);
+        assert_int_equal(with_content(world, texts[0], "other", &world->other), 0);
+        assert_int_equal(with_content(world, texts[1], "other", NULL), 0);
+        for (unsigned i = 1; i < FC_ASSETS_FOUND_MAX; i++) {
+            put(world, i, THING, round);
+            if (i % 200 == 0 || i + 1 == FC_ASSETS_FOUND_MAX)
+                publish(world, &world->acme);
+        }
+    }
+    fc_test_publish_one(&world->node, &world->acme, "urn:text", "other");
+    assert_int_equal(with_content(world, texts[0], texts[1], NULL), 0);
+    assert_int_equal(with_content(world, texts[0], "other", NULL), 1);
+}
+
+static void without_an_index_nothing_is_known(void **state)
 {
     struct world *world = *state;
     struct seen seen = {0};
-    struct fc_hash sha = fc_sha256(fc_span_str("{\"id\":\"urn:x\"}"));
-    fc_test_publish_one(&world->node, &world->acme, "urn:x", "{\"id\":\"urn:x\"}");
-    for (unsigned edition = 0; edition < 5000; edition++) {
-        put(world, 1, THING, edition);
-        publish(world, &world->acme);
-        assert_int_equal(about(world, THING, NULL), 1);
-        assert_true(fc_asset_index_names(world->index) < 5000);
-    }
-    assert_ok(fc_asset_index_hash(world->index, world->node.replica, &sha, see, &seen));
-    assert_int_equal(seen.count, 1);
+    fc_test_node_finish(&world->node);
+    fc_test_node_init(&world->node, FC_TEST_MEMORY, &world->fed, "node");
+    assert_int_equal(
+        fc_asset_index_subject(world->node.replica, fc_span_str(THING), NULL, see, &seen),
+        FC_E_MISSING);
 }
 
 int main(void)
@@ -181,7 +209,8 @@ int main(void)
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(an_entry_is_known_by_its_subject, setup, teardown),
         cmocka_unit_test_setup_teardown(many_about_one_have_a_bound, setup, teardown),
-        cmocka_unit_test_setup_teardown(what_was_is_forgotten, setup, teardown),
+        cmocka_unit_test_setup_teardown(short_hashes_are_verified, setup, teardown),
+        cmocka_unit_test_setup_teardown(without_an_index_nothing_is_known, setup, teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -79,6 +79,7 @@ static void participants_and_records_are_read(void **state)
         {"GET /v1/changes?limit=1", NULL, NULL, 200, "\"type\":\"charter\""},
         {"GET /v1/changes?signed=1", NULL, NULL, 200, "\"as_signed\":{\"record\":\""},
         {"GET /v1/changes?signed=2", NULL, NULL, 400, "signed"},
+        {"GET /v1/search?open=1&restricted=0&conforms=1", NULL, NULL, 200, ""},
     };
     RUNNING_HOLDS(*state, cases);
 }

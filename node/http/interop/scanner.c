@@ -1,0 +1,195 @@
+#include "node/http/interop/scanner.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+#include <time.h>
+
+#include "node/os/clock.h"
+
+enum {
+    SLICE_US = 25 * 1000,
+    REST_NS = 500 * 1000, /* between slices, so that others get the locks which a task takes */
+    STACK_BYTES = 8 * 1024 * 1024,
+};
+
+struct fc_scanner {
+    struct fc_readers *readers;
+    pthread_mutex_t mutex;
+    pthread_cond_t added;
+    pthread_t thread;
+    bool started, stopping;
+    struct fc_scanner_task *tasks[FC_SCANNER_TASKS_MAX]; /* the unfinished ones; NULL: free */
+    struct fc_scanner_task *running;
+    uint64_t turn;
+
+    /* the thread's own */
+    struct fc_reader *reader;
+    struct fc_scanner_cache cache;
+};
+
+enum fc_err fc_scanner_create(struct fc_readers *readers, struct fc_scanner **out)
+{
+    struct fc_scanner *scanner = *out = malloc(sizeof *scanner);
+    if (!scanner) {
+        return FC_E_NOMEM;
+    }
+    *scanner = (struct fc_scanner){
+        .readers = readers, .mutex = PTHREAD_MUTEX_INITIALIZER, .added = PTHREAD_COND_INITIALIZER};
+    return FC_OK;
+}
+
+void fc_scanner_destroy(struct fc_scanner *scanner)
+{
+    if (!scanner) {
+        return;
+    }
+    pthread_mutex_lock(&scanner->mutex);
+    scanner->stopping = true;
+    pthread_cond_signal(&scanner->added);
+    pthread_mutex_unlock(&scanner->mutex);
+    if (scanner->started) {
+        pthread_join(scanner->thread, NULL);
+    }
+    for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++) {
+        if (scanner->tasks[i]) {
+            scanner->tasks[i]->destroy(scanner->tasks[i]);
+        }
+    }
+    if (scanner->cache.data) {
+        scanner->cache.destroy(scanner->cache.data);
+    }
+    fc_reader_close(scanner->reader);
+    pthread_cond_destroy(&scanner->added);
+    pthread_mutex_destroy(&scanner->mutex);
+    free(scanner);
+}
+
+/* -- the thread -------------------------------------------------------------------------------- */
+
+/* The task that has waited longest, preferring those with a request. NULL: there is none. */
+static struct fc_scanner_task **next_task(struct fc_scanner *scanner)
+{
+    struct fc_scanner_task **best = NULL;
+    for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++) {
+        const struct fc_scanner_task *task = scanner->tasks[i];
+        if (task && (!best || (task->released == (*best)->released ? task->turn < (*best)->turn
+                                                                   : !task->released))) {
+            best = &scanner->tasks[i];
+        }
+    }
+    return best;
+}
+
+static enum fc_err run_slice(struct fc_scanner *scanner, struct fc_scanner_task *task)
+{
+    struct fc_replica *replica;
+    enum fc_err err = scanner->reader ? FC_OK : fc_reader_open(scanner->readers, &scanner->reader);
+    err = err == FC_OK ? fc_reader_begin(scanner->reader, &replica) : err;
+    if (err == FC_OK) {
+        err = task->step(task, replica, &scanner->cache, fc_clock_mono_us() + SLICE_US);
+        fc_reader_end(scanner->reader);
+    }
+    if (err == FC_E_AGAIN) {
+        nanosleep(&(struct timespec){.tv_nsec = REST_NS}, NULL);
+    }
+    return err;
+}
+
+static void *work(void *argument)
+{
+    struct fc_scanner *scanner = argument;
+    pthread_mutex_lock(&scanner->mutex);
+    while (!scanner->stopping) {
+        struct fc_scanner_task **slot = next_task(scanner);
+        if (!slot) {
+            pthread_cond_wait(&scanner->added, &scanner->mutex);
+            continue;
+        }
+        struct fc_scanner_task *task = scanner->running = *slot;
+        task->turn = ++scanner->turn;
+        pthread_mutex_unlock(&scanner->mutex);
+        enum fc_err err = run_slice(scanner, task);
+        pthread_mutex_lock(&scanner->mutex);
+        scanner->running = NULL;
+        task->err = err;
+        if (err != FC_E_AGAIN) {
+            *slot = NULL;
+            if (task->released) {
+                task->destroy(task);
+            }
+        }
+    }
+    pthread_mutex_unlock(&scanner->mutex);
+    return NULL;
+}
+
+static bool start(struct fc_scanner *scanner)
+{
+    pthread_attr_t attributes;
+    if (!scanner->started && pthread_attr_init(&attributes) == 0) {
+        (void)pthread_attr_setstacksize(&attributes, STACK_BYTES);
+        scanner->started = pthread_create(&scanner->thread, &attributes, work, scanner) == 0;
+        pthread_attr_destroy(&attributes);
+    }
+    return scanner->started;
+}
+
+/* -- tasks ------------------------------------------------------------------------------------- */
+
+/* A free slot, or else that of a released task, which is destroyed. NULL: there is neither. */
+static struct fc_scanner_task **make_room(struct fc_scanner *scanner)
+{
+    struct fc_scanner_task **released = NULL;
+    for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++) {
+        const struct fc_scanner_task *task = scanner->tasks[i];
+        if (!task) {
+            return &scanner->tasks[i];
+        }
+        released = task->released && task != scanner->running ? &scanner->tasks[i] : released;
+    }
+    if (released) {
+        (*released)->destroy(*released);
+    }
+    return released;
+}
+
+enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *task)
+{
+    *task = (struct fc_scanner_task){
+        .step = task->step, .destroy = task->destroy, .scanner = scanner, .err = FC_E_AGAIN};
+    pthread_mutex_lock(&scanner->mutex);
+    bool started = start(scanner);
+    struct fc_scanner_task **slot = started ? make_room(scanner) : NULL;
+    if (slot) {
+        *slot = task;
+        pthread_cond_signal(&scanner->added);
+    }
+    pthread_mutex_unlock(&scanner->mutex);
+    if (!slot) {
+        task->destroy(task);
+    }
+    return slot ? FC_OK : started ? FC_E_AGAIN : FC_E_NOMEM;
+}
+
+enum fc_err fc_scanner_result(struct fc_scanner_task *task)
+{
+    pthread_mutex_lock(&task->scanner->mutex);
+    enum fc_err err = task->err;
+    pthread_mutex_unlock(&task->scanner->mutex);
+    return err;
+}
+
+void fc_scanner_release(struct fc_scanner_task *task)
+{
+    if (!task) {
+        return;
+    }
+    struct fc_scanner *scanner = task->scanner;
+    pthread_mutex_lock(&scanner->mutex);
+    task->released = true;
+    bool finished = task->err != FC_E_AGAIN;
+    pthread_mutex_unlock(&scanner->mutex);
+    if (finished) {
+        task->destroy(task);
+    }
+}

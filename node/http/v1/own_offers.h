@@ -1,0 +1,50 @@
+/* A provider's own restricted offers and groups, for the routes that write and edit them. What
+ * these functions return may be shown only to a caller who reads as that participant. */
+#ifndef FC_NODE_HTTP_V1_OWN_OFFERS_H
+#define FC_NODE_HTTP_V1_OWN_OFFERS_H
+
+#include "node/control/groups/audience.h"
+#include "node/control/groups/own_offer.h"
+#include "node/formats/restricted/restricted.h"
+#include "node/http/server/http.h"
+
+struct fc_api_audience { /* all zero: not specified */
+    char group[FC_RESTRICTED_NAME_BYTES_MAX + 1];
+    bool is_public;
+};
+/* Reads the path's {group}, and the query's "for" and "public". False: answered. */
+bool fc_api_read_audience(struct fc_http_call *call, struct fc_api_audience *out);
+/* Borrows from `audience`. */
+struct fc_audience fc_api_audience_of(const struct fc_api_audience *audience);
+/* Appends the arguments that follow the contents of a publish request; `condition` may be NULL. The
+ * request's array has fc_api_author_arguments elements. */
+void fc_api_put_audience(struct fc_buf *arguments, const struct fc_api_audience *audience,
+                         const struct fc_message_condition *condition);
+uint32_t fc_api_author_arguments(const struct fc_api_audience *audience, bool conditional);
+enum fc_verb fc_api_author_verb(const struct fc_api_audience *audience);
+
+struct fc_own_feed { /* valid during one handler */
+    struct fc_replica *replica;
+    const struct fc_home *home;
+    uint64_t now_ms;
+    struct fc_hash participant;
+    bool readable; /* the caller reads as the participant */
+};
+/* False: answered. */
+bool fc_own_feed_open(struct fc_http_call *call, const struct fc_hash *participant,
+                      struct fc_own_feed *feed);
+/* Finds an offer by the hash of its real key; `offer` borrows from `hold`. FC_E_MISSING, also if
+ * the node lacks the reading key; errors of the store. */
+FC_MUST_USE enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed,
+                                          const struct fc_hash *key_hash, struct fc_buf *hold,
+                                          struct fc_own_offer *offer);
+/* Visits the offers that are stored after `after` (NULL: all), without their documents. An error of
+ * `each` stops it and is returned. */
+FC_MUST_USE enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed,
+                                           const struct fc_hash *after, fc_own_offer_visit *each,
+                                           void *ctx);
+/* Visits the names of the groups, the built-in one first. */
+FC_MUST_USE enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
+                                           void (*each)(void *ctx, struct fc_span name), void *ctx);
+
+#endif

@@ -1,0 +1,167 @@
+#include "node/http/xfsc/xfsc_schemas.h"
+
+#include <stdlib.h>
+#include <strings.h>
+
+#include "node/http/rules/rules.h"
+#include "store/rdf/write/write.h"
+#include "store/ruleset/source.h"
+
+/* XFSC calls a SKOS code list a vocabulary, and other statements an ontology. */
+enum schema_type { ONTOLOGY, SHAPE, VOCABULARY, JSON_SCHEMA, XML_SCHEMA, TYPES };
+static const struct {
+    const char *name, *list;
+} types[TYPES] = {{"ontology", "ontologies"},
+                  {"shape", "shapes"},
+                  {"vocabulary", "vocabularies"},
+                  {"json", "jsonSchemas"},
+                  {"xml", "xmlSchemas"}};
+
+/* TYPES for a context, which is no schema. */
+static enum schema_type type_of(const struct fc_ruleset *rules, uint32_t index)
+{
+    const enum fc_ruleset_role role = fc_ruleset_files(rules)->items[index].role;
+    if (role != FC_RULESET_VOCABULARY)
+        return role == FC_RULESET_SHAPES ? SHAPE : TYPES;
+    return fc_ruleset_counts(rules, index).concepts > 0 ? VOCABULARY : ONTOLOGY;
+}
+
+void fc_xfsc_schemas(struct fc_http_call *call)
+{
+    struct fc_ruleset *rules;
+    if (!fc_http_ruleset(call, &rules))
+        return;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    for (enum schema_type type = ONTOLOGY; type < TYPES; type++) {
+        fc_json_array(json, types[type].list);
+        for (uint32_t i = 0; rules && i < fc_ruleset_files(rules)->count; i++)
+            if (type_of(rules, i) == type)
+                fc_json_span(json, NULL, fc_ruleset_files(rules)->items[i].name);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+    fc_ruleset_release(rules);
+}
+
+void fc_xfsc_schema(struct fc_http_call *call)
+{
+    struct fc_ruleset *rules;
+    struct fc_span version;
+    if (!fc_http_ruleset(call, &rules))
+        return;
+    const struct fc_ruleset_file *file =
+        rules ? fc_ruleset_files_find(fc_ruleset_files(rules), fc_http_param(call, "id")) : NULL;
+    if (!file || file->role == FC_RULESET_CONTEXT)
+        fc_xfsc_refuse(call, 404, "not_found_error", "The rules in force have no such schema.");
+    else if (fc_http_query(call, "version", &version))
+        fc_xfsc_refuse(call, 404, "not_found_error",
+                       "Only the schema in force is served: omit version.");
+    else
+        fc_http_reply_ruleset_file(call, rules, file);
+    fc_ruleset_release(rules);
+}
+
+struct composite {
+    struct fc_ruleset *rules;
+    enum schema_type type;
+    struct fc_buf turtle;
+    enum fc_err err;
+};
+
+static void destroy_composite(void *kept)
+{
+    struct composite *composite = kept;
+    fc_ruleset_release(composite->rules);
+    fc_buf_finish(&composite->turtle);
+    free(composite);
+}
+
+static enum fc_err write_turtle(const struct fc_rdf *graph, struct fc_buf *out)
+{
+    struct fc_rdf_turtle *writer = NULL;
+    char *text = NULL;
+    size_t len = 0;
+    FILE *stream = open_memstream(&text, &len);
+    enum fc_err err = stream ? fc_rdf_turtle_create(stream, &writer) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_rdf_turtle_add(writer, graph);
+    if (err == FC_OK)
+        err = fc_rdf_turtle_end(writer);
+    fc_rdf_turtle_destroy(writer);
+    if (stream && fclose(stream) != 0)
+        err = FC_E_NOMEM;
+    if (err == FC_OK)
+        fc_buf_append(out, text, len);
+    free(text);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
+/* Runs on a job thread. */
+static void compose(void *kept)
+{
+    struct composite *composite = kept;
+    const struct fc_ruleset_files *files = fc_ruleset_files(composite->rules);
+    struct fc_ruleset_fault fault;
+    struct fc_rdf *graph = NULL;
+    enum fc_err err = fc_rdf_create(&graph);
+    for (uint32_t i = 0; i < files->count && err == FC_OK; i++)
+        if (type_of(composite->rules, i) == composite->type)
+            err = fc_ruleset_source_read(&files->items[i], graph, NULL, &fault);
+    if (err == FC_OK) {
+        fc_rdf_sort(graph);
+        err = write_turtle(graph, &composite->turtle);
+    }
+    fc_rdf_destroy(graph);
+    composite->err = err;
+}
+
+static void reply_composite(struct fc_http_call *call)
+{
+    struct composite *composite = fc_http_kept(call);
+    if (composite->err == FC_OK)
+        fc_http_reply(call, 200, "text/turtle", &composite->turtle);
+    else
+        fc_xfsc_refuse_err(call, composite->err, "The schemas cannot be merged");
+}
+
+static enum schema_type asked_type(struct fc_http_call *call)
+{
+    struct fc_span name;
+    enum schema_type type = fc_http_query(call, "type", &name) ? ONTOLOGY : TYPES;
+    while (type < TYPES && (name.len != strlen(types[type].name) ||
+                            strncasecmp((const char *)name.data, types[type].name, name.len) != 0))
+        type++;
+    return type;
+}
+
+/* Like XFSC, it ignores `term`. */
+void fc_xfsc_schema_latest(struct fc_http_call *call)
+{
+    struct composite *composite = calloc(1, sizeof *composite);
+    if (!composite) {
+        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
+        return;
+    }
+    fc_http_keep(call, composite, destroy_composite);
+    composite->type = asked_type(call);
+    if (composite->type == TYPES)
+        fc_xfsc_refuse(call, 400, "client_error",
+                       "type must be ontology, shape, vocabulary, json or xml.");
+    else if (composite->type > VOCABULARY)
+        fc_xfsc_refuse(call, 404, "not_found_error", "The rules have only RDF schemas.");
+    else if (!fc_http_ruleset(call, &composite->rules))
+        return;
+    else if (composite->rules)
+        fc_http_work(call, compose, reply_composite);
+    else
+        reply_composite(call);
+}
+
+void fc_xfsc_schema_change(struct fc_http_call *call)
+{
+    fc_xfsc_refuse(call, 403, "forbidden_error",
+                   "Schemas are rules of the federation, which only a quorum of its governors can "
+                   "change: see fedcat rules add.");
+}

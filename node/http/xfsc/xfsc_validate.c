@@ -1,0 +1,260 @@
+/* POST /assets/validate, and the verifySchema parameter. */
+#include <stdlib.h>
+
+#include "node/http/rules/rules.h"
+#include "node/http/xfsc/xfsc_schemas.h"
+
+enum { ASSETS = 20 }; /* in one request, as in XFSC */
+
+bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, bool *judged)
+{
+    struct fc_http_judged result = {0};
+    char text[FC_HTTP_JUDGED_TEXT_BYTES];
+    bool verify = false, strict = false;
+    if (!fc_xfsc_query_bool(call, "verifySchema", &verify) ||
+        !fc_xfsc_query_bool(call, "strict", &strict))
+        return false;
+    if (!verify && !strict)
+        return true;
+    bool passes = fc_http_judge(call, &(struct fc_judge_input){.content = content}, &result);
+    if (passes && fc_judgement_fails(&result.judgement)) {
+        fc_xfsc_refuse(call, 422, "verification_error", "Schema error: %s",
+                       fc_http_judged_text(&result.judgement, text));
+        passes = false;
+    }
+    if (judged)
+        *judged = result.judgement.outcome == FC_JUDGED_CONFORMS;
+    fc_http_judged_finish(&result);
+    return passes;
+}
+
+/* Assets are judged one at a time, with a pause for other clients in between. */
+struct request {
+    struct fc_json_value *body;
+    const struct fc_json_value *assets, *schemas;
+    struct fc_ruleset *rules;
+    struct fc_http_judged judged;
+    struct fc_json *violations; /* an open array */
+    size_t next;
+    unsigned kinds; /* of the assets so far */
+    bool violated;
+    /* The asset being judged: */
+    struct fc_replica *replica;
+    struct fc_hash participant;
+    struct fc_buf key, content;
+    bool found;
+};
+
+static void destroy_request(void *kept)
+{
+    struct request *request = kept;
+    fc_json_free(request->body);
+    fc_ruleset_release(request->rules);
+    fc_http_judged_finish(&request->judged);
+    fc_json_destroy(request->violations);
+    fc_buf_finish(&request->key);
+    fc_buf_finish(&request->content);
+    free(request);
+}
+
+static enum fc_err read_content(void *ctx, struct fc_span key, struct fc_buf *content)
+{
+    const struct request *request = ctx;
+    const struct fc_hash key_hash = fc_key_hash(key);
+    return fc_replica_content(request->replica, &request->participant, &key_hash, content);
+}
+
+static enum fc_err take_first(void *ctx, const struct fc_hash *participant,
+                              const struct fc_entry *entry)
+{
+    struct request *request = ctx;
+    if (request->found || entry->state != FC_CONTENT_PRESENT)
+        return FC_OK;
+    request->found = true;
+    request->participant = *participant;
+    fc_buf_append(&request->key, entry->key.data, entry->key.len);
+    return fc_buf_check(&request->key);
+}
+
+/* False: answered. */
+static bool load_asset(struct fc_http_call *call, struct request *request, const char *id)
+{
+    struct fc_hash caller;
+    const bool known = fc_xfsc_caller(call, request->replica, &caller);
+    request->found = false;
+    fc_buf_clear(&request->key);
+    fc_buf_clear(&request->content);
+    enum fc_err err = fc_xfsc_called(request->replica, fc_span_str(id), known ? &caller : NULL,
+                                     take_first, request);
+    if (request->found && (err == FC_OK || err == FC_E_BOUND))
+        err = read_content(request, fc_buf_span(&request->key), &request->content);
+    if (err != FC_OK)
+        fc_xfsc_refuse_err(call, err, "The asset cannot be read");
+    else if (!request->found)
+        fc_http_fail(call, 404, "not_found_error", "No feed has an asset with the id %s.", id);
+    return err == FC_OK && request->found;
+}
+
+static void add_violations(struct fc_json *json, const struct fc_judgement *judgement)
+{
+    static const char *const severities[] = {"VIOLATION", "WARNING", "INFO"};
+    char text[2048];
+    for (uint32_t i = 0; i < judgement->result_count; i++) {
+        const struct fc_violation *v = &judgement->results[i];
+        (void)snprintf(text, sizeof text, "%s. %s", v->problem, v->fix);
+        fc_json_object(json, NULL);
+        if (v->focus)
+            fc_json_text(json, "focusNode", v->focus);
+        if (v->path)
+            fc_json_text(json, "resultPath", v->path);
+        fc_json_text(json, "message", strlen(text) + 1 < sizeof text ? text : v->problem);
+        fc_json_text(json, "severity", severities[v->severity]);
+        if (v->shape)
+            fc_json_text(json, "sourceShape", v->shape);
+        fc_json_end(json);
+    }
+}
+
+static bool is_applied(const struct request *request, const struct fc_ruleset_file *file)
+{
+    return file->role == FC_RULESET_SHAPES && (file->kinds & request->kinds);
+}
+
+/* The verdict is that of the rules, so a request cannot leave out shapes. False: answered. */
+static bool names_all_shapes(struct fc_http_call *call, const struct request *request)
+{
+    const struct fc_ruleset_files *files = fc_ruleset_files(request->rules);
+    const size_t count = fc_json_count(request->schemas);
+    for (uint32_t i = 0; i < files->count && count > 0; i++) {
+        const struct fc_ruleset_file *file = &files->items[i];
+        bool missing = is_applied(request, file);
+        for (size_t j = 0; j < count && missing; j++)
+            missing = !fc_span_eq(file->name,
+                                  fc_span_str(fc_json_as_text(fc_json_at(request->schemas, j))));
+        if (missing) {
+            fc_xfsc_refuse(call, 400, "client_error",
+                           "The shapes for a kind of asset apply together: add %.*s to schemaIds, "
+                           "or use validateAgainstAllSchemas.",
+                           (int)file->name.len, (const char *)file->name.data);
+            return false;
+        }
+    }
+    return true;
+}
+
+static void reply_report(struct fc_http_call *call, struct request *request)
+{
+    const struct fc_ruleset_files *files = fc_ruleset_files(request->rules);
+    struct fc_buf violations = {0};
+    fc_json_end(request->violations);
+    if (fc_json_write(request->violations, &violations) != FC_OK) {
+        fc_buf_finish(&violations);
+        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The report cannot be written");
+        return;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_array(json, "assetIds");
+    for (size_t i = 0; i < fc_json_count(request->assets); i++)
+        fc_json_text(json, NULL, fc_json_as_text(fc_json_at(request->assets, i)));
+    fc_json_end(json);
+    fc_json_array(json, "schemaIds");
+    for (uint32_t i = 0; i < files->count; i++)
+        if (is_applied(request, &files->items[i]))
+            fc_json_span(json, NULL, files->items[i].name);
+    fc_json_end(json);
+    fc_json_bool(json, "conforms", !request->violated);
+    fc_json_time(json, "validatedAt", fc_http_now_ms(call));
+    fc_json_array(json, "validationResultIds"); /* one is required, but results are not stored */
+    fc_json_uint(json, NULL, 0);
+    fc_json_end(json);
+    fc_json_object(json, "report");
+    fc_json_bool(json, "conforms", !request->violated);
+    fc_json_made(json, "violations", fc_buf_span(&violations));
+    fc_json_end(json);
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+    fc_buf_finish(&violations);
+}
+
+static void judge_next(struct fc_http_call *call)
+{
+    struct request *request = fc_http_kept(call);
+    const struct fc_judgement *judgement = &request->judged.judgement;
+    const char *id = fc_json_as_text(fc_json_at(request->assets, request->next));
+    char text[FC_HTTP_JUDGED_TEXT_BYTES];
+    request->replica = fc_http_replica(call);
+    if (!request->replica || !fc_xfsc_ready(call, request->replica, judge_next) ||
+        !load_asset(call, request, id))
+        return;
+    const struct fc_judge_input input = {fc_buf_span(&request->content), fc_buf_span(&request->key),
+                                         read_content, request};
+    if (!fc_http_judge(call, &input, &request->judged))
+        return;
+    if (judgement->outcome == FC_JUDGED_UNCHECKED) {
+        fc_http_fail(call, 422, "verification_error", "%.100s: %s", id,
+                     fc_http_judged_text(judgement, text));
+        return;
+    }
+    const int kind = fc_ruleset_kind_index(fc_span_str(judgement->kind));
+    request->kinds |= kind >= 0 ? 1U << kind : 0;
+    request->violated = request->violated || judgement->outcome == FC_JUDGED_VIOLATES;
+    add_violations(request->violations, judgement);
+    if (++request->next < fc_json_count(request->assets))
+        fc_http_pause(call, judge_next);
+    else if (names_all_shapes(call, request))
+        reply_report(call, request);
+}
+
+static bool is_list_of_texts(const struct fc_json_value *list)
+{
+    for (size_t i = 0; i < fc_json_count(list); i++)
+        if (!fc_json_as_text(fc_json_at(list, i)))
+            return false;
+    return fc_json_kind(list) == FC_JSON_ARRAY || fc_json_kind(list) <= FC_JSON_NULL;
+}
+
+/* False: answered. */
+static bool read_request(struct fc_http_call *call, struct request *request)
+{
+    const char *problem = NULL;
+    if (fc_json_parse(fc_http_body(call), &request->body, NULL) != FC_OK)
+        request->body = NULL;
+    request->assets = fc_json_get(request->body, "assetIds");
+    request->schemas = fc_json_get(request->body, "schemaIds");
+    const size_t count = fc_json_count(request->assets), schemas = fc_json_count(request->schemas);
+    const bool all = fc_json_as_bool(fc_json_get(request->body, "validateAgainstAllSchemas"));
+    if (count == 0 || count > ASSETS || !is_list_of_texts(request->assets))
+        problem = "The body must be a JSON object whose assetIds lists 1 to 20 ids.";
+    else if (!is_list_of_texts(request->schemas) || (all && schemas > 0))
+        problem = "Give either a list of schemaIds or validateAgainstAllSchemas.";
+    if (problem)
+        fc_xfsc_refuse(call, 400, "client_error", "%s", problem);
+    if (problem || !fc_http_ruleset(call, &request->rules))
+        return false;
+    if (!all && schemas == 0)
+        problem = "No schemas are named: give schemaIds, or set validateAgainstAllSchemas to true.";
+    else if (!request->rules || fc_ruleset_kinds(request->rules) == 0)
+        problem = "The federation's rules have no shapes.";
+    for (size_t i = 0; i < schemas && !problem; i++)
+        if (!fc_ruleset_files_find(fc_ruleset_files(request->rules),
+                                   fc_span_str(fc_json_as_text(fc_json_at(request->schemas, i)))))
+            problem = "schemaIds names a schema that is not in force; see /schemas.";
+    if (problem)
+        fc_xfsc_refuse(call, 404, "not_found_error", "%s", problem);
+    return !problem;
+}
+
+void fc_xfsc_validate(struct fc_http_call *call)
+{
+    struct request *request = calloc(1, sizeof *request);
+    if (!request) {
+        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
+        return;
+    }
+    fc_http_keep(call, request, destroy_request);
+    request->violations = fc_json_create();
+    fc_json_array(request->violations, NULL);
+    if (read_request(call, request))
+        judge_next(call);
+}
