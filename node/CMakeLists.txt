@@ -29,9 +29,10 @@ install(FILES web/names/LICENSE DESTINATION share/doc/fedcat/web RENAME LICENSE.
 install(FILES web/README.md ${PROJECT_SOURCE_DIR}/sim/assets/LICENSE.world-atlas
         DESTINATION share/doc/fedcat/web COMPONENT node)
 target_link_libraries(fc_node PUBLIC fc_net fc_transport fc_lmdb fc_search fc_rdf fc_store fc_config
-                      PRIVATE PkgConfig::SYSTEMD PkgConfig::JANSSON
+                      PRIVATE PkgConfig::SYSTEMD PkgConfig::JANSSON PkgConfig::SODIUM
                               PkgConfig::MICROHTTPD PkgConfig::ZLIB PkgConfig::CURL
-                              PkgConfig::CRYPTO PkgConfig::ARCHIVE resolv m)
+                              PkgConfig::CRYPTO PkgConfig::ARCHIVE PkgConfig::EXPAT
+                              PkgConfig::CZMQ PkgConfig::ZMQ resolv m)
 add_executable(fedcat main.c)
 target_link_libraries(fedcat PRIVATE fc_node)
 set_target_properties(fedcat PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})

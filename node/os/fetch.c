@@ -12,6 +12,7 @@
 
 #include "node/os/address.h"
 #include "node/os/clock.h"
+#include "node/os/confinement.h"
 #include "node/os/outbound_proxy.h"
 #include "store/os/file.h"
 
@@ -69,7 +70,7 @@ static size_t take(char *bytes, size_t size, size_t count, void *ctx)
     size_t len = size * count;
     fetch->too_large = len > fetch->most - fetch->taken;
     fetch->trickled = is_trickling(fetch);
-    if (fetch->too_large || fetch->trickled) {
+    if (fetch->too_large || fetch->trickled || !fc_confinement_spend(0, len)) {
         return 0;
     }
     fetch->taken += len;
@@ -90,7 +91,8 @@ static curl_socket_t open_socket(void *ctx, curlsocktype purpose, struct curl_so
 {
     struct fc_fetch *fetch = ctx;
     (void)purpose;
-    fetch->refused = !fc_address_is_public(&address->addr);
+    fetch->refused =
+        !fc_address_is_public(&address->addr) && !fc_confinement_allows(&address->addr);
     if (fetch->refused) {
         return CURL_SOCKET_BAD;
     }
@@ -111,6 +113,14 @@ static bool allow_stop(struct fc_fetch *fetch, const atomic_bool *stop)
     return !curl_easy_setopt(fetch->curl, CURLOPT_XFERINFOFUNCTION, check_stop) &&
            !curl_easy_setopt(fetch->curl, CURLOPT_XFERINFODATA, fetch) &&
            !curl_easy_setopt(fetch->curl, CURLOPT_NOPROGRESS, 0L);
+}
+
+static bool set_login(struct fc_fetch *fetch, const struct fc_fetch_setup *setup)
+{
+    return setup->no_redirects && !curl_easy_setopt(fetch->curl, CURLOPT_USERNAME, setup->user) &&
+           !curl_easy_setopt(fetch->curl, CURLOPT_PASSWORD, setup->password) &&
+           !curl_easy_setopt(fetch->curl, CURLOPT_HTTPAUTH,
+                             (long)(CURLAUTH_BASIC | CURLAUTH_DIGEST));
 }
 
 static bool set_up(struct fc_fetch *fetch, const struct fc_fetch_setup *setup)
@@ -153,7 +163,8 @@ enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup, struct fc_fetch 
     fetch->public_only = setup->public_only;
     fetch->public_redirects = setup->public_redirects;
     fetch->curl = curl_easy_init();
-    if (!fetch->curl || !set_up(fetch, setup) || (setup->stop && !allow_stop(fetch, setup->stop))) {
+    if (!fetch->curl || !set_up(fetch, setup) || (setup->user && !set_login(fetch, setup)) ||
+        (setup->stop && !allow_stop(fetch, setup->stop))) {
         fc_fetch_destroy(fetch);
         return FC_E_NOMEM;
     }
@@ -180,6 +191,10 @@ static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, char *
     if (result == CURLE_SSL_CONNECT_ERROR) {
         snprintf(handshake, sizeof handshake, "the TLS handshake failed (%s)", why);
         why = handshake;
+    }
+    if (!fc_confinement_spend(0, 0)) {
+        fc_confinement_explain(fault, fault_bytes);
+        return FC_E_BOUND;
     }
     if (fetch->too_large) {
         snprintf(fault, fault_bytes, "the response is larger than %" PRIu64 " bytes", fetch->most);
@@ -365,9 +380,14 @@ static enum fc_err hop(struct fc_fetch *fetch, const char *first, const char *ur
                        char *fault, size_t fault_bytes)
 {
     bool elsewhere = url != first && !is_same_server(first, url);
-    bool guarded = fetch->public_only || (fetch->public_redirects && elsewhere);
+    bool guarded =
+        fetch->public_only || (fetch->public_redirects && elsewhere) || fc_confinement_is_set();
     *status = 0;
     fault[0] = 0;
+    if (!fc_confinement_spend(1, 0)) {
+        fc_confinement_explain(fault, fault_bytes);
+        return FC_E_BOUND;
+    }
     enum fc_err err = route(fetch, url, guarded, fault, fault_bytes);
     if (err == FC_OK && curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER,
                                          elsewhere ? fetch->sent_elsewhere : fetch->sent)) {
@@ -431,6 +451,7 @@ static bool make_plain(struct fc_fetch *fetch)
 {
     fetch->sent = fetch->sent_elsewhere = fetch->headers;
     return !curl_easy_setopt(fetch->curl, CURLOPT_HTTPGET, 1L) &&
+           !curl_easy_setopt(fetch->curl, CURLOPT_CUSTOMREQUEST, NULL) &&
            !curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, fetch->headers);
 }
 
@@ -588,6 +609,7 @@ enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *
     fault[0] = 0;
     if (headers && put_headers(&headers, request) &&
         put_header(&credential, "Authorization", request->authorization) &&
+        !curl_easy_setopt(fetch->curl, CURLOPT_CUSTOMREQUEST, request->method) &&
         (!request->type || set_body(fetch, request->body))) {
         struct curl_slist all = {.data = credential ? credential->data : NULL, .next = headers};
         fetch->sent = credential ? &all : headers;

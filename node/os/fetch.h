@@ -21,7 +21,10 @@ struct fc_fetch_setup {
     /* The URL comes from the operator and may be private, but its server chooses the redirects:
      * those to another host or port are treated as with `public_only`. */
     bool public_redirects;
-    bool no_redirects;       /* a redirect is returned as the response */
+    bool no_redirects; /* a redirect is returned as the response */
+    /* For Basic or Digest authentication, as the server asks; only with `no_redirects`. NULL: none.
+     */
+    const char *user, *password;
     const atomic_bool *stop; /* once set, requests fail within about a second; may be NULL */
 };
 struct fc_fetch;
@@ -57,6 +60,7 @@ struct fc_fetch_request {
     const char *authorization; /* the value of that header, which no other host gets; NULL: none */
     const char *type;          /* of a body that is posted; NULL: there is none */
     struct fc_span body;
+    const char *method; /* NULL: POST with a body, else GET */
     FILE *file;         /* gets the answer as it arrives; NULL: it is appended to the buffer */
     uint64_t bytes_max; /* of this answer, unpacked; 0: as of all */
 };

@@ -70,10 +70,9 @@ enum fc_err fc_socket_listen(const char *path, int *fd)
     }
     unlink(path);
     *fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    mode_t before = umask(0177); /* never open to others, not even for a moment */
     bool bound = *fd >= 0 && bind(*fd, (struct sockaddr *)&at, sizeof at) == 0;
-    umask(before);
-    if (bound && listen(*fd, 64) == 0) {
+    /* Nobody can connect before listen(). umask() would affect other threads. */
+    if (bound && chmod(path, 0600) == 0 && listen(*fd, 64) == 0) {
         return FC_OK;
     }
     int saved = errno;

@@ -1,16 +1,24 @@
 #include "node/os/spawn_self.h"
 
 #include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
-enum { NICE_VALUE = 10 };
+#include "node/os/clock.h"
+#include "store/os/file.h"
 
-pid_t fc_spawn_self(const char *const *arguments)
+enum { NICE_VALUE = 10, POLL_MS = 5 };
+
+/* `streams` become standard input, output and error. */
+static pid_t spawn(const char *const *arguments, const int streams[3])
 {
     posix_spawn_file_actions_t files;
     posix_spawnattr_t attributes;
@@ -23,9 +31,9 @@ pid_t fc_spawn_self(const char *const *arguments)
         posix_spawn_file_actions_destroy(&files);
         return 0;
     }
-    bool good = posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0) == 0 &&
-                posix_spawn_file_actions_addopen(&files, 1, "/dev/null", O_WRONLY, 0) == 0 &&
-                posix_spawn_file_actions_adddup2(&files, 1, 2) == 0 &&
+    bool good = posix_spawn_file_actions_adddup2(&files, streams[0], 0) == 0 &&
+                posix_spawn_file_actions_adddup2(&files, streams[1], 1) == 0 &&
+                posix_spawn_file_actions_adddup2(&files, streams[2], 2) == 0 &&
                 posix_spawn_file_actions_addclosefrom_np(&files, 3) == 0 &&
                 posix_spawnattr_setsigmask(&attributes, &none) == 0 &&
                 posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK) == 0 &&
@@ -33,7 +41,69 @@ pid_t fc_spawn_self(const char *const *arguments)
                             (char *const *)(uintptr_t)arguments, environ) == 0;
     posix_spawn_file_actions_destroy(&files);
     posix_spawnattr_destroy(&attributes);
-    if (good)
-        (void)setpriority(PRIO_PROCESS, (id_t)pid, NICE_VALUE);
     return good ? pid : 0;
+}
+
+pid_t fc_spawn_self(const char *const *arguments)
+{
+    int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+    if (null < 0)
+        return 0;
+    pid_t pid = spawn(arguments, (const int[]){null, null, null});
+    close(null);
+    if (pid > 0)
+        (void)setpriority(PRIO_PROCESS, (id_t)pid, NICE_VALUE);
+    return pid;
+}
+
+static enum fc_err await(pid_t pid, struct fc_self_run *run)
+{
+    uint64_t until_us = fc_clock_mono_us() + run->timeout_ms * 1000;
+    int status = 0;
+    pid_t ended;
+    while ((ended = waitpid(pid, &status, WNOHANG)) == 0) {
+        if (fc_clock_mono_us() >= until_us || run->stop(run->ctx)) {
+            (void)kill(pid, SIGKILL);
+            (void)waitpid(pid, NULL, 0);
+            return FC_E_AGAIN;
+        }
+        (void)poll(NULL, 0, POLL_MS);
+    }
+    run->status = WEXITSTATUS(status);
+    return ended == pid && WIFEXITED(status) ? FC_OK : FC_E_IO;
+}
+
+static enum fc_err read_back(int fd, size_t bytes_max, struct fc_buf *out)
+{
+    off_t size = lseek(fd, 0, SEEK_END);
+    if (size <= 0)
+        return size == 0 ? FC_OK : FC_E_IO;
+    if ((uint64_t)size > bytes_max)
+        return FC_E_BOUND;
+    uint8_t *to = fc_buf_extend(out, (size_t)size);
+    return !to ? FC_E_NOMEM : pread(fd, to, (size_t)size, 0) == size ? FC_OK : FC_E_IO;
+}
+
+enum fc_err fc_run_self(struct fc_self_run *run)
+{
+    int ends[2];
+    if (run->input.len > PIPE_BUF)
+        return FC_E_ARG;
+    if (pipe2(ends, O_CLOEXEC) != 0)
+        return FC_E_IO;
+    enum fc_err err = fc_file_write_all(ends[1], run->input);
+    close(ends[1]);
+    const int streams[] = {ends[0], memfd_create("output", MFD_CLOEXEC),
+                           memfd_create("errors", MFD_CLOEXEC)};
+    pid_t pid =
+        err == FC_OK && streams[1] >= 0 && streams[2] >= 0 ? spawn(run->arguments, streams) : 0;
+    err = pid > 0 ? await(pid, run) : FC_E_IO;
+    if (err == FC_OK)
+        err = read_back(streams[1], run->bytes_max, &run->output);
+    if (err == FC_OK)
+        err = read_back(streams[2], run->bytes_max, &run->errors);
+    for (int i = 0; i < 3; i++)
+        if (streams[i] >= 0)
+            close(streams[i]);
+    return err;
 }

@@ -209,17 +209,26 @@ static const struct holder *other_holder(const struct fc_duplicates *index, stru
 }
 
 /* Describes the holder of trait `first` with all that it shares, and clears those traits. */
-static void describe_holder(const struct holder *others[TRAITS], int first, struct fc_buf *out)
+static void describe_holder(const struct holder *others[TRAITS], int first, struct fc_buf *out,
+                            struct fc_json *json)
 {
     const struct holder *holder = others[first];
     char hex[65], text[SHOWN_NAME_BYTES + 64];
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "participant", &holder->participant);
+    fc_json_text(json, "name", holder->name);
+    fc_json_text(json, "role", holder->role);
+    fc_json_array(json, "same");
     for (int i = first; i < TRAITS; i++) {
         if (others[i] && fc_hash_eq(&others[i]->participant, &holder->participant)) {
             fc_buf_text(out, i == first ? "same " : ", ");
             fc_buf_text(out, trait_names[i]);
+            fc_json_text(json, NULL, trait_names[i]);
             others[i] = NULL;
         }
     }
+    fc_json_end(json);
+    fc_json_end(json);
     fc_hex(holder->participant.b, 32, hex);
     snprintf(text, sizeof text, " as the %s \"%s\" (%.*s)\n", holder->role, holder->name, ID_DIGITS,
              hex);
@@ -227,7 +236,7 @@ static void describe_holder(const struct holder *others[TRAITS], int first, stru
 }
 
 void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_record *record,
-                            struct fc_buf *out)
+                            struct fc_buf *out, struct fc_json *json)
 {
     struct fc_application pending;
     struct fc_participant known;
@@ -244,7 +253,7 @@ void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_r
             others[i] = other_holder(index, traits[i], participant);
     for (int i = 0; i < TRAITS; i++)
         if (others[i])
-            describe_holder(others, i, out);
+            describe_holder(others, i, out, json);
 }
 
 static enum fc_err add_waiting(void *index, const struct fc_record *record, uint64_t came_ms)
@@ -261,7 +270,7 @@ static bool warn_of(struct fc_cli *cli, const struct fc_duplicates *index,
     struct fc_buf lines = {0};
     if (!certificate_of(record, &pending) || fc_ledger_find(index->ledger, &record->hash))
         return false;
-    fc_duplicates_describe(index, record, &lines);
+    fc_duplicates_describe(index, record, &lines, NULL);
     for (size_t start = 0, end = 0; end < lines.len; end++) {
         if (lines.data[end] != '\n')
             continue;

@@ -14,9 +14,10 @@ void fc_duplicates_destroy(struct fc_duplicates *index); /* accepts NULL */
 FC_MUST_USE enum fc_err fc_duplicates_add(struct fc_duplicates *index,
                                           const struct fc_record *record);
 /* Appends one line for each other participant that shares something with this application or
- * certificate. What a renewal leaves unchanged is not reported. */
+ * certificate. What a renewal leaves unchanged is not reported. Also adds an object for each to
+ * an open array of `json`, which may be NULL. */
 void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_record *record,
-                            struct fc_buf *out);
+                            struct fc_buf *out, struct fc_json *json);
 
 /* Warns of duplicates in a file that is about to be signed, and on a terminal asks whether to
  * continue. Also compares with the applications that wait on this node. `ledger` may be NULL. */

@@ -1,15 +1,17 @@
 #include <string.h>
 
+#include "node/cmd/verdicts/verdict_text.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/output.h"
 #include "node/control/cli/signature.h"
 #include "node/control/render/description.h"
 #include "node/control/render/show.h"
+#include "store/config/option_once.h"
 #include "store/os/file.h"
 
 struct input {
-    const char *key, *participant, *out;
+    const char *key, *participant, *out, *reader;
     bool about, urls;
 };
 
@@ -18,9 +20,12 @@ static const struct fc_option options[] = {
      FC_TEXT(participant)},
     {"out", 'o', "FILE", "Write the document to this file", FC_TEXT(out)},
     {"about", 'a', NULL,
-     "Show its description, files and licences, and whether its signature is valid",
+     "Show its description, files and licences, whether its signature is valid, and which of the "
+     "federation's rules it breaks",
      FC_FLAG(about)},
     {"urls", 0, NULL, "Print the URLs of a dataset's files, one per line", FC_FLAG(urls)},
+    {"reader", 0, "WHO", "Include the restricted offers that this participant's reading key opens",
+     FC_TEXT_ONCE(reader)},
     FC_ARGUMENT(key, "missing argument: the entry's key"),
     {0}};
 
@@ -81,6 +86,9 @@ static enum fc_err print_about(const struct found *found, struct fc_files *files
 {
     struct fc_credential credential;
     struct fc_roots *roots = fc_signature_roots(found->cli);
+    if (found->entry.opened) {
+        printf("%-14s%s\n", "restricted", "only the members of a group can read this offer");
+    }
     enum fc_err err = fc_show_document(files, stdout);
     if (err == FC_OK) {
         err = fc_signature_check(found->client, files->content, roots, &credential);
@@ -88,6 +96,7 @@ static enum fc_err print_about(const struct found *found, struct fc_files *files
     fc_roots_destroy(roots);
     if (err == FC_OK) {
         fc_signature_print(&credential, stdout);
+        err = fc_verdict_print_entry(found->client, &found->entry);
     }
     return err;
 }
@@ -135,12 +144,15 @@ static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client, str
         fc_show_participant_json(json, &participant);
         fc_json_end(json);
     }
+    enum fc_err err = fc_verdict_entry_json(json, client, &found->entry);
+    if (err == FC_OK && has_content) {
+        err = fc_show_description_json(json, files_of(found, key, content));
+    }
+    if (err != FC_OK) {
+        fc_json_destroy(json);
+        return fc_client_fail(cli, client, err, key);
+    }
     if (has_content) {
-        enum fc_err err = fc_show_description_json(json, files_of(found, key, content));
-        if (err != FC_OK) {
-            fc_json_destroy(json);
-            return fc_client_fail(cli, client, err, key);
-        }
         struct fc_roots *roots = fc_signature_roots(cli);
         if (fc_signature_check(client, content, roots, &credential) == FC_OK) {
             fc_signature_json(json, &credential);
@@ -170,8 +182,8 @@ static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct f
     } else if (err == FC_OK && (input->about || input->urls)) {
         status = print_text(found, input, fc_buf_span(&content));
     } else if (err == FC_OK) {
-        err =
-            fc_output_write(cli, NULL, input->out ? input->out : "-", fc_buf_span(&content), 0644);
+        err = fc_output_write(cli, NULL, input->out ? input->out : "-", fc_buf_span(&content),
+                              found->entry.opened ? 0600 : 0644);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
     } else {
         status = fc_client_fail(cli, client, err, input->key);
@@ -189,6 +201,9 @@ static enum fc_exit get(struct fc_cli *cli, struct fc_client *client, void *from
     if (input->urls && (input->about || input->out || cli->json)) {
         fc_cli_warn(cli, "--urls cannot be combined with --about, --json or --out");
         return FC_EXIT_USAGE;
+    }
+    if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
+        return cli->status;
     }
     if (input->participant) {
         if (fc_client_find_participant(cli, client, input->participant, &participant) != FC_OK) {

@@ -6,6 +6,7 @@
 #include "node/control/render/show.h"
 #include "node/os/terminal.h"
 #include "store/base/date.h"
+#include "store/record/restricted.h"
 
 struct input {
     const char *participant;
@@ -56,7 +57,7 @@ static void print_text(struct fc_cli *cli, const struct fc_head *head, struct fc
         if (op.kind == FC_OP_STATUS) {
             printf("  %s", fc_status_name(op.status));
         }
-        putchar('\n');
+        puts(fc_restricted_is(op.key) ? "  restricted" : "");
     }
     if (total > SHOWN_MAX) {
         printf("    and %u more\n", total - SHOWN_MAX);

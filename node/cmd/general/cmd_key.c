@@ -86,11 +86,15 @@ static enum fc_exit show_path(struct fc_cli *cli, const char *path)
 
 static enum fc_exit seal(struct fc_cli *cli, const char *path)
 {
+    struct fc_keyfile key;
+    if (fc_keyfile_read(path, &key) == FC_OK && key.kind == FC_KEY_READING) {
+        fc_cli_warn(cli, "a reading key cannot have a passphrase: the node uses it unattended");
+        return FC_EXIT_USAGE;
+    }
     enum fc_exit status = fc_passphrase_seal_key(cli, path);
     if (status != FC_EXIT_OK) {
         return status;
     }
-    struct fc_keyfile key;
     if (fc_keyfile_read(path, &key) == FC_OK && key.kind == FC_KEY_FEED) {
         fc_cli_note(cli, "a running node cannot sign with a passphrase-protected feed key: publish "
                          "with the commands, which ask for the passphrase");
@@ -154,7 +158,8 @@ const struct fc_command fc_command_key = {
     .help = "Kinds: governor (signs charters and certificates), feed (signs a participant's "
             "entries), recovery (replaces a lost feed key), node (identifies the node to peers). "
             "Key files are created with mode 0600 and rejected if other users can read them. seal "
-            "sets or changes the passphrase of an existing key.",
+            "sets or changes the passphrase of an existing key. For reading keys, see fedcat "
+            "reading-key.",
     .example = "fedcat key new governor alice --seal",
     .options = options,
     .home = FC_HOME_OWN,

@@ -8,10 +8,12 @@
 #include "node/control/render/show.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
+#include "store/config/option_once.h"
 #include "store/record/part.h"
+#include "store/record/restricted.h"
 
 struct input {
-    const char *participant, *prefix, *status_name;
+    const char *participant, *prefix, *status_name, *reader;
     enum fc_status status; /* 0: any */
     bool detailed;
 };
@@ -24,6 +26,8 @@ static const struct fc_option options[] = {
      FC_TEXT(status_name)},
     {"long", 'l', NULL, "Also summarise each document and verify its signature", FC_FLAG(detailed)},
     {"prefix", 'x', "TEXT", "List only keys with this prefix", FC_TEXT(prefix)},
+    {"reader", 0, "WHO", "Include the restricted offers that this participant's reading key opens",
+     FC_TEXT_ONCE(reader)},
     {0}};
 
 static void check(struct argp_state *state)
@@ -99,7 +103,7 @@ static enum fc_err show_entry(void *ctx, const struct fc_message_entry *entry)
     if (!wanted(listing->input, entry)) {
         return FC_OK;
     }
-    if (!listing->input->detailed) {
+    if (!listing->input->detailed || fc_restricted_is(entry->entry.key)) {
         return print_entry(listing, entry, NULL);
     }
     enum fc_err err =
@@ -131,7 +135,7 @@ static enum fc_err show_feed(void *ctx, const struct fc_message_participant *mes
                message->feed.entries, fc_cli_entries(message->feed.entries),
                fc_show_participant_state(&participant, now_ms, state));
     }
-    return fc_client_entries(listing->client, &id, show_entry, listing);
+    return fc_client_entries_all(listing->client, &id, show_entry, listing);
 }
 
 static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *from)
@@ -140,6 +144,9 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *fro
     struct listing listing = {.cli = cli, .client = client, .input = input};
     struct fc_hash id;
     enum fc_err err;
+    if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
+        return cli->status;
+    }
     if (input->participant &&
         fc_client_find_participant(cli, client, input->participant, &id) != FC_OK) {
         return cli->status;

@@ -8,11 +8,13 @@
 #include "node/cmd/general/search_follow.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/render/show.h"
 #include "node/control/rpc/search_reasons.h"
 #include "node/formats/vc_jwt/credential.h"
 #include "node/http/v1/search_form.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
+#include "store/config/option_once.h"
 #include "store/document/stem.h"
 
 struct input {
@@ -21,7 +23,7 @@ struct input {
     struct fc_buf query; /* the words, a blank between them */
     uint64_t limit;
     uint32_t facets;
-    const char *facet_names, *cursor;
+    const char *facet_names, *cursor, *reader;
     bool exact;
     const char *declined[FC_QUERY_DECLINED_MAX];
     uint32_t declined_count;
@@ -45,6 +47,8 @@ static const struct fc_option options[] = {
      "Show the next page; the cursor is on the last line of the previous one", FC_TEXT(cursor)},
     {"follow", 'F', NULL, "Print new and changed entries as they arrive, until interrupted",
      FC_FLAG(follow)},
+    {"reader", 0, "WHO", "Include the restricted offers that this participant's reading key opens",
+     FC_TEXT_ONCE(reader)},
     FC_ARGUMENTS(words, word_count, NULL),
     {0}};
 
@@ -56,8 +60,8 @@ static void check(struct argp_state *state)
         argp_error(state, "invalid --facets \"%s\": the facets are " FC_FACET_NAMES "or all",
                    facets);
     }
-    if (input->follow && (input->cursor || facets)) {
-        argp_error(state, "--follow cannot be combined with --next or --facets");
+    if (input->follow && (input->cursor || facets || input->reader)) {
+        argp_error(state, "--follow cannot be combined with --next, --facets or --reader");
     }
     for (int i = 0; i < input->word_count; i++) {
         fc_buf_append(&input->query, " ", i > 0);
@@ -95,7 +99,7 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     struct fc_query_hit *out = &shown->hit;
     struct fc_query_origin *others = shown->others;
     *out = (struct fc_query_hit){0};
-    bool explained = fc_unpack_array(in, 22, 23) == 23;
+    uint32_t fields = fc_unpack_array(in, 22, 25);
     out->participant = fc_message_get_hash(in);
     out->key_hash = fc_message_get_hash(in);
     out->key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
@@ -118,16 +122,19 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     out->others = others;
     out->other_count = fc_unpack_array(in, 0, FC_QUERY_OTHERS_MAX);
     for (uint32_t i = 0; i < out->other_count; i++) {
-        fc_unpack_array(in, 4, 4);
+        bool opened = fc_unpack_array(in, 4, 5) == 5;
         others[i].participant = fc_message_get_hash(in);
         others[i].key_hash = fc_message_get_hash(in);
         others[i].key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
         others[i].member = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
+        others[i].view = opened ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
     }
     out->valid_until_ms = fc_unpack_uint(in, UINT64_MAX);
     shown->standing = (enum fc_standing_state)fc_unpack_uint(in, FC_STANDING_REVOKED);
     out->reasons = shown->reasons;
-    out->reason_count = explained ? fc_reasons_unpack(in, shown->reasons) : 0;
+    out->reason_count = fields > 22 ? fc_reasons_unpack(in, shown->reasons) : 0;
+    out->verdict = (enum fc_verdict)(fields > 23 ? fc_unpack_uint(in, FC_VERDICT_PENDING) : 0);
+    out->view = fields > 24 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
 }
 
 static uint32_t get_also(struct fc_unpack *in, struct fc_query_also also[FC_QUERY_ALSO_MAX])
@@ -207,6 +214,8 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
     const char *status = fc_status_name(hit->status);
     if (hit->name.text.len > 0) {
         print_text(cli, &hit->name, 120);
+    } else if (fc_show_restricted_label(hit->key)) {
+        fputs(fc_show_restricted_label(hit->key), stdout);
     } else {
         fc_terminal_put(stdout, hit->key, 120, false);
     }
@@ -214,12 +223,14 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
     fc_terminal_put(stdout, hit->key, FC_KEY_BYTES_MAX, false);
     fputs("\n  ", stdout);
     fputs(status ? status : "?", stdout);
+    fputs(hit->view > 0 ? ", restricted" : "", stdout);
     fputs(hit->contested ? ", contested" : "", stdout);
     fputs(hit->content == FC_CONTENT_REFUSED   ? ", taken down"
           : hit->content == FC_CONTENT_MISSING ? ", not received yet"
                                                : "",
           stdout);
     print_standing(shown, now_ms);
+    fc_search_print_verdict(hit->verdict);
     print_part(hit->kind);
     print_part(hit->provider);
     if (hit->country_from != FC_SAID_MEMBER || fc_span_eq(hit->member, hit->provider)) {
@@ -242,7 +253,7 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
         print_by(hit->others[i].member);
         fputs(": ", stdout);
         fc_terminal_put(stdout, hit->others[i].key, FC_KEY_BYTES_MAX, false);
-        putchar('\n');
+        puts(hit->others[i].view > 0 ? " (restricted)" : "");
     }
 }
 
@@ -298,7 +309,8 @@ static void print_also(const struct fc_query_also *also, uint32_t count)
 static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, struct fc_unpack *in)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    bool explained = fc_unpack_array(in, 8, 11) > 8;
+    uint32_t fields = fc_unpack_array(in, 8, 13);
+    bool explained = fields > 8;
     uint64_t total = fc_unpack_uint(in, UINT64_MAX);
     bool at_most = fc_unpack_uint(in, 1) == 1;
     uint64_t entries = fc_unpack_uint(in, UINT64_MAX);
@@ -328,6 +340,10 @@ static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, s
         fc_search_print_advice(filters, count, fc_unpack_uint(in, UINT64_MAX));
         fc_search_print_loose(fc_unpack_uint(in, UINT64_MAX));
     }
+    if (fields > 11) {
+        bool has_rules = fc_unpack_uint(in, 1) == 1;
+        fc_search_print_pending(has_rules, fc_unpack_uint(in, UINT64_MAX));
+    }
     print_next(input, next);
     return fc_unpack_end(in);
 }
@@ -353,7 +369,8 @@ static void facet_json(struct fc_json *json, struct fc_unpack *in)
 static enum fc_err answer_json(struct fc_json *json, const struct input *input,
                                struct fc_unpack *in)
 {
-    bool explained = fc_unpack_array(in, 8, 11) > 8;
+    uint32_t fields = fc_unpack_array(in, 8, 13);
+    bool explained = fields > 8;
     fc_json_object(json, NULL);
     fc_json_uint(json, "total", fc_unpack_uint(in, UINT64_MAX));
     fc_json_bool(json, "at_most", fc_unpack_uint(in, 1) == 1);
@@ -380,6 +397,10 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     fc_search_filters_json(json, filters, explained ? fc_filters_unpack(in, filters) : 0);
     fc_json_uint(json, "truncated_entries", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
     fc_json_uint(json, "loose_matches", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
+    if (fields > 11) {
+        bool has_rules = fc_unpack_uint(in, 1) == 1;
+        fc_search_pending_json(json, has_rules, fc_unpack_uint(in, UINT64_MAX));
+    }
     fc_search_note_json(json, &input->note);
     fc_json_end(json);
     return fc_unpack_end(in);
@@ -457,6 +478,10 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
     if (read_note(cli, input) != FC_OK || fc_client_open(cli, &client) != FC_OK) {
         return cli->status;
     }
+    if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
+        fc_client_close(client);
+        return cli->status;
+    }
     enum fc_err err = fc_reindex_if_outdated(cli, client);
     if (err != FC_OK) {
         fc_client_close(client);
@@ -501,12 +526,16 @@ static enum fc_exit show_new(void *ctx, struct fc_client *client, const struct f
     fc_hex(participant->b, 32, id);
     fc_hex(key_hash->b, 32, key);
     snprintf(text, sizeof text, "key:%s participant:%s", key, id);
-    put_question(&arguments, &one, fc_span_str(text), false, false);
+    put_question(&arguments, &one, fc_span_str(text), false, true);
     enum fc_err err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
+    if (err == FC_E_BOUND) { /* an older node sends no verdicts */
+        put_question(&arguments, &one, fc_span_str(text), false, false);
+        err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
+    }
     if (err != FC_OK) {
         return err == FC_E_CLOSED ? FC_EXIT_OK : fc_client_fail(cli, client, err, "search");
     }
-    fc_unpack_array(&in, 8, 8);
+    fc_unpack_array(&in, 8, 13);
     for (int i = 0; i < 4; i++) {
         (void)fc_unpack_uint(&in, UINT64_MAX);
     }

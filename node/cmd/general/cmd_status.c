@@ -5,7 +5,11 @@
 #include "node/cmd/general/status_bootstrap.h"
 #include "node/cmd/general/status_hubs.h"
 #include "node/cmd/general/status_pending.h"
+#include "node/cmd/general/status_views.h"
+#include "node/cmd/groups/group_report.h"
+#include "node/cmd/privacy/privacy_report.h"
 #include "node/cmd/rules/block_list.h"
+#include "node/cmd/verdicts/verdict_text.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/key_report.h"
@@ -17,6 +21,7 @@
 #include "node/state/home/expiry.h"
 #include "node/state/home/restored.h"
 #include "node/state/home/revocation.h"
+#include "node/state/sparql/status.h"
 #include "store/base/date.h"
 
 static uint64_t age(uint64_t now_ms, uint64_t then_ms)
@@ -246,11 +251,12 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     printf("\ndigest      %s\n", digest);
     if (!status->index_ready) {
         printf("search      the index is %s: %" PRIu64 " of %" PRIu64 " entries%s\n",
-               status->running ? "being rebuilt" : "incomplete", status->indexed,
+               status->running ? "being built" : "incomplete", status->indexed,
                status->digest.entries,
-               status->running ? "; searches wait for it"
+               status->running ? "; searches are refused until it is complete"
                                : "; it will be rebuilt when the node starts or at the next search");
     }
+    fc_verdict_print_status(&status->health.verdicts, status->running);
     if (status->missing || status->contested) {
         printf("attention   %" PRIu64 " documents not received yet, %" PRIu64 " contested feeds\n",
                status->missing, status->contested);
@@ -293,19 +299,27 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_show_status_members(json, &status);
         fc_status_bootstrap_json(json, bootstrap);
         fc_status_hubs_json(json, &hubs);
+        fc_status_privacy_json(json, &cli->home);
         fc_status_pending_json(json, &cli->home);
         fc_erasure_json(json, &cli->home, status.now_ms);
+        fc_sparql_status_json(json, &cli->home);
         fc_status_blocks_json(json, client);
+        fc_group_report_status(client, json);
+        fc_status_views_json(json, client);
         fc_key_report_json(json, fc_buf_span(&input->keys));
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
     status_text(cli, &status, bootstrap);
     fc_key_report_print(fc_buf_span(&input->keys));
+    fc_status_privacy_print(&cli->home);
     fc_status_hubs_print(&hubs);
     fc_status_pending_print(&cli->home, status.running, status.now_ms);
     fc_erasure_print(&cli->home, status.now_ms);
+    fc_sparql_status_print(&cli->home);
     fc_status_blocks_print(client);
+    fc_group_report_status(client, NULL);
+    fc_status_views_print(client);
     return FC_EXIT_OK;
 }
 

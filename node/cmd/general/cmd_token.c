@@ -8,18 +8,37 @@
 #include "store/base/date.h"
 
 struct input {
-    const char *verb, *name, *participant;
-    bool any;
+    const char *verb, *name, *participant, *role;
+    const char *named[16]; /* each --participant */
+    uint32_t named_count;
+    bool any, read;
 };
 
 static const struct fc_option options[] = {
     {"participant", 'p', "WHO",
-     "The feed that the token is valid for (participant id, id prefix or name)",
-     FC_TEXT(participant)},
+     "The participant that the token publishes or reads for (id, id prefix or name)",
+     FC_TEXTS(named, named_count)},
     {"any", 0, NULL, "Make the token valid for every feed whose key is on this node", FC_FLAG(any)},
+    {"read", 0, NULL, "Let a publisher's token also read the participant's restricted offers",
+     FC_FLAG(read)},
+    {"role", 0, "ROLE",
+     "publisher (the default), reader (reads a private node; with --participant also restricted "
+     "offers), governor (reviews and signs in the browser) or applicant (may only apply)",
+     FC_TEXT(role)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(name, NULL),
     {0}};
+
+/* False: the text names no role. */
+static bool read_role(const char *text, enum fc_token_role *role)
+{
+    unsigned at = 0;
+    while (text && fc_token_role_names[at] && strcmp(text, fc_token_role_names[at]) != 0) {
+        at++;
+    }
+    *role = (enum fc_token_role)at;
+    return fc_token_role_names[at] != NULL;
+}
 
 static void check(struct argp_state *state)
 {
@@ -29,7 +48,24 @@ static void check(struct argp_state *state)
     if ((strcmp(input->verb, "list") == 0) != !input->name) {
         argp_error(state, "new and revoke require a token name; list takes no argument");
     }
-    if (strcmp(input->verb, "new") == 0 && !input->participant == !input->any) {
+    enum fc_token_role role;
+    if (!read_role(input->role, &role)) {
+        argp_error(state, "--role must be publisher, reader, governor or applicant");
+    }
+    /* For a publisher's token the last one counts, as it did in earlier releases. */
+    input->participant = input->named_count > 0 ? input->named[input->named_count - 1] : NULL;
+    if (input->named_count > 1 && (input->read || role != FC_TOKEN_PUBLISHER)) {
+        argp_error(state, "--participant can be given only once");
+    }
+    if (input->read && !input->participant) {
+        argp_error(state, "--read requires --participant WHO");
+    }
+    if (role != FC_TOKEN_PUBLISHER &&
+        (input->any || (input->participant && role != FC_TOKEN_READER))) {
+        argp_error(state, "a token has one role: create another one for publishing");
+    }
+    if (strcmp(input->verb, "new") == 0 && role == FC_TOKEN_PUBLISHER &&
+        !input->participant == !input->any) {
         argp_error(
             state,
             "specify either --participant WHO or --any: the feeds that the token is valid for");
@@ -68,11 +104,16 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
         return fail(cli, FC_E_ARG, input->name);
     }
     memcpy(token.name, input->name, strlen(input->name) + 1);
-    if (input->any && !fc_home_exists(&cli->home)) {
+    (void)read_role(input->role, &token.role);
+    token.reads = input->participant && (input->read || token.role == FC_TOKEN_READER);
+    if (!input->participant && !fc_home_exists(&cli->home)) {
         fc_cli_warn(cli, "%s: no node found; create one with fedcat init", cli->home.path);
         return FC_EXIT_MISSING;
     }
-    if (!input->any) {
+    if (input->named_count > 1) {
+        fc_cli_warn(cli, "only the last --participant counts: %s", input->participant);
+    }
+    if (input->participant) {
         if (fc_client_open(cli, &client) != FC_OK) {
             return cli->status;
         }
@@ -103,20 +144,26 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
 static void show(struct fc_cli *cli, const struct fc_token *token)
 {
     char scope[65], created[FC_DATE_TEXT_BYTES], used[FC_DATE_TEXT_BYTES];
+    bool publisher = token->role == FC_TOKEN_PUBLISHER;
+    const char *role = fc_token_role_names[token->role], *feeds = token->any ? "any" : scope;
+    const char *reading = publisher ? "  publisher and reader" : "  reader";
     fc_hex(token->participant.b, 32, scope);
     if (!cli->json) {
-        printf("%-24s  %-24s  %s  %s%s\n", token->name, token->any ? "any" : scope,
+        printf("%-24s  %-24s  %s  %s%s%s\n", token->name, publisher || token->reads ? feeds : role,
                fc_date_text(token->created_ms, created),
                token->used_ms ? "last used " : "not used yet",
-               token->used_ms ? fc_date_text(token->used_ms, used) : "");
+               token->used_ms ? fc_date_text(token->used_ms, used) : "",
+               token->reads ? reading : "");
         return;
     }
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "name", token->name);
-    fc_json_text(json, "participant", token->any ? NULL : scope);
+    fc_json_text(json, "participant", token->any || !(publisher || token->reads) ? NULL : scope);
     fc_json_time(json, "created", token->created_ms);
     fc_json_time(json, "used", token->used_ms);
+    fc_json_text(json, "role", role);
+    fc_json_bool(json, "reads_restricted", token->reads);
     fc_json_end(json);
     if (fc_json_print(json, stdout, false) != FC_OK) {
         fc_cli_warn(cli, "cannot write the output");
@@ -169,10 +216,11 @@ const struct fc_command fc_command_token = {
     .name = "token",
     .family = "life",
     .args = "new NAME | list | revoke NAME",
-    .summary = "Create, list and revoke tokens for publishing over HTTP",
-    .help = "A token is printed only once; the node stores its hash in tokens/ with mode 0600. "
-            "Clients send it as \"Authorization: Bearer TOKEN\". Revoking a token takes effect "
-            "immediately, without a restart.",
+    .summary = "Create, list and revoke tokens for the API and for signing in",
+    .help =
+        "A token is printed only once; the node stores its hash in tokens/ with mode 0600. "
+        "Clients send it as \"Authorization: Bearer TOKEN\". Revoking a token takes effect "
+        "immediately, without a restart, and ends the browser sessions that were started with it.",
     .example = "fedcat token new shop --participant \"Nimbus Cloud\"",
     .options = options,
     .check = check,

@@ -9,13 +9,19 @@
     ROW(status)                                                                                    \
     ROW(peers)                                                                                     \
     ROW(node)                                                                                      \
+    ROW(nodes)                                                                                     \
     ROW(bootstrap)                                                                                 \
     ROW(key)                                                                                       \
+    ROW(reading_key)                                                                               \
     ROW(token)                                                                                     \
+    ROW(notify)                                                                                    \
+    ROW(grant)                                                                                     \
+    ROW(audit)                                                                                     \
     ROW(manual)                                                                                    \
     ROW(completion)                                                                                \
                                                                                                    \
     ROW(publish)                                                                                   \
+    ROW(group)                                                                                     \
     ROW(source)                                                                                    \
     ROW(follow)                                                                                    \
     ROW(delete)                                                                                    \
@@ -23,6 +29,7 @@
     ROW(get)                                                                                       \
     ROW(list)                                                                                      \
     ROW(search)                                                                                    \
+    ROW(violations)                                                                                \
     ROW(history)                                                                                   \
     ROW(participants)                                                                              \
     ROW(digest)                                                                                    \
@@ -31,6 +38,7 @@
     ROW(export)                                                                                    \
     ROW(import)                                                                                    \
     ROW(convert)                                                                                   \
+    ROW(validate)                                                                                  \
     ROW(verify)                                                                                    \
     ROW(reindex)                                                                                   \
     ROW(erase)                                                                                     \

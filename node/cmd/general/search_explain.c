@@ -55,3 +55,24 @@ void fc_search_print_loose(uint64_t count)
         printf("looser matches: %" PRIu64 " (add match:all to see them)\n", count);
     }
 }
+
+void fc_search_print_verdict(enum fc_verdict verdict)
+{
+    static const char *const words[FC_VERDICTS] = {
+        [FC_VERDICT_YES] = "conforms",
+        [FC_VERDICT_NO] = "does not conform",
+        [FC_VERDICT_UNCHECKED] = "could not be checked",
+        [FC_VERDICT_PENDING] = "not checked yet",
+    };
+    if (words[verdict])
+        printf(", %s", words[verdict]);
+}
+
+void fc_search_print_pending(bool has_rules, uint64_t pending)
+{
+    if (!has_rules)
+        puts("the federation has no validation rules, so no entry has a verdict");
+    else if (pending > 0)
+        printf("incomplete: %" PRIu64 " %s not checked against the rules in force yet\n", pending,
+               pending == 1 ? "entry" : "entries");
+}

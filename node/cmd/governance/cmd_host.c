@@ -8,14 +8,18 @@
 #include "node/cmd/quorum/hosted.h"
 #include "node/control/cli/output.h"
 #include "node/control/cli/passphrase.h"
+#include "node/formats/sheet/headings.h"
 #include "store/os/file.h"
 
 struct input {
+    const char *encoding;
     const char *path, *out;
     bool sealed;
 };
 
 static const struct fc_option options[] = {
+    {"encoding", 0, "NAME", "Encoding of a CSV file, such as windows-1250 (default: detected)",
+     FC_TEXT(encoding)},
     {"out", 'o', "FILE", "Output file for the applications (default: applications.fcr)",
      FC_TEXT(out)},
     {"seal", 's', NULL, "Protect all new recovery keys with one passphrase", FC_FLAG(sealed)},
@@ -42,13 +46,9 @@ static enum fc_exit make_key(struct fc_cli *cli, enum fc_key_kind kind, const ch
 
 static void drop_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name)
 {
-    char *path = NULL, *counter = NULL;
-    if (fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path) == FC_EXIT_OK &&
-        asprintf(&counter, "%s.count0", path) > 0) {
-        unlink(path);
-        unlink(counter); /* does not exist for a recovery key */
-        free(counter);
-    }
+    char *path = NULL;
+    if (fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path) == FC_EXIT_OK)
+        fc_keyfile_discard(path);
     free(path);
 }
 
@@ -146,26 +146,34 @@ static enum fc_exit report(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
-static enum fc_exit read_table(struct fc_cli *cli, const char *path, struct fc_table *table)
+static enum fc_exit read_table(struct fc_cli *cli, const char *path, const char *encoding,
+                               struct fc_workbook *table)
 {
     struct fc_buf bytes = {0};
-    char fault[FC_TABLE_FAULT_BYTES] = "";
-    enum fc_err err = fc_file_read(path, FC_TABLE_BYTES_MAX, &bytes);
+    const struct fc_workbook_options how = {.encoding = encoding, .is_heading = fc_heading_is};
+    enum fc_err err = fc_file_read(path, FC_WORKBOOK_BYTES_MAX, &bytes);
     if (err == FC_OK)
-        err = fc_table_read(fc_buf_span(&bytes), table, fault);
+        err = fc_workbook_read(fc_buf_span(&bytes), &how, table);
     fc_buf_finish(&bytes);
+    if (err == FC_OK && table->guessed_encoding)
+        fc_cli_note(cli,
+                    "%s is not UTF-8 and was read as %s: if names look wrong, specify --encoding",
+                    path, table->guessed_encoding);
     if (err == FC_OK)
         return FC_EXIT_OK;
-    if (!fault[0])
+    if (!table->error.code)
         return fc_cli_fail(cli, err, "%s", path);
-    fc_cli_warn(cli, "%s: %s", path, fault);
+    if (table->error.row)
+        fc_cli_warn(cli, "%s: row %u: %s", path, table->error.row, table->error.message);
+    else
+        fc_cli_warn(cli, "%s: %s", path, table->error.message);
     return FC_EXIT_USAGE;
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {.out = "applications.fcr"};
-    struct fc_table table = {0};
+    struct fc_workbook table = {0};
     struct fc_hosted_list list = {0};
     struct fc_ledger *ledger = NULL;
     struct fc_buf passphrase = {0};
@@ -173,7 +181,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
     fc_passphrase_keep(cli, &passphrase);
-    status = read_table(cli, input.path, &table);
+    status = read_table(cli, input.path, input.encoding, &table);
     if (status == FC_EXIT_OK)
         status = fc_governance_open(cli, NULL, &ledger);
     if (status == FC_EXIT_OK)
@@ -186,7 +194,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = report(cli, &input, &list);
     fc_passphrase_forget(cli);
     fc_hosted_finish(&list);
-    fc_table_finish(&table);
+    fc_workbook_finish(&table);
     fc_ledger_destroy(ledger);
     return status;
 }
@@ -195,9 +203,10 @@ const struct fc_command fc_command_host = {
     .name = "host",
     .family = "governance",
     .args = "TABLE",
-    .summary = "Host many participants on this node, from a CSV file",
+    .summary = "Host many participants on this node, from a spreadsheet",
     .help =
-        "TABLE is a CSV file, as saved by a spreadsheet, with the columns name, country and url "
+        "TABLE is a CSV, XLSX or ODS file with the columns name, country and url (in any EU "
+        "language) "
         "and one participant per row. Each participant gets a feed key, a recovery key and an "
         "application; governors sign them all at once with fedcat review. If any row has an error, "
         "it is reported and nothing is created. Running the command again adds the new rows.",

@@ -13,6 +13,8 @@
 #include "node/cmd/quorum/signed_decisions.h"
 #include "node/cmd/quorum/signing.h"
 #include "node/cmd/quorum/summary.h"
+#include "node/cmd/review/review_declines.h"
+#include "node/cmd/review/review_json.h"
 #include "node/cmd/rotation/review_charters.h"
 #include "node/cmd/rotation/review_lapsed.h"
 #include "node/cmd/rules/entry_preview.h"
@@ -31,6 +33,7 @@ struct input {
     uint32_t member_count;
     const char *dismiss[ONLY_MAX];
     uint32_t dismiss_count;
+    const char *hash, *decline;
     bool yes;
     char **paths;
     int path_count;
@@ -47,6 +50,13 @@ static const struct fc_option options[] = {
      FC_FLAG(yes)},
     {"only", 0, "ID", "Sign only the item with this id prefix (may be repeated)",
      FC_TEXTS(only, only_count)},
+    {"hash", 0, "HASH",
+     "Sign only the record with exactly this hash, which --json shows as record.hash",
+     FC_TEXT(hash)},
+    {"decline", 0, "REASON",
+     "Decline the items of --only or --hash instead; the applicant and the other governors can "
+     "read the reason",
+     FC_TEXT(decline)},
     {"dismiss", 0, "ID",
      "Stop offering the lapsed decision with this id prefix, or with \"unverified\" all that no "
      "current governor signed (may be repeated)",
@@ -78,6 +88,12 @@ static void check(struct argp_state *state)
             argp_error(state, "--send takes at most %d URLs", MEMBERS_MAX);
     }
     input->path_count = files;
+    if (input->hash && (input->only_count > 0 || input->yes))
+        argp_error(state, "--hash cannot be combined with --only or --yes");
+    if (input->decline && (input->records || (!input->hash && input->only_count == 0)))
+        argp_error(state, "--decline requires a node, and --only ID or --hash HASH");
+    if (input->decline && !fc_text_valid(fc_span_str(input->decline), 1, FC_TEXT_BYTES_MAX))
+        argp_error(state, "--decline takes one line of at most %d bytes", FC_TEXT_BYTES_MAX);
     if (input->records && (!input->out || input->path_count == 0))
         argp_error(state, "--records requires FILE and --out, because no node is consulted");
 }
@@ -102,6 +118,7 @@ static void show(const struct fc_cli *cli, const struct fc_review *review,
                  "--only");
         fc_review_lapsed_print(item, ledger);
         fc_review_duplicates_print(item);
+        fc_review_declines_print(cli, ledger, item);
         if (item->tally.have > 0)
             printf("    signed by %u of %u%s\n", item->tally.have, item->tally.need,
                    item->signed_here ? ", including you" : "");
@@ -131,10 +148,28 @@ static enum fc_exit choose_ids(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
+static enum fc_exit choose_hash(struct fc_cli *cli, const char *text, struct fc_review *review)
+{
+    struct fc_hash hash;
+    if (fc_cli_hash(text, &hash) != FC_OK) {
+        fc_cli_warn(cli, "invalid --hash: expected 64 hexadecimal digits");
+        return FC_EXIT_USAGE;
+    }
+    for (size_t i = 0; i < review->count; i++) {
+        if (fc_hash_eq(&review->items[i].parsed.hash, &hash)) {
+            review->items[i].chosen = true;
+            return FC_EXIT_OK;
+        }
+    }
+    fc_cli_warn(cli, "--hash %s: no pending record has that hash; nothing was signed", text);
+    return FC_EXIT_MISSING;
+}
+
 static void choose_all(const struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++)
         review->items[i].chosen = !review->items[i].signed_here && !review->items[i].unverified;
+    fc_review_skip_declined(cli, review);
     fc_review_skip_readmissions(cli, review);
     fc_review_skip_duplicates(cli, review);
 }
@@ -176,6 +211,20 @@ static enum fc_exit ask_which(struct fc_cli *cli, struct fc_review *review)
     enum fc_exit status = ask.status;
     fc_ask_finish(&ask);
     return status;
+}
+
+/* Returns whether a chosen rule set was skipped because it does not load. */
+static bool skip_unloadable(const struct fc_cli *cli, struct fc_review *review)
+{
+    bool skipped = false;
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        if (item->chosen && !fc_entry_preview_allows(cli, &item->parsed)) {
+            item->chosen = false;
+            skipped = true;
+        }
+    }
+    return skipped;
 }
 
 /* -- signing ----------------------------------------------------------------------------------- */
@@ -236,33 +285,6 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
 
 /* -- the command ------------------------------------------------------------------------------- */
 
-static enum fc_exit report_json(struct fc_cli *cli, const struct fc_review *review,
-                                const struct fc_ledger *ledger, const char *path, size_t kept)
-{
-    struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    fc_json_array(json, "items");
-    for (size_t i = 0; i < review->count; i++) {
-        const struct fc_review_item *item = &review->items[i];
-        fc_json_object(json, NULL);
-        fc_json_hash(json, "id", &item->id);
-        fc_json_text(json, "what", item->what);
-        fc_json_uint(json, "signatures", item->tally.have);
-        fc_json_uint(json, "needed", item->tally.need);
-        fc_json_bool(json, "signed", item->chosen);
-        fc_json_bool(json, "complete", fc_tally_complete(&item->tally));
-        fc_json_bool(json, "unverified", item->unverified);
-        fc_json_bool(json, "readmission", item->readmits);
-        fc_review_duplicates_json(json, item);
-        fc_record_json(json, "record", &item->parsed, ledger);
-        fc_json_end(json);
-    }
-    fc_json_end(json);
-    fc_json_text(json, "file", kept > 0 ? path : NULL);
-    fc_json_end(json);
-    return fc_cli_print_json(cli, json);
-}
-
 static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const char *path,
                            const struct fc_ledger *ledger, const struct fc_review *review)
 {
@@ -287,7 +309,9 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
         status = status == FC_EXIT_OK ? sent : status;
     }
     if (cli->json)
-        return status == FC_EXIT_OK ? report_json(cli, review, ledger, path, kept) : status;
+        return status == FC_EXIT_OK
+                   ? fc_review_print_json(cli, review, ledger, kept > 0 ? path : NULL)
+                   : status;
     if (status != FC_EXIT_OK || kept == 0 || input->member_count > 0)
         return status;
     if (input->records)
@@ -318,7 +342,10 @@ static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const 
         review->items[i].named = true;
     if (status != FC_EXIT_OK || input->records)
         return status;
+    size_t named = review->count;
     status = fc_review_file(cli, path, ledger, review);
+    for (size_t i = named; i < review->count; i++)
+        review->items[i].saved = strcmp(review->items[i].what, "signature") == 0;
     if (status == FC_EXIT_OK || status == FC_EXIT_MISSING)
         status = fc_review_applications(cli, ledger, review);
     if (status == FC_EXIT_OK)
@@ -339,10 +366,12 @@ static bool lacks_some(const struct fc_review *review)
 static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
                            const struct fc_own_keys *own, struct fc_review *review)
 {
-    if (own->count == 0 && (input->yes || input->only_count > 0)) {
+    if (own->count == 0 && (input->yes || input->only_count > 0 || input->hash)) {
         fc_cli_warn(cli, "no governor key found: specify yours with --key");
         return FC_EXIT_USAGE;
     }
+    if (input->hash)
+        return choose_hash(cli, input->hash, review);
     if (input->only_count > 0)
         return choose_ids(cli, input, review);
     if (input->yes)
@@ -426,11 +455,16 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
         status = fc_review_find_duplicates(cli, ledger, input->records, &review);
     fc_review_count(&review, ledger, own->keys, own->count);
     fc_review_keep_one_certificate(&review);
+    fc_review_find_declined(cli, own, ledger, &review);
     if (status == FC_EXIT_OK && !cli->json)
         show(cli, &review, ledger);
     if (status == FC_EXIT_OK)
         status = choose(cli, input, own, &review);
     if (status == FC_EXIT_OK && (skip_uncounted(cli, own, ledger, &review) || review.named_void))
+        refused = true;
+    if (status == FC_EXIT_OK && input->decline)
+        status = fc_review_decline(cli, own, ledger, input->decline, &review);
+    if (status == FC_EXIT_OK && skip_unloadable(cli, &review))
         refused = true;
     for (size_t i = 0; i < review.count; i++) {
         any = any || review.items[i].chosen;
@@ -443,7 +477,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     if (status == FC_EXIT_OK && (any || ready || queued || input->member_count > 0))
         status = finish(cli, input, path, ledger, &review);
     else if (status == FC_EXIT_OK && cli->json)
-        status = report_json(cli, &review, ledger, path, 0);
+        status = fc_review_print_json(cli, &review, ledger, NULL);
     if (status == FC_EXIT_OK && review.skipped && !refused)
         status = FC_EXIT_PARTLY;
     fc_review_finish(&review);

@@ -1,34 +1,146 @@
-/* `fedcat rules set` and `fedcat rules get`: sections of the federation's rules. */
+/* `fedcat rules`: the rule set for validation, and other sections of the federation's rules. */
+#include <limits.h>
+
+#include "node/cmd/privacy/privacy_report.h"
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/rules/ruleset_proposal.h"
 #include "node/cmd/rules/takedowns.h"
+#include "node/cmd/ruleset/ruleset_list.h"
+#include "node/cmd/ruleset/ruleset_trial.h"
 #include "node/control/cli/rules_client.h"
+#include "node/control/encryption/forbidden.h"
 #include "node/ingest/publish/publisher.h"
+#include "store/base/append.h"
 #include "store/ledger/rules.h"
 #include "store/os/file.h"
 #include "store/rules/section.h"
 
+enum action { ADD, REMOVE, TRY, LIST, EXPORT, PRIVATE, RESTRICTED, SET, GET };
+static const char *const actions[] = {"add",     "remove",     "try", "list", "export",
+                                      "private", "restricted", "set", "get",  NULL};
+
 struct input {
     struct fc_governance_input common;
-    const char *action, *name, *path, *reason;
+    const char *word, *reason, *role;
+    const char *kinds[FC_RULESET_KINDS], *removals[64];
+    uint32_t kind_count;
+    char **arguments;
+    int argument_count;
+    enum action action;
+    const char *name; /* of the section */
+    bool makes_private, forbids_restricted;
+    struct fc_ruleset_edit edit;
 };
 
 static const struct fc_option options[] = {
+    {"kind", 0, "KIND",
+     "Apply the files to entries of this kind, such as dataset, service or data-service (may be "
+     "repeated; default: as before, or every kind)",
+     FC_TEXTS(kinds, kind_count)},
+    {"as", 0, "shapes|vocabulary|context", "What the files are (default: detected)", FC_TEXT(role)},
+    {"url", 0, "URL", "The URL by which documents or owl:imports refer to the file",
+     FC_TEXT(edit.url)},
+    {"remove", 0, "NAME", "Also remove this file (may be repeated)",
+     FC_TEXTS(removals, edit.removal_count)},
+    {"amend", 0, "FILE", "Start from the proposal in this record file, not from the rules in force",
+     FC_TEXT(edit.amend)},
+    {"fresh", 0, NULL, "Start from an empty rule set", FC_FLAG(edit.fresh)},
     {"reason", 0, "TEXT", "Reason for the change, visible to everyone", FC_TEXT(reason)},
     FC_GOVERNANCE_OPTIONS,
-    FC_ARGUMENT(action, "missing subcommand: set or get"),
-    FC_ARGUMENT(name, "missing argument: the name of the section"),
-    FC_ARGUMENT(path, NULL),
+    FC_ARGUMENT(word, NULL),
+    FC_ARGUMENTS(arguments, argument_count, NULL),
     {0}};
+
+static void check_edit(struct argp_state *state, struct input *input)
+{
+    struct fc_ruleset_edit *edit = &input->edit;
+    for (uint32_t i = 0; i < input->kind_count; i++) {
+        int kind = fc_ruleset_kind_index(fc_span_str(input->kinds[i]));
+        if (kind < 0)
+            argp_error(state,
+                       "unknown kind \"%s\": expected dataset, data-service, service, resource, "
+                       "participant, compliance, credential, did or other",
+                       input->kinds[i]);
+        else
+            edit->kinds |= 1U << kind;
+    }
+    for (enum fc_ruleset_role role = FC_RULESET_SHAPES; role <= FC_RULESET_CONTEXT; role++)
+        if (input->role && strcmp(input->role, fc_ruleset_role_name(role)) == 0)
+            edit->role = role;
+    if (input->role && !edit->role)
+        argp_error(state, "invalid --as: expected shapes, vocabulary or context");
+    edit->removals = input->removals;
+    if (input->action == ADD || input->action == TRY) {
+        edit->paths = input->arguments;
+        edit->path_count = input->argument_count;
+    } else if (edit->removal_count > 0 ||
+               (input->action != REMOVE && (edit->amend || edit->fresh))) {
+        argp_error(state, "--remove, --amend and --fresh go with add or try");
+    } else if (input->action == REMOVE) {
+        edit->removals = (const char *const *)input->arguments;
+        edit->removal_count = (uint32_t)input->argument_count;
+    }
+    if (edit->path_count == 0 && (edit->kinds || edit->role || edit->url))
+        argp_error(state, "--kind, --as and --url describe the files of add or try");
+    if (edit->url && edit->path_count > 1)
+        argp_error(state, "--url is for one file; write URL=FILE for each of several");
+    if (edit->fresh && edit->amend)
+        argp_error(state, "--fresh cannot be combined with --amend");
+}
+
+static void check_privacy(struct argp_state *state, struct input *input)
+{
+    if (input->action == SET && strcmp(input->name, FC_PRIVACY_SECTION) == 0)
+        argp_error(state, "use fedcat rules private on|off for this section");
+    if (input->action != PRIVATE)
+        return;
+    input->name = FC_PRIVACY_SECTION;
+    input->makes_private = strcmp(input->arguments[0], "on") == 0;
+    if (!input->makes_private && strcmp(input->arguments[0], "off") != 0)
+        argp_error(state, "expected private on|off");
+}
+
+static void check_restricted(struct argp_state *state, struct input *input)
+{
+    if (input->action == SET && strcmp(input->name, FC_RESTRICTED_SECTION) == 0)
+        argp_error(state, "use fedcat rules restricted forbid|allow for this section");
+    if (input->action != RESTRICTED)
+        return;
+    input->name = FC_RESTRICTED_SECTION;
+    input->forbids_restricted = strcmp(input->arguments[0], "forbid") == 0;
+    if (!input->forbids_restricted && strcmp(input->arguments[0], "allow") != 0)
+        argp_error(state, "expected restricted forbid|allow");
+}
 
 static void check(struct argp_state *state)
 {
-    const struct input *input = state->input;
-    const char *name = input->name;
-    if (strcmp(input->action, input->path ? "set" : "get") != 0)
-        argp_error(state, "expected set SECTION FILE, or get SECTION");
-    size_t len = name ? strlen(name) : 0;
+    static const struct {
+        int min, max;
+        const char *usage;
+    } forms[] = {{1, INT_MAX, "add FILE..."},
+                 {1, INT_MAX, "remove NAME..."},
+                 {0, INT_MAX, "try FILE..."},
+                 {0, 0, "list"},
+                 {1, 1, "export FOLDER"},
+                 {1, 1, "private on|off"},
+                 {1, 1, "restricted forbid|allow"},
+                 {2, 2, "set SECTION FILE"},
+                 {1, 1, "get SECTION"}};
+    struct input *input = state->input;
+    fc_cli_check_subcommand(state, input->word, actions);
+    while (input->action < GET && strcmp(input->word, actions[input->action]) != 0)
+        input->action++;
+    if (input->argument_count < forms[input->action].min ||
+        input->argument_count > forms[input->action].max)
+        argp_error(state, "expected %s", forms[input->action].usage);
+    check_edit(state, input);
+    const char *name = input->name =
+        input->action >= SET ? input->arguments[0] : FC_RULESET_SECTION;
+    size_t len = strlen(name);
     if (len == 0 || len > 64 || strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-.") != len)
         argp_error(state, "invalid section name: expected 1 to 64 of a-z, 0-9, \"-\" and \".\"");
+    check_privacy(state, input);
+    check_restricted(state, input);
 }
 
 static struct fc_ruling section_ruling(const struct fc_ledger *ledger, const char *name)
@@ -56,52 +168,50 @@ static enum fc_err carry(struct fc_publisher *publisher, struct fc_span piece)
     return err == FC_OK ? fc_publisher_send(publisher, &op, 1, &content, 1, &changed) : err;
 }
 
-/* Publishes the file in the operator's feed, where the other governors' nodes find it. */
-static enum fc_exit publish(struct fc_cli *cli, struct fc_client *client, const char *path,
+/* Publishes the data in the operator's feed, where the other governors' nodes find it. */
+static enum fc_exit publish(struct fc_cli *cli, struct fc_client *client, struct fc_span data,
                             struct fc_hash *manifest_hash)
 {
     static const struct fc_publisher_options operator_key = {0};
-    struct fc_buf data = {0}, manifest = {0};
+    struct fc_buf manifest = {0};
     struct fc_publisher publisher;
     enum fc_exit status = FC_EXIT_OK;
-    enum fc_err err = fc_file_read(path, FC_SECTION_BYTES_MAX, &data);
-    if (err == FC_OK)
-        err = fc_manifest_write(fc_buf_span(&data), &manifest);
-    if (err == FC_E_BOUND) {
-        status = fc_cli_fail(cli, err, "%s: a section has at most %d MiB", path,
-                             FC_SECTION_BYTES_MAX >> 20);
-    } else if (err != FC_OK) {
-        status = fc_cli_fail(cli, err, "%s", path);
+    enum fc_err err = fc_manifest_write(data, &manifest);
+    if (err != FC_OK) {
+        status = fc_cli_fail(cli, err, "cannot publish the section");
     } else if (fc_publisher_open(cli, client, &operator_key, &publisher) != FC_OK) {
         status = cli->status;
     } else {
         *manifest_hash = fc_piece_hash(fc_buf_span(&manifest));
         err = carry(&publisher, fc_buf_span(&manifest));
         for (uint32_t i = 0; err == FC_OK && (size_t)i * FC_SECTION_PIECE_BYTES < data.len; i++)
-            err = carry(&publisher, fc_piece_at(fc_buf_span(&data), i));
+            err = carry(&publisher, fc_piece_at(data, i));
         if (err != FC_OK)
             status = fc_client_fail(cli, client, err, "cannot publish the section");
         fc_publisher_close(&publisher);
     }
-    fc_buf_finish(&data);
     fc_buf_finish(&manifest);
     return status;
 }
 
 static enum fc_exit write_rule(struct fc_cli *cli, struct fc_client *client,
                                const struct input *input, const struct fc_ledger *ledger,
-                               struct fc_buf *record)
+                               struct fc_span data, struct fc_buf *record)
 {
     struct fc_rule rule = {.kind = FC_RULE_SECTION,
                            .serial = section_ruling(ledger, input->name).next_serial,
                            .section = fc_span_str(input->name),
                            .reason = fc_span_str(input->reason ? input->reason : "")};
     struct fc_buf reason = {0};
+    if (input->action == PRIVATE) { /* nodes remember an "on" that the ledger may have lost */
+        const uint64_t remembered = fc_privacy_rule_of_home(&cli->home, ledger).on_serial;
+        rule.serial = remembered < rule.serial ? rule.serial : remembered + 1;
+    }
     enum fc_err err = fc_rule_write(&rule, &reason);
     struct fc_takedown takedown = {.participant = fc_ledger_charter_version(ledger, 1)->record.hash,
                                    .key = fc_key_hash(rule.section),
                                    .reason = fc_buf_span(&reason)};
-    enum fc_exit status = err == FC_OK ? publish(cli, client, input->path, &takedown.commitment)
+    enum fc_exit status = err == FC_OK ? publish(cli, client, data, &takedown.commitment)
                                        : fc_cli_fail(cli, err, "--reason");
     if (status == FC_EXIT_OK)
         err = fc_takedowns_write(ledger, &takedown, record);
@@ -112,17 +222,20 @@ static enum fc_exit write_rule(struct fc_cli *cli, struct fc_client *client,
 }
 
 /* Closes the client, because submitting opens its own. */
-static enum fc_exit set(struct fc_cli *cli, struct fc_client *client, const struct input *input)
+static enum fc_exit propose(struct fc_cli *cli, struct fc_client *client, const struct input *input,
+                            struct fc_span data)
 {
     struct fc_ledger *ledger = NULL;
     struct fc_buf record = {0};
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status == FC_EXIT_OK && fc_governance_charter(cli, ledger, &status))
-        status = write_rule(cli, client, input, ledger, &record);
+        status = write_rule(cli, client, input, ledger, data, &record);
     fc_client_close(client);
     if (status == FC_EXIT_OK)
         status =
             fc_governance_issue_all(cli, &input->common, ledger, fc_buf_span(&record), "rule.fcr");
+    if (record.len > 0 && input->makes_private)
+        fc_privacy_warn_of_nodes(cli, ledger);
     fc_buf_finish(&record);
     fc_ledger_destroy(ledger);
     return status;
@@ -155,30 +268,94 @@ static enum fc_exit get(struct fc_cli *cli, struct fc_client *client, const stru
     return status;
 }
 
+static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, struct fc_buf *data)
+{
+    const char *path = input->arguments[1];
+    struct fc_ruleset *rules = NULL;
+    struct fc_ruleset_fault fault;
+    enum fc_err err = fc_file_read(path, FC_SECTION_BYTES_MAX, data);
+    if (err == FC_E_BOUND)
+        return fc_cli_fail(cli, err, "%s: a section has at most %d MiB", path,
+                           FC_SECTION_BYTES_MAX >> 20);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", path);
+    if (strcmp(input->name, FC_RULESET_SECTION) == 0 &&
+        fc_ruleset_create(fc_buf_span(data), &rules, &fault) != FC_OK) {
+        fc_cli_warn(cli, "%s: %s. To propose shapes, use fedcat rules add", path, fault.text);
+        return FC_EXIT_USAGE;
+    }
+    fc_ruleset_release(rules);
+    return FC_EXIT_OK;
+}
+
+/* Returns false if the draft is the rule set in force. */
+static bool show_change(const struct fc_cli *cli, const struct fc_ruleset_draft *draft)
+{
+    if (draft->in_force) {
+        const struct fc_hash old = fc_ruleset_hash(draft->in_force);
+        const struct fc_hash new = fc_ruleset_hash(draft->rules);
+        if (fc_hash_eq(&old, &new)) {
+            fc_cli_warn(cli, "these rules are in force already; nothing was proposed");
+            return false;
+        }
+    }
+    fc_cli_note(cli, "the new rule set:");
+    if (!cli->quiet && !cli->json)
+        fc_proposal_print_change(draft->in_force, draft->rules, stderr);
+    return true;
+}
+
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
     struct fc_client *client = NULL;
+    struct fc_ruleset_draft draft = {0};
     enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &client);
     if (status != FC_EXIT_OK)
         return status;
-    if (input.path)
-        return set(cli, client, &input);
-    status = get(cli, client, &input);
-    fc_client_close(client);
+    const enum action action = input.action;
+    if (action == GET)
+        status = get(cli, client, &input);
+    else if (action == LIST || action == EXPORT)
+        status = fc_ruleset_list(cli, client, action == EXPORT ? input.arguments[0] : NULL);
+    else if (action == PRIVATE)
+        fc_buf_put(&draft.data, fc_privacy_data(input.makes_private));
+    else if (action == RESTRICTED)
+        fc_buf_put(&draft.data, fc_span_str(fc_restricted_rule_data(input.forbids_restricted)));
+    else if (action == SET)
+        status = read_section(cli, &input, &draft.data);
+    else
+        status = fc_ruleset_draft_init(&draft, cli, client, &input.edit);
+    if (status == FC_EXIT_OK && draft.data.failed)
+        status = fc_cli_fail(cli, FC_E_NOMEM, "section %s", input.name);
+    if (status == FC_EXIT_OK && action == TRY)
+        status = fc_ruleset_try(cli, client, &draft);
+    if (status == FC_EXIT_OK && (action == SET || action == PRIVATE || action == RESTRICTED ||
+                                 (action <= REMOVE && show_change(cli, &draft))))
+        status = propose(cli, client, &input, fc_buf_span(&draft.data));
+    else
+        fc_client_close(client);
+    fc_ruleset_draft_finish(&draft);
     return status;
 }
 
 const struct fc_command fc_command_rules = {
     .name = "rules",
     .family = "governance",
-    .args = "set SECTION FILE | get SECTION",
-    .summary = "Propose or print a section of the federation's signed rules",
-    .help =
-        "set publishes the file in the operator's feed and writes a rule for governors to sign. "
-        "Nodes keep the section in force and pass it on, even if they do not know its name. "
-        "get prints it.",
-    .example = "fedcat rules set terms terms.txt --key alice.key",
+    .args = "add FILE... | remove NAME... | try [FILE...] | list | export FOLDER | private on|off "
+            "| restricted forbid|allow | set SECTION FILE | get SECTION",
+    .summary = "Propose, try or print the federation's signed rules",
+    .help = "add proposes SHACL shapes, vocabularies and JSON-LD contexts against which every node "
+            "validates every entry. A file replaces the one with its name; write URL=FILE for a "
+            "context or an imported file. add and remove publish the new rule set in the "
+            "operator's feed and write a rule for governors to sign. try takes the same files and "
+            "options, publishes nothing, and reports which entries would not conform. list and "
+            "export show the rule set in force. private on proposes that every node requires a "
+            "sign-in for reading, and lists the nodes that may not comply. restricted forbid "
+            "proposes that nodes refuse to publish restricted offers. set and get propose and "
+            "print any other section "
+            "of the rules; nodes pass it on even if they do not know its name.",
+    .example = "fedcat rules add shapes.ttl --kind dataset --key alice.key",
     .options = options,
     .check = check,
     .run = run,

@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "node/control/cli/cli.h"
+#include "node/control/cli/client_restricted.h"
 #include "node/control/render/record_text.h"
+#include "node/control/render/show.h"
 #include "node/ingest/publish/publisher.h"
 
 struct input {
@@ -12,10 +14,12 @@ struct input {
     enum fc_status status; /* 0: delete */
     char **keys;
     int key_count;
+    bool force;
 };
 
 static const struct fc_option delete_options[] = {
     FC_PUBLISHER_OPTIONS,
+    {"force", 0, NULL, "Also delete the entry of a group or a reading key", FC_FLAG(force)},
     FC_ARGUMENTS(keys, key_count, "missing argument: the keys of the entries"),
     {0}};
 
@@ -40,6 +44,11 @@ static enum fc_err ignore(void *ctx, const struct fc_message_entry *entry)
     enum fc_status *status = ctx;
     *status = entry->entry.status;
     return FC_OK;
+}
+
+static enum fc_err note_restricted(void *ctx, const struct fc_own_offer *offer)
+{
+    return ignore(ctx, &offer->entry);
 }
 
 struct work {
@@ -82,6 +91,11 @@ static enum fc_err add(struct work *work, const struct input *input, const char 
     enum fc_status held = 0;
     enum fc_err err =
         fc_client_find(work->publisher.client, &work->publisher.participant, key, ignore, &held);
+    if (err == FC_E_MISSING &&
+        fc_client_own_offer(work->publisher.client, &work->publisher.participant, &op.key_hash,
+                            note_restricted, &held) == FC_OK) {
+        err = FC_OK;
+    }
     if (err == FC_E_MISSING) {
         work->missing++;
         if (work->json) {
@@ -163,6 +177,13 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, void *f
 {
     const struct input *input = from;
     struct work work = {.cli = cli};
+    for (int i = 0; i < input->key_count && !input->force; i++) {
+        const char *reason = fc_show_protected(fc_span_str(input->keys[i]));
+        if (reason) {
+            fc_cli_warn(cli, "%s: %s", input->keys[i], reason);
+            return FC_EXIT_USAGE;
+        }
+    }
     if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK) {
         return cli->status;
     }

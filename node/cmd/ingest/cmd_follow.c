@@ -1,5 +1,6 @@
 /* `follow`: a service of credentials events, read into a feed. */
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "node/control/cli/cli.h"
@@ -13,8 +14,8 @@ enum { EVERY_MS = 60 * 1000, EVERY_MS_MIN = 1000 };
 
 struct input {
     struct fc_publisher_options key;
-    const char *url, *type;
-    bool once, pointers, any_address;
+    const char *url, *type, *token_file;
+    bool once, pointers, any_address, is_public;
     uint64_t every_ms, patience_ms;
 };
 
@@ -30,6 +31,10 @@ static const struct fc_option options[] = {
     {"patience", 'w', "TIME",
      "How long to retry a temporarily unavailable credential before skipping it (default: 1d)",
      FC_DURATION(patience_ms)},
+    {"token-file", 0, "FILE", "Read the events with the token in this file; requires --public",
+     FC_TEXT(token_file)},
+    {"public", 0, NULL, "Publish what the token shows to all readers of this federation",
+     FC_FLAG(is_public)},
     FC_PUBLISHER_OPTIONS,
     FC_ARGUMENT(url, "missing argument: the service's URL"),
     {0}};
@@ -39,6 +44,11 @@ static void check(struct argp_state *state)
     struct input *input = state->input;
     if (input->every_ms < EVERY_MS_MIN) {
         argp_error(state, "--every must be at least one second, such as 90s or 5min");
+    }
+    if (input->token_file && !input->is_public) {
+        argp_error(state,
+                   "follow publishes what the token shows to all readers of this federation: "
+                   "confirm that with --public, or use fedcat source add --for GROUP");
     }
 }
 
@@ -225,11 +235,47 @@ static enum fc_exit follow_on(struct work *work, struct fc_follow *follow)
     }
 }
 
+static enum fc_exit open_credential(struct fc_cli *cli, const char *path,
+                                    struct fc_credential **credential)
+{
+    char fault[400] = "";
+    struct fc_source *source = calloc(1, sizeof *source);
+    enum fc_err err = !source                                    ? FC_E_NOMEM
+                      : strlen(path) < sizeof source->token_file ? FC_OK
+                                                                 : FC_E_BOUND;
+    if (err == FC_OK) {
+        memcpy(source->token_file, path, strlen(path) + 1);
+        err = fc_credential_create(source, credential, fault, sizeof fault);
+    }
+    free(source);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "%s", fault[0] ? fault : fc_err_text(err));
+    }
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
+}
+
+static enum fc_exit follow_with(struct work *work, const struct fc_follow_setup *setup)
+{
+    struct fc_follow *follow = NULL;
+    enum fc_err err = fc_follow_create(setup, &follow);
+    if (err == FC_E_ARG) {
+        fc_cli_warn(work->cli, "%s: expected an http or https URL of at most %d bytes", setup->url,
+                    FC_FOLLOW_URL_BYTES_MAX);
+        return FC_EXIT_USAGE;
+    }
+    if (err != FC_OK) {
+        return fc_cli_fail(work->cli, err, "%s: cannot load the position saved in follow/",
+                           setup->url);
+    }
+    enum fc_exit status = follow_on(work, follow);
+    fc_follow_destroy(follow);
+    return status;
+}
+
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {.every_ms = EVERY_MS, .patience_ms = FC_FOLLOW_PATIENCE_MS};
     struct work work = {.cli = cli, .input = &input};
-    struct fc_follow *follow = NULL;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK) {
         return status;
@@ -252,17 +298,13 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
                                     .document = document,
                                     .skip = skip,
                                     .page = page};
-    enum fc_err err = fc_follow_create(&setup, &follow);
-    if (err == FC_E_ARG) {
-        fc_cli_warn(cli, "%s: expected an http or https URL of at most %d bytes", input.url,
-                    FC_FOLLOW_URL_BYTES_MAX);
-        return FC_EXIT_USAGE;
+    if (input.token_file) {
+        status = open_credential(cli, input.token_file, &setup.credential);
     }
-    if (err != FC_OK) {
-        return fc_cli_fail(cli, err, "%s: cannot load the position saved in follow/", input.url);
+    if (status == FC_EXIT_OK) {
+        status = follow_with(&work, &setup);
     }
-    status = follow_on(&work, follow);
-    fc_follow_destroy(follow);
+    fc_credential_destroy(setup.credential);
     return status;
 }
 

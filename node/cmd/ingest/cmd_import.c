@@ -3,14 +3,21 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "node/cmd/export/export_sheet.h"
 #include "node/control/cli/cli.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/files/catalogue_file.h"
 #include "node/formats/files/cause.h"
 #include "node/formats/schema_org/to_dcat.h"
+#include "node/formats/sheet/converter.h"
+#include "node/formats/table/workbook.h"
+#include "node/ingest/import/import_conformity.h"
 #include "node/ingest/import/import_report.h"
+#include "node/ingest/import/sheet_import.h"
 #include "node/ingest/import/unnamed_keys.h"
+#include "node/ingest/publish/audience_options.h"
 #include "node/ingest/publish/context_folder.h"
+#include "node/ingest/publish/held.h"
 #include "store/base/list.h"
 #include "store/config/quantity.h"
 #include "store/document/text.h"
@@ -18,12 +25,16 @@
 
 struct input {
     struct fc_publisher_options key;
+    struct fc_audience audience;
     char **paths;
     int path_count;
     const char *format, *base, *prefix, *limit;
     struct fc_file_format file_format;
     bool keep, dry_run, limited, percent, strict;
     uint64_t deletes_max;
+    bool template;
+    const char *dates, *decimal;
+    struct fc_sheet_options sheet;
 };
 
 struct work {
@@ -31,15 +42,19 @@ struct work {
     struct fc_progress progress;
     struct fc_catalogue catalogue;
     struct fc_import_report report;
+    struct fc_spill_text *sheet_texts; /* of the files, if they are spreadsheets */
+    struct fc_sheet_file *sheets;
+    size_t sheet_count;
     bool has_text; /* one of the files is not empty */
 };
 
 static const struct fc_option options[] = {
     {"format", 'f', "turtle|ntriples|rdfxml|jsonld|nquads|trig",
-     "Input format, also iso19139, datacite, ogc-records, ckan, datajson, croissant or html "
+     "Input format, also iso19139, datacite, ogc-records, ckan, datajson, croissant, html or sheet "
      "(default: detected from the file's name or content)",
      FC_TEXT(format)},
-    {"base", 0, "IRI", "Base for relative IRIs in the input", FC_TEXT(base)},
+    {"base", 0, "IRI", "Base for relative IRIs in the input, and for the IDs in a spreadsheet",
+     FC_TEXT(base)},
     {"prefix", 0, "IRI",
      "Only keys with this prefix belong to this catalogue; use it to import several into one feed",
      FC_TEXT(prefix)},
@@ -47,17 +62,54 @@ static const struct fc_option options[] = {
     {"max-delete", 0, "N|N%",
      "Abort if more entries than this would be deleted (default: 10% or 10 entries, but never all)",
      FC_TEXT(limit)},
-    {"strict", 0, NULL, "Reject the catalogue if any value would have to be repaired or omitted",
+    {"strict", 0, NULL,
+     "Reject the catalogue if any value would have to be repaired or omitted, or any entry does "
+     "not conform to the federation's rules",
      FC_FLAG(strict)},
     {"dry-run", 0, NULL, "Only show what would be done", FC_FLAG(dry_run)},
+    {"template", 0, NULL, "Write an empty spreadsheet to FILE (.csv or .xlsx) instead of importing",
+     FC_FLAG(template)},
+    {"language", 0, "TAG", "Language of a spreadsheet's text, or of the template's headings",
+     FC_TEXT(sheet.language)},
+    {"worksheet", 0, "NAME", "Read only this worksheet (default: all that are visible)",
+     FC_TEXT(sheet.worksheet)},
+    {"encoding", 0, "NAME", "Encoding of a CSV file, such as windows-1250 (default: detected)",
+     FC_TEXT(sheet.encoding)},
+    {"dates", 0, "dmy|mdy", "Whether 01/02/2026 in a spreadsheet starts with the day or the month",
+     FC_TEXT(dates)},
+    {"decimal", 0, "point|comma", "Decimal separator of the numbers in a spreadsheet",
+     FC_TEXT(decimal)},
+    FC_AUDIENCE_OPTIONS,
     FC_PUBLISHER_OPTIONS,
     FC_ARGUMENTS(paths, path_count, "missing argument: a file, or - for standard input"),
     {0}};
+
+/* 0 if the option is absent; else 1 or 2. */
+static int choice(struct argp_state *state, const char *option, const char *value,
+                  const char *first, const char *second)
+{
+    if (value && strcmp(value, first) != 0 && strcmp(value, second) != 0)
+        argp_error(state, "%s must be %s or %s", option, first, second);
+    return !value ? 0 : strcmp(value, first) == 0 ? 1 : 2;
+}
 
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     char names[256];
+    fc_audience_check_options(state, &input->audience);
+    input->sheet.dates = (enum fc_sheet_dates)choice(state, "--dates", input->dates, "dmy", "mdy");
+    input->sheet.decimal =
+        (enum fc_sheet_decimal)choice(state, "--decimal", input->decimal, "point", "comma");
+    input->sheet.base = input->base ? input->base : input->prefix;
+    if (input->sheet.language && !fc_rdf_language_ok(fc_span_str(input->sheet.language)))
+        argp_error(state, "invalid --language %s: expected a tag such as de",
+                   input->sheet.language);
+    if (input->template && input->path_count > 1)
+        argp_error(state, "--template writes one file");
+    enum fc_sheet_format unused;
+    if (input->format && fc_export_sheet_format(input->format, &unused))
+        input->format = fc_sheet_converter.name;
     if (input->format && !fc_file_format_named(input->format, &input->file_format))
         argp_error(state, "unknown format \"%s\": expected %s", input->format,
                    fc_file_format_names(names, sizeof names));
@@ -119,6 +171,30 @@ static enum fc_exit fail_to_load(struct fc_cli *cli, const char *path, enum fc_e
     return fc_cli_exit(err);
 }
 
+static bool is_sheet(const struct input *input, const char *path, struct fc_span bytes)
+{
+    if (input->format)
+        return input->file_format.converter == &fc_sheet_converter;
+    return fc_sheet_is(bytes) || (fc_workbook_is_named(path) && !fc_rdf_guess("", bytes));
+}
+
+/* Takes over the text. Spreadsheets are read later, together with the entries that they edit. */
+static enum fc_exit keep_sheet(struct work *work, const struct input *input, const char *path,
+                               struct fc_spill_text *text)
+{
+    if (!work->sheets) {
+        work->sheets = calloc((size_t)input->path_count, sizeof *work->sheets);
+        work->sheet_texts = calloc((size_t)input->path_count, sizeof *work->sheet_texts);
+    }
+    if (!work->sheets || !work->sheet_texts)
+        return fc_cli_fail(work->report.cli, FC_E_NOMEM, "%s", path);
+    fc_spill_rest(text->bytes, text->cap);
+    work->sheets[work->sheet_count] = (struct fc_sheet_file){path, fc_spill_text_span(text)};
+    work->sheet_texts[work->sheet_count++] = *text;
+    *text = (struct fc_spill_text){0};
+    return FC_EXIT_OK;
+}
+
 /* All files into one graph: they are the pages of one catalogue. */
 static enum fc_exit read_catalogue(struct work *work, const struct input *input)
 {
@@ -127,11 +203,20 @@ static enum fc_exit read_catalogue(struct work *work, const struct input *input)
     for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
         struct fc_spill_text text = {0};
         enum fc_err err = fc_spill_text_load(&text, input->paths[i]);
-        status = err == FC_OK ? parse_bytes(work, input, input->paths[i], fc_spill_text_span(&text))
-                              : fail_to_load(cli, input->paths[i], err);
+        if (err != FC_OK)
+            status = fail_to_load(cli, input->paths[i], err);
+        else if (is_sheet(input, input->paths[i], fc_spill_text_span(&text)))
+            status = keep_sheet(work, input, input->paths[i], &text);
+        else
+            status = parse_bytes(work, input, input->paths[i], fc_spill_text_span(&text));
         fc_spill_text_finish(&text);
     }
-    if (status != FC_EXIT_OK)
+    if (status == FC_EXIT_OK && work->sheets && work->sheet_count < (size_t)input->path_count) {
+        fc_cli_warn(cli, "%s is a spreadsheet: import it separately from other catalogues",
+                    work->sheets[0].path);
+        return FC_EXIT_USAGE;
+    }
+    if (status != FC_EXIT_OK || work->sheets)
         return status;
     enum fc_err err = fc_schema_org_to_dcat(&work->catalogue);
     if (err == FC_OK)
@@ -186,6 +271,30 @@ static enum fc_exit explain_nothing(struct work *work, const struct input *input
     return fails && status == FC_EXIT_OK ? FC_EXIT_USAGE : status;
 }
 
+static enum fc_err refuse_if_listed(void *ctx, const struct fc_message_entry *entry)
+{
+    struct work *work = ctx;
+    char key[FC_KEY_BYTES_MAX + 1];
+    (void)snprintf(key, sizeof key, "%.*s", (int)entry->entry.key.len,
+                   (const char *)entry->entry.key.data);
+    if (!fc_dcat_has(work->catalogue.rdf, key))
+        return FC_OK;
+    work->report.cli->status = fc_audience_refuse_unspecified(work->report.cli, key);
+    return FC_E_KNOWN;
+}
+
+/* If --for was forgotten, the catalogue's new entries must not become public either. */
+static enum fc_exit set_audience(struct work *work, const struct input *input)
+{
+    struct fc_cli *cli = work->report.cli;
+    if (input->audience.group || input->audience.is_public || work->sheets)
+        return fc_audience_apply(&work->publisher, &input->audience);
+    enum fc_err err = fc_held_for_others(&work->publisher, refuse_if_listed, work);
+    if (err == FC_E_KNOWN)
+        return cli->status;
+    return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, work->publisher.client, err, "stopped");
+}
+
 static enum fc_exit bring_in(struct work *work, const struct input *input)
 {
     /* Records in other formats do not show that they are a whole catalogue, or which one. */
@@ -203,6 +312,9 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
         .fault = keep_fault,
         .progress = progress,
     };
+    if (work->sheets)
+        return fc_sheet_import(&harvest, input->sheet, input->strict, work->sheets,
+                               work->sheet_count);
     work->report.publisher = &work->publisher;
     work->report.catalogue = &work->catalogue;
     work->report.name = input->paths[0];
@@ -229,6 +341,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct fc_client *client = NULL;
     char *folder = NULL;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status == FC_EXIT_OK && input.template)
+        return fc_export_template(cli, input.paths[0], input.sheet.language);
     if (status == FC_EXIT_OK && fc_context_folder(cli, &folder) != FC_OK)
         status = cli->status;
     work.catalogue.contexts.folder = folder;
@@ -237,9 +351,14 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = read_catalogue(&work, &input);
     if (status == FC_EXIT_OK && fc_client_open(cli, &client) != FC_OK)
         status = cli->status;
+    if (status == FC_EXIT_OK)
+        status = fc_import_check_conformity(cli, client, work.catalogue.rdf, input.strict);
     if (status == FC_EXIT_OK) {
         if (fc_publisher_open(cli, client, &input.key, &work.publisher) == FC_OK) {
-            status = bring_in(&work, &input);
+            status = set_audience(&work, &input);
+            status = status == FC_EXIT_OK ? bring_in(&work, &input) : status;
+            if (input.audience.group && work.publisher.sent_puts)
+                fc_audience_print_limits(cli, input.audience.group);
             fc_publisher_close(&work.publisher);
         } else {
             status = cli->status;
@@ -248,6 +367,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     fc_client_close(client);
     fc_import_report_finish(&work.report);
     fc_catalogue_finish(&work.catalogue);
+    for (size_t i = 0; i < work.sheet_count; i++)
+        fc_spill_text_finish(&work.sheet_texts[i]);
+    free(work.sheet_texts);
+    free(work.sheets);
     free(folder);
     return status;
 }
@@ -256,7 +379,7 @@ const struct fc_command fc_command_import = {
     .name = "import",
     .family = "catalogue",
     .args = "FILE|-...",
-    .summary = "Import a DCAT catalogue into a feed, signing only the changes",
+    .summary = "Import a catalogue or a spreadsheet, signing only the changes",
     .help = "Reads Turtle, TriG, N-Triples, N-Quads, RDF/XML and JSON-LD, as written by CKAN and "
             "piveau. Converts ISO 19139 and 19115-3 (also in saved CSW responses), OGC API - "
             "Records, CKAN's JSON, data.json, DataCite, and schema.org datasets (also Croissant "
@@ -267,7 +390,9 @@ const struct fc_command fc_command_import = {
             "entries that are no longer in the catalogue are deleted (for converted formats, only "
             "with --max-delete); entries published in other "
             "ways are left alone. Several files are treated as pages of one catalogue; if pages "
-            "are missing, nothing is deleted.",
+            "are missing, nothing is deleted. A spreadsheet (CSV, XLSX or ODS) has a row for each "
+            "offer or file; --template writes an empty one, and --dry-run lists what it would "
+            "change. With --for, only the entries of that group are compared and deleted.",
     .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",
     .options = options,
     .check = check,

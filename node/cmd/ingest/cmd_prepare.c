@@ -7,6 +7,7 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/output.h"
 #include "node/control/cli/passphrase.h"
+#include "node/control/render/show.h"
 #include "node/formats/input/documents.h"
 #include "node/ingest/publish/batch.h"
 #include "store/os/file.h"
@@ -38,6 +39,12 @@ static void check_prepare(struct argp_state *state)
     }
     if (input->path_count == 0 && input->delete_count == 0) {
         argp_error(state, "missing argument: documents to publish, or entries to --delete");
+    }
+    for (size_t i = 0; i < (size_t)input->delete_count; i++) {
+        const char *reason = fc_show_protected(fc_span_str(input->deletes[i]));
+        if (reason) {
+            argp_error(state, "%s: %s", input->deletes[i], reason);
+        }
     }
 }
 
@@ -74,10 +81,13 @@ static enum fc_err save(struct work *work, struct fc_unpack *in)
 {
     struct fc_bundle bundle = {0};
     struct fc_buf bytes = {0};
-    fc_unpack_array(in, 3, 3);
+    uint32_t fields = fc_unpack_array(in, 3, 4);
     bundle.head_body = fc_unpack_bin(in, FC_RECORD_BYTES_MAX);
     bundle.ops = fc_unpack_bin(in, FC_OPS_BYTES_MAX);
     enum fc_err err = fc_message_get_contents(in, &bundle.contents, &bundle.content_count);
+    if (fields > 3) {
+        fc_unpack_uint(in, FC_OPS_MAX); /* how many operations update groups */
+    }
     if (err == FC_OK) {
         err = fc_unpack_end(in);
     }

@@ -5,23 +5,36 @@
 #include "node/control/cli/faults.h"
 #include "node/control/render/record_text.h"
 #include "node/formats/input/documents.h"
+#include "node/ingest/publish/audience_options.h"
 #include "node/ingest/publish/batch.h"
+#include "node/ingest/publish/conformity.h"
+#include "node/ingest/publish/held.h"
 #include "node/ingest/publish/named_contexts.h"
 #include "node/os/clock.h"
 
 struct input {
     struct fc_publisher_options key;
-    bool ndjson;
+    struct fc_audience audience;
+    bool ndjson, strict;
     char **paths;
     int path_count;
 };
 
 static const struct fc_option options[] = {
     {"ndjson", 'n', NULL, "Read every file as one document per line", FC_FLAG(ndjson)},
+    {"strict", 0, NULL, "Refuse documents that do not conform to the federation's rules",
+     FC_FLAG(strict)},
+    FC_AUDIENCE_OPTIONS,
     FC_PUBLISHER_OPTIONS,
     FC_ARGUMENTS(paths, path_count,
                  "missing argument: files, directories, or - for standard input"),
     {0}};
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    fc_audience_check_options(state, &input->audience);
+}
 
 struct work {
     struct fc_cli *cli;
@@ -30,9 +43,11 @@ struct work {
     struct fc_progress progress;
     struct fc_faults faults;
     struct fc_named_contexts contexts;
+    struct fc_conformity conformity;
     uint64_t read;
     uint64_t skipped;
     uint64_t started_us;
+    bool lacks_audience; /* the input has a restricted offer, and neither --for nor --public */
 };
 
 static void keep_fault(void *ctx, const char *place, const char *text)
@@ -45,6 +60,16 @@ static enum fc_err add(void *ctx, const char *place, struct fc_span bytes)
 {
     struct work *work = ctx;
     fc_progress_show(&work->progress, ++work->read, 0);
+    bool refused;
+    enum fc_err err = fc_conformity_check(&work->conformity, place,
+                                          &(struct fc_judge_input){.content = bytes}, &refused);
+    if (err != FC_OK) {
+        return err;
+    }
+    if (refused) {
+        fc_batch_fault(work->batch, place, (const char *)work->conformity.problems.data);
+        return FC_OK;
+    }
     fc_named_contexts_note(&work->contexts, bytes);
     return fc_batch_add(work->batch, place, bytes);
 }
@@ -99,6 +124,9 @@ static enum fc_exit report(struct work *work, enum fc_err err)
                     "reactivate them with fedcat set-status active KEY",
                     work->publisher.not_active);
     }
+    if (work->publisher.audience.group && counts.published > 0) {
+        fc_audience_print_limits(cli, work->publisher.audience.group);
+    }
     if (work->skipped) {
         fc_cli_note(cli,
                     "%" PRIu64 " files in directories were skipped because of their file names",
@@ -114,10 +142,37 @@ static enum fc_exit report(struct work *work, enum fc_err err)
     }
     fc_named_contexts_tell(&work->contexts, cli, work->publisher.client,
                            &work->publisher.participant);
+    fc_conformity_warn(&work->conformity);
     if (counts.failed > 0) {
-        return counts.published + counts.unchanged > 0 ? FC_EXIT_PARTLY : FC_EXIT_USAGE;
+        bool refused = work->conformity.strict && work->conformity.failed > 0;
+        return counts.published + counts.unchanged > 0 ? FC_EXIT_PARTLY
+               : refused                               ? FC_EXIT_REFUSED
+                                                       : FC_EXIT_USAGE;
     }
     return status;
+}
+
+static enum fc_err stop_at_first(void *ctx, const struct fc_message_entry *entry)
+{
+    (void)ctx, (void)entry;
+    return FC_E_KNOWN;
+}
+
+static enum fc_err refuse_if_read(void *ctx, const struct fc_message_entry *entry)
+{
+    struct work *work = ctx;
+    const struct fc_hash key_hash = fc_key_hash(entry->entry.key);
+    const char *place = fc_batch_place(work->batch, &key_hash);
+    if (!place) {
+        return FC_OK;
+    }
+    fc_progress_end(&work->progress);
+    fc_cli_warn(work->cli,
+                "%s is a restricted offer, so nothing was published: add --for GROUP, or --public "
+                "to publish all of this input to everyone",
+                place);
+    work->lacks_audience = true;
+    return FC_E_DENIED;
 }
 
 static enum fc_exit publish(struct fc_cli *cli, const struct input *input, struct work *work)
@@ -135,14 +190,24 @@ static enum fc_exit publish(struct fc_cli *cli, const struct input *input, struc
     if (err != FC_OK) {
         return fc_cli_fail(cli, err, "cannot start");
     }
+    /* If --for was forgotten, the input's new offers must not become public either, so all of it is
+     * read and checked before the first delta is signed. */
+    bool checks = !fc_audience_is_set(&input->audience) &&
+                  fc_held_for_others(&work->publisher, stop_at_first, NULL) != FC_OK;
+    if (checks) {
+        fc_batch_defer(work->batch);
+    }
     fc_progress_start(&work->progress, cli, "documents read:");
     work->started_us = fc_clock_mono_us();
     for (int i = 0; i < input->path_count && err == FC_OK; i++) {
         err = fc_documents_read(&documents, input->paths[i], &work->skipped);
     }
+    if (checks && err == FC_OK) {
+        err = fc_held_for_others(&work->publisher, refuse_if_read, work);
+    }
     enum fc_err sent = err == FC_OK ? fc_batch_flush(work->batch) : fc_batch_wait(work->batch);
     err = err == FC_OK ? sent : err;
-    enum fc_exit status = report(work, err);
+    enum fc_exit status = work->lacks_audience ? FC_EXIT_REFUSED : report(work, err);
     fc_batch_destroy(work->batch);
     fc_faults_finish(&work->faults);
     fc_named_contexts_finish(&work->contexts);
@@ -156,7 +221,14 @@ static enum fc_exit work_on(struct fc_cli *cli, struct fc_client *client, void *
     if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK) {
         return cli->status;
     }
-    enum fc_exit status = publish(cli, input, &work);
+    enum fc_exit status = fc_audience_apply(&work.publisher, &input->audience);
+    if (status == FC_EXIT_OK) {
+        status = fc_conformity_init(&work.conformity, cli, client, input->strict);
+    }
+    if (status == FC_EXIT_OK) {
+        status = publish(cli, input, &work);
+    }
+    fc_conformity_finish(&work.conformity);
     fc_publisher_close(&work.publisher);
     return status;
 }
@@ -177,8 +249,12 @@ const struct fc_command fc_command_publish = {
             "credential's id, or else its subject's. Publishing the same bytes again changes "
             "nothing. An existing entry keeps its status even if its document changes: a revoked "
             "entry stays revoked until fedcat set-status active KEY. Documents that fail are "
-            "listed at the end; the others are published.",
+            "listed at the end; the others are published. With --for, only the members of a group "
+            "can read them, but everyone sees that they exist, their rough size and when they "
+            "change. A former member keeps what it could read, and a stolen reading key opens "
+            "everything that was ever encrypted to it.",
     .example = "fedcat publish offers/ extra.ndjson",
     .options = options,
+    .check = check,
     .run = run,
 };

@@ -7,15 +7,17 @@
 #include "node/control/cli/cli.h"
 #include "node/ingest/harvest/discover.h"
 #include "node/ingest/harvest/run.h"
+#include "node/ingest/publish/audience_options.h"
 #include "node/ingest/publish/publisher.h"
 #include "node/state/config/outbound.h"
 #include "node/state/sources/missing.h"
 #include "store/base/ascii.h"
 #include "store/base/date.h"
+#include "store/config/option_once.h"
 #include "store/config/quantity.h"
 
 struct input {
-    const char *verb, *what, *as, *name, *limit;
+    const char *verb, *what, *as, *name, *limit, *group;
     struct fc_token_options token;
     uint64_t every_ms;
     bool any_address, anew, dry_run, public, not_public;
@@ -30,10 +32,15 @@ static const struct fc_option options[] = {
     {"any-address", 'a', NULL, "Allow the source to be on this machine or in a private network",
      FC_FLAG(any_address)},
     FC_TOKEN_OPTIONS,
+    {"for", 0, "GROUP",
+     "add: publish to this group what is visible only with the token or password (default: "
+     "members); without either, everything",
+     FC_TEXT_ONCE(group)},
     {"public", 0, NULL,
-     "add: also publish entries that are visible only with the token or password", FC_FLAG(public)},
+     "add: publish all entries to everyone, even those visible only with the token or password",
+     FC_FLAG(public)},
     {"no-public", 0, NULL,
-     "add: publish only what is visible without the token or password (default)",
+     "add: publish only what is visible without the token or password, and nothing to a group",
      FC_FLAG(not_public)},
     {"max-delete", 0, "N|N%",
      "run: allow deleting this many entries that the source no longer has (default: 10% or 10 "
@@ -63,7 +70,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
     char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
     if (cli->json) {
         struct fc_json *json = fc_json_create();
-        fc_source_json(json, NULL, source);
+        fc_source_json_own(json, NULL, source);
         if (fc_json_print(json, stdout, false) != FC_OK)
             fc_cli_warn(cli, "cannot write the output");
         fc_json_destroy(json);
@@ -84,6 +91,9 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
         printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
     if (source->access == FC_SOURCE_PUBLIC)
         printf("  --public: everything that its credential can see is published\n");
+    if (fc_source_group(source))
+        printf("  %" PRIu64 " restricted to the group %s\n", source->counts.restricted,
+               source->group);
     if (fc_source_held_back(source, text))
         printf("  %s\n", text);
     if (source->text[0])
@@ -123,6 +133,27 @@ static enum fc_exit check_key(struct fc_cli *cli, const struct input *input)
     return err == FC_OK ? FC_EXIT_OK : cli->status;
 }
 
+/* A mistyped group is reported now, not by the first harvest. `members` always exists. */
+static enum fc_exit check_group(struct fc_cli *cli, const struct input *input, const char *as)
+{
+    const struct fc_publisher_options key = {.as = as && as[0] ? as : NULL};
+    struct fc_publisher publisher;
+    struct fc_client *client = NULL;
+    if (!input->group || strcmp(input->group, FC_GROUP_OF_MEMBERS) == 0)
+        return FC_EXIT_OK;
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    enum fc_exit status = FC_EXIT_OK;
+    if (fc_publisher_open(cli, client, &key, &publisher) == FC_OK) {
+        status = fc_audience_apply(&publisher, &(struct fc_audience){.group = input->group});
+        fc_publisher_close(&publisher);
+    } else {
+        status = cli->status;
+    }
+    fc_client_close(client);
+    return status;
+}
+
 static enum fc_exit refuse_known(struct fc_cli *cli, const char *url)
 {
     struct fc_source known;
@@ -152,10 +183,17 @@ static void note_access(struct fc_cli *cli, const struct fc_source *source)
     if (source->access == FC_SOURCE_PUBLIC)
         fc_cli_note(
             cli, "everything that the token or password gives access to is published to everyone");
+    else if (source->access == FC_SOURCE_FILTERED && fc_source_group(source))
+        fc_cli_note(cli,
+                    "what is visible without the token or password is public; the other records go "
+                    "to the group \"%s\"",
+                    source->group);
     else if (source->access == FC_SOURCE_FILTERED)
         fc_cli_note(cli,
                     "entries are public, so anything visible only with the token or password is "
                     "held back; each harvest reports how much. Use --public to publish that too");
+    if (fc_source_group(source))
+        fc_audience_print_limits(cli, source->group);
 }
 
 static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
@@ -183,6 +221,24 @@ static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
+/* Only --public opens a source that is restricted as a whole, and an existing source with a
+ * credential gets a group only by --for. */
+static void choose_access(const struct input *input, struct fc_source *source)
+{
+    const bool credential = fc_source_has_credential(source);
+    const bool whole = source->access == FC_SOURCE_RESTRICTED || (input->group && !credential);
+    if (input->group)
+        snprintf(source->group, sizeof source->group, "%s", input->group);
+    else if (input->public || (input->not_public && !whole))
+        source->group[0] = 0;
+    else if (credential && source->access == FC_SOURCE_ANONYMOUS && !source->group[0])
+        snprintf(source->group, sizeof source->group, "%s", FC_GROUP_OF_MEMBERS);
+    source->access = whole && !input->public ? FC_SOURCE_RESTRICTED
+                     : !credential           ? FC_SOURCE_ANONYMOUS
+                     : input->public         ? FC_SOURCE_PUBLIC
+                                             : FC_SOURCE_FILTERED;
+}
+
 /* Records the credential, from the options or from the URL, and what is published with it. */
 static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
                                struct fc_source *source)
@@ -195,10 +251,8 @@ static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
     enum fc_exit status = fc_token_options_apply(cli, &input->token, source);
     if (status != FC_EXIT_OK)
         return status;
-    source->access = !fc_source_has_credential(source) ? FC_SOURCE_ANONYMOUS
-                     : input->public                   ? FC_SOURCE_PUBLIC
-                                                       : FC_SOURCE_FILTERED;
-    return FC_EXIT_OK;
+    choose_access(input, source);
+    return check_group(cli, input, source->name[0] ? source->as : input->as);
 }
 
 /* An existing source gets a credential or another choice of --public, and is harvested at once. */
@@ -261,7 +315,10 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
     if (input->name)
         snprintf(source.name, sizeof source.name, "%s", input->name);
-    else if ((err = fc_source_name(&cli->home, find.found, source.name)) != FC_OK)
+    else if ((err = fc_source_name(&cli->home,
+                                   source.access == FC_SOURCE_RESTRICTED ? FC_SOURCE_UNNAMED
+                                                                         : find.found,
+                                   source.name)) != FC_OK)
         return err == FC_E_BOUND ? refuse_too_many(cli) : fc_cli_fail(cli, err, "sources");
     return write_new(cli, input, &source);
 }
@@ -273,7 +330,7 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
     if (status != FC_EXIT_OK)
         return status;
     bool changes = fc_token_options_given(&input->token) || input->public || input->not_public ||
-                   fc_login_in(input->what).data;
+                   input->group || fc_login_in(input->what).data;
     if (changes && fc_source_find(&cli->home, input->what, &known) == FC_OK)
         return change_access(cli, input, &known);
     return add_new(cli, input);
@@ -389,6 +446,10 @@ static void check(struct argp_state *state)
         argp_error(state, "--public and --no-public are mutually exclusive");
     if ((input->public || input->not_public) && strcmp(input->verb, "add") != 0)
         argp_error(state, "--public and --no-public are options of \"source add\"");
+    if (input->group && strcmp(input->verb, "add") != 0)
+        argp_error(state, "--for is an option of \"source add\"");
+    fc_audience_check_options(
+        state, &(struct fc_audience){.group = input->group, .is_public = input->public});
     fc_token_options_check(state, &input->token, input->verb);
     if (input->every_ms < FC_SOURCE_EVERY_MS_MIN)
         argp_error(state, "--every must be at least one minute, such as 30min, 6h or 1d");
@@ -444,9 +505,11 @@ const struct fc_command fc_command_source = {
         "commands alone. "
         "An entry is deleted once the source reports it as gone, or two complete harvests lack it. "
         "Nothing is deleted if the catalogue "
-        "is unreachable, empty or incomplete. Entries are public, so for a source with a token or "
-        "password, only what is also visible without it is published, unless you use --public. "
-        "`add SOURCE` with --public, --no-public or a --token option changes an existing source. "
+        "is unreachable, empty or incomplete. For a source with a token or "
+        "password, only what is also visible without it is public, and the rest goes to a group, "
+        "unless you use --public. "
+        "`add SOURCE` with --for, --public, --no-public or a --token option changes an existing "
+        "source. "
         "`check` reports what a URL offers and any problems with it, and needs no node.",
     .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",
     .options = options,

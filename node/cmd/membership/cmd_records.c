@@ -9,24 +9,28 @@
 #include "store/os/file.h"
 
 struct input {
-    const char *url, *out, *federation;
+    const char *url, *out, *federation, *token_file;
 };
 
 static const struct fc_option options[] = {
     {"out", 'o', "FILE", "Output file (default: records.fcr)", FC_TEXT(out)},
     {"federation", 'f', "ID", "The expected federation id, obtained through another channel",
      FC_TEXT(federation)},
+    {"token-file", 0, "FILE", "Read a private node with the token in this file",
+     FC_TEXT(token_file)},
     FC_ARGUMENT(url, NULL),
     {0}};
 
 /* The ledger verifies every record, so a member can withhold records but not forge them. */
-static enum fc_exit download(struct fc_cli *cli, const char *url, struct fc_ledger **ledger)
+static enum fc_exit download(struct fc_cli *cli, const struct input *input,
+                             struct fc_ledger **ledger)
 {
+    const char *url = input->url;
     struct fc_member *member = NULL;
     struct fc_record_file file = {0};
     enum fc_exit status = fc_member_open(cli, url, &member);
     if (status == FC_EXIT_OK)
-        status = fc_member_records(member, &file.bytes);
+        status = fc_member_records(member, input->token_file, &file.bytes);
     if (status == FC_EXIT_OK) {
         enum fc_err err = fc_record_file_split(&file);
         if (err == FC_OK)
@@ -188,7 +192,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status == FC_EXIT_OK)
         status =
-            input.url ? download(cli, input.url, &ledger) : fc_governance_open(cli, NULL, &ledger);
+            input.url ? download(cli, &input, &ledger) : fc_governance_open(cli, NULL, &ledger);
     if (status == FC_EXIT_OK)
         status = save(cli, &input, ledger);
     fc_ledger_destroy(ledger);

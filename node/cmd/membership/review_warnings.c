@@ -5,6 +5,17 @@
 #include "node/cmd/checks/duplicates.h"
 #include "node/cmd/checks/records_age.h"
 
+static enum fc_err describe(const struct fc_duplicates *index, struct fc_review_item *item)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_array(json, NULL);
+    fc_duplicates_describe(index, &item->parsed, &item->duplicates, json);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, &item->conflicts);
+    fc_json_destroy(json);
+    return err == FC_OK ? fc_buf_check(&item->duplicates) : err;
+}
+
 enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledger *ledger,
                                        const char *records, struct fc_review *review)
 {
@@ -15,10 +26,8 @@ enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledge
     enum fc_err err = index ? FC_OK : FC_E_NOMEM;
     for (size_t i = 0; i < review->count && err == FC_OK; i++)
         err = fc_duplicates_add(index, &review->items[i].parsed);
-    for (size_t i = 0; i < review->count && err == FC_OK; i++) {
-        fc_duplicates_describe(index, &review->items[i].parsed, &review->items[i].duplicates);
-        err = fc_buf_check(&review->items[i].duplicates);
-    }
+    for (size_t i = 0; i < review->count && err == FC_OK; i++)
+        err = describe(index, &review->items[i]);
     fc_duplicates_destroy(index);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot check for duplicates");
 }
@@ -49,6 +58,7 @@ void fc_review_duplicates_json(struct fc_json *json, const struct fc_review_item
     for (size_t at = 0; next_line(&item->duplicates, &at, &line);)
         fc_json_span(json, NULL, line);
     fc_json_end(json);
+    fc_json_made(json, "conflicts", fc_buf_span(&item->conflicts));
 }
 
 void fc_review_skip_duplicates(const struct fc_cli *cli, struct fc_review *review)

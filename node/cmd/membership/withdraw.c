@@ -96,7 +96,7 @@ static enum fc_err count_one(void *ctx, const struct fc_message_entry *entry)
 enum fc_err fc_withdraw_count(const struct fc_publisher *publisher, uint64_t *count)
 {
     *count = 0;
-    return fc_client_entries(publisher->client, &publisher->participant, count_one, count);
+    return fc_client_entries_all(publisher->client, &publisher->participant, count_one, count);
 }
 
 static enum fc_err collect(void *ctx, const struct fc_message_entry *entry)
@@ -135,7 +135,8 @@ static enum fc_err delete_keys(struct fc_publisher *publisher, const struct keys
 enum fc_exit fc_withdraw_entries(struct fc_publisher *publisher, uint64_t *deleted)
 {
     struct keys keys = {0};
-    enum fc_err err = fc_client_entries(publisher->client, &publisher->participant, collect, &keys);
+    enum fc_err err =
+        fc_client_entries_all(publisher->client, &publisher->participant, collect, &keys);
     if (err == FC_OK)
         err = delete_keys(publisher, &keys, deleted);
     fc_buf_finish(&keys.bytes);

@@ -126,13 +126,16 @@ static void start_at(struct fc_certificate *certificate, const struct fc_admissi
     certificate->not_after_ms = start_ms + terms->days * day_ms;
 }
 
-/* When the renewal was first offered: the start of the certificate's last 30 days. */
+/* When the renewal was first offered: the start of the certificate's last 30 days. If that is long
+ * ago, the start of today (UTC), so that the certificate that is shown is still there to sign. */
 static uint64_t renewal_start(const struct fc_certificate *standing)
 {
-    const uint64_t notice_ms = FC_EXPIRY_SOON_DAYS * 86400000ull;
-    return standing->not_after_ms - standing->not_before_ms > notice_ms
-               ? standing->not_after_ms - notice_ms
-               : standing->not_before_ms + 1;
+    const uint64_t day_ms = 86400000, notice_ms = FC_EXPIRY_SOON_DAYS * day_ms;
+    uint64_t now_ms = fc_clock_wall_ms();
+    uint64_t offered_ms = standing->not_after_ms - standing->not_before_ms > notice_ms
+                              ? standing->not_after_ms - notice_ms
+                              : standing->not_before_ms + 1;
+    return offered_ms + 2 * notice_ms < now_ms ? now_ms - now_ms % day_ms : offered_ms;
 }
 
 static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate, uint64_t start_ms,

@@ -3,6 +3,7 @@
 #include "node/cmd/checks/identity.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/state/config/public_address.h"
+#include "node/state/home/applications.h"
 
 enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *applicant)
 {
@@ -85,23 +86,6 @@ static enum fc_exit check_recovery_key(struct fc_cli *cli, const char *name)
     return FC_EXIT_MISSING;
 }
 
-static enum fc_err sign(const struct fc_application *application, const struct fc_keyfile *feed,
-                        const struct fc_keyfile *recovery, struct fc_buf *out)
-{
-    struct fc_buf body = {0}, once = {0};
-    struct fc_record record;
-    enum fc_err err = fc_application_body(application, &body);
-    if (err == FC_OK)
-        err = fc_record_sign(FC_RECORD_APPLICATION, fc_buf_span(&body), &feed->sign, &once);
-    if (err == FC_OK)
-        err = fc_record_parse(fc_buf_span(&once), &record);
-    if (err == FC_OK)
-        err = fc_record_cosign(&record, &recovery->sign, out);
-    fc_buf_finish(&body);
-    fc_buf_finish(&once);
-    return err;
-}
-
 enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *applicant,
                                  struct fc_buf *record, struct fc_hash *participant)
 {
@@ -128,7 +112,7 @@ enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *
         status = check_unique(cli, applicant->ledger, wanted);
     }
     if (status == FC_EXIT_OK) {
-        enum fc_err err = sign(&application, &feed, &recovery, record);
+        enum fc_err err = fc_applications_sign(&application, &feed.sign, &recovery.sign, record);
         if (err != FC_OK)
             status = fc_cli_fail(cli, err, "cannot create the application");
     }

@@ -281,13 +281,12 @@ enum fc_exit fc_governance_issue_all(struct fc_cli *cli, const struct fc_governa
         err = fc_record_file_split(&batch.file);
     if (err == FC_OK && !(batch.chosen = calloc(batch.file.count, 1)))
         err = FC_E_NOMEM;
-    enum fc_exit status =
-        err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot create the record");
     for (size_t i = 0; batch.chosen && i < batch.file.count; i++)
         if (is_signable(&batch.file.records[i], 0))
             choose(&batch, i);
-    if (status == FC_EXIT_OK)
-        status = sign_and_write(cli, input, ledger, &batch, input->out ? input->out : fallback);
+    enum fc_exit status = err == FC_OK ? sign_and_write(cli, input, ledger, &batch,
+                                                        input->out ? input->out : fallback)
+                                       : fc_cli_fail(cli, err, "cannot create the record");
     batch_finish(&batch);
     return status;
 }
@@ -450,6 +449,9 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
                 fc_records_warn_behind(cli, input->records, ledger, found);
             status = fc_duplicates_confirm(cli, ledger, &batch.file);
         }
+        for (size_t i = 0; i < batch.file.count && status == FC_EXIT_OK; i++)
+            if (batch.chosen[i] && !fc_entry_preview_allows(cli, &batch.file.records[i]))
+                status = FC_EXIT_REFUSED;
         if (status == FC_EXIT_OK) {
             status = sign_and_write(cli, input, ledger, &batch, input->out ? input->out : path);
         }

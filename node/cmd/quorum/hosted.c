@@ -6,6 +6,8 @@
 #include <strings.h>
 
 #include "node/cmd/checks/identity.h"
+#include "node/formats/sheet/headings.h"
+#include "store/document/country.h"
 
 enum { COLUMNS = 3, FAULTS_MAX = 20 };
 
@@ -22,9 +24,9 @@ struct member { /* a participant in the ledger */
 struct reading {
     struct fc_cli *cli;
     const char *path;
-    const struct fc_table *table;
+    const struct fc_workbook *table;
     const struct fc_ledger *ledger;
-    size_t columns[COLUMNS];
+    size_t columns[COLUMNS], first_row, end_row;
     size_t faults;
     /* Search trees (tsearch), so that no row is compared with all rows or all participants. */
     void *rows_by_key, *members_by_key, *members_by_feed_key, *members_by_url;
@@ -40,28 +42,80 @@ void fc_hosted_finish(struct fc_hosted_list *list)
 /* Reports an error with its position: "table.csv: row 4, column B (country): ..." */
 static void tell(struct reading *in, const struct fc_hosted *item, size_t column, const char *what)
 {
-    char letters[FC_TABLE_COLUMN_BYTES];
+    char letters[FC_COLUMN_NAME_BYTES];
     if (in->faults++ < FAULTS_MAX)
         fc_cli_warn(in->cli, "%s: row %zu, column %s (%s): %s", in->path, item->row,
-                    fc_table_column(in->columns[column], letters), names[column], what);
+                    fc_column_name(in->columns[column], letters), names[column], what);
 }
 
+/* How well a heading names one of the columns; 0: not at all. */
+static int fit_of(const char *text, size_t column)
+{
+    static const enum fc_sheet_field_id fields[COLUMNS][2] = {{FC_COL_TITLE, FC_COL_PUBLISHER},
+                                                              {FC_COL_PLACE, FC_COL_PLACE},
+                                                              {FC_COL_ACCESS_URL, FC_COL_WEB_PAGE}};
+    struct fc_heading heading;
+    if (strcasecmp(text, names[column]) == 0)
+        return 3;
+    if (!fc_heading_find(text, &heading) ||
+        (heading.field != fields[column][0] && heading.field != fields[column][1]))
+        return 0;
+    return 1 + heading.synonym; /* "Name" and "Land" are synonyms of "Titel" and "Ort" */
+}
+
+/* Returns a bit for each column that the row names. */
+static unsigned read_headings(struct reading *in, size_t index)
+{
+    const struct fc_workbook_row *row = &in->table->rows[index];
+    unsigned found = 0;
+    for (size_t i = 0; i < COLUMNS; i++) {
+        int best = 0;
+        for (size_t at = row->first; at < row->first + row->count; at++) {
+            int fit = fit_of(fc_workbook_text(in->table, in->table->cells[at].text), i);
+            if (fit > best) {
+                best = fit;
+                in->columns[i] = in->table->cells[at].column;
+                found |= 1u << i;
+            }
+        }
+    }
+    return found;
+}
+
+/* The table starts at the first row of a visible worksheet that names all columns. */
 static enum fc_exit find_columns(struct reading *in)
 {
-    for (size_t i = 0; i < COLUMNS; i++) {
-        size_t count = in->table->row_count > 0 ? in->table->rows[0].count : 0, at = 0;
-        while (at < count && strcasecmp(fc_table_cell(in->table, 0, at), names[i]) != 0)
-            at++;
-        if (at == count) {
-            fc_cli_warn(
-                in->cli,
-                "%s: the header row has no column \"%s\"; name, country and url are required",
-                in->path, names[i]);
-            return FC_EXIT_USAGE;
+    unsigned best = 0;
+    for (size_t i = 0; i < in->table->worksheet_count; i++) {
+        const struct fc_worksheet *sheet = &in->table->worksheets[i];
+        for (size_t row = 0; row < sheet->count && row < FC_HEADING_ROWS && !sheet->hidden; row++) {
+            unsigned found = read_headings(in, sheet->first + row);
+            in->first_row = sheet->first + row + 1;
+            in->end_row = sheet->first + sheet->count;
+            if (__builtin_popcount(found) == COLUMNS)
+                return FC_EXIT_OK;
+            best = __builtin_popcount(found) > __builtin_popcount(best) ? found : best;
         }
-        in->columns[i] = at;
     }
-    return FC_EXIT_OK;
+    fc_cli_warn(in->cli,
+                "%s: the header row has no column \"%s\"; name, country and url are required",
+                in->path,
+                names[!(best & 1)   ? 0
+                      : !(best & 2) ? 1
+                                    : 2]);
+    return FC_EXIT_USAGE;
+}
+
+/* A URL may be a caption's hyperlink, and a country a name in any language. */
+static const char *cell_text(const struct reading *in, size_t row, size_t column)
+{
+    const struct fc_cell *cell = fc_workbook_cell(in->table, row, in->columns[column]);
+    const char *text =
+        cell && cell->kind != FC_CELL_ERROR ? fc_workbook_text(in->table, cell->text) : "";
+    const char *country = column == 1 ? fc_country_find(fc_span_str(text)) : NULL;
+    if (column == 2 && cell && cell->link && !strchr(text, ':'))
+        return fc_workbook_text(in->table, cell->link);
+    return country ? country : text;
 }
 
 static void check_cells(struct reading *in, const struct fc_hosted *item)
@@ -73,11 +127,13 @@ static void check_cells(struct reading *in, const struct fc_hosted *item)
         tell(in, item, 0, item->name[0] ? one_line : "is empty");
     if (strlen(country) != 2 || country[0] < 'A' || country[0] > 'Z' || country[1] < 'A' ||
         country[1] > 'Z')
-        tell(in, item, 1, "must be two capital letters, such as DE");
+        tell(in, item, 1, "must be a country's name or code, such as Germany or DE");
     if (strlen(item->url) > FC_TEXT_BYTES_MAX)
         tell(in, item, 2, one_line);
     else if (!fc_text_valid(fc_span_str(item->url), 1, FC_TEXT_BYTES_MAX) || !item->key[0])
         tell(in, item, 2, "must be a URL or a DID");
+    else if (!item->member && !strstr(item->url, "://") && strncmp(item->url, "did:", 4) != 0)
+        tell(in, item, 2, "must start with https://, http:// or did:");
 }
 
 static int by_key_name(const void *a, const void *b)
@@ -194,7 +250,7 @@ static void find_member(struct reading *in, struct fc_hosted *item)
         check_key_pair(in, item);
 }
 
-enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct fc_table *table,
+enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct fc_workbook *table,
                             const struct fc_ledger *ledger, struct fc_hosted_list *list)
 {
     struct reading in = {.cli = cli, .path = path, .table = table, .ledger = ledger};
@@ -204,16 +260,16 @@ enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct f
         return status;
     list->items = calloc(table->row_count, sizeof *list->items);
     bool room = list->items && index_members(&in);
-    for (size_t i = 1; i < table->row_count && room; i++) {
+    for (size_t i = in.first_row; i < in.end_row && room; i++) {
         struct fc_hosted *item = &list->items[list->count];
         *item = (struct fc_hosted){.row = table->rows[i].number,
-                                   .name = fc_table_cell(table, i, in.columns[0]),
-                                   .country = fc_table_cell(table, i, in.columns[1]),
-                                   .url = fc_table_cell(table, i, in.columns[2])};
+                                   .name = cell_text(&in, i, 0),
+                                   .country = cell_text(&in, i, 1),
+                                   .url = cell_text(&in, i, 2)};
         fc_hosted_key(item->url, item->key);
-        check_cells(&in, item);
         room = check_once(&in, item);
         find_member(&in, item);
+        check_cells(&in, item);
         list->count++;
     }
     finish_reading(&in);

@@ -1,9 +1,10 @@
-/* Hosted participants, read from a CSV table: one per row, each with its own keys on this node. */
+/* Hosted participants, read from a spreadsheet: one per row, each with its own keys on this node.
+ */
 #ifndef FC_NODE_CMD_QUORUM_HOSTED_H
 #define FC_NODE_CMD_QUORUM_HOSTED_H
 
 #include "node/control/cli/cli.h"
-#include "node/formats/input/table.h"
+#include "node/formats/table/workbook.h"
 #include "node/state/home/key_name.h"
 #include "store/ledger/ledger.h"
 
@@ -21,7 +22,7 @@ struct fc_hosted_list {
 };
 /* Validates all rows and prints every error with its row and column. Call fc_hosted_finish on
  * `*list` even after a failure. */
-enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct fc_table *table,
+enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct fc_workbook *table,
                             const struct fc_ledger *ledger, struct fc_hosted_list *list);
 void fc_hosted_finish(struct fc_hosted_list *list);
 

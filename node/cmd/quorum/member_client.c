@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/ingest/crawl/credential.h"
 #include "node/os/fetch.h"
 #include "node/state/config/config.h"
 #include "node/state/config/outbound.h"
@@ -21,7 +22,8 @@ enum {
 struct fc_member {
     struct fc_cli *cli;
     struct fc_fetch *fetch;
-    char *base; /* without a trailing slash */
+    char *base;                  /* without a trailing slash */
+    struct fc_buf authorization; /* that header's value with a NUL, or empty */
 };
 
 bool fc_member_is_url(const char *text)
@@ -34,6 +36,7 @@ void fc_member_close(struct fc_member *member)
     if (member) {
         fc_fetch_destroy(member->fetch);
         free(member->base);
+        fc_buf_finish(&member->authorization);
         free(member);
     }
 }
@@ -78,6 +81,8 @@ static enum fc_exit refuse(const struct fc_member *member, const char *path, uns
     else
         fc_cli_warn(member->cli, "%s%s returned HTTP %u: not a fedcat node", member->base, path,
                     status);
+    if (status == 401 && member->authorization.len == 0)
+        fc_cli_warn(member->cli, "ask for a reader's token, and name its file with --token-file");
     fc_json_free(problem);
     return detail ? FC_EXIT_REFUSED : FC_EXIT_USAGE;
 }
@@ -90,9 +95,15 @@ static enum fc_exit ask(struct fc_member *member, const char *path, const struct
     unsigned status = 0;
     if (asprintf(&url, "%s%s", member->base, path) < 0)
         return fc_cli_fail(member->cli, FC_E_NOMEM, "%s", member->base);
-    enum fc_err err = body ? fc_fetch_post(member->fetch, url, "application/octet-stream", *body,
-                                           out, &status, fault, sizeof fault)
-                           : fc_fetch_get(member->fetch, url, out, &status, fault, sizeof fault);
+    struct fc_fetch_head head;
+    const struct fc_fetch_request request = {
+        .url = url,
+        .authorization = (const char *)member->authorization.data,
+        .type = body ? "application/octet-stream" : NULL,
+        .body = body ? *body : fc_span(NULL, 0),
+    };
+    enum fc_err err =
+        fc_fetch_ask(member->fetch, &request, out, &head, &status, fault, sizeof fault);
     free(url);
     if (err != FC_OK) {
         fc_cli_warn(member->cli, "%s: %s%s", member->base, fault[0] ? fault : fc_err_text(err),
@@ -207,7 +218,30 @@ static enum fc_exit take_record(struct fc_member *member, const struct fc_json_v
     return err == FC_OK ? status : fc_cli_fail(member->cli, err, "%s: records", member->base);
 }
 
-enum fc_exit fc_member_records(struct fc_member *member, struct fc_buf *out)
+static enum fc_exit use_token(struct fc_member *member, const char *token_file)
+{
+    struct fc_buf token = {0};
+    char fault[400];
+    if (!fc_url_is_secure(member->base)) {
+        fc_cli_warn(member->cli, "%s: a token is sent only over HTTPS", member->base);
+        return FC_EXIT_USAGE;
+    }
+    enum fc_err err =
+        fc_credential_read_secret("token file", token_file, &token, fault, sizeof fault);
+    if (err == FC_OK) {
+        fc_buf_append(&member->authorization, "Bearer ", strlen("Bearer "));
+        fc_buf_append(&member->authorization, token.data, token.len);
+        fc_buf_append(&member->authorization, "", 1);
+    } else {
+        fc_cli_warn(member->cli, "%s", fault);
+    }
+    fc_buf_finish(&token);
+    if (member->authorization.failed)
+        return fc_cli_fail(member->cli, FC_E_NOMEM, "%s", token_file);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
+}
+
+static enum fc_exit read_records(struct fc_member *member, struct fc_buf *out)
 {
     char path[128] = "/v1/changes?signed=1&limit=1000";
     for (int pages = 0; pages < LOG_PAGES; pages++) {
@@ -226,6 +260,15 @@ enum fc_exit fc_member_records(struct fc_member *member, struct fc_buf *out)
     }
     return fc_cli_fail(member->cli, FC_E_BOUND, "%s: the list of records does not end",
                        member->base);
+}
+
+enum fc_exit fc_member_records(struct fc_member *member, const char *token_file, struct fc_buf *out)
+{
+    enum fc_exit status = token_file ? use_token(member, token_file) : FC_EXIT_OK;
+    if (status == FC_EXIT_OK)
+        status = read_records(member, out);
+    fc_buf_finish(&member->authorization);
+    return status;
 }
 
 static enum fc_exit give(struct fc_member *member, const char *path, struct fc_span record)

@@ -18,7 +18,8 @@
 static bool is_kept(const struct fc_review_item *item, bool also_complete)
 {
     bool complete = fc_tally_complete(&item->tally);
-    return item->tally.have > 0 && (complete ? also_complete : item->chosen || !item->handed_in);
+    return (item->tally.have > 0 || item->saved) &&
+           (complete ? also_complete : item->chosen || !item->handed_in);
 }
 
 enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_complete,

@@ -15,8 +15,11 @@ struct fc_review_item {
     struct fc_tally tally;
     bool signed_here; /* by the selected keys */
     bool handed_in;   /* received over HTTP and stored only in applications/ */
+    bool saved; /* it was read from the output file, and stays there even without a signature */
+    bool declined_here; /* by one of the selected keys */
     bool chosen;
     struct fc_buf duplicates; /* lines that name others with its name, URL or key */
+    struct fc_buf conflicts;  /* the same as a JSON array */
     bool named;               /* from a file on the command line */
     bool came_complete;       /* one copy had all its signatures */
     bool readmits;            /* it lifts a revocation */

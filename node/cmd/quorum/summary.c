@@ -7,6 +7,7 @@
 #include "node/os/terminal.h"
 #include "store/base/date.h"
 #include "store/record/rule.h"
+#include "store/rules/privacy.h"
 
 enum { COLUMNS = 80, KEY_DIGITS = 16 };
 
@@ -109,7 +110,15 @@ static void put_takedown(FILE *out, const struct fc_takedown *takedown,
                          const struct fc_ledger *ledger)
 {
     struct fc_rule rule;
+    bool on;
     fc_rule_read(takedown->reason, &rule);
+    if (fc_privacy_rule_is(takedown, &on)) {
+        fputs(on ? "make the federation private: reading needs a sign-in"
+                 : "make the federation public: anyone can read the catalogue",
+              out);
+        put_reason(out, rule.reason);
+        return;
+    }
     if (rule.kind == FC_RULE_SECTION || rule.kind == FC_RULE_UNKNOWN) {
         fputs("change the federation's rules: ", out);
         fc_terminal_put(out, takedown->reason, FC_TEXT_BYTES_MAX, false);

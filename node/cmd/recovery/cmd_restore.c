@@ -22,7 +22,7 @@
 enum { VIA_OPTIONS = 16 };
 
 struct input {
-    const char *path, *federation, *address, *listen, *replaces;
+    const char *path, *federation, *address, *listen, *replaces, *token_file;
     const char *recovery[FC_OWNERS_OPTIONS], *via[VIA_OPTIONS + 1];
     uint32_t recovery_count, via_count;
     uint64_t wait_ms;
@@ -36,6 +36,8 @@ static const struct fc_option options[] = {
      FC_TEXTS(recovery, recovery_count)},
     {"via", 0, "URL", "Announce the new node at this member's page (may be repeated)",
      FC_TEXTS(via, via_count)},
+    {"token-file", 0, "FILE", "In a private federation: a reader's token for the node of --via",
+     FC_TEXT(token_file)},
     {"federation", 0, "ID", "Without a backup: the expected federation id", FC_TEXT(federation)},
     {"address", 0, "HOST[:PORT]", "The node's new public address, or none (default: as before)",
      FC_TEXT(address)},
@@ -257,6 +259,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct fc_owners owners = {0};
     struct fc_members members = {0};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    members.token_file = input.token_file;
     if (status == FC_EXIT_OK && !input.path) /* nothing is installed: as any command on a node */
         fc_home_choose(&cli->home, FC_HOME_NODE);
     if (status == FC_EXIT_OK)

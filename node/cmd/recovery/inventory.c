@@ -5,6 +5,7 @@
 
 #include "node/state/home/keyfile.h"
 #include "node/state/home/token.h"
+#include "node/state/reading/reading_keys.h"
 #include "node/state/sources/login.h"
 #include "node/state/sources/source.h"
 #include "store/base/append.h"
@@ -26,6 +27,19 @@ static bool public_key(const struct fc_home *home, const char *kind, const char 
     return found;
 }
 
+/* Lists only the keys' names. */
+static enum fc_err describe_reading_keys(const struct fc_home *home, struct fc_json *json)
+{
+    struct fc_reading_keys keys;
+    enum fc_err err = fc_reading_keys_load(home, NULL, &keys);
+    fc_json_array(json, "reading_keys");
+    for (size_t i = 0; i < keys.count; i++)
+        fc_json_text(json, NULL, keys.list[i].name);
+    fc_json_end(json);
+    fc_reading_keys_finish(&keys);
+    return err;
+}
+
 static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
 {
     struct fc_token *tokens = NULL;
@@ -42,6 +56,8 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
         if (public_key(home, "feed", names[i], hex))
             fc_json_text(json, hex, names[i]);
     fc_json_end(json);
+    if (err == FC_OK)
+        err = describe_reading_keys(home, json);
     fc_json_array(json, "tokens");
     for (size_t i = 0; i < token_count; i++)
         fc_json_text(json, NULL, tokens[i].name);
@@ -144,7 +160,7 @@ static bool has_file(const struct fc_home *home, const char *before, const char 
                      const char *after)
 {
     char relative[2 * FC_HOME_NAME_BYTES_MAX];
-    (void)snprintf(relative, sizeof relative, "%s%.64s%s", before, name, after);
+    (void)snprintf(relative, sizeof relative, "%s%.96s%s", before, name, after);
     char *path = fc_home_path(home, relative);
     bool there = path && access(path, F_OK) == 0;
     free(path);
@@ -175,6 +191,20 @@ static void report_sources(const struct fc_cli *cli, bool listed)
     free(sources);
 }
 
+static void report_reading_keys(const struct fc_cli *cli, const struct fc_json_value *names)
+{
+    for (size_t i = 0; i < fc_json_count(names); i++) {
+        const char *name = fc_json_as_text(fc_json_at(names, i));
+        if (name && strspn(name, "0123456789abcdef-") == strlen(name) && strchr(name, '-') &&
+            !has_file(&cli->home, "keys/reading-", name, ".key"))
+            fc_cli_warn(
+                cli,
+                "the reading key %s of participant %.12s is not restored; add your copy with "
+                "fedcat reading-key import",
+                strchr(name, '-') + 1, name);
+    }
+}
+
 void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory)
 {
     const struct fc_json_value *tokens = fc_json_get(inventory, "tokens"), *value = NULL;
@@ -187,6 +217,7 @@ void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *i
     if (!tokens)
         fc_cli_warn(cli, "programs that publish over HTTP need new tokens: fedcat token new");
     report_sources(cli, tokens != NULL);
+    report_reading_keys(cli, fc_json_get(inventory, "reading_keys"));
     for (void *cursor = NULL; keys && fc_json_next(keys, &cursor, &value);) {
         const char *name = fc_json_as_text(value);
         if (name && fc_home_name_fits(name) && !has_file(&cli->home, "keys/feed-", name, ".key"))

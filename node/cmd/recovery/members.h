@@ -7,6 +7,7 @@
 
 struct fc_members {
     struct fc_join join;
+    const char *token_file; /* for reading a private node; or NULL */
 };
 
 /* Checks that they belong to this home's federation, or else to `expected`. Close it either way. */

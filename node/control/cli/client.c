@@ -6,11 +6,13 @@
 #include <unistd.h>
 
 #include "node/control/cli/journal_error.h"
+#include "node/control/encryption/checks.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
 #include "node/state/config/config.h"
 #include "node/state/config/thesaurus_files.h"
 #include "node/state/home/keyfile.h"
+#include "node/state/views/views.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
@@ -33,9 +35,12 @@ struct fc_client {
     struct fc_replica *replica;
     struct fc_thesaurus_slot *thesaurus;
     struct fc_service service;
+    struct fc_group_checks group_checks;
     struct fc_buf request, response;
     unsigned timeout_s; /* how long the daemon may stay silent; 0: for ever */
     bool timed_out;
+    struct fc_hash reader; /* zero: only public entries are read */
+    struct fc_private_views *views;
     char text[1025];
 };
 
@@ -77,6 +82,7 @@ static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
     }
     if (err == FC_OK) {
         fc_thesaurus_slot_defer(client->thesaurus, load_thesaurus, cli);
+        err = fc_private_views_create(&cli->home, client->replica, &client->views);
     }
     free(path);
     return err;
@@ -89,7 +95,9 @@ static void describe_self(struct fc_cli *cli, struct fc_client *client)
     struct fc_keyfile key;
     struct fc_node node;
     char *path = NULL;
-    *service = (struct fc_service){.replica = client->replica, .home = &cli->home};
+    *service = (struct fc_service){
+        .replica = client->replica, .home = &cli->home, .private_views = client->views};
+    service->group_checks = &client->group_checks;
     if (fc_home_key_path(&cli->home, "node", "", &path) == FC_OK &&
         fc_keyfile_read(path, &key) == FC_OK) {
         service->node_key = key.public_key;
@@ -233,6 +241,8 @@ void fc_client_close(struct fc_client *client)
     if (client->fd >= 0) {
         close(client->fd);
     }
+    fc_group_checks_finish(&client->group_checks);
+    fc_private_views_destroy(client->views);
     fc_replica_close(client->replica);
     fc_thesaurus_slot_destroy(client->thesaurus);
     fc_buf_finish(&client->request);
@@ -320,6 +330,31 @@ static void tell_why(const struct fc_client *client, struct fc_span text, uint64
                 (const char *)text.data);
 }
 
+static void write_request(const struct fc_client *client, enum fc_verb verb,
+                          struct fc_span arguments, struct fc_buf *request)
+{
+    bool reads = verb == FC_VERB_ASK || verb == FC_VERB_LIST || verb == FC_VERB_FIND ||
+                 verb == FC_VERB_CONTENT || verb == FC_VERB_VERDICT;
+    fc_buf_clear(request);
+    if (!reads || fc_hash_is_zero(&client->reader)) {
+        fc_service_request(verb, arguments, request);
+        return;
+    }
+    struct fc_buf wrapped = {0};
+    fc_pack_array(&wrapped, 3);
+    fc_message_put_hash(&wrapped, &client->reader);
+    fc_pack_uint(&wrapped, verb);
+    fc_pack_bin(&wrapped, arguments);
+    fc_service_request(FC_VERB_AS_READER, fc_buf_span(&wrapped), request);
+    request->failed = request->failed || wrapped.failed;
+    fc_buf_finish(&wrapped);
+}
+
+void fc_client_set_reader(struct fc_client *client, const struct fc_hash *participant)
+{
+    client->reader = *participant;
+}
+
 enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct fc_buf *arguments,
                            struct fc_unpack *answer)
 {
@@ -330,8 +365,7 @@ enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct f
     struct fc_span text = {0}, body = {0};
     bool told = false;
     do {
-        fc_buf_clear(&client->request);
-        fc_service_request(verb, given, &client->request);
+        write_request(client, verb, given, &client->request);
         err = arguments && arguments->failed ? FC_E_NOMEM : fc_buf_check(&client->request);
         if (err == FC_OK) {
             err = ask(client);
@@ -346,6 +380,9 @@ enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct f
         }
     } while (err == FC_OK && code == FC_E_AGAIN &&
              fc_clock_mono_us() - started_us < BUSY_WAIT_MS * 1000ull);
+    if (fc_span_eq(text, fc_span_str("the request is not one of this version"))) {
+        text = fc_span_str("the node runs an earlier release: restart it to run this one");
+    }
     size_t len = err == FC_OK && text.len < sizeof client->text ? text.len : 0;
     if (len) {
         memcpy(client->text, text.data, len);
@@ -494,6 +531,11 @@ enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, 
     errno = 0; /* the fault was at the other end, or is in the text */
     if (client && client->timed_out)
         return report_timeout(cli);
+    /* The general text of FC_E_DENIED blames the certificate, but the node knows the cause. */
+    if (client && client->text[0] && err == FC_E_DENIED) {
+        fc_cli_warn(cli, "%s: %s", what, client->text);
+        return cli->status = fc_cli_exit(err);
+    }
     if (client && client->text[0]) {
         return fc_cli_fail(cli, err, "%s: %s", what, client->text);
     }

@@ -33,6 +33,12 @@ void fc_client_close(struct fc_client *client); /* NULL is fine */
 bool fc_client_running(const struct fc_client *client);
 /* An opened store's service, to set its progress callback; NULL for a running node. */
 struct fc_service *fc_client_service(struct fc_client *client);
+/* From here on, searches, lists and lookups through fc_client_call include the restricted offers
+ * that this participant's reading keys open. */
+void fc_client_set_reader(struct fc_client *client, const struct fc_hash *participant);
+/* The same for the option --reader, which may be NULL; it fails as fc_client_find_participant. */
+FC_MUST_USE enum fc_err fc_client_read_as(struct fc_cli *cli, struct fc_client *client,
+                                          const char *who);
 
 /* Asks and waits. `arguments` is a packed array, which is given back; NULL: none. The answer (or
  * NULL) is about to be read, and valid until the next call. Returned is the answer's own code;
@@ -93,6 +99,11 @@ FC_MUST_USE enum fc_err fc_client_participants(
     struct fc_client *client,
     enum fc_err (*each)(void *ctx, const struct fc_message_participant *participant), void *ctx);
 /* Every entry of a feed in order of H(key). */
+FC_MUST_USE enum fc_err fc_client_entries_all(
+    struct fc_client *client, const struct fc_hash *participant,
+    enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
+/* The same without restricted offers, groups and reading keys (store/record/restricted.h), which
+ * exports must not contain and imports must not delete. */
 FC_MUST_USE enum fc_err fc_client_entries(
     struct fc_client *client, const struct fc_hash *participant,
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
@@ -115,7 +126,7 @@ struct fc_client_wanted {
 };
 FC_MUST_USE enum fc_err fc_client_contents(struct fc_client *client,
                                            const struct fc_client_wanted *wanted);
-/* Every entry of a feed with its document, in order of H(key). */
+/* What fc_client_entries lists, each entry with its document. */
 struct fc_client_documents {
     const struct fc_hash *participant;
     bool (*is_wanted)(const struct fc_message_entry *entry); /* NULL: all are */

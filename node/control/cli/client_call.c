@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/control/cli/client.h"
+#include "store/record/restricted.h"
 
 enum { PAGE_ITEMS = 1000 };
 
@@ -229,9 +230,32 @@ static enum fc_err take_entry(struct list *list, struct fc_unpack *in)
     return in->err == FC_OK ? list->each.entry(list->ctx, &entry) : in->err;
 }
 
+static enum fc_err take_public_entry(struct list *list, struct fc_unpack *in)
+{
+    struct fc_message_entry entry;
+    fc_message_get_entry(in, &entry);
+    list->last = entry.entry.key_hash;
+    return in->err != FC_OK || fc_restricted_is(entry.entry.key)
+               ? in->err
+               : list->each.entry(list->ctx, &entry);
+}
+
 enum fc_err fc_client_entries(struct fc_client *client, const struct fc_hash *participant,
                               enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
                               void *ctx)
+{
+    struct list list = {.verb = FC_VERB_LIST,
+                        .participant = participant,
+                        .take = take_public_entry,
+                        .each.entry = each,
+                        .ctx = ctx};
+    return take_all(client, &list);
+}
+
+enum fc_err fc_client_entries_all(struct fc_client *client, const struct fc_hash *participant,
+                                  enum fc_err (*each)(void *ctx,
+                                                      const struct fc_message_entry *entry),
+                                  void *ctx)
 {
     struct list list = {.verb = FC_VERB_LIST,
                         .participant = participant,
@@ -239,6 +263,16 @@ enum fc_err fc_client_entries(struct fc_client *client, const struct fc_hash *pa
                         .each.entry = each,
                         .ctx = ctx};
     return take_all(client, &list);
+}
+
+enum fc_err fc_client_read_as(struct fc_cli *cli, struct fc_client *client, const char *who)
+{
+    struct fc_hash reader;
+    enum fc_err err = who ? fc_client_find_participant(cli, client, who, &reader) : FC_OK;
+    if (who && err == FC_OK) {
+        fc_client_set_reader(client, &reader);
+    }
+    return err;
 }
 
 enum fc_err fc_client_find(struct fc_client *client, const struct fc_hash *participant,

@@ -10,7 +10,9 @@
 #include "store/base/date.h"
 #include "store/base/text.h"
 #include "store/record/body.h"
+#include "store/record/node_tag.h"
 #include "store/record/rule.h"
+#include "store/rules/privacy.h"
 
 /* Where the walk puts what it meets: lines to `out`, or members to `json`. */
 struct shown {
@@ -229,7 +231,8 @@ static void show_descriptor(const struct shown *at, const struct fc_descriptor *
 {
     show_hash(at, "participant", descriptor->participant.b);
     show_hash(at, "node_key", descriptor->node_key.b);
-    show_text(at, "region", descriptor->region);
+    const struct fc_node_tag tag = fc_node_tag_read(descriptor->region);
+    show_text(at, "region", tag.region);
     show_uint(at, "seq", descriptor->seq);
     show_time(at, "time", descriptor->time_ms);
     if (descriptor->retired)
@@ -441,6 +444,9 @@ static void governed_line(char out[FC_RECORD_LINE_BYTES], enum fc_record_type ty
     if (type == FC_RECORD_TAKEDOWN && fc_rule_read(body->takedown.reason, &rule) &&
         rule.kind != FC_RULE_BLOCK)
         title = rule.kind == FC_RULE_LIFT ? "lift of a block on a key" : "rule";
+    bool on;
+    if (type == FC_RECORD_TAKEDOWN && fc_privacy_rule_is(&body->takedown, &on))
+        title = on ? "rule (private on)" : "rule (private off)";
     for (uint32_t i = 0; i < layout->field_count; i++) {
         const struct fc_field *field = &layout->fields[i];
         if (field->shown == FC_SHOWN_WORD)

@@ -9,6 +9,7 @@
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "store/description/document.h"
+#include "store/record/restricted.h"
 
 static void add_word(char out[FC_SHOW_STATE_BYTES], const char *word)
 {
@@ -16,11 +17,41 @@ static void add_word(char out[FC_SHOW_STATE_BYTES], const char *word)
     snprintf(out + len, FC_SHOW_STATE_BYTES - len, "%s%s", len ? ", " : "", word);
 }
 
+void fc_show_restricted_json(struct fc_json *json, struct fc_span key)
+{
+    const char *kind = fc_restricted_kind_name(fc_restricted_kind(key));
+    if (kind) {
+        fc_json_bool(json, "restricted", true);
+        fc_json_text(json, "restricted_kind", kind);
+    }
+}
+
+const char *fc_show_restricted_label(struct fc_span key)
+{
+    static const char *const labels[] = {[FC_RESTRICTED_OFFER] = "Restricted offer",
+                                         [FC_RESTRICTED_GROUP] = "Group of readers",
+                                         [FC_RESTRICTED_READING_KEY] = "Reading key"};
+    return labels[fc_restricted_kind(key)];
+}
+
+const char *fc_show_protected(struct fc_span key)
+{
+    static const char *const reasons[] = {
+        [FC_RESTRICTED_GROUP] =
+            "the entry holds the keys of a group's restricted offers: change it with fedcat group",
+        [FC_RESTRICTED_READING_KEY] =
+            "the entry is the participant's reading key: change it with fedcat reading-key"};
+    return reasons[fc_restricted_kind(key)];
+}
+
 char *fc_show_entry_state(const struct fc_message_entry *entry, char out[FC_SHOW_STATE_BYTES])
 {
     const char *status = fc_status_name(entry->entry.status);
     out[0] = 0;
     add_word(out, status ? status : "?");
+    if (entry->opened || fc_restricted_is(entry->entry.key)) {
+        add_word(out, "restricted");
+    }
     if (entry->hidden) {
         add_word(out, "hidden");
     }
@@ -43,6 +74,10 @@ void fc_show_entry_json(struct fc_json *json, const struct fc_message_entry *ent
     fc_json_span(json, "media_type", entry->entry.media_type);
     fc_json_uint(json, "size", entry->entry.size);
     fc_json_hash(json, "commitment", &entry->entry.commitment);
+    fc_show_restricted_json(json, entry->entry.key);
+    if (entry->opened) {
+        fc_json_bool(json, "restricted", true);
+    }
 }
 
 void fc_show_participant_read(const struct fc_message_participant *message,
@@ -153,6 +188,7 @@ static void write_op(struct fc_json *json, const struct fc_op *op)
     if (op->kind != FC_OP_DELETE) {
         fc_json_text(json, "status", fc_status_name(op->status));
     }
+    fc_show_restricted_json(json, op->key);
     fc_json_end(json);
 }
 
@@ -252,7 +288,8 @@ void fc_show_document_json(struct fc_json *json, const char *key, struct fc_span
 enum fc_err fc_show_description_json(struct fc_json *json, struct fc_files files)
 {
     struct fc_document document = {0};
-    if (fc_document_describe(files.content, &document, NULL) != FC_OK) {
+    if (fc_restricted_is(files.key) ||
+        fc_document_describe(files.content, &document, NULL) != FC_OK) {
         fc_json_null(json, "about");
         fc_json_null(json, "description");
         return FC_OK;
@@ -276,6 +313,10 @@ static void print_words(FILE *out, const char *name, char *const *words, uint32_
 enum fc_err fc_show_document(struct fc_files *files, FILE *out)
 {
     struct fc_document document = {0};
+    if (fc_restricted_is(files->key)) {
+        fprintf(out, "%-14s%s\n", "restricted", fc_show_restricted_label(files->key));
+        return FC_OK;
+    }
     if (fc_document_describe(files->content, &document, NULL) != FC_OK) {
         fputs("the document has no recognised metadata\n", out);
         return FC_OK;

@@ -8,6 +8,14 @@
 #include "node/control/rpc/message.h"
 #include "store/json/json.h"
 
+/* Marks a restricted offer, group or reading key in an open JSON object; nothing for other keys. */
+void fc_show_restricted_json(struct fc_json *json, struct fc_span key);
+/* What to call such an entry, which has no name; NULL for other keys. */
+const char *fc_show_restricted_label(struct fc_span key);
+/* Why the ordinary commands and routes must not change or delete the entry with this key, and what
+ * to use instead; NULL unless it is a group or a reading key. */
+const char *fc_show_protected(struct fc_span key);
+
 /* Fields of an entry into an open JSON object; its participant's id among them. */
 void fc_show_entry_json(struct fc_json *json, const struct fc_message_entry *entry);
 /* "active", or "active, hidden, missing" where there is more to say. Returns `out`. */
@@ -43,7 +51,6 @@ bool fc_show_refused(const struct fc_message_status *status);
 const char *fc_show_unready(const struct fc_message_status *status);
 bool fc_show_ready(const struct fc_message_status *status);
 const char *fc_show_peer_state(enum fc_peer_state state);
-void fc_show_status_json(struct fc_json *json, const struct fc_message_status *status);
 /* Only the members, for an object that the caller has opened. */
 void fc_show_status_members(struct fc_json *json, const struct fc_message_status *status);
 void fc_show_peer_members(struct fc_json *json, const struct fc_message_peer *peer);

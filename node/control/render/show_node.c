@@ -60,7 +60,7 @@ const char *fc_show_unready(const struct fc_message_status *status)
         return "catching up";
     if (core->open == 0 && core->synced_ms == 0 && status->health.expects_peers)
         return "never in sync";
-    return NULL;
+    return status->index_ready ? NULL : "building the search index";
 }
 
 bool fc_show_ready(const struct fc_message_status *status)
@@ -174,6 +174,11 @@ void fc_show_status_members(struct fc_json *json, const struct fc_message_status
     fc_json_uint(json, "arrivals", status->arrivals);
     fc_json_text(json, "search_index", status->index_ready ? "ready" : "being made");
     fc_json_uint(json, "entries_indexed", status->indexed);
+    if (!fc_hash_is_zero(&status->health.verdicts.rules)) {
+        fc_json_object(json, "validation");
+        fc_verdict_counts_json(json, &status->health.verdicts);
+        fc_json_end(json);
+    }
     fc_json_text(json, "clock", clock_name(status->clock.view));
     if (status->store_fault.len > 0) {
         fc_json_span(json, "store_fault", status->store_fault);
@@ -185,13 +190,6 @@ void fc_show_status_members(struct fc_json *json, const struct fc_message_status
     fc_json_time(json, "held_back_until", status->held_back.until_ms);
     audit_json(json, status);
     certificates_json(json, status);
-}
-
-void fc_show_status_json(struct fc_json *json, const struct fc_message_status *status)
-{
-    fc_json_object(json, NULL);
-    fc_show_status_members(json, status);
-    fc_json_end(json);
 }
 
 const char *fc_show_peer_state(enum fc_peer_state state)

@@ -2,18 +2,27 @@
 #ifndef FC_NODE_CONTROL_RPC_CALL_H
 #define FC_NODE_CONTROL_RPC_CALL_H
 
+#include "node/control/encryption/context.h"
 #include "node/control/rpc/message.h"
 #include "node/control/rpc/service.h"
 
 struct fc_call {
     struct fc_service *service;
     struct fc_replica *replica;
+    struct fc_replica *const *views; /* the private ones of AS_READER */
+    size_t view_count;
     uint64_t now_ms;
     struct fc_unpack in; /* the arguments, past their array header */
     uint32_t arguments;  /* how many */
     struct fc_buf body;
     char text[240]; /* what to say beside the code */
 };
+
+/* A pointer to the call's fc_group_context, valid until the end of the block. */
+#define FC_CALL_GROUP_CONTEXT(call)                                                                \
+    (&(struct fc_group_context){(call)->replica, (call)->service->home,                            \
+                                (call)->service->group_checks, (call)->now_ms, (call)->text,       \
+                                sizeof(call)->text})
 
 /* Handlers, by verb: read the arguments, call fc_call_ready, append the body. */
 #define FC_HANDLER(name, handler, number, writes)                                                  \

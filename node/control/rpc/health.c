@@ -30,11 +30,30 @@ static uint32_t count_refusing(const struct fc_service *service)
     return core.refusing;
 }
 
+static enum fc_err put_verdicts(struct fc_call *call)
+{
+    struct fc_verdict_counts counts;
+    enum fc_err err = fc_verdict_count(call->replica, &counts);
+    fc_pack_array(&call->body, 1 + FC_VERDICTS);
+    fc_message_put_hash(&call->body, &counts.rules);
+    for (size_t i = 0; i < FC_VERDICTS; i++)
+        fc_pack_uint(&call->body, counts.entries[i]);
+    return err == FC_E_CORRUPT ? FC_OK : err; /* a damaged index must not hide the status */
+}
+
+static void get_verdicts(struct fc_unpack *in, struct fc_verdict_counts *counts)
+{
+    fc_unpack_array(in, 1 + FC_VERDICTS, 1 + FC_VERDICTS);
+    counts->rules = fc_message_get_hash(in);
+    for (size_t i = 0; i < FC_VERDICTS; i++)
+        counts->entries[i] = fc_unpack_uint(in, UINT64_MAX);
+}
+
 enum fc_err fc_service_health(struct fc_call *call)
 {
     struct fc_health health = fc_health_of(call->service);
     const struct fc_home *home = call->service->home;
-    fc_pack_array(&call->body, 7);
+    fc_pack_array(&call->body, 8);
     fc_pack_uint(&call->body, health.membership);
     fc_pack_uint(&call->body, health.expects_peers && !(home && fc_restored_accepted(home)));
     fc_pack_uint(&call->body, home && fc_restored_pending(home));
@@ -42,19 +61,21 @@ enum fc_err fc_service_health(struct fc_call *call)
     fc_pack_uint(&call->body, count_refusing(call->service));
     fc_pack_uint(&call->body,
                  fc_operator_has_left(fc_replica_ledger(call->replica), &call->service->node_key));
-    return fc_service_status(call);
+    enum fc_err err = put_verdicts(call);
+    return err == FC_OK ? fc_service_status(call) : err;
 }
 
 void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out)
 {
     struct fc_health health = {0};
-    fc_unpack_array(in, 7, 7);
+    fc_unpack_array(in, 8, 8);
     health.membership = (enum fc_membership)fc_unpack_uint(in, FC_MEMBERSHIP_REVOKED);
     health.expects_peers = fc_unpack_uint(in, 1) == 1;
     health.restored = fc_unpack_uint(in, 1) == 1;
     health.lapsed = fc_unpack_uint(in, UINT64_MAX);
     uint32_t refusing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
     health.left = fc_unpack_uint(in, 1) == 1;
+    get_verdicts(in, &health.verdicts);
     fc_message_get_status(in, out);
     out->core.refusing = refusing;
     out->health = health;

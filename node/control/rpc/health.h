@@ -4,6 +4,7 @@
 #define FC_NODE_CONTROL_RPC_HEALTH_H
 
 #include "store/base/pack.h"
+#include "store/verdict/verdict.h"
 
 /* The numbers are sent over the control socket. */
 enum fc_membership {
@@ -18,6 +19,7 @@ struct fc_health { /* all zero if the daemon is too old to report it */
     bool left;          /* the operator has retired all its nodes */
     bool restored;      /* and not caught up; only in the response to FC_VERB_HEALTH */
     uint64_t lapsed;    /* decisions that a charter rotation left out */
+    struct fc_verdict_counts verdicts; /* only in the response to FC_VERB_HEALTH */
 };
 
 struct fc_service;

@@ -92,12 +92,20 @@ static const struct fc_member entry[] = {FIXED(participant),
 
 void fc_message_put_entry(struct fc_buf *out, const struct fc_message_entry *in)
 {
+    if (in->opened) {
+        fc_pack_array(out, 1);
+    }
     fc_fields_pack(out, entry, in);
 }
 
 void fc_message_get_entry(struct fc_unpack *in, struct fc_message_entry *out)
 {
-    *out = (struct fc_message_entry){0};
+    struct fc_unpack inside = *in;
+    fc_unpack_array(&inside, 1, 1);
+    *out = (struct fc_message_entry){.opened = inside.err == FC_OK};
+    if (out->opened) {
+        *in = inside;
+    }
     fc_fields_unpack(in, entry, out);
 }
 

@@ -30,6 +30,7 @@ struct fc_message_entry {
     struct fc_hash participant;
     struct fc_entry entry; /* without its salt */
     bool hidden;           /* by a freeze */
+    bool opened;           /* a restricted offer from a private view; sent as [ENTRY] */
 };
 void fc_message_put_entry(struct fc_buf *out, const struct fc_message_entry *in);
 void fc_message_get_entry(struct fc_unpack *in, struct fc_message_entry *out);

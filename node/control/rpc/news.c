@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "node/control/rpc/call.h"
+#include "store/record/part.h"
+#include "store/record/restricted.h"
 #include "store/replica/news.h"
 #include "store/search/run/query.h"
 
@@ -65,12 +67,65 @@ static enum fc_err match(struct news *news)
     return err;
 }
 
+static bool awaits_verdict(const struct news *news, const struct fc_news *one)
+{
+    enum fc_verdict verdict;
+    return fc_query_has_field(&news->query, FC_QUERY_CONFORMS) && !fc_part_is(one->entry.key) &&
+           fc_verdict_of(news->call->replica, &one->participant, &one->entry.key_hash, &verdict) ==
+               FC_OK &&
+           verdict == FC_VERDICT_PENDING;
+}
+
+/* Whether a search lists the entry as pending. Entries that no search finds are never judged. */
+static bool will_be_judged(const struct news *news, const struct fc_news *one)
+{
+    struct fc_query query;
+    struct fc_query_fault fault;
+    struct fc_query_result *result = NULL;
+    char text[192], participant[65], key[65];
+    fc_hex(one->participant.b, 32, participant);
+    fc_hex(one->entry.key_hash.b, 32, key);
+    (void)snprintf(text, sizeof text, "conforms:pending key:%s participant:%s", key, participant);
+    fc_query_init(&query);
+    query.limit = 1;
+    query.snippets = false;
+    const bool listed = fc_query_parse(&query, fc_span_str(text), &fault) == FC_OK &&
+                        fc_query_run(news->call->replica, &query, &result) == FC_OK &&
+                        is_found(result, &one->participant, &one->entry.key_hash);
+    fc_query_result_destroy(result);
+    return listed;
+}
+
+/* Content may never come, but a verdict does, however long a large import delays it. */
+static bool must_wait(const struct news *news, const struct fc_news *one)
+{
+    const bool recent = one->accepted_ms + CONTENT_WAIT_MS > news->call->now_ms;
+    if (one->entry.state == FC_CONTENT_MISSING) {
+        return recent;
+    }
+    return awaits_verdict(news, one) && (recent || will_be_judged(news, one));
+}
+
+static bool asks_for_pending(const struct fc_query *query)
+{
+    for (uint16_t i = 0; i < query->clause_count; i++) {
+        const struct fc_query_clause *clause = &query->clauses[i];
+        for (uint16_t k = 0; !clause->negated && k < clause->count; k++) {
+            const struct fc_query_term *term = &query->terms[clause->first + k];
+            if (term->field == FC_QUERY_CONFORMS &&
+                fc_verdict_find(fc_span(query->text + term->at, term->len)) == FC_VERDICT_PENDING) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static enum fc_err look_at(void *ctx, const struct fc_news *one)
 {
     struct news *news = ctx;
-    if (one->entry.state == FC_CONTENT_MISSING &&
-        one->accepted_ms + CONTENT_WAIT_MS > news->call->now_ms) {
-        return FC_E_CLOSED; /* stop here until its content arrives */
+    if (!fc_restricted_is(one->entry.key) && must_wait(news, one)) {
+        return FC_E_CLOSED; /* stop here until it has its content and its verdict */
     }
     if (news->looked_at++ == LOOKED_AT) {
         news->more = true;
@@ -96,6 +151,12 @@ static enum fc_err read_question(struct news *news, uint64_t *epoch)
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && fc_query_parse(&news->query, text, &fault) != FC_OK) {
         snprintf(call->text, sizeof call->text, "%s", fault.text);
+        err = FC_E_ARG;
+    }
+    if (err == FC_OK && asks_for_pending(&news->query)) {
+        (void)snprintf(call->text, sizeof call->text,
+                       "--follow waits for each entry's verdict, so it cannot follow "
+                       "conforms:pending: search for that without --follow");
         err = FC_E_ARG;
     }
     news->query.snippets = false;

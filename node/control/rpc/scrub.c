@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "node/control/rpc/call.h"
+#include "node/state/views/views.h"
 #include "store/scrub/scrub.h"
 
 enum fc_err fc_service_scrub(struct fc_call *call)
@@ -16,6 +17,9 @@ enum fc_err fc_service_scrub(struct fc_call *call)
         err = service->scrub(service->scrub_ctx, &ticket);
     } else if (fc_scrub_needed(call->replica)) {
         err = fc_scrub_run(call->replica);
+    }
+    if (err == FC_OK && !service->scrub && service->private_views) {
+        err = fc_private_views_scrub(service->private_views);
     }
     if (err != FC_OK && err != FC_E_AGAIN) {
         snprintf(call->text, sizeof call->text, "%s",

@@ -6,6 +6,8 @@
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/search_reasons.h"
 #include "node/control/rpc/signature.h"
+#include "node/control/rpc/verdicts.h"
+#include "node/state/views/views.h"
 #include "store/search/run/query.h"
 
 static void put_text(struct fc_buf *out, const struct fc_query_text *text)
@@ -23,7 +25,9 @@ static void put_text(struct fc_buf *out, const struct fc_query_text *text)
 static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
                     const enum fc_standing_state *standing, bool explained)
 {
-    fc_pack_array(out, standing ? 22 + explained : 18);
+    bool opened = explained && hit->view > 0;
+    bool judged = opened || (explained && hit->verdict != FC_VERDICT_NONE);
+    fc_pack_array(out, standing ? 22 + explained + judged + opened : 18);
     fc_pack_bin(out, fc_span(hit->participant.b, sizeof hit->participant.b));
     fc_pack_bin(out, fc_span(hit->key_hash.b, sizeof hit->key_hash.b));
     fc_pack_str(out, hit->key);
@@ -48,16 +52,25 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
     fc_pack_uint(out, hit->partial);
     fc_pack_array(out, hit->other_count);
     for (uint32_t i = 0; i < hit->other_count; i++) {
-        fc_pack_array(out, 4);
+        fc_pack_array(out, hit->others[i].view > 0 ? 5 : 4);
         fc_message_put_hash(out, &hit->others[i].participant);
         fc_message_put_hash(out, &hit->others[i].key_hash);
         fc_pack_str(out, hit->others[i].key);
         fc_pack_str(out, hit->others[i].member);
+        if (hit->others[i].view > 0) {
+            fc_pack_uint(out, hit->others[i].view);
+        }
     }
     fc_pack_uint(out, hit->valid_until_ms);
     fc_pack_uint(out, (uint64_t)*standing);
     if (explained) {
         fc_reasons_pack(out, hit->reasons, hit->reason_count);
+    }
+    if (judged) {
+        fc_pack_uint(out, hit->verdict);
+    }
+    if (opened) {
+        fc_pack_uint(out, hit->view);
     }
 }
 
@@ -79,7 +92,8 @@ static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet)
 static void put_result(struct fc_buf *out, const struct fc_query_result *result,
                        const enum fc_standing_state *standings, bool explained)
 {
-    fc_pack_array(out, standings ? 8 + 3 * explained : 7);
+    bool by_verdict = explained && result->by_verdict;
+    fc_pack_array(out, standings ? 8 + 3 * explained + 2 * by_verdict : 7);
     fc_pack_uint(out, result->total);
     fc_pack_uint(out, result->at_most);
     fc_pack_uint(out, result->entries);
@@ -107,6 +121,10 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
         fc_filters_pack(out, result->filters, result->filter_count);
         fc_pack_uint(out, result->truncated);
         fc_pack_uint(out, result->loose);
+    }
+    if (by_verdict) {
+        fc_pack_uint(out, result->has_rules);
+        fc_pack_uint(out, result->pending_verdicts);
     }
 }
 
@@ -146,7 +164,12 @@ static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool 
 {
     struct fc_query_result *result = NULL;
     enum fc_standing_state standings[FC_QUERY_LIMIT_MAX];
-    enum fc_err err = fc_query_run(call->replica, query, &result);
+    enum fc_err err = fc_query_has_field(query, FC_QUERY_CONFORMS)
+                          ? fc_service_judge_pending(call->service)
+                          : FC_OK;
+    if (err == FC_OK) {
+        err = fc_query_run_with(call->replica, call->views, call->view_count, query, &result);
+    }
     if (err == FC_E_MISSING) {
         err = explain_index(call);
     }
@@ -155,7 +178,7 @@ static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool 
         return err;
     }
     if (whole) {
-        err = fc_signature_of_hits(call->replica, result, call->now_ms, standings);
+        err = fc_signature_of_hits(call->replica, call->views, result, call->now_ms, standings);
     }
     if (err == FC_OK) {
         put_result(&call->body, result, whole ? standings : NULL, explained);
@@ -234,10 +257,14 @@ static void show_progress(void *ctx, const struct fc_index_progress *at)
 /* A running node is told to make it, and does so a part at a time. */
 static enum fc_err make_index(struct fc_call *call)
 {
-    if (!call->service->core) {
-        return fc_replica_reindex(call->replica, show_progress, call->service);
+    struct fc_private_views *views = call->service->private_views;
+    bool running = call->service->core != NULL;
+    enum fc_err err = running ? fc_replica_index_renew(call->replica)
+                              : fc_replica_reindex(call->replica, show_progress, call->service);
+    if (err == FC_OK && views) {
+        err = fc_private_views_reindex(views);
     }
-    return fc_replica_index_renew(call->replica);
+    return err == FC_OK && views && !running ? fc_private_views_catch_up(views) : err;
 }
 
 static enum fc_err tell_renewal(struct fc_call *call)

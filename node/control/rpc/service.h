@@ -99,6 +99,22 @@ enum {
     X(COMPARE, compare, 47, false)              /* [node key] -> [] */                             \
     X(PIECE, piece, 62, false)                  /* [hash] -> [piece of a section of the rules] */  \
     X(KEEP_PIECE, keep_piece, 63, true)         /* [piece] -> [] */                                \
+    X(VERDICT, verdict, 70, false)              /* [participant, H(key)] -> [JSON] */              \
+    X(VIOLATIONS, violations, 71, false)        /* [participant or nil, source, rows] -> [JSON] */ \
+    X(AUTHOR_FOR, author_for, 80, true)         /* the five of AUTHOR, AUDIENCE -> as AUTHOR */    \
+    X(PREPARE_FOR, prepare_for, 81, true)       /* the same -> as PREPARE, + extra ops */          \
+    X(OWN_OFFERS, own_offers, 82, false)        /* as LIST -> [[OWN_OFFER...], more] */            \
+    X(OWN_OFFER, own_offer, 83, false)          /* [participant, H(real key)] -> OWN_OFFER */      \
+    X(GROUPS, groups, 84, false)                /* [participant] -> [[name...]] */                 \
+    X(GROUP, group, 85, false)                  /* [participant, name] -> [keys, [MEMBER...]]      */\
+    X(STALE_GROUPS, stale_groups, 86, false)    /* [] -> [[participant, why, stale]...] */         \
+    X(AS_READER, as_reader, 90, false)          /* [participant, verb, arguments] -> as ASK, LIST, \
+                                                   FIND, CONTENT or VERDICT, with the offers that  \
+                                                   its reading keys open */                        \
+    X(VIEWS, views, 91, false)                  /* [] -> [[[key name, participant, its name,       \
+                                                   entries, damaged, waiting, backlog, ready,      \
+                                                   failure]...], 0] */                             \
+    X(RULESET, ruleset, 64, false)              /* [] -> [hash of the rule set, or zero] */        \
     X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
 /* clang-format on */
 
@@ -111,9 +127,10 @@ enum fc_verb {
 const char *fc_verb_name(enum fc_verb verb);
 
 struct fc_service {
-    struct fc_replica *replica;          /* borrowed, as all of these */
-    const struct fc_home *home;          /* whose unsealed feed keys AUTHOR may use */
-    struct fc_author_places *key_places; /* where those were found; or NULL */
+    struct fc_replica *replica;           /* borrowed, as all of these */
+    const struct fc_home *home;           /* whose unsealed feed keys AUTHOR may use */
+    struct fc_author_places *key_places;  /* where those were found; or NULL */
+    struct fc_group_checks *group_checks; /* whose groups are up to date; or NULL */
     struct fc_key node_key;
     struct fc_hash operator_id;     /* zero before it is admitted */
     struct fc_core *core;           /* NULL: the node does not run */
@@ -135,6 +152,7 @@ struct fc_service {
     /* Starts or polls a background pass; FC_E_AGAIN until it is done. NULL unless the node runs. */
     enum fc_err (*scrub)(void *ctx, uint64_t *ticket);
     void *scrub_ctx;
+    struct fc_private_views *private_views; /* node/state/views/views.h; or NULL */
 };
 
 /* Writes a request around packed arguments. Appends. */

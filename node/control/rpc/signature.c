@@ -124,16 +124,16 @@ enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span c
 }
 
 /* A list for which nobody vouches counts if its key signed the document too. */
-static enum fc_err judge_hit(struct fc_replica *replica, struct fc_standing_lists *lists,
-                             const struct fc_query_hit *hit, uint64_t now_ms,
-                             struct fc_standing *standing)
+static enum fc_err judge_hit(struct fc_replica *replica, struct fc_replica *from,
+                             struct fc_standing_lists *lists, const struct fc_query_hit *hit,
+                             uint64_t now_ms, struct fc_standing *standing)
 {
     const struct fc_signature_setup setup = {.now_ms = now_ms};
     struct fc_credential credential = {.state = FC_CREDENTIAL_UNSIGNED};
     struct fc_buf content = {0};
     enum fc_err err = fc_standing_judge(lists, hit->facts, hit->fact_count, &credential);
     if (err == FC_OK && credential.standing.gap == FC_STANDING_UNVOUCHED) {
-        err = fc_replica_content(replica, &hit->participant, &hit->key_hash, &content);
+        err = fc_replica_content(from, &hit->participant, &hit->key_hash, &content);
         if (err == FC_OK) {
             err = fc_signature_check_held(replica, fc_buf_span(&content), &setup, &credential);
         }
@@ -154,26 +154,33 @@ static bool names_list(const struct fc_query_hit *hit)
     return false;
 }
 
-enum fc_err fc_signature_of_hits(struct fc_replica *replica, const struct fc_query_result *result,
-                                 uint64_t now_ms, enum fc_standing_state *states)
+enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *const *views,
+                                 const struct fc_query_result *result, uint64_t now_ms,
+                                 enum fc_standing_state *states)
 {
     struct fc_signature_store store = {replica, read_holders, add_candidate};
     const struct fc_credential_resolver resolver = {&store, fc_signature_find_did,
                                                     fc_proofs_check_found};
     const struct fc_standing_source source = {&store, fc_signature_find_entries, &resolver, now_ms};
-    struct fc_standing_lists *lists = fc_standing_create(&source);
-    enum fc_err err = lists ? FC_OK : FC_E_NOMEM;
+    struct fc_standing_lists *lists = NULL; /* most pages need none */
+    enum fc_err err = FC_OK;
     struct fc_status_cache *known = fc_status_cache_of(replica, now_ms);
     for (uint32_t i = 0; i < result->hit_count && err == FC_OK; i++) {
         const struct fc_query_hit *hit = &result->hits[i];
         states[i] = FC_STANDING_NONE;
-        if (!names_list(hit) || fc_status_cache_find(known, hit, &states[i])) {
+        bool cached = hit->view == 0; /* the cache is shared by all callers */
+        if (!names_list(hit) || (cached && fc_status_cache_find(known, hit, &states[i]))) {
             continue;
         }
+        lists = lists ? lists : fc_standing_create(&source);
+        if (!lists) {
+            return FC_E_NOMEM;
+        }
         struct fc_standing standing;
-        err = judge_hit(replica, lists, hit, now_ms, &standing);
+        err = judge_hit(replica, hit->view && views ? views[hit->view - 1] : replica, lists, hit,
+                        now_ms, &standing);
         states[i] = standing.state;
-        if (err == FC_OK) {
+        if (err == FC_OK && cached) {
             fc_status_cache_put(known, hit, states[i]);
         }
     }

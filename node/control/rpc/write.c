@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/control/encryption/encrypt.h"
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/held_back.h"
 #include "node/control/rpc/parts.h"
@@ -132,7 +133,7 @@ enum fc_err fc_service_submit_delta(struct fc_call *call)
 
 enum fc_err fc_service_submit_record(struct fc_call *call)
 {
-    struct fc_record record;
+    struct fc_record record = {0};
     struct fc_span bytes = fc_unpack_bin(&call->in, FC_CARRY_BYTES_MAX);
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK) {
@@ -167,12 +168,16 @@ struct batch {
     bool conditional;
     struct fc_service_parts ops;
     struct fc_content *contents;
+    struct fc_audience audience;
+    char group[FC_TEXT_BYTES_MAX + 1];
+    struct fc_encrypted_batch encrypted;
 };
 
 static void batch_finish(struct batch *batch)
 {
     fc_service_parts_finish(&batch->ops);
     free(batch->contents);
+    fc_encrypted_batch_finish(&batch->encrypted);
 }
 
 /* Whether the entry is still as whoever asks knows it. */
@@ -186,6 +191,10 @@ static enum fc_err check_condition(struct fc_call *call, const struct batch *bat
     }
     enum fc_err err = fc_replica_entry(call->replica, &batch->author.participant, &wanted->key_hash,
                                        &hold, &entry);
+    if (err == FC_E_MISSING) {
+        err = fc_encrypted_entry(FC_CALL_GROUP_CONTEXT(call), &batch->author.participant,
+                                 &wanted->key_hash, &entry);
+    }
     bool there = err == FC_OK;
     if (there || err == FC_E_MISSING) {
         bool same = there == wanted->there &&
@@ -213,7 +222,39 @@ static enum fc_err add_parts(struct fc_call *call, struct batch *batch)
     return err == FC_E_MISSING || err == FC_E_UNKNOWN ? FC_OK : err;
 }
 
-static enum fc_err read_batch(struct fc_call *call, struct batch *batch)
+/* Turns the request into the operations to sign: encrypts, and deletes parts with their entries. */
+static enum fc_err complete_batch(struct fc_call *call, struct batch *batch)
+{
+    struct fc_encrypted_batch *encrypted = &batch->encrypted;
+    bool deletes = false;
+    for (uint32_t i = 0; i < batch->ops.count; i++) {
+        deletes = deletes || batch->ops.ops[i].kind == FC_OP_DELETE;
+    }
+    batch->author.ops = batch->ops.ops;
+    batch->author.op_count = batch->ops.count;
+    struct fc_publish_request request = {&batch->author, batch->audience};
+    enum fc_err err = fc_encrypt_batch(FC_CALL_GROUP_CONTEXT(call), &request, encrypted);
+    if (err != FC_OK) {
+        fc_encrypted_batch_abandon(encrypted, call->service->home, &batch->author.participant);
+        return err;
+    }
+    if (encrypted->is_rewritten) {
+        batch->ops.count = encrypted->op_count;
+        batch->author.contents = encrypted->contents;
+        batch->author.content_count = encrypted->content_count;
+    }
+    if (encrypted->ops) {
+        free(batch->ops.ops);
+        batch->ops.ops = encrypted->ops;
+        encrypted->ops = NULL;
+    }
+    uint32_t before = batch->ops.count;
+    err = add_parts(call, batch);
+    encrypted->extra_count += deletes ? 0 : batch->ops.count - before;
+    return err;
+}
+
+static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct batch *batch)
 {
     *batch = (struct batch){0};
     batch->author.participant = fc_message_get_hash(&call->in);
@@ -235,15 +276,15 @@ static enum fc_err read_batch(struct fc_call *call, struct batch *batch)
     if (err == FC_OK && call->arguments > 4) {
         batch->author.puts_set_status = fc_unpack_uint(&call->in, 1) == 1;
     }
+    if (err == FC_OK && has_audience) {
+        fc_audience_get(&call->in, batch->group, &batch->audience);
+    }
     batch->author.contents = batch->contents;
-    batch->author.heartbeat = batch->ops.count == 0;
+    batch->author.heartbeat = batch->ops.count == 0 && !has_audience;
     if (err == FC_OK) {
         err = fc_call_ready(call);
     }
-    if (err == FC_OK) {
-        err = check_condition(call, batch);
-    }
-    return err == FC_OK ? add_parts(call, batch) : err;
+    return err == FC_OK ? check_condition(call, batch) : err;
 }
 
 static enum fc_err no_key(struct fc_call *call, enum fc_err err)
@@ -269,18 +310,34 @@ static enum fc_err find_key(struct fc_call *call, const struct fc_hash *particip
                                            held ? &feed.head_hash : NULL, key));
 }
 
-enum fc_err fc_service_author(struct fc_call *call)
+/* The last signed delta may be missing after a crash, and with it a change of a group. */
+static enum fc_err resume_and_complete(struct fc_call *call, struct batch *batch,
+                                       struct fc_author_key *key)
+{
+    enum fc_err err =
+        fc_author_resume(call->replica, &batch->author.participant, key, call->now_ms);
+    return err == FC_OK ? complete_batch(call, batch) : err;
+}
+
+static enum fc_err author(struct fc_call *call, bool has_audience)
 {
     struct batch batch;
     struct fc_author_key key = {0};
     fc_version version = 0;
     uint32_t ops = 0;
-    enum fc_err err = read_batch(call, &batch);
+    enum fc_err err = read_batch(call, has_audience, &batch);
     if (err == FC_OK) {
         err = find_key(call, &batch.author.participant, &key);
     }
     if (err == FC_OK) {
+        err = resume_and_complete(call, &batch, &key);
+    }
+    if (err == FC_OK) {
         err = fc_author_sign(call->replica, &batch.author, &key, &version, &ops);
+    }
+    if (err != FC_OK && ops == 0) { /* nothing reached the key */
+        fc_encrypted_batch_abandon(&batch.encrypted, call->service->home,
+                                   &batch.author.participant);
     }
     if (err == FC_E_KNOWN) {
         struct fc_feed feed;
@@ -289,45 +346,87 @@ enum fc_err fc_service_author(struct fc_call *call)
         version = err == FC_OK ? feed.version : 0;
         err = err == FC_E_MISSING ? FC_OK : err;
     }
+    if (err == FC_OK && batch.encrypted.is_checked) {
+        batch.encrypted.check.version = version;
+        fc_group_checks_add(call->service->group_checks, &batch.encrypted.check);
+    }
     if (err == FC_OK) {
         say_standing(call, &batch.author.participant);
         call->service->changed = true;
         fc_pack_array(&call->body, 2);
         fc_pack_uint(&call->body, version);
-        fc_pack_uint(&call->body, ops);
+        fc_pack_uint(&call->body,
+                     ops > batch.encrypted.extra_count ? ops - batch.encrypted.extra_count : 0);
     }
     fc_author_key_finish(&key);
     batch_finish(&batch);
     return err;
 }
 
+enum fc_err fc_service_author(struct fc_call *call)
+{
+    return author(call, false);
+}
+
+enum fc_err fc_service_author_for(struct fc_call *call)
+{
+    return author(call, true);
+}
+
+struct capturing {
+    struct fc_buf *out;
+    uint32_t extra_count; /* a fourth field of the response, unless it is 0 */
+};
+
 /* Takes what would be signed, and refuses to sign: the replica stays as it was. */
 static enum fc_err capture(void *ctx, struct fc_span head_body, struct fc_span delta_ops,
                            const struct fc_content *contents, uint32_t count, struct fc_buf *record)
 {
-    struct fc_buf *out = ctx;
+    const struct capturing *capturing = ctx;
+    struct fc_buf *out = capturing->out;
     (void)record;
-    fc_pack_array(out, 3);
+    fc_pack_array(out, capturing->extra_count > 0 ? 4 : 3);
     fc_pack_bin(out, head_body);
     fc_pack_bin(out, delta_ops);
     fc_message_put_contents(out, contents, count);
+    if (capturing->extra_count > 0) {
+        fc_pack_uint(out, capturing->extra_count);
+    }
     enum fc_err err = fc_buf_check(out);
     return err == FC_OK ? FC_E_CLOSED : err;
 }
 
-enum fc_err fc_service_prepare(struct fc_call *call)
+static enum fc_err prepare(struct fc_call *call, bool has_audience)
 {
     struct batch batch;
     fc_version version;
-    enum fc_err err = read_batch(call, &batch);
+    enum fc_err err = read_batch(call, has_audience, &batch);
     if (err == FC_OK) {
-        batch.author.ctx = &call->body;
+        err = complete_batch(call, &batch);
+    }
+    if (err == FC_OK) {
+        struct capturing capturing = {&call->body, batch.encrypted.extra_count};
+        batch.author.ctx = &capturing;
         batch.author.sign = capture;
         err = fc_replica_author(call->replica, &batch.author, &version);
         err = err == FC_E_CLOSED ? FC_OK : err;
     }
+    if (err != FC_OK) {
+        fc_encrypted_batch_abandon(&batch.encrypted, call->service->home,
+                                   &batch.author.participant);
+    }
     batch_finish(&batch);
     return err;
+}
+
+enum fc_err fc_service_prepare(struct fc_call *call)
+{
+    return prepare(call, false);
+}
+
+enum fc_err fc_service_prepare_for(struct fc_call *call)
+{
+    return prepare(call, true);
 }
 
 enum fc_err fc_service_takedown_local(struct fc_call *call)

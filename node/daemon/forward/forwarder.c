@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include "node/control/render/record_text.h"
+#include "node/daemon/forward/follower.h"
 #include "node/daemon/forward/round.h"
 #include "node/state/pending/hash_folder.h"
 #include "store/base/pack.h"
@@ -18,6 +19,7 @@ struct fc_forwarder {
     struct fc_forwarder_setup setup;
     struct fc_background_call call;
     struct fc_forward_round round;
+    struct fc_follower *follower;
     struct fc_ledger *ledger; /* the snapshot of a round in progress, or NULL */
     struct fc_hash inputs;    /* fingerprint at the start of the last round */
     uint64_t arrivals;        /* the arrival log's length at that time */
@@ -34,13 +36,15 @@ enum fc_err fc_forwarder_create(const struct fc_forwarder_setup *setup, struct f
     forwarder->round.log = setup->log;
     forwarder->round.source.home = setup->service->home;
     fc_pending_summary_read(setup->service->home, &forwarder->round.summary);
-    return FC_OK;
+    forwarder->follower = fc_follower_create(setup->service, setup->log);
+    return forwarder->follower ? FC_OK : FC_E_NOMEM;
 }
 
 void fc_forwarder_destroy(struct fc_forwarder *forwarder)
 {
     if (!forwarder)
         return;
+    fc_follower_destroy(forwarder->follower);
     fc_background_call_await(&forwarder->call);
     fc_forward_round_finish(&forwarder->round);
     fc_ledger_destroy(forwarder->ledger);
@@ -161,6 +165,7 @@ void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *co
     if (set_targets(&forwarder->round, config) != FC_OK)
         return;
     struct fc_hash inputs = fingerprint(&forwarder->round);
+    fc_follower_run(forwarder->follower, config, &inputs, now_us);
     uint64_t arrivals = fc_replica_arrival_mark(forwarder->setup.service->replica).index;
     bool news = forwarder->round.waiting && arrivals != forwarder->arrivals;
     if (forwarder->round.busy || news || now_us >= forwarder->idle_until_us ||

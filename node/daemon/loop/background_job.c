@@ -11,6 +11,7 @@
 #include "node/os/clock.h"
 #include "node/os/socket.h"
 #include "store/base/pack.h"
+#include "store/kv/lmdb/lmdb.h"
 #include "store/os/file.h"
 
 enum { PLACES = 4, PART_BYTES = 256 * 1024, STUCK_S = 60 };
@@ -209,6 +210,8 @@ bool fc_background_job_take(struct fc_background_job *aside, struct fc_span requ
     if (!read_verb(request, &verb)) {
         return false;
     }
+    /* Also for a backup that the event loop makes instead. The backup reports a failure. */
+    (void)!fc_kv_lmdb_flush(fc_replica_kv(aside->service.replica));
     for (size_t i = 0; i < PLACES; i++) {
         struct place *place = &aside->list[i];
         if (place->client >= 0 && place->ended) {

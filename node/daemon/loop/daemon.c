@@ -14,6 +14,7 @@
 #include "node/daemon/loop/notify.h"
 #include "node/daemon/loop/steps.h"
 #include "node/os/clock.h"
+#include "store/kv/lmdb/lmdb.h"
 
 enum {
     TRANSPORT_FDS_MAX = 2 * FC_LINKS_MAX + 8,
@@ -258,6 +259,11 @@ static void tell_http(struct fc_daemon *d)
     }
 }
 
+static bool changelog_has_readers(const struct fc_daemon *d)
+{
+    return d->front.http || fc_config_notify_is_on(&d->config->notify);
+}
+
 static int wait_ms(struct fc_daemon *d, bool more)
 {
     uint64_t now_us = fc_clock_mono_us();
@@ -273,14 +279,22 @@ static int wait_ms(struct fc_daemon *d, bool more)
         return 0;
     }
     uint64_t deadline_us = fc_core_deadline_us(d->core);
-    uint64_t indexing_us = fc_indexing_due_us(&d->indexing);
+    uint64_t indexing_us =
+        d->first_sync.until_us ? d->first_sync.until_us : fc_indexing_due_us(&d->indexing);
     if (d->untidy && d->tidy_us < deadline_us) {
         deadline_us = d->tidy_us;
     }
     deadline_us = indexing_us < deadline_us ? indexing_us : deadline_us;
     uint64_t scrubbing_us = fc_scrubbing_due_us(&d->scrubbing);
     deadline_us = scrubbing_us < deadline_us ? scrubbing_us : deadline_us;
-    uint64_t telling_us = d->front.http ? fc_changelog_writer_due_us(&d->telling) : UINT64_MAX;
+    scrubbing_us = fc_view_scrubbing_due_us(&d->view_scrubbing);
+    deadline_us = scrubbing_us < deadline_us ? scrubbing_us : deadline_us;
+    uint64_t views_us = fc_private_views_due_us(d->private_views);
+    deadline_us = views_us < deadline_us ? views_us : deadline_us;
+    uint64_t judging_us = fc_judging_due_us(d->judging);
+    deadline_us = judging_us < deadline_us ? judging_us : deadline_us;
+    uint64_t telling_us =
+        changelog_has_readers(d) ? fc_changelog_writer_due_us(&d->telling) : UINT64_MAX;
     deadline_us = telling_us < deadline_us ? telling_us : deadline_us;
     deadline_us = d->untold && d->snapshot_us < deadline_us ? d->snapshot_us : deadline_us;
     if (deadline_us <= now_us) {
@@ -321,6 +335,7 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
     if (fc_daemon_see_off(d) && (d->reread || d->next_config)) {
         fc_daemon_reread(d);
     }
+    fc_sparql_mirror_run(d->sparql, d->config, &d->privacy.state);
     d->asked = fc_clients_serve(d->clients);
     if (d->front.http) {
         fc_http_serve(d->front.http, d, fc_daemon_answer);
@@ -341,22 +356,34 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
     settle(d);
     fc_restore_watch_run(&d->restore_watch, now_us);
     if (!held_back && !d->lost) {
+        fc_privacy_watch_run(&d->privacy, d->config->http.privacy, now_us);
+        fc_notifier_run(d->notifier, &d->config->notify, &d->privacy.state);
         enum fc_err err = fc_upkeep_run(&d->upkeep, fc_clock_wall_ms(), d->settled);
         plan_tidying(d);
         if (err == FC_OK && idle && !more && d->untidy && now_us >= d->tidy_us) {
             err = tidy(d);
         }
+        if (err == FC_OK) {
+            err = fc_kv_lmdb_tick(fc_replica_kv(d->replica), now_us);
+        }
         if (err != FC_OK) {
             fc_daemon_note_failure(d, err);
             d->lost = true;
         }
-        fc_indexing_run(&d->indexing, fc_clock_mono_us(), fc_background_job_busy(d->aside));
+        fc_first_sync_run(&d->first_sync, fc_clock_mono_us());
+        if (!d->first_sync.until_us) {
+            fc_indexing_run(&d->indexing, fc_clock_mono_us(), fc_background_job_busy(d->aside));
+        }
         fc_scrubbing_run(&d->scrubbing, fc_clock_mono_us(), fc_background_job_busy(d->aside));
-        if (d->front.http) { /* else nobody can ask */
+        fc_judging_run(d->judging, fc_clock_mono_us());
+        if (changelog_has_readers(d)) {
+            d->telling.interop = d->front.interop;
             fc_changelog_writer_run(&d->telling, fc_clock_mono_us(),
                                     what_else(d, fc_clock_mono_us()));
         }
     }
+    fc_private_views_run(d->private_views);
+    fc_view_scrubbing_run(&d->view_scrubbing, fc_clock_mono_us());
     fc_forwarder_run(d->forwarder, d->config, now_us);
     tell_http(d);
     fc_erasure_schedule_run(&d->erasure, d->config->erase_within_seconds * 1000ull, now_us);
@@ -367,7 +394,7 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
 
 static enum fc_err loop(struct fc_daemon *d)
 {
-    enum { FDS_MAX = TRANSPORT_FDS_MAX + FC_CLIENTS_MAX + 4 };
+    enum { FDS_MAX = TRANSPORT_FDS_MAX + FC_CLIENTS_MAX + 5 };
     struct pollfd *fds = calloc(FDS_MAX, sizeof *fds);
     int *transport_fds = calloc(TRANSPORT_FDS_MAX, sizeof *transport_fds);
     enum fc_err err = fds && transport_fds ? FC_OK : FC_E_NOMEM;
@@ -381,6 +408,8 @@ static enum fc_err loop(struct fc_daemon *d)
         }
         uint32_t count = transport_count;
         fds[count++] = (struct pollfd){.fd = d->signal_fd, .events = POLLIN};
+        fds[count++] =
+            (struct pollfd){.fd = held_back ? -1 : fc_judging_fd(d->judging), .events = POLLIN};
         if (d->front.http) {
             fds[count++] = (struct pollfd){.fd = fc_http_fd(d->front.http), .events = POLLIN};
         }

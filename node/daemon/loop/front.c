@@ -8,6 +8,7 @@
 #include "node/daemon/loop/notify.h"
 #include "node/formats/dsp/policy.h"
 #include "node/formats/vc_proofs/roots.h"
+#include "node/http/interop/scanner.h"
 #include "node/http/server/http.h"
 #include "node/os/clock.h"
 
@@ -42,14 +43,18 @@ enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
     if (err == FC_OK) {
         err = fc_roots_load(config->credential_roots, &front->roots, fault, fault_bytes);
     }
+    err = err == FC_OK ? fc_scanner_create(d->readers, &front->scanner) : err;
     const struct fc_http_setup setup = {.config = &config->http,
                                         .home = &d->cli->home,
                                         .log = &d->log,
                                         .readers = d->readers,
                                         .snapshots = d->snapshots,
+                                        .private_views = d->private_views,
                                         .interop = front->interop,
+                                        .scanner = front->scanner,
                                         .roots = front->roots,
                                         .groups = fc_http_groups,
+                                        .privacy = &d->privacy.shared,
                                         .before = before};
     if (err == FC_OK) {
         err = fc_http_create(&setup, &front->http, fault, fault_bytes);
@@ -63,6 +68,7 @@ enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
 void fc_front_close(struct fc_front *front)
 {
     fc_http_destroy(front->http);
+    fc_scanner_destroy(front->scanner); /* its tasks use the interop */
     fc_interop_destroy(front->interop);
     fc_roots_destroy(front->roots);
     fc_config_free(front->config);

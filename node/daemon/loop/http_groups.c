@@ -5,16 +5,26 @@
 #define GROUPS(ROW)                                                                                \
     ROW(fc_api_v1_entries)                                                                         \
     ROW(fc_api_v1_files)                                                                           \
+    ROW(fc_api_v1_verdicts)                                                                        \
     ROW(fc_api_v1_participants)                                                                    \
     ROW(fc_api_v1_changes)                                                                         \
     ROW(fc_api_v1_write)                                                                           \
     ROW(fc_api_v1_applications)                                                                    \
+    ROW(fc_api_v1_hosting)                                                                         \
+    ROW(fc_offers_group)                                                                           \
+    ROW(fc_api_v1_review)                                                                          \
+    ROW(fc_session_routes)                                                                         \
+    ROW(fc_oidc_routes)                                                                            \
+    ROW(fc_api_v1_rules)                                                                           \
     ROW(fc_api_v1_node)                                                                            \
     ROW(fc_api_dcat)                                                                               \
     ROW(fc_ldes_group)                                                                             \
+    ROW(fc_pmh_group)                                                                              \
     ROW(fc_dsp_group)                                                                              \
     ROW(fc_ces_group)                                                                              \
+    ROW(fc_ckan_group)                                                                             \
     ROW(fc_xfsc_group)                                                                             \
+    ROW(fc_mcp_group)                                                                              \
     ROW(fc_api_v1_search)                                                                          \
     ROW(fc_api_v1_nodes)                                                                           \
     ROW(fc_api_v1_sources)                                                                         \

@@ -11,17 +11,23 @@
 #include "node/daemon/loop/background_job.h"
 #include "node/daemon/loop/clients.h"
 #include "node/daemon/loop/daemon.h"
+#include "node/daemon/notify/notifier.h"
+#include "node/daemon/sparql/mirror.h"
 #include "node/daemon/tasks/alerts.h"
 #include "node/daemon/tasks/bootstrap_report.h"
 #include "node/daemon/tasks/changelog_writer.h"
 #include "node/daemon/tasks/erasure_schedule.h"
+#include "node/daemon/tasks/first_sync.h"
 #include "node/daemon/tasks/harvest_schedule.h"
 #include "node/daemon/tasks/indexing.h"
+#include "node/daemon/tasks/judging.h"
+#include "node/daemon/tasks/privacy_watch.h"
 #include "node/daemon/tasks/restore_watch.h"
 #include "node/daemon/tasks/scrubbing.h"
 #include "node/daemon/tasks/thesaurus_loader.h"
 #include "node/daemon/tasks/timekeeping.h"
 #include "node/daemon/tasks/upkeep.h"
+#include "node/daemon/tasks/view_scrubbing.h"
 #include "node/http/interop/interop.h"
 #include "node/http/server/server.h"
 
@@ -35,6 +41,7 @@ struct returned {
 struct fc_front {
     struct fc_http *http; /* NULL: none is wanted */
     struct fc_interop *interop;
+    struct fc_scanner *scanner;
     struct fc_roots *roots;
     struct fc_config *config; /* to be freed with it; NULL: somebody else's */
 };
@@ -55,6 +62,8 @@ struct fc_daemon {
     struct fc_background_job *aside;
     struct fc_harvests *harvests;
     struct fc_forwarder *forwarder;
+    struct fc_notifier *notifier;
+    struct fc_sparql_mirror *sparql;
     struct fc_readers *readers;
     struct fc_front front;
     struct fc_front leaving;  /* its place was taken, and it ends what it has begun */
@@ -70,9 +79,14 @@ struct fc_daemon {
     struct fc_timekeeping timekeeping;
     struct fc_alerts troubles;
     struct fc_restore_watch restore_watch;
+    struct fc_privacy_watch privacy;
+    struct fc_first_sync first_sync;
     struct fc_indexing indexing;
+    struct fc_judging *judging;
     struct fc_erasure_schedule erasure;
     struct fc_scrubbing scrubbing;
+    struct fc_private_views *private_views;
+    struct fc_view_scrubbing view_scrubbing;
     struct fc_changelog_writer telling;
     struct fc_effects effects;
     struct fc_bootstrapper boot;

@@ -68,7 +68,8 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     char text[FC_TIMEKEEPING_TEXT_BYTES] =
         "the node has just started and is checking with its peers first";
     bool known = fc_service_parse(request, &verb, &arguments) == FC_OK;
-    bool signs = known && (verb == FC_VERB_AUTHOR || verb == FC_VERB_PREPARE);
+    bool signs = known && (verb == FC_VERB_AUTHOR || verb == FC_VERB_PREPARE ||
+                           verb == FC_VERB_AUTHOR_FOR || verb == FC_VERB_PREPARE_FOR);
     enum fc_err allowed = signs && !d->settled ? FC_E_AGAIN : FC_OK;
     if (signs && d->settled) {
         allowed = fc_timekeeping_allows(&d->service, fc_clock_mono_us(), text);

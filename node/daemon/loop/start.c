@@ -80,8 +80,13 @@ static enum fc_err settle_feeds(struct fc_replica *replica)
 static enum fc_err open_replica(struct fc_daemon *d)
 {
     char *path = fc_home_path(&d->cli->home, "store");
+    enum { DIRECT_COMMITS = 64 }; /* so that a quiet node's data file is always complete */
     struct fc_lmdb_damage damage = {.repair = false};
-    struct fc_kv_lmdb_config kv_config = {.path = path, .journal = true, .damage = &damage};
+    struct fc_kv_lmdb_config kv_config = {.path = path,
+                                          .journal = true,
+                                          .defers = true,
+                                          .direct_commits = DIRECT_COMMITS,
+                                          .damage = &damage};
     struct fc_replica_config config = {.verifier = fc_verify_pool_verifier(d->pool), .index = true};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK) {
@@ -214,6 +219,23 @@ static enum fc_err start_bootstrapper(struct fc_daemon *d)
     return err;
 }
 
+static enum fc_err open_private_views(struct fc_daemon *d)
+{
+    enum fc_err err = fc_private_views_create(&d->cli->home, d->replica, &d->private_views);
+    if (err != FC_OK) {
+        fc_cli_fail(d->cli, err, "cannot start");
+        return err;
+    }
+    fc_private_views_log_to(d->private_views, &d->log);
+    fc_private_views_run(d->private_views); /* reads the keys before any reader asks */
+    d->view_scrubbing =
+        (struct fc_view_scrubbing){.store = &d->scrubbing, .views = d->private_views};
+    d->service.private_views = d->private_views;
+    d->service.scrub = fc_view_scrubbing_answer;
+    d->service.scrub_ctx = &d->view_scrubbing;
+    return FC_OK;
+}
+
 static bool take_aside(void *ctx, struct fc_span request, int fd)
 {
     const struct fc_daemon *d = ctx;
@@ -233,6 +255,9 @@ static enum fc_err open_clients(struct fc_daemon *d)
         err = fc_background_job_create(&d->service, d->readers, &d->aside);
     }
     if (err == FC_OK) {
+        err = fc_judging_create(d->replica, d->readers, &d->log, &d->judging);
+    }
+    if (err == FC_OK) {
         err = fc_clients_create(&config, &d->clients);
     }
     if (err == FC_OK) {
@@ -241,6 +266,12 @@ static enum fc_err open_clients(struct fc_daemon *d)
     if (err == FC_OK) {
         const struct fc_forwarder_setup setup = {&d->service, &d->log, fc_daemon_answer, d};
         err = fc_forwarder_create(&setup, &d->forwarder);
+    }
+    if (err == FC_OK) {
+        err = fc_sparql_mirror_create(&d->cli->home, &d->log, d->readers, &d->sparql);
+    }
+    if (err == FC_OK) {
+        err = fc_notifier_create(&d->cli->home, d->readers, &d->log, &d->notifier);
     }
     if (err == FC_E_BOUND) {
         fc_cli_warn(d->cli, "%s: the socket path is too long (limit: 107 bytes)", path);
@@ -321,13 +352,18 @@ static enum fc_err start(struct fc_daemon *d)
     d->troubles = (struct fc_alerts){.service = &d->service, .log = &d->log};
     d->erasure = (struct fc_erasure_schedule){.home = &d->cli->home, .log = &d->log};
     fc_restore_watch_init(&d->restore_watch, &d->service, &d->log);
+    d->first_sync = (struct fc_first_sync){
+        .replica = d->replica, .core = d->core, .transport = d->transport, .log = &d->log};
     d->indexing = (struct fc_indexing){.replica = d->replica, .log = &d->log};
     d->scrubbing = (struct fc_scrubbing){.replica = d->replica, .log = &d->log};
-    d->service.scrub = fc_scrubbing_answer;
-    d->service.scrub_ctx = &d->scrubbing;
     d->telling = (struct fc_changelog_writer){.replica = d->replica, .log = &d->log};
     fc_upkeep_init(&d->upkeep, &d->service, d->config, &d->log, d->service.started_ms);
     err = start_bootstrapper(d);
+    err = err == FC_OK ? open_private_views(d) : err;
+    if (err == FC_OK) {
+        d->service.expects_peers = fc_bootstrapper_expects_peers(&d->boot);
+        fc_privacy_watch_init(&d->privacy, &d->service, &d->log, d->config->http.privacy);
+    }
     err = err == FC_OK ? open_clients(d) : err;
     return err == FC_OK ? open_http(d) : err;
 }
@@ -335,13 +371,18 @@ static enum fc_err start(struct fc_daemon *d)
 static void finish(struct fc_daemon *d)
 {
     fc_erasure_schedule_finish(&d->erasure);
+    fc_notifier_destroy(d->notifier);
+    fc_sparql_mirror_destroy(d->sparql);
     fc_forwarder_destroy(d->forwarder);
     fc_harvests_destroy(d->harvests);
     fc_daemon_leave(d);
     fc_front_close(&d->front);
     fc_clients_destroy(d->clients);
     fc_background_job_destroy(d->aside);
+    fc_judging_destroy(d->judging);
     fc_scrubbing_finish(&d->scrubbing);
+    fc_view_scrubbing_finish(&d->view_scrubbing);
+    fc_private_views_destroy(d->private_views);
     fc_snapshots_destroy(d->snapshots);
     fc_upkeep_finish(&d->upkeep);
     fc_author_places_finish(&d->key_places);

@@ -74,14 +74,19 @@ void fc_changelog_writer_run(struct fc_changelog_writer *telling, uint64_t now_u
     uint32_t *entries = brief ? &telling->entries_beside : &telling->entries;
     *entries = *entries ? *entries : ENTRIES_FIRST;
     uint64_t took_us = 0;
+    if (telling->interop)
+        fc_interop_set_log_busy_until(telling->interop, UINT64_MAX);
     enum fc_err err = tell(telling, *entries, &took_us);
+    if (telling->interop)
+        fc_interop_set_log_busy_until(telling->interop, fc_clock_wall_ms());
     uint64_t end_us = fc_clock_mono_us();
     telling->ended_us = end_us;
     telling->look_us = end_us + LOOK_US;
     if (err != FC_OK) {
         if (!telling->failed)
             fc_log_say(telling->log, FC_LOG_ERROR,
-                       "cannot update the event stream (/ldes): %s; will retry", fc_err_text(err));
+                       "cannot update the change log (/ldes, /oai): %s; will retry",
+                       fc_err_text(err));
         telling->place = (struct fc_activity_place){0}; /* it may be ahead of the store */
         telling->failed = telling->more = true;
         telling->next_us = end_us + RETRY_US;

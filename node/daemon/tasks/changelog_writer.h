@@ -3,12 +3,14 @@
 #ifndef FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 #define FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 
+#include "node/http/interop/interop.h"
 #include "node/state/config/log.h"
 #include "store/changelog/follow.h"
 
 struct fc_changelog_writer {
     struct fc_replica *replica;
     const struct fc_log *log;
+    struct fc_interop *interop; /* is told when a batch runs; may be NULL */
     struct fc_activity_place place;
     struct fc_arrival_mark seen; /* arrivals up to here are fully logged */
     uint64_t next_us;            /* earliest time of the next batch */

@@ -3,19 +3,24 @@
 #include <inttypes.h>
 
 #include "node/os/clock.h"
+#include "store/verify/rebuild.h"
 
 enum {
-    PART_US = 20 * 1000, /* target time per batch; publishers wait for it */
-    PAUSE_US = 4 * 1000,
-    QUIET_US = 1000 * 1000, /* after this long without arrivals, batches are */
-    QUIET_PARTS = 5,        /* this many times larger, to save commits */
-    ENTRIES_FIRST = 256,
-    ENTRIES_LEAST = 128, /* with fewer, a slow disk spends its time syncing */
-    ENTRIES_MOST = 8192,
+    PAUSE_US = 2 * 1000,
+    QUIET_US = 300 * 1000, /* without arrivals */
+    SORT_POLL_US = 1000,
     TELL_US = 10 * 1000 * 1000,
     RETRY_US = 30 * 1000 * 1000,
     WAIT_US = 500 * 1000,
 };
+
+/* The work before a batch's commit; publishers wait for both. Longer batches save commits, so they
+ * are used while searches wait for the index, and while nobody writes. */
+static uint64_t batch_us(bool searches_wait, bool quiet)
+{
+    uint64_t ms = searches_wait ? (quiet ? 150 : 30) : (quiet ? 24 : 12);
+    return ms * 1000;
+}
 
 static bool is_asked(const struct fc_indexing *indexing)
 {
@@ -54,8 +59,8 @@ static void tell_begin(struct fc_indexing *indexing, uint64_t now_us)
     tell(indexing, now_us,
          !indexing->waited ? "building a new search index while the old one serves searches; "
          : fc_replica_index_state(indexing->replica) == FC_INDEX_STALE
-             ? "rebuilding the search index, searches wait for it; "
-             : "resuming the search index rebuild, searches wait for it; ");
+             ? "rebuilding the search index, searches are refused meanwhile; "
+             : "resuming the search index rebuild, searches are refused meanwhile; ");
 }
 
 static void tell_part(struct fc_indexing *indexing, uint64_t now_us)
@@ -80,13 +85,10 @@ static void fail(struct fc_indexing *indexing, uint64_t now_us, enum fc_err err)
     indexing->next_us = now_us + RETRY_US;
 }
 
-/* The batch size that would have taken PART_US at the last batch's rate. */
-static uint32_t fit(uint32_t entries, uint64_t took_us)
+static bool has_time(void *ctx)
 {
-    uint64_t fits = (uint64_t)entries * PART_US / (took_us + 1);
-    fits = fits > 2 * (uint64_t)entries ? 2 * (uint64_t)entries : fits;
-    fits = fits < ENTRIES_MOST ? fits : ENTRIES_MOST;
-    return fits > ENTRIES_LEAST ? (uint32_t)fits : ENTRIES_LEAST;
+    const uint64_t *until_us = ctx;
+    return fc_clock_mono_us() < *until_us;
 }
 
 static bool is_quiet(struct fc_indexing *indexing, uint64_t now_us)
@@ -108,14 +110,13 @@ void fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits)
         indexing->next_us = now_us + WAIT_US;
         return;
     }
+    if (fc_replica_index_build_waits(indexing->replica)) {
+        indexing->next_us = now_us + SORT_POLL_US;
+        return;
+    }
     tell_begin(indexing, now_us);
-    bool quiet = is_quiet(indexing, now_us);
-    bool gentle = !quiet && is_asked(indexing); /* no search waits, and others are writing */
-    uint32_t parts = quiet ? QUIET_PARTS : 1;
-    uint32_t entries = gentle              ? ENTRIES_LEAST
-                       : indexing->entries ? indexing->entries
-                                           : ENTRIES_FIRST;
-    enum fc_err err = fc_replica_index_build(indexing->replica, parts * entries);
+    uint64_t until_us = now_us + batch_us(!is_asked(indexing), is_quiet(indexing, now_us));
+    enum fc_err err = fc_replica_index_build_while(indexing->replica, has_time, &until_us);
     uint64_t end_us = fc_clock_mono_us();
     if (err != FC_OK) {
         fail(indexing, end_us, err);
@@ -123,7 +124,6 @@ void fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits)
     }
     indexing->failed = false;
     /* Pause, because a command sends several requests in a row. */
-    indexing->next_us = end_us + PAUSE_US + (gentle ? (end_us - now_us) / 2 : 0);
-    indexing->entries = fit(entries, (end_us - now_us) / parts);
+    indexing->next_us = end_us + PAUSE_US;
     tell_part(indexing, end_us);
 }

@@ -9,7 +9,6 @@
 struct fc_indexing {
     struct fc_replica *replica;
     const struct fc_log *log;
-    uint32_t entries;           /* size of the next batch; 0: not known yet */
     uint64_t arrivals, news_us; /* last seen arrival count, and when it changed */
     uint64_t told_us;           /* when progress was last logged; 0: no rebuild */
     uint64_t next_us;           /* earliest time of the next batch */

@@ -41,6 +41,11 @@ void fc_scrubbing_finish(struct fc_scrubbing *scrubbing)
     scrubbing->pass = NULL;
 }
 
+static const char *name_of(const struct fc_scrubbing *scrubbing)
+{
+    return scrubbing->name ? scrubbing->name : "the store";
+}
+
 static void end_pass(struct fc_scrubbing *scrubbing, enum fc_err err)
 {
     fc_scrubbing_finish(scrubbing);
@@ -50,8 +55,8 @@ static void end_pass(struct fc_scrubbing *scrubbing, enum fc_err err)
         return;
     }
     scrubbing->failure = err == FC_E_AGAIN ? FC_E_IO : err;
-    fc_log_say(scrubbing->log, FC_LOG_ERROR, "cannot erase removed content from the store: %s",
-               fc_scrub_error_text(err));
+    fc_log_say(scrubbing->log, FC_LOG_ERROR, "cannot erase removed content from %s: %s",
+               name_of(scrubbing), fc_scrub_error_text(err));
 }
 
 static enum fc_err start_pass(struct fc_scrubbing *scrubbing)
@@ -84,8 +89,8 @@ static enum fc_err step(struct fc_scrubbing *scrubbing, bool long_reader, uint64
     if (err == FC_OK && state == FC_SCRUB_WAITING) {
         *pause_us = WAIT_US;
     } else if (err == FC_OK && state == FC_SCRUB_DONE) {
-        fc_log_say(scrubbing->log, FC_LOG_INFO, "erased removed content from the store in %.1f s",
-                   (double)(fc_clock_mono_us() - scrubbing->started_us) / 1e6);
+        fc_log_say(scrubbing->log, FC_LOG_INFO, "erased removed content from %s in %.1f s",
+                   name_of(scrubbing), (double)(fc_clock_mono_us() - scrubbing->started_us) / 1e6);
         end_pass(scrubbing, FC_OK);
     }
     return err;

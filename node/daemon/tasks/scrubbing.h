@@ -12,6 +12,7 @@
 struct fc_scrubbing { /* set the first two members, and zero the others */
     struct fc_replica *replica;
     const struct fc_log *log;
+    const char *name;                   /* for the log; NULL: "the store" */
     uint64_t wanted, started, finished; /* numbers of passes */
     uint64_t succeeded;                 /* the last that did */
     enum fc_err failure;                /* of the last that did not */

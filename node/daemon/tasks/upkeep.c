@@ -10,6 +10,7 @@
 #include "node/state/home/author.h"
 #include "node/state/home/expiry.h"
 #include "node/state/home/keyfile.h"
+#include "store/record/node_tag.h"
 #include "store/replica/checkpoint.h"
 
 enum {
@@ -29,13 +30,16 @@ void fc_upkeep_init(struct fc_upkeep *upkeep, struct fc_service *service,
         .config = config,
         .log = log,
         .beating = {.service = service, .log = log},
+        .groups = {.service = service, .log = log},
         .start_ms = now_ms,
     };
+    service->group_checks = &upkeep->groups.checks;
 }
 
 void fc_upkeep_finish(struct fc_upkeep *upkeep)
 {
     fc_heartbeats_finish(&upkeep->beating);
+    fc_group_keeper_finish(&upkeep->groups);
 }
 
 static bool store_failed(enum fc_err err)
@@ -66,11 +70,19 @@ static bool find_operator(const struct fc_upkeep *upkeep, struct fc_keyfile *key
     return found;
 }
 
+static struct fc_span tagged_region(const struct fc_upkeep *upkeep, char out[FC_TEXT_BYTES_MAX])
+{
+    const struct fc_config *config = upkeep->config;
+    return fc_node_tag_write(config->region, FEDCAT_VERSION,
+                             fc_config_privacy_words[config->http.privacy], out, FC_TEXT_BYTES_MAX);
+}
+
 static bool same_place(const struct fc_upkeep *upkeep, const struct fc_node *node)
 {
+    char region[FC_TEXT_BYTES_MAX];
     const struct fc_service *service = upkeep->service;
     if (node->endpoint_count != service->announced_count ||
-        !fc_span_eq(node->region, fc_span_str(upkeep->config->region))) {
+        !fc_span_eq(node->descriptor->descriptor.region, tagged_region(upkeep, region))) {
         return false;
     }
     for (uint32_t i = 0; i < node->endpoint_count; i++) {
@@ -106,11 +118,12 @@ static enum fc_err sign_descriptor(const struct fc_upkeep *upkeep, const struct 
                                    const struct fc_hash *participant, uint64_t seq, uint64_t now_ms)
 {
     const struct fc_service *service = upkeep->service;
+    char region[FC_TEXT_BYTES_MAX];
     struct fc_descriptor descriptor = {
         .federation = fc_replica_federation(service->replica),
         .participant = *participant,
         .node_key = service->node_key,
-        .region = fc_span_str(upkeep->config->region),
+        .region = tagged_region(upkeep, region),
         .seq = seq,
         .time_ms = now_ms,
     };
@@ -261,7 +274,8 @@ enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms, bool settle
     tell_endings(upkeep, now_ms);
     enum fc_err err = keep_descriptor(upkeep, now_ms);
     if (err == FC_OK && settled && upkeep->service->clock.view != FC_CLOCK_AHEAD) {
-        err = fc_heartbeats_run(&upkeep->beating, now_ms);
+        err = fc_group_keeper_run(&upkeep->groups, now_ms);
+        err = err == FC_OK ? fc_heartbeats_run(&upkeep->beating, now_ms) : err;
     }
     if (err == FC_OK) {
         bool may_publish = settled && upkeep->service->clock.view != FC_CLOCK_AHEAD;

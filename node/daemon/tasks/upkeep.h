@@ -3,6 +3,7 @@
 #ifndef FC_NODE_DAEMON_TASKS_UPKEEP_H
 #define FC_NODE_DAEMON_TASKS_UPKEEP_H
 
+#include "node/daemon/tasks/group_keeper.h"
 #include "node/daemon/tasks/heartbeat.h"
 #include "node/daemon/tasks/rules_carrier.h"
 #include "node/state/config/config.h"
@@ -14,6 +15,7 @@ struct fc_upkeep {
     const struct fc_log *log;
     struct fc_heartbeats beating;
     struct fc_rules_carrier rules;
+    struct fc_group_keeper groups;
     uint64_t start_ms, next_ms, descriptor_next_ms;
     uint64_t checkpoint_due_ms; /* 0: to be worked out */
     uint64_t ending_next_ms;    /* when certificates that end are told again */

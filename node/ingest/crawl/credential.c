@@ -37,8 +37,8 @@ static bool trim_to_line(struct fc_buf *text)
     return text->len > 0;
 }
 
-static enum fc_err read_secret(const char *what, const char *path, struct fc_buf *text, char *fault,
-                               size_t fault_bytes)
+enum fc_err fc_credential_read_secret(const char *what, const char *path, struct fc_buf *text,
+                                      char *fault, size_t fault_bytes)
 {
     enum fc_err err = fc_file_read(path, CREDENTIAL_BYTES_MAX, text);
     if (err == FC_OK && text->len >= 3 && memcmp(text->data, "\xef\xbb\xbf", 3) == 0) {
@@ -66,13 +66,14 @@ enum fc_err fc_credential_create(const struct fc_source *source, struct fc_crede
     enum fc_err err = FC_OK;
     made->supply = source->token;
     if (made->supply.url[0]) {
-        err = read_secret("client secret file", made->supply.client_secret_file, &made->secret,
-                          fault, fault_bytes);
+        err = fc_credential_read_secret("client secret file", made->supply.client_secret_file,
+                                        &made->secret, fault, fault_bytes);
         if (err == FC_OK)
             err =
                 fc_token_service_create(&made->supply, fc_buf_span(&made->secret), &made->service);
     } else if (source->token_file[0]) {
-        err = read_secret("token file", source->token_file, &made->secret, fault, fault_bytes);
+        err = fc_credential_read_secret("token file", source->token_file, &made->secret, fault,
+                                        fault_bytes);
     } else {
         fc_buf_text(&made->secret, source->login);
         err = fc_buf_check(&made->secret);

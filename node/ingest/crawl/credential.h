@@ -28,4 +28,9 @@ FC_MUST_USE enum fc_err fc_credential_fetch(struct fc_credential *credential,
 /* The message for a server that demands a credential. `used` is the one that was sent, or NULL. */
 const char *fc_credential_wanted(const struct fc_credential *used);
 
+/* Reads a file of one line into the empty `text`. `fault` calls the file `what`. */
+FC_MUST_USE enum fc_err fc_credential_read_secret(const char *what, const char *path,
+                                                  struct fc_buf *text, char *fault,
+                                                  size_t fault_bytes);
+
 #endif

@@ -186,9 +186,12 @@ static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, char 
     char *last = follow->position.last;
     unsigned status = 0;
     fc_follow_url(follow->setup.url, follow->setup.type, last, &url);
+    const struct fc_fetch_request request = {.url = (char *)url.data};
+    struct fc_fetch_head head;
     enum fc_err err = fc_buf_check(&url);
     if (err == FC_OK)
-        err = fc_fetch_get(follow->pages, (char *)url.data, body, &status, fault, fault_bytes);
+        err = fc_credential_fetch(follow->setup.credential, follow->setup.url, follow->pages,
+                                  &request, body, &head, &status, fault, fault_bytes);
     fc_buf_finish(&url);
     size_t len = strlen(fault);
     if (err == FC_E_DENIED)

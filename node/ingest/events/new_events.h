@@ -3,6 +3,7 @@
 #ifndef FC_NODE_INGEST_EVENTS_NEW_EVENTS_H
 #define FC_NODE_INGEST_EVENTS_NEW_EVENTS_H
 
+#include "node/ingest/crawl/credential.h"
 #include "node/ingest/events/event_list.h"
 #include "node/ingest/events/position.h"
 
@@ -18,6 +19,7 @@ struct fc_follow_setup {
     const char *url;                   /* of the service, or of its list of events */
     const char *type;                  /* NULL: events of any type */
     const struct fc_hash *participant; /* whose feed receives the documents */
+    struct fc_credential *credential;  /* for the list of events; NULL: none */
     bool pointers;                     /* fetch the documents that v1 events refer to */
     bool any_address;                  /* also from this machine and private networks */
     uint64_t patience_ms; /* how long a page waits for a temporarily unavailable document */

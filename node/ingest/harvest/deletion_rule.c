@@ -5,6 +5,7 @@
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/harvest/probe.h"
 #include "node/ingest/import/deletions.h"
+#include "node/ingest/publish/held.h"
 #include "store/base/list.h"
 #include "store/record/part.h"
 
@@ -112,7 +113,7 @@ static enum fc_err scan_feed(struct judging *judging,
                              enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry))
 {
     const struct fc_publisher *publisher = judging->rule->harvest->publisher;
-    enum fc_err err = fc_client_entries(publisher->client, &publisher->participant, each, judging);
+    enum fc_err err = fc_held_entries(publisher, each, judging);
     return err == FC_E_MISSING ? FC_OK : err; /* nothing was published yet */
 }
 

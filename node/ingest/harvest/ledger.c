@@ -56,8 +56,18 @@ static enum fc_err decode(struct fc_span file, struct fc_ledger *ledger)
 
 enum fc_err fc_ledger_read(const char *folder, struct fc_ledger *ledger)
 {
+    return fc_ledger_read_file(folder, "ledger", ledger);
+}
+
+enum fc_err fc_ledger_write(const char *folder, const struct fc_ledger *ledger)
+{
+    return fc_ledger_write_file(folder, "ledger", ledger);
+}
+
+enum fc_err fc_ledger_read_file(const char *folder, const char *name, struct fc_ledger *ledger)
+{
     struct fc_buf file = {0};
-    char *path = fc_path_join(folder, "ledger");
+    char *path = fc_path_join(folder, name);
     *ledger = (struct fc_ledger){.entries = 0};
     enum fc_err err = path ? fc_file_read(path, INT32_MAX, &file) : FC_E_NOMEM;
     if (err == FC_OK)
@@ -67,7 +77,8 @@ enum fc_err fc_ledger_read(const char *folder, struct fc_ledger *ledger)
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
 }
 
-enum fc_err fc_ledger_write(const char *folder, const struct fc_ledger *ledger)
+enum fc_err fc_ledger_write_file(const char *folder, const char *name,
+                                 const struct fc_ledger *ledger)
 {
     const uint64_t fields[FIELDS] = {[FORMAT] = THIS_FORMAT,
                                      [RECORDS] = ledger->records.count,
@@ -91,7 +102,7 @@ enum fc_err fc_ledger_write(const char *folder, const struct fc_ledger *ledger)
     if (ledger->absences.count > 0)
         fc_buf_append(&file, ledger->absences.list,
                       ledger->absences.count * sizeof *ledger->absences.list);
-    char *path = fc_path_join(folder, "ledger");
+    char *path = fc_path_join(folder, name);
     enum fc_err err = path ? fc_buf_check(&file) : FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&file), 0600, false);

@@ -34,6 +34,11 @@ struct fc_ledger {                       /* all zero is empty */
 /* A missing or damaged file reads as empty. File errors. */
 FC_MUST_USE enum fc_err fc_ledger_read(const char *folder, struct fc_ledger *ledger);
 FC_MUST_USE enum fc_err fc_ledger_write(const char *folder, const struct fc_ledger *ledger);
+/* The same with another file name. */
+FC_MUST_USE enum fc_err fc_ledger_read_file(const char *folder, const char *name,
+                                            struct fc_ledger *ledger);
+FC_MUST_USE enum fc_err fc_ledger_write_file(const char *folder, const char *name,
+                                             const struct fc_ledger *ledger);
 void fc_ledger_finish(struct fc_ledger *ledger);
 /* NULL if the entry was not missing. */
 const struct fc_absence *fc_ledger_absence(const struct fc_ledger *ledger,

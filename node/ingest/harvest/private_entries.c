@@ -9,6 +9,7 @@
 #include "node/control/cli/cli.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/crawl/newest.h"
+#include "node/ingest/harvest/folder_guard.h"
 #include "store/os/file.h"
 #include "store/record/part.h"
 
@@ -73,40 +74,53 @@ static enum fc_err each_entry(const struct fc_download *gather, struct compariso
 
 enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                     struct fc_credential *credential,
-                                    struct fc_private_entries *out, char *fault, size_t fault_bytes)
+                                    struct fc_private_crawl *crawl, struct fc_private_entries *out,
+                                    char *fault, size_t fault_bytes)
 {
     char folder[PATH_MAX];
     struct comparison comparison = {.out = out};
-    struct fc_download full = {.kind = anonymous->kind,
-                               .url = anonymous->url,
-                               .folder = folder,
-                               .credential = credential,
-                               .any_address = anonymous->any_address,
-                               .anew = true,
-                               .cli = anonymous->cli,
-                               .contexts = anonymous->contexts};
+    struct fc_folder_guard guard = {0};
+    struct fc_download *full = &crawl->download;
+    *full = (struct fc_download){.kind = anonymous->kind,
+                                 .url = anonymous->url,
+                                 .folder = folder,
+                                 .credential = credential,
+                                 .any_address = anonymous->any_address,
+                                 .anew = true,
+                                 .cli = anonymous->cli,
+                                 .contexts = anonymous->contexts};
     enum fc_err err = fc_download_folder_create(folder);
     if (err != FC_OK) {
         (void)snprintf(fault, fault_bytes, "cannot create %s: set TMPDIR to a writable folder",
                        folder);
         return err;
     }
-    if (shown)
+    err = fc_folder_guard_start(&guard, folder);
+    if (err == FC_OK && shown)
         err = each_entry(anonymous, &comparison, add_public);
     /* Connectors invent new offer ids for every response: both crawls must use the same. */
-    if (err == FC_OK && shown && full.kind->remember)
-        err = full.kind->remember(&anonymous->catalogue, folder, true);
+    if (err == FC_OK && shown && full->kind->remember)
+        err = full->kind->remember(&anonymous->catalogue, folder, true);
     fc_harvest_keys_sort(&comparison.keys);
     fc_harvest_keys_sort(&comparison.versions);
     if (err == FC_OK)
-        err = fc_download_run(&full, fault, fault_bytes);
-    if (err == FC_OK && !full.visit.unchanged)
-        err = each_entry(&full, &comparison, compare);
-    fc_download_finish(&full);
+        err =
+            fc_coverage_download(&crawl->coverage, &crawl->ledger, full, false, fault, fault_bytes);
+    if (err == FC_OK && !full->visit.unchanged)
+        err = each_entry(full, &comparison, compare);
     fc_download_folder_remove(folder);
-    free(comparison.keys.list);
+    fc_folder_guard_finish(&guard);
+    full->folder = full->visit.folder = full->fetched.folder = NULL;
+    out->shown = comparison.keys;
     free(comparison.versions.list);
     return err;
+}
+
+void fc_private_crawl_finish(struct fc_private_crawl *crawl)
+{
+    fc_download_finish(&crawl->download);
+    fc_ledger_finish(&crawl->ledger);
+    *crawl = (struct fc_private_crawl){.coverage.changes = false};
 }
 
 static void print_names(const struct fc_harvest_names *names, const char *label, struct fc_cli *cli)
@@ -129,6 +143,7 @@ void fc_private_entries_finish(struct fc_private_entries *held_back)
 {
     fc_harvest_names_finish(&held_back->hidden);
     fc_harvest_names_finish(&held_back->reduced);
+    free(held_back->shown.list);
     *held_back = (struct fc_private_entries){.entries = 0};
 }
 

@@ -1,10 +1,10 @@
 /* Detection of private entries, which a source shows only to its credential. Such a source is
  * harvested anonymously, so nothing private can be published; a second crawl with the credential
- * only finds out what is missing. */
+ * finds out what is missing, which may go to a group (node/ingest/harvest/restricted_pass.h). */
 #ifndef FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 #define FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 
-#include "node/ingest/harvest/download.h"
+#include "node/ingest/harvest/coverage.h"
 #include "node/ingest/import/key_list.h"
 
 struct fc_private_entries {          /* all zero is empty */
@@ -12,12 +12,21 @@ struct fc_private_entries {          /* all zero is empty */
     struct fc_harvest_names reduced; /* entries that differ without it */
     uint64_t entries;                /* in `hidden`, without parts */
     uint64_t public_entries;
+    struct fc_harvest_keys shown; /* sorted: the keys that the anonymous crawl got */
 };
+struct fc_private_crawl {        /* all zero is empty */
+    struct fc_download download; /* its pages are no longer on disk */
+    struct fc_coverage coverage;
+    struct fc_ledger ledger; /* an input */
+};
+void fc_private_crawl_finish(struct fc_private_crawl *crawl);
+
 /* Crawls the source of `anonymous` again with the credential, in a temporary folder, and compares.
  * `shown`: the anonymous crawl succeeded; otherwise everything is hidden. Errors and `fault` as for
- * fc_download_run. Finish `out` in any case. */
+ * fc_download_run. Finish `crawl` and `out` in any case. */
 FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                                 struct fc_credential *credential,
+                                                struct fc_private_crawl *crawl,
                                                 struct fc_private_entries *out, char *fault,
                                                 size_t fault_bytes);
 /* Names the first few on the terminal. They must not go into the report, which is public. */

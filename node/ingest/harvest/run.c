@@ -17,7 +17,9 @@
 #include "node/ingest/harvest/deletion_rule.h"
 #include "node/ingest/harvest/kind_upgrade.h"
 #include "node/ingest/harvest/private_entries.h"
+#include "node/ingest/harvest/provider_source.h"
 #include "node/ingest/harvest/removed_text.h"
+#include "node/ingest/harvest/restricted_pass.h"
 #include "node/ingest/harvest/source_keys.h"
 #include "node/ingest/harvest/unowned.h"
 #include "node/ingest/import/deletions.h"
@@ -44,10 +46,12 @@ struct work {
     struct fc_publisher publisher;
     struct fc_import_report report;
     struct fc_harvest_keys mine, others, now, absent;
+    struct fc_harvest_keys not_restricted; /* that the restricted pass leaves alone */
     struct fc_ledger ledger;
     struct fc_coverage coverage;
     struct fc_deletion_result deletion;
     struct fc_private_entries held_back;
+    struct fc_restricted_pass restricted;
     bool nothing_public; /* only the credential sees entries */
     bool complete;       /* what the anonymous crawl lacks is certainly not public */
     uint64_t withdrawn;  /* entries that were published and are now held back */
@@ -160,6 +164,15 @@ static enum fc_err settle_origins(struct work *work)
     return err;
 }
 
+static enum fc_err add_all(struct fc_harvest_keys *to, const struct fc_harvest_keys *from)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < from->count && err == FC_OK; i++)
+        err = fc_harvest_keys_add(to, &from->list[i]);
+    fc_harvest_keys_sort(to);
+    return err;
+}
+
 /* Deletes the entries that this source published and now shows only to the credential. The limit on
  * deletions does not apply: it guards against a broken catalogue, and this one was just read. */
 static enum fc_err withdraw(struct work *work)
@@ -179,7 +192,9 @@ static enum fc_err withdraw(struct work *work)
             err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
         }
     }
-    if (work->order->dry_run)
+    if (fc_source_group(work->source)) /* they move there */
+        err = err == FC_OK ? add_all(&work->restricted.closed, &keys) : err;
+    else if (work->order->dry_run)
         work->withdrawn = names.count;
     else if (err == FC_OK && names.count > 0)
         err = fc_harvest_delete(&work->publisher, &names, &work->withdrawn);
@@ -209,7 +224,14 @@ static enum fc_err bring_in(struct work *work)
     if (err != FC_OK)
         return err;
     work->report.publisher = &work->publisher;
-    if (!work->order->dry_run && !work->nothing_public)
+    err = add_all(&work->not_restricted, &work->others);
+    if (err == FC_OK)
+        err = fc_restricted_pass_prepare(&work->restricted, &work->publisher, &work->others);
+    if (err == FC_OK && work->source->access == FC_SOURCE_RESTRICTED) {
+        err = add_all(&work->restricted.closed, &work->mine);
+        work->mine.count = 0;
+    }
+    if (err == FC_OK && !work->order->dry_run && !work->nothing_public)
         err = fc_removed_text_begin(&work->publisher, work->source->name, &work->mine,
                                     work->gather.visit.keeps);
     if (err != FC_OK)
@@ -225,12 +247,43 @@ static enum fc_err bring_in(struct work *work)
     return err;
 }
 
+/* Publishes the other records to the source's group, and adds them to the counts. */
+static enum fc_err harvest_restricted(struct work *work)
+{
+    const struct fc_harvest_counts *from = &work->restricted.counts;
+    struct fc_harvest_counts *to = &work->report.counts;
+    const struct fc_harvest plan = {.publisher = &work->publisher,
+                                    .others = &work->not_restricted,
+                                    .part = is_part(work) || work->coverage.changes,
+                                    .dry_run = work->order->dry_run,
+                                    .limited = work->order->limited,
+                                    .percent = work->order->percent,
+                                    .deletes_max = work->order->deletes_max};
+    enum fc_err err = add_all(&work->not_restricted, &work->held_back.shown);
+    if (err == FC_OK)
+        err = add_all(&work->not_restricted, work->nothing_public ? &work->mine : &work->now);
+    if (err == FC_OK)
+        err = fc_restricted_pass_run(&work->restricted, &plan);
+    to->fresh += from->fresh;
+    to->changed += from->changed;
+    to->unchanged += from->unchanged;
+    to->deleted += from->deleted;
+    to->gone += from->deleted;
+    to->failed += from->failed;
+    if (err != FC_OK) {
+        fc_cli_note(work->cli, "%s: %s", work->source->name, fc_client_explain(work->client, err));
+        say(work, "its restricted records could not be published: %s", fc_err_text(err));
+    }
+    return err;
+}
+
 /* -- reporting --------------------------------------------------------------------------------- */
 
 static void count(struct work *work)
 {
     struct fc_source_counts *to = &work->source->counts;
     const struct fc_harvest_counts *from = &work->report.counts;
+    const struct fc_restricted_pass *pass = &work->restricted;
     *to = (struct fc_source_counts){
         .entries = from->fresh + from->changed + from->unchanged + from->elsewhere + from->failed,
         .fresh = from->fresh,
@@ -241,8 +294,10 @@ static void count(struct work *work)
         .missing = work->deletion.kept.count,
         .elsewhere = from->elsewhere,
         .failed = from->failed,
-        .values = fc_rdf_diagnostics_values(&work->gather.catalogue.odds),
-        .held_back = work->held_back.entries,
+        .values = fc_rdf_diagnostics_values(&work->gather.catalogue.odds) + pass->values,
+        .held_back = pass->crawled ? 0 : work->held_back.entries,
+        .restricted = pass->counts.fresh + pass->counts.changed + pass->counts.unchanged +
+                      pass->deletion.kept.count,
         .reduced = work->held_back.reduced.count};
 }
 
@@ -270,8 +325,11 @@ static void explain_unowned(struct work *work)
 static void explain(struct work *work)
 {
     const struct fc_source_counts *counts = &work->source->counts;
-    if (work->nothing_public)
-        say(work, "it lists no entries without the token or password, so nothing is published%s",
+    if (work->restricted.unusable)
+        (void)fc_restricted_pass_problem(&work->restricted, work->fault);
+    else if (work->nothing_public && (!work->restricted.crawled || work->mine.count > 0))
+        say(work, "it lists no entries without the token or password, so nothing is published%s%s",
+            work->restricted.crawled ? " to everyone" : "",
             work->mine.count > 0
                 ? "; entries of earlier harvests stay until fedcat delete removes them"
                 : "");
@@ -294,7 +352,7 @@ static void explain(struct work *work)
         say(work,
             "its public entries are published, but it is unknown which entries are held back: %s",
             work->uncompared);
-    else
+    else if (!fc_restricted_pass_problem(&work->restricted, work->fault))
         work->fault[0] = 0;
 }
 
@@ -353,6 +411,7 @@ static enum fc_err write_report(struct work *work)
     fc_json_uint(json, "elsewhere", source->counts.elsewhere);
     fc_json_uint(json, "held_back", source->counts.held_back);
     fc_json_uint(json, "reduced", source->counts.reduced);
+    fc_json_uint(json, "restricted", source->counts.restricted);
     fc_json_bool(json, "changes_only", work->coverage.changes);
     fc_source_missing_json(json, work->deletion.kept.list, work->deletion.kept.count,
                            work->deletion.reason);
@@ -374,7 +433,10 @@ static enum fc_exit print(struct work *work, enum fc_err err)
         return fc_source_refuse(work->cli, fc_source_url(source->catalogue, url), err, work->fault);
     if (fc_source_warning(source, text) || fc_source_held_back(source, text))
         fc_cli_warn(work->cli, "%s: %s", source->name, text);
-    fc_private_entries_print(&work->held_back, work->cli);
+    struct fc_private_entries withheld = work->held_back;
+    if (work->restricted.crawled) /* they are in the group */
+        withheld.hidden.count = 0;
+    fc_private_entries_print(&withheld, work->cli);
     if (work->gather.visit.unchanged) {
         fc_cli_note(work->cli, "%s: unchanged", source->name);
         return FC_EXIT_OK;
@@ -414,8 +476,15 @@ static enum fc_err compare(struct work *work, enum fc_err crawled)
     if (!refused && (crawled != FC_OK || gather->visit.unchanged))
         return crawled;
     char fault[FC_SOURCE_TEXT_BYTES] = "";
-    enum fc_err err = fc_private_entries_find(gather, !refused, work->credential, &work->held_back,
-                                              fault, sizeof fault);
+    enum fc_err err =
+        fc_private_entries_find(gather, !refused, work->credential, &work->restricted.crawl,
+                                &work->held_back, fault, sizeof fault);
+    if (!fc_source_group(work->source))
+        fc_private_crawl_finish(&work->restricted.crawl);
+    else if (err != FC_OK)
+        fc_restricted_pass_conceal(&work->restricted, work->cli, err, fault);
+    else
+        work->restricted.crawled = work->restricted.crawl.download.catalogue.rdf != NULL;
     if (err != FC_OK) {
         fc_private_entries_finish(&work->held_back);
         snprintf(refused ? work->fault : work->uncompared, FC_SOURCE_TEXT_BYTES, "%s",
@@ -436,6 +505,9 @@ static enum fc_err crawl(struct work *work)
     enum fc_err err =
         fc_credential_create(source, &work->credential, work->fault, sizeof work->fault);
     if (err == FC_OK)
+        err = fc_provider_source_discover(&work->cli->home, work->source, work->order->dry_run,
+                                          work->fault, sizeof work->fault);
+    if (err == FC_OK)
         err = fc_source_upgrade_kind(&work->cli->home, work->source, work->credential,
                                      work->order->dry_run);
     if (err == FC_OK)
@@ -443,6 +515,13 @@ static enum fc_err crawl(struct work *work)
     if (err != FC_OK)
         return err;
     work->gather.kind = fc_harvester(source->kind);
+    if (source->access == FC_SOURCE_RESTRICTED) { /* as if it refused anonymous requests */
+        work->gather.visit.folder = work->gather.folder;
+        return compare(work, FC_E_DENIED);
+    }
+    /* Restricted records may change while the public pages do not. */
+    work->gather.anew =
+        work->gather.anew || fc_source_group(source) || work->restricted.mine.count > 0;
     work->gather.credential = filtered ? NULL : work->credential;
     err = fc_coverage_download(&work->coverage, &work->ledger, &work->gather,
                                !filtered && work->mine.count > 0, work->fault, sizeof work->fault);
@@ -479,7 +558,7 @@ static enum fc_err write_ledger(struct work *work)
     return fc_ledger_write(work->gather.folder, ledger);
 }
 
-static enum fc_err do_it(struct work *work)
+static enum fc_err harvest_public(struct work *work)
 {
     struct fc_home *home = &work->cli->home;
     if (!work->gather.kind) {
@@ -489,6 +568,8 @@ static enum fc_err do_it(struct work *work)
     enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->others);
     if (err == FC_OK)
         err = fc_ledger_read(work->gather.folder, &work->ledger);
+    if (err == FC_OK)
+        err = fc_restricted_pass_init(&work->restricted, home, work->source, work->gather.folder);
     if (err == FC_OK)
         err = crawl(work);
     if (err != FC_OK || work->gather.visit.unchanged)
@@ -523,6 +604,12 @@ static enum fc_err do_it(struct work *work)
     return err;
 }
 
+static enum fc_err do_it(struct work *work)
+{
+    enum fc_err err = harvest_public(work);
+    return err == FC_OK && work->report.publisher ? harvest_restricted(work) : err;
+}
+
 static void finish(struct work *work)
 {
     if (work->report.publisher)
@@ -534,10 +621,18 @@ static void finish(struct work *work)
     fc_credential_destroy(work->credential);
     free(work->mine.list);
     free(work->others.list);
+    fc_restricted_pass_finish(&work->restricted);
+    free(work->not_restricted.list);
     free(work->now.list);
     free(work->absent.list);
     fc_ledger_finish(&work->ledger);
     fc_harvest_names_finish(&work->deletion.kept);
+}
+
+static bool awaits_confirmation(const struct fc_deletion_result *deletion,
+                                const struct fc_coverage *coverage)
+{
+    return deletion->kept.count > 0 && !deletion->too_many && !coverage->partial;
 }
 
 /* An operator who sets a limit expects the deletions from this command, so the harvests that
@@ -550,8 +645,9 @@ static enum fc_err do_and_confirm(struct work *work)
     for (unsigned pass = 1; pass < PASSES && work->order->limited && !work->order->dry_run;
          pass++) {
         const struct fc_harvest_counts earlier = *counts;
-        if (err != FC_OK || work->deletion.kept.count == 0 || work->deletion.too_many ||
-            work->coverage.partial)
+        if (err != FC_OK ||
+            !(awaits_confirmation(&work->deletion, &work->coverage) ||
+              awaits_confirmation(&work->restricted.deletion, &work->restricted.crawl.coverage)))
             break;
         finish(work);
         *work = unused;
@@ -563,6 +659,17 @@ static enum fc_err do_and_confirm(struct work *work)
         counts->deleted += earlier.deleted;
         counts->gone += earlier.deleted;
     }
+    return err;
+}
+
+static enum fc_err do_within_limits(struct work *work)
+{
+    struct fc_provider_harvest provider;
+    fc_provider_harvest_begin(&provider, &work->cli->home, work->source);
+    fc_resident_budget_start(RESIDENT_BYTES);
+    enum fc_err err = do_and_confirm(work);
+    fc_resident_budget_stop();
+    fc_provider_harvest_end(&provider);
     return err;
 }
 
@@ -614,9 +721,7 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
         fc_source_reading_mark(fd);
     source->started_ms = fc_clock_wall_ms();
     enum fc_err err = order->dry_run ? FC_OK : write_begun(&cli->home, source);
-    fc_resident_budget_start(RESIDENT_BYTES);
-    err = err == FC_OK ? do_and_confirm(&work) : err;
-    fc_resident_budget_stop();
+    err = err == FC_OK ? do_within_limits(&work) : err;
     if (!work.gather.visit.unchanged)
         count(&work);
     else

@@ -3,21 +3,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/sources/published.h"
 #include "store/os/file.h"
 
-enum { ENTRIES_MAX = 10 * 1000 * 1000 };
-
-enum fc_err fc_harvested_add(const struct fc_home *home, const char *name,
-                             struct fc_harvest_keys *keys)
+static enum fc_err add_keys(const struct fc_home *home, const char *name, bool restricted,
+                            struct fc_harvest_keys *keys)
 {
     struct fc_buf bytes = {0};
-    char *path = fc_source_path(home, name, "keys");
-    enum fc_err err = path
-                          ? fc_file_read(path, (size_t)ENTRIES_MAX * sizeof(struct fc_hash), &bytes)
-                          : FC_E_NOMEM;
+    enum fc_err err = (restricted ? fc_source_restricted_keys : fc_source_keys)(home, name, &bytes);
     size_t more = bytes.len / sizeof *keys->list;
-    if (err == FC_OK && bytes.len % sizeof *keys->list != 0)
-        err = FC_E_FORMAT;
     if (err == FC_OK && more > 0) {
         struct fc_hash *list = realloc(keys->list, (keys->count + more) * sizeof *list);
         err = list ? FC_OK : FC_E_NOMEM;
@@ -27,8 +21,19 @@ enum fc_err fc_harvested_add(const struct fc_home *home, const char *name,
         }
     }
     fc_buf_finish(&bytes);
-    free(path);
-    return err == FC_E_MISSING ? FC_OK : err;
+    return err;
+}
+
+enum fc_err fc_harvested_add(const struct fc_home *home, const char *name,
+                             struct fc_harvest_keys *keys)
+{
+    return add_keys(home, name, false, keys);
+}
+
+enum fc_err fc_harvested_add_restricted(const struct fc_home *home, const char *name,
+                                        struct fc_harvest_keys *keys)
+{
+    return add_keys(home, name, true, keys);
 }
 
 enum fc_err fc_harvested_read(const struct fc_home *home, const struct fc_source *source,
@@ -43,22 +48,36 @@ enum fc_err fc_harvested_read(const struct fc_home *home, const struct fc_source
     if (err != FC_OK)
         return err;
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        if (strcmp(list[i].name, source->name) != 0 && strcmp(list[i].as, source->as) == 0)
-            err = fc_harvested_add(home, list[i].name, others);
+        if (strcmp(list[i].name, source->name) != 0 && strcmp(list[i].as, source->as) == 0) {
+            err = add_keys(home, list[i].name, false, others);
+            err = err == FC_OK ? add_keys(home, list[i].name, true, others) : err;
+        }
     fc_harvest_keys_sort(mine);
     fc_harvest_keys_sort(others);
     free(list);
     return err;
 }
 
-enum fc_err fc_harvested_write(const struct fc_home *home, const char *name,
-                               const struct fc_harvest_keys *keys)
+static enum fc_err write_keys(const struct fc_home *home, const char *name, const char *file,
+                              const struct fc_harvest_keys *keys)
 {
-    char *path = fc_source_path(home, name, "keys");
+    char *path = fc_source_path(home, name, file);
     enum fc_err err =
         path ? fc_file_write(path, fc_span(keys->list, keys->count * sizeof *keys->list), 0600,
                              false)
              : FC_E_NOMEM;
     free(path);
     return err;
+}
+
+enum fc_err fc_harvested_write(const struct fc_home *home, const char *name,
+                               const struct fc_harvest_keys *keys)
+{
+    return write_keys(home, name, "keys", keys);
+}
+
+enum fc_err fc_harvested_write_restricted(const struct fc_home *home, const char *name,
+                                          const struct fc_harvest_keys *keys)
+{
+    return write_keys(home, name, "restricted_keys", keys);
 }

@@ -17,5 +17,10 @@ FC_MUST_USE enum fc_err fc_harvested_add(const struct fc_home *home, const char 
                                          struct fc_harvest_keys *keys);
 FC_MUST_USE enum fc_err fc_harvested_write(const struct fc_home *home, const char *name,
                                            const struct fc_harvest_keys *keys);
+/* The same for the keys of its restricted entries. */
+FC_MUST_USE enum fc_err fc_harvested_add_restricted(const struct fc_home *home, const char *name,
+                                                    struct fc_harvest_keys *keys);
+FC_MUST_USE enum fc_err fc_harvested_write_restricted(const struct fc_home *home, const char *name,
+                                                      const struct fc_harvest_keys *keys);
 
 #endif

@@ -6,6 +6,7 @@
 
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/import/deletions.h"
+#include "node/ingest/publish/held.h"
 #include "node/state/sources/source.h"
 #include "store/base/append.h"
 #include "store/os/file.h"
@@ -57,8 +58,7 @@ static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
     fc_buf_put(&key, entry->entry.key); /* the next call invalidates it */
     err = fc_buf_check(&key);
     if (err == FC_OK)
-        err =
-            fc_client_content(harvest->publisher->client, &entry->participant, key_hash, &content);
+        err = fc_held_content(harvest->publisher, key_hash, &content);
     if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content)) != finding->search->documents) {
         fc_buf_put(&finding->lines, fc_buf_span(&key));
         fc_buf_text(&finding->lines, "\n");
@@ -72,11 +72,10 @@ static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
 static enum fc_err find(struct finding *finding)
 {
     const struct fc_publisher *publisher = finding->search->harvest->publisher;
-    enum fc_err err =
-        fc_client_entries(publisher->client, &publisher->participant, note_host, finding);
+    enum fc_err err = fc_held_entries(publisher, note_host, finding);
     fc_harvest_keys_sort(&finding->hosts);
     if (err == FC_OK)
-        err = fc_client_entries(publisher->client, &publisher->participant, note_unowned, finding);
+        err = fc_held_entries(publisher, note_unowned, finding);
     return err == FC_OK || err == FC_E_MISSING ? fc_buf_check(&finding->lines) : err;
 }
 

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/ingest/publish/held.h"
+
 enum { ITEMS = 256, BYTES = 1024 * 1024 }; /* per batch */
 
 struct item {
@@ -84,7 +86,7 @@ static enum fc_err ask_again(struct fc_compare *compare, struct item *item)
     enum fc_err err = make_way(compare);
     if (err != FC_OK)
         return err;
-    err = fc_client_content(publisher->client, &publisher->participant, &key_hash, &content);
+    err = fc_held_content(publisher, &key_hash, &content);
     note(compare, item, err, fc_buf_span(&content));
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
@@ -102,7 +104,7 @@ enum fc_err fc_compare_flush(struct fc_compare *compare)
     };
     enum fc_err err = wanted.count > 0 ? make_way(compare) : FC_OK;
     if (err == FC_OK && wanted.count > 0)
-        err = fc_client_contents(publisher->client, &wanted);
+        err = fc_held_contents(publisher, &wanted);
     for (size_t i = 0; i < compare->count && err == FC_OK; i++) {
         struct item *item = &compare->items[i];
         err = ask_again(compare, item);

@@ -6,6 +6,7 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/import_run.h"
+#include "node/ingest/publish/held.h"
 #include "store/record/part.h"
 
 /* What is gone. */
@@ -32,7 +33,6 @@ static bool is_still_there(const struct fc_harvesting *run, const char *key)
 static enum fc_err look_at(void *ctx, const struct fc_message_entry *entry)
 {
     struct fc_harvesting *run = ctx;
-    struct fc_client *client = run->harvest->publisher->client;
     struct fc_buf content = {0};
     if (fc_harvest_keys_add(&run->there, &entry->entry.key_hash) != FC_OK)
         return FC_E_NOMEM;
@@ -52,8 +52,7 @@ static enum fc_err look_at(void *ctx, const struct fc_message_entry *entry)
         run->counts->held++;
         return fc_harvesting_note(run, &entry->entry.key_hash);
     }
-    enum fc_err err =
-        fc_client_content(client, &entry->participant, &entry->entry.key_hash, &content);
+    enum fc_err err = fc_held_content(run->harvest->publisher, &entry->entry.key_hash, &content);
     if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content))) {
         run->counts->held++;
         run->counts->gone++;
@@ -127,7 +126,7 @@ static enum fc_err look_at_feed(struct fc_harvesting *run)
     enum fc_err err =
         fc_harvest_memory_open(&publisher->cli->home, &publisher->participant, &run->memory);
     if (err == FC_OK)
-        err = fc_client_entries(publisher->client, &publisher->participant, look_at, run);
+        err = fc_held_entries(publisher, look_at, run);
     if (err != FC_OK && err != FC_E_MISSING) /* else nothing was published yet */
         return err;
     fc_harvest_keys_sort(&run->there);
@@ -155,7 +154,8 @@ enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf
     }
     if (err == FC_OK)
         err = fc_harvesting_put(&run);
-    if (err == FC_OK && run.memory && !harvest->dry_run)
+    /* The cache would reveal the keys of restricted offers to anyone who can guess them. */
+    if (err == FC_OK && run.memory && !harvest->dry_run && !publisher->audience.group)
         fc_harvest_memory_save(run.memory);
     if (err == FC_OK)
         err = delete_parts(&run, keep);

@@ -6,6 +6,8 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/subject.h"
+#include "node/formats/restricted/restricted.h"
+#include "node/ingest/publish/held.h"
 #include "store/record/part.h"
 
 bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key)
@@ -50,8 +52,7 @@ static void batch_fault(void *ctx, const char *iri, const char *text)
     tell(run, iri, text); /* before the client overwrites its message */
     if (fc_part_is(fc_span_str(iri)))
         return;
-    bool known = fc_client_content(publisher->client, &publisher->participant, &key_hash, &held) !=
-                 FC_E_MISSING;
+    bool known = fc_held_content(publisher, &key_hash, &held) != FC_E_MISSING;
     known ? run->counts->changed-- : run->counts->fresh--;
     fc_buf_finish(&held);
 }
@@ -199,10 +200,8 @@ static bool is_anothers(struct fc_harvesting *run, struct fc_span key)
         fc_dcat_origins_agree(run->rdf, key, fc_span("", 0))) /* it has no origins */
         return false;
     run->err = await_sent(run);
-    bool is =
-        run->err == FC_OK &&
-        fc_client_content(publisher->client, &publisher->participant, &key_hash, &held) == FC_OK &&
-        !fc_dcat_origins_agree(run->rdf, key, fc_buf_span(&held));
+    bool is = run->err == FC_OK && fc_held_content(publisher, &key_hash, &held) == FC_OK &&
+              !fc_dcat_origins_agree(run->rdf, key, fc_buf_span(&held));
     fc_buf_finish(&held);
     return is;
 }
@@ -279,8 +278,17 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
                                      .ctx = run,
                                      .send = send,
                                      .fault = batch_fault};
-    const struct fc_dcat_split split = {run,       take,   split_fault, read_ahead,
-                                        take_with, forget, is_known,    take_known};
+    const bool restricted = run->harvest->publisher->audience.group != NULL;
+    const struct fc_dcat_split split = {.ctx = run,
+                                        .each = take,
+                                        .fault = split_fault,
+                                        .ahead = read_ahead,
+                                        .each_with = take_with,
+                                        .forget = forget,
+                                        .is_known = restricted ? NULL : is_known,
+                                        .each_known = take_known,
+                                        .bytes_max =
+                                            restricted ? FC_RESTRICTED_DOCUMENT_BYTES_MAX : 0};
     const struct fc_compare_plan plan = {.publisher = run->harvest->publisher,
                                          .known = run->harvest->part ? NULL : &run->there,
                                          .ctx = run,

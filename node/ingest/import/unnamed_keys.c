@@ -6,6 +6,7 @@
 #include "node/formats/dcat_export/written.h"
 #include "node/formats/dcat_import/traits.h"
 #include "node/ingest/import/import_run.h"
+#include "node/ingest/publish/held.h"
 #include "store/base/list.h"
 #include "store/os/spill.h"
 
@@ -97,7 +98,7 @@ static enum fc_err read_traits(struct matching *matching)
     for (uint32_t i = 0; i < matching->generated.count; i++)
         now->list[i] = fc_dcat_traits_of(matching->rdf, matching->generated.first + i);
     enum fc_err err = fc_rdf_create(&matching->document);
-    return err == FC_OK ? fc_client_contents(publisher->client, &wanted) : err;
+    return err == FC_OK ? fc_held_contents(publisher, &wanted) : err;
 }
 
 /* A new entry whose generated IRI is now another entry's key needs an unused one. */
@@ -153,8 +154,7 @@ enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest, struct fc_cat
         .harvest = harvest, .rdf = catalogue->rdf, .generated = catalogue->generated};
     if (matching.generated.count == 0)
         return FC_OK;
-    enum fc_err err =
-        fc_client_entries(publisher->client, &publisher->participant, note_entry, &matching);
+    enum fc_err err = fc_held_entries(publisher, note_entry, &matching);
     if (err == FC_E_MISSING) /* nothing was published yet */
         err = FC_OK;
     if (err == FC_OK && matching.any_gone) {

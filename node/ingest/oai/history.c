@@ -1,17 +1,20 @@
 /* A version is stored as two letters (its state, and the kind of list that it came in), the
- * record's URL, a line end, and its metadata or the reason why it is unusable. */
+ * record's URL, a line end, and its metadata or the reason why it is unusable. Metadata that is too
+ * long for one term is stored in several, and the version lists their ids. */
 #include "node/ingest/oai/history.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "node/formats/dsp/upstream.h"
 #include "node/ingest/crawl/newest.h"
 #include "node/ingest/oai/record.h"
 #include "store/base/percent.h"
+#include "store/base/text.h"
 #include "store/document/text.h"
 
-enum { LIVE = 'l', DELETED = 'd', UNUSABLE = 'u' };
+enum { LIVE = 'l', LIVE_IN_PIECES = 'p', DELETED = 'd', UNUSABLE = 'u' };
 enum { COMPLETE_LIST = 'c', LIST_OF_CHANGES = 'n' };
 
 /* Identifiers are IRIs or arbitrary strings; the latter are unique only within their repository. */
@@ -43,6 +46,25 @@ bool fc_oai_history_address(const char *url, const char *key, char out[FC_FETCH_
     return found;
 }
 
+static enum fc_err put_pieces(struct fc_rdf *rdf, struct fc_span content, struct fc_buf *version)
+{
+    while (content.len > 0) {
+        size_t len = fc_utf8_fit(content, FC_RDF_TERM_BYTES_MAX);
+        const struct fc_rdf_term piece = {.kind = FC_RDF_LITERAL,
+                                          .text = fc_span(content.data, len)};
+        char number[16];
+        fc_rdf_id id;
+        enum fc_err err = len > 0 ? fc_rdf_intern(rdf, &piece, &id) : FC_E_FORMAT;
+        if (err != FC_OK) {
+            return err;
+        }
+        fc_rdf_format(number, sizeof number, " %u", id);
+        fc_buf_append(version, number, strlen(number));
+        content = fc_span(content.data + len, content.len - len);
+    }
+    return FC_OK;
+}
+
 static enum fc_err put_version(struct fc_rdf *rdf, const struct fc_oai_request *request,
                                const char *key, const struct fc_oai_record *record)
 {
@@ -57,16 +79,19 @@ static enum fc_err put_version(struct fc_rdf *rdf, const struct fc_oai_request *
     } else if (request->format[0]) {
         (void)fc_oai_record_url(request->url, request->format, record->id, url);
     }
+    bool large = sizeof letters + strlen(url) + 1 + content.len > FC_RDF_TERM_BYTES_MAX;
+    large = large && letters[0] == LIVE;
+    letters[0] = large ? LIVE_IN_PIECES : letters[0];
     fc_buf_append(&version, letters, sizeof letters);
     fc_buf_append(&version, url, strlen(url));
     fc_buf_append(&version, "\n", 1);
-    if (content.len > 0) {
+    enum fc_err err = large ? put_pieces(rdf, content, &version) : FC_OK;
+    if (!large && content.len > 0 && letters[0] != DELETED) {
         fc_buf_append(&version, content.data, content.len);
     }
-    enum fc_err err = fc_buf_check(&version);
+    err = err == FC_OK ? fc_buf_check(&version) : err;
     if (err == FC_OK) {
-        err = version.len > FC_RDF_TERM_BYTES_MAX ? FC_E_FORMAT
-                                                  : fc_newest_put(rdf, key, fc_buf_span(&version));
+        err = fc_newest_put(rdf, key, fc_buf_span(&version));
     }
     fc_buf_finish(&version);
     return err;
@@ -86,7 +111,7 @@ enum fc_err fc_oai_history_add(struct fc_catalogue *catalogue, const struct fc_o
         err = put_version(catalogue->rdf, request, (const char *)key.data, record);
     }
     if (err == FC_E_FORMAT) {
-        const struct fc_oai_record unusable = {.problem = "it is larger than 1 MiB, or not text"};
+        const struct fc_oai_record unusable = {.problem = "it is not text"};
         err = put_version(catalogue->rdf, request, (const char *)key.data, &unusable);
     }
     if (err == FC_E_FORMAT) {
@@ -97,9 +122,32 @@ enum fc_err fc_oai_history_add(struct fc_catalogue *catalogue, const struct fc_o
     return err;
 }
 
+struct settling {
+    struct fc_catalogue *catalogue;
+    const struct fc_rdf *history;
+};
+
+static enum fc_err add_pieces(const struct settling *settling, const char *key, const char *url,
+                              const char *ids)
+{
+    struct fc_buf metadata = {0};
+    for (char *end; *ids; ids = end) {
+        fc_rdf_id id = (fc_rdf_id)strtoul(ids, &end, 10);
+        struct fc_span piece = fc_rdf_term(settling->history, id).text;
+        fc_buf_append(&metadata, piece.data, piece.len);
+    }
+    enum fc_err err = fc_buf_check(&metadata);
+    if (err == FC_OK) {
+        err = fc_oai_record_add(settling->catalogue, key, url, fc_buf_span(&metadata));
+    }
+    fc_buf_finish(&metadata);
+    return err;
+}
+
 static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version)
 {
-    struct fc_catalogue *catalogue = ctx;
+    const struct settling *settling = ctx;
+    struct fc_catalogue *catalogue = settling->catalogue;
     char url[FC_FETCH_URL_BYTES];
     const char *text = (const char *)version.data;
     size_t len = strcspn(text, "\n");
@@ -107,6 +155,9 @@ static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version
     if (text[0] == LIVE) {
         return fc_oai_record_add(catalogue, key, url,
                                  fc_span(text + len + 1, version.len - len - 1));
+    }
+    if (text[0] == LIVE_IN_PIECES) {
+        return add_pieces(settling, key, url, text + len + 1);
     }
     if (text[0] == DELETED) {
         fc_inventory_deleted(&catalogue->inventory, key);
@@ -150,7 +201,8 @@ enum fc_err fc_oai_history_settle(struct fc_catalogue *catalogue)
     if (history) {
         fc_rdf_sort(history);
         check_total(&catalogue->inventory, history);
-        err = fc_newest_each(history, catalogue, add_newest);
+        struct settling settling = {catalogue, history};
+        err = fc_newest_each(history, &settling, add_newest);
     }
     fc_rdf_destroy(history);
     return err;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/formats/dsp/vocabulary.h"
+#include "store/base/crypto.h"
 #include "store/base/list.h"
 #include "store/base/sorted.h"
 #include "store/json/base64.h"
@@ -55,9 +56,10 @@ static const struct fc_span *find(const struct ids *ids, struct fc_span begins)
 }
 
 /* `ids` borrows from `text`. */
-static enum fc_err read_ids(const char *folder, struct fc_buf *text, struct ids *ids)
+static enum fc_err read_ids(const char *folder, const char *name, struct fc_buf *text,
+                            struct ids *ids)
 {
-    char *path = fc_path_join(folder, "offers");
+    char *path = fc_path_join(folder, name);
     enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, text) : FC_E_NOMEM;
     struct fc_span left = fc_buf_span(text);
     while (err == FC_OK && left.len > 0) {
@@ -87,7 +89,7 @@ enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder)
     struct fc_buf text = {0};
     struct ids ids = {.count = 0};
     fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid"), terms = fc_rdf_term_count(rdf);
-    enum fc_err err = read_ids(folder, &text, &ids);
+    enum fc_err err = read_ids(folder, "offers", &text, &ids);
     size_t count;
     fc_rdf_all(rdf, &count);
     /* New terms are appended after the existing ones, and are not renamed. */
@@ -148,11 +150,73 @@ enum fc_err fc_offer_ids_remember(const struct fc_rdf *rdf, const char *folder, 
     struct ids ids = {.count = 0}, before = {.count = 0};
     enum fc_err err = collect(rdf, &ids);
     if (err == FC_OK && !whole)
-        err = read_ids(folder, &text, &before);
+        err = read_ids(folder, "offers", &text, &before);
     if (err == FC_OK)
         err = write_ids(folder, &ids, &before);
     free(ids.list);
     free(before.list);
+    fc_buf_finish(&text);
+    return err;
+}
+
+/* A line is the hash of the stable prefix in hexadecimal, and the rest of the id. */
+static enum fc_err keep_hashed(struct fc_rdf *rdf, const struct ids *before, fc_rdf_id id,
+                               fc_rdf_id *name, struct fc_buf *lines)
+{
+    const struct fc_span text = fc_rdf_term(rdf, id).text;
+    const size_t lasts = fc_offer_id_lasts(text);
+    struct fc_buf kept = {0};
+    char hex[2 * sizeof(struct fc_hash) + 1];
+    if (lasts == 0)
+        return FC_OK;
+    const struct fc_hash hash = fc_hash("fedcat.offer.id", fc_span(text.data, lasts));
+    fc_hex(hash.b, sizeof hash.b, hex);
+    const struct fc_span *had = find(before, fc_span_str(hex));
+    const struct fc_span rest = had ? fc_span(had->data + strlen(hex), had->len - strlen(hex))
+                                    : fc_span(text.data + lasts, text.len - lasts);
+    fc_buf_append(lines, hex, strlen(hex));
+    fc_buf_append(lines, rest.data, rest.len);
+    fc_buf_append(lines, "\n", 1);
+    fc_buf_append(&kept, text.data, lasts);
+    fc_buf_append(&kept, rest.data, rest.len);
+    const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = fc_buf_span(&kept)};
+    enum fc_err err = fc_buf_check(&kept);
+    if (err == FC_OK && had)
+        err = fc_rdf_intern(rdf, &term, name);
+    fc_buf_finish(&kept);
+    return err;
+}
+
+enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, bool save)
+{
+    static const char file[] = "restricted_offers";
+    struct fc_buf text = {0}, lines = {0};
+    struct ids before = {.count = 0};
+    const fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid");
+    size_t count;
+    fc_rdf_all(rdf, &count);
+    const size_t bytes = ((size_t)fc_rdf_term_count(rdf) + count + 1) * sizeof(fc_rdf_id);
+    fc_rdf_id *names = malloc(bytes);
+    char *path = fc_path_join(folder, file);
+    enum fc_err err = names && path ? read_ids(folder, file, &text, &before) : FC_E_NOMEM;
+    if (names)
+        memset(names, 0xff, bytes); /* FC_RDF_NONE */
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        const struct fc_rdf_triple triple = fc_rdf_all(rdf, &count)[i];
+        if (triple.p == uid)
+            err = keep_hashed(rdf, &before, triple.o, &names[triple.o], &lines);
+    }
+    if (err == FC_OK) {
+        fc_rdf_rename(rdf, names);
+        fc_rdf_sort(rdf);
+        err = fc_buf_check(&lines);
+    }
+    if (err == FC_OK && save)
+        err = fc_file_write(path, fc_buf_span(&lines), 0600, false);
+    free(path);
+    free(names);
+    free(before.list);
+    fc_buf_finish(&lines);
     fc_buf_finish(&text);
     return err;
 }

@@ -14,5 +14,8 @@ FC_MUST_USE enum fc_err fc_offer_ids_remember(const struct fc_rdf *rdf, const ch
                                               bool whole);
 /* The length of an id's stable prefix; 0 if the whole id is stable. Exposed for tests. */
 size_t fc_offer_id_lasts(struct fc_span id);
+/* Recalls and, with `save`, remembers the ids of restricted offers. Their stable prefixes name the
+ * assets, so the file has only hashes of them. The graph is sorted afterwards. */
+FC_MUST_USE enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, bool save);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "node/formats/input/documents.h"
 #include "node/ingest/publish/batch.h"
+#include "node/ingest/publish/held.h"
 
 enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, struct fc_span bytes)
 {
@@ -71,8 +72,7 @@ static void tell(void *ctx, const char *key, const char *text)
     struct fc_buf held = {0};
     run->harvest->fault(run->harvest->ctx, key, text); /* before the client reuses `text` */
     run->counts->failed++;
-    bool known = fc_client_content(publisher->client, &publisher->participant, &key_hash, &held) !=
-                 FC_E_MISSING;
+    bool known = fc_held_content(publisher, &key_hash, &held) != FC_E_MISSING;
     known ? run->counts->changed-- : run->counts->fresh--;
     fc_buf_finish(&held);
 }
@@ -89,8 +89,7 @@ static enum fc_err put(void *ctx, const char *key, struct fc_span bytes)
         run->counts->elsewhere++;
         return FC_OK;
     }
-    enum fc_err err =
-        fc_client_content(publisher->client, &publisher->participant, &key_hash, &held);
+    enum fc_err err = fc_held_content(publisher, &key_hash, &held);
     bool known = err == FC_OK, same = known && fc_span_eq(fc_buf_span(&held), bytes);
     fc_buf_finish(&held);
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
@@ -136,7 +135,7 @@ enum fc_err fc_signed_run(const struct fc_harvest *harvest, const struct fc_rdf 
     enum fc_err err = fc_newest_each(rdf, &run, note_given);
     fc_harvest_keys_sort(&run.given);
     if (err == FC_OK)
-        err = fc_client_entries(publisher->client, &publisher->participant, look_at, &run);
+        err = fc_held_entries(publisher, look_at, &run);
     if (err == FC_E_MISSING) /* nothing was published yet */
         err = FC_OK;
     fc_harvest_keys_sort(harvest->absent);

@@ -84,6 +84,16 @@ struct fc_batch_counts fc_batch_counts(const struct fc_batch *batch)
     return batch->counts;
 }
 
+void fc_batch_defer(struct fc_batch *batch)
+{
+    batch->window_bytes = SIZE_MAX;
+}
+
+const char *fc_batch_place(const struct fc_batch *batch, const struct fc_hash *key_hash)
+{
+    return fc_hash_map_get(&batch->seen, fc_span(key_hash->b, sizeof key_hash->b));
+}
+
 /* -- faults ------------------------------------------------------------------------------------ */
 
 static void tell(const struct fc_batch *batch, const char *place, const char *text)

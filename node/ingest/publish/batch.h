@@ -47,6 +47,10 @@ void fc_batch_warn(struct fc_batch *batch, const char *place, const struct fc_do
 /* Until what is being sent has arrived, and its faults are told; errors as of fc_batch_add. What
  * was added since stays. */
 FC_MUST_USE enum fc_err fc_batch_wait(struct fc_batch *batch);
+/* Sends nothing before the flush. Call it before the first document is added. */
+void fc_batch_defer(struct fc_batch *batch);
+/* Where the document with this key was read; NULL if none was added. Valid until the next add. */
+const char *fc_batch_place(const struct fc_batch *batch, const struct fc_hash *key_hash);
 /* Sends what is left. */
 FC_MUST_USE enum fc_err fc_batch_flush(struct fc_batch *batch);
 struct fc_batch_counts fc_batch_counts(const struct fc_batch *batch);

@@ -254,11 +254,25 @@ static enum fc_err open_own(struct fc_publisher *publisher, const char *path)
     return err;
 }
 
-static bool is_refused(struct fc_client *client)
+static void read_status(struct fc_publisher *publisher)
 {
     struct fc_message_status status;
-    return fc_client_status(client, &status) == FC_OK &&
-           (status.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&status));
+    if (fc_client_status(publisher->client, &status) == FC_OK) {
+        publisher->refused =
+            status.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&status);
+        publisher->arrivals = status.arrivals;
+    }
+}
+
+uint64_t fc_publisher_other_changes(struct fc_publisher *publisher)
+{
+    struct fc_message_status status;
+    uint64_t known = publisher->arrivals;
+    if (fc_client_status(publisher->client, &status) != FC_OK) {
+        return 0;
+    }
+    publisher->arrivals = status.arrivals;
+    return status.arrivals > known ? status.arrivals - known : 0;
 }
 
 enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
@@ -286,7 +300,7 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
         err = find_participant(out);
     }
     if (err == FC_OK) {
-        out->refused = is_refused(client);
+        read_status(out);
         out->own = options->key_file || about.sealed;
         err = out->own ? open_own(out, path) : FC_OK;
     }
@@ -334,13 +348,19 @@ static void pack_batch(const struct fc_publisher *publisher, const struct fc_op 
                        uint32_t op_count, const struct fc_content *contents, uint32_t content_count,
                        struct fc_buf *out)
 {
-    fc_pack_array(out, 3);
+    bool has_audience = fc_audience_is_set(&publisher->audience);
+    fc_pack_array(out, has_audience ? 6 : 3);
     fc_message_put_hash(out, &publisher->participant);
     fc_pack_array(out, op_count);
     for (uint32_t i = 0; i < op_count; i++) {
         fc_message_put_op(out, &ops[i]);
     }
     fc_message_put_contents(out, contents, content_count);
+    if (has_audience) {
+        fc_pack_nil(out);
+        fc_pack_uint(out, 0);
+        fc_audience_put(out, &publisher->audience);
+    }
 }
 
 static enum fc_err submit(struct fc_publisher *publisher, struct fc_span head_record,
@@ -386,10 +406,11 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
     struct fc_ops ops;
     uint32_t count = 0;
     fc_unpack_init(&in, prepared);
-    fc_unpack_array(&in, 3, 3);
+    uint32_t fields = fc_unpack_array(&in, 3, 4);
     struct fc_span head_body = fc_unpack_bin(&in, FC_RECORD_BYTES_MAX);
     struct fc_span delta_ops = fc_unpack_bin(&in, FC_OPS_BYTES_MAX);
     enum fc_err err = fc_message_get_contents(&in, &contents, &count);
+    uint32_t extra = fields > 3 ? (uint32_t)fc_unpack_uint(&in, FC_OPS_MAX) : 0;
     if (err == FC_OK) {
         err = fc_unpack_end(&in);
     }
@@ -400,7 +421,7 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
         err = fc_author_sign_head(&publisher->key, head_body, delta_ops, contents, count, &record);
     }
     if (err == FC_OK) {
-        *changed = ops.count;
+        *changed = ops.count > extra ? ops.count - extra : 0;
         publisher->not_active += fc_ops_count_inactive(delta_ops);
         publisher->version = fc_counter_state(publisher->key.counter)->version;
         err = submit(publisher, fc_buf_span(&record), delta_ops, contents, count);
@@ -420,7 +441,8 @@ static enum fc_err send_own(struct fc_publisher *publisher, struct fc_buf *batch
     struct fc_buf prepared = {0};
     enum fc_err err = resume(publisher);
     if (err == FC_OK) {
-        err = fc_client_call(publisher->client, FC_VERB_PREPARE, batch, &in);
+        enum fc_verb verb = fc_audience_verb(&publisher->audience, FC_VERB_PREPARE);
+        err = fc_client_call(publisher->client, verb, batch, &in);
     }
     if (err == FC_E_KNOWN) {
         return FC_OK;
@@ -458,7 +480,8 @@ static enum fc_err send_by_node(struct fc_publisher *publisher, struct fc_buf *b
                                 uint32_t *changed)
 {
     struct fc_unpack in;
-    enum fc_err err = fc_client_call(publisher->client, FC_VERB_AUTHOR, batch, &in);
+    enum fc_verb verb = fc_audience_verb(&publisher->audience, FC_VERB_AUTHOR);
+    enum fc_err err = fc_client_call(publisher->client, verb, batch, &in);
     if (err == FC_OK) {
         fc_unpack_array(&in, 2, 2);
         publisher->version = fc_unpack_uint(&in, UINT64_MAX);
@@ -521,6 +544,7 @@ enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op
     pack_batch(publisher, ops, op_count, contents, content_count, &batch);
     enum fc_err err = publisher->own ? send_own(publisher, &batch, changed)
                                      : send_by_node(publisher, &batch, changed);
+    publisher->arrivals += err == FC_OK && *changed > 0;
     if (err == FC_OK && !publisher->own && *changed > 0 && content_count > 0) {
         look_at_made(publisher);
     }

@@ -5,6 +5,7 @@
 #define FC_NODE_INGEST_PUBLISH_PUBLISHER_H
 
 #include "node/control/cli/client.h"
+#include "node/control/groups/audience.h"
 #include "node/state/home/author.h"
 
 struct fc_publisher {
@@ -19,9 +20,11 @@ struct fc_publisher {
     struct fc_author_key key; /* open when `own` */
     fc_version version;       /* of the last delta; 0: nothing was signed yet in this run */
     uint64_t not_active;      /* entries that got another content and are still revoked, ended... */
+    uint64_t arrivals;        /* the node's at the last look, plus the deltas sent since */
     bool sent_puts;           /* documents were sent in this run */
     bool refused;             /* peers did not accept this node when it was opened */
-    char full[200];           /* which quota an entry did not fit into, and what helps; "" */
+    struct fc_audience audience; /* who may read what is sent; set it after opening */
+    char full[200];              /* which quota an entry did not fit into, and what helps; "" */
 };
 
 /* Options that every command which signs shares: FC_PUBLISHER_OPTIONS in its table, where its
@@ -60,6 +63,10 @@ uint64_t fc_publisher_held_until(struct fc_publisher *publisher);
 FC_MUST_USE enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op *ops,
                                           uint32_t op_count, const struct fc_content *contents,
                                           uint32_t content_count, uint32_t *changed);
+
+/* How many changes of others the node has accepted since the last call, or since the opening. 0 if
+ * it does not say. */
+uint64_t fc_publisher_other_changes(struct fc_publisher *publisher);
 
 /* Why a call failed, in words; a full quota with its figures. */
 const char *fc_publisher_explain(const struct fc_publisher *publisher, enum fc_err err);

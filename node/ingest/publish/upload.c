@@ -3,12 +3,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/ingest/publish/pace.h"
+#include "node/os/clock.h"
 #include "store/os/resident.h"
 
 enum {
     OPS_BYTES_DELTA = FC_OPS_BYTES_MAX * 9 / 10,
     COPIES_BYTES = FC_BATCH_DELTA_BYTES + OPS_BYTES_DELTA,
-    OP_OVERHEAD = 64, /* bytes per op beyond its strings */
+    OP_OVERHEAD = 64,                         /* bytes per op beyond its strings */
+    RESTRICTED_DELTA_BYTES = 2 * 1024 * 1024, /* padding and Base64 may almost triple them */
+    RESTRICTED_PADDED_BYTES = 1024,
 };
 
 struct fc_shipment {
@@ -22,6 +26,8 @@ struct fc_shipment {
     uint32_t count;
     uint8_t *copies; /* of the documents in `items`, COPIES_BYTES; NULL: none are made */
     size_t copied;
+    bool is_bulk; /* more than one full delta: what fits into one is never split for pacing */
+    struct fc_pace pace;
 };
 
 enum fc_err fc_shipment_create(const struct fc_batch_config *config, struct fc_shipment **out)
@@ -133,7 +139,20 @@ static void copy_item(struct fc_shipment *shipment, struct fc_spooled *item)
     item->bytes.data = copy(shipment, item->bytes.data, item->bytes.len);
 }
 
-/* Fills the next delta with adjacent entries, which are reported in input order. */
+/* A restricted offer may also delete its public version, and its group may need two operations. */
+static bool fits_restricted(const struct fc_shipment *shipment, size_t content_bytes)
+{
+    const struct fc_publisher *publisher = shipment->config->publisher;
+    const size_t count = (size_t)shipment->count + 1;
+    if (!publisher || !fc_audience_is_set(&publisher->audience)) {
+        return true;
+    }
+    return 2 * (count + 2) <= shipment->config->ops_max &&
+           (!publisher->audience.group ||
+            content_bytes + count * RESTRICTED_PADDED_BYTES <= RESTRICTED_DELTA_BYTES);
+}
+
+/* Takes adjacent entries for a full delta. */
 static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
 {
     struct fc_spooled *item = shipment->items;
@@ -147,18 +166,23 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
         content_bytes += item->bytes.len;
         op_bytes += strlen(item->key) + strlen(item->media_type) + OP_OVERHEAD;
         if (shipment->count > 0 &&
-            (content_bytes > FC_BATCH_DELTA_BYTES || op_bytes > OPS_BYTES_DELTA)) {
+            (content_bytes > FC_BATCH_DELTA_BYTES || op_bytes > OPS_BYTES_DELTA ||
+             !fits_restricted(shipment, content_bytes))) {
             break;
         }
         copy_item(shipment, item);
         fc_spool_take(spool);
         shipment->count++;
     }
-    if (shipment->count > 0) {
-        qsort(shipment->items, shipment->count, sizeof *shipment->items, compare_numbers);
-    }
-    for (uint32_t i = 0; i < shipment->count; i++) {
-        item = &shipment->items[i];
+    shipment->is_bulk = shipment->is_bulk || fc_spool_front(spool, &(struct fc_spooled){0});
+}
+
+/* Puts the items of one delta in input order, in which they are reported. */
+static void make_ops(struct fc_shipment *shipment, uint32_t from, uint32_t to)
+{
+    qsort(shipment->items + from, to - from, sizeof *shipment->items, compare_numbers);
+    for (uint32_t i = from; i < to; i++) {
+        const struct fc_spooled *item = &shipment->items[i];
         shipment->ops[i] = (struct fc_op){
             .kind = FC_OP_PUT,
             .key = fc_span_str(item->key),
@@ -172,6 +196,32 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
     }
 }
 
+static size_t next_delta_bytes(struct fc_shipment *shipment)
+{
+    struct fc_publisher *publisher = shipment->config->publisher;
+    if (!publisher || !publisher->client || !shipment->is_bulk) {
+        return SIZE_MAX;
+    }
+    uint64_t changes = fc_publisher_other_changes(publisher);
+    return fc_pace_next(&shipment->pace, changes, fc_clock_mono_us());
+}
+
+/* As one delta, or as several while others write. */
+static enum fc_err send_items(struct fc_shipment *shipment)
+{
+    enum fc_err err = FC_OK;
+    bool full = false;
+    for (uint32_t from = 0, to = 0; err == FC_OK && from < shipment->count; from = to) {
+        size_t bytes = 0, wanted = next_delta_bytes(shipment);
+        while (to < shipment->count && bytes < wanted) {
+            bytes += shipment->items[to++].bytes.len + FC_PACE_ENTRY_BYTES;
+        }
+        make_ops(shipment, from, to);
+        err = send_range(shipment, from, to, &full);
+    }
+    return err;
+}
+
 enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spool,
                              const struct fc_shipment_faults *faults,
                              struct fc_shipment_outcome *outcome)
@@ -181,8 +231,7 @@ enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spoo
     shipment->outcome = outcome;
     take_items(shipment, spool);
     while (err == FC_OK && shipment->count > 0) {
-        bool full = false;
-        err = send_range(shipment, 0, shipment->count, &full);
+        err = send_items(shipment);
         take_items(shipment, spool);
     }
     return err;

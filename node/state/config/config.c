@@ -10,6 +10,7 @@
 
 const char *const fc_config_formats[] = {
     [FC_LOG_TEXT] = "text", [FC_LOG_JSON] = "json", [FC_LOG_JSON + 1] = NULL};
+const char *const fc_config_privacy_words[] = {"rule", "true", "false", NULL};
 const char *const fc_config_levels[] = {[FC_LOG_ERROR] = "error",
                                         [FC_LOG_WARNING] = "warning",
                                         [FC_LOG_INFO] = "info",
@@ -60,6 +61,7 @@ enum fc_err fc_config_default(struct fc_config **out)
     config->log = (struct fc_config_log){FC_LOG_TEXT, FC_LOG_INFO};
     config->checkpoint_seconds = 600;
     config->erase_within_seconds = FC_CONFIG_ERASE_WITHIN_SECONDS;
+    config->notify.heartbeat_seconds = FC_NOTIFY_HEARTBEAT_SECONDS;
     config->http.threads = 2;
     config->http.connections_max = 1024;
     config->http.request_seconds = 30;
@@ -107,6 +109,9 @@ void fc_config_free(struct fc_config *config)
     fc_home_names_free(config->http.proxies, config->http.proxies_count);
     fc_home_names_free(config->governance.forward_to, config->governance.forward_to_count);
     free(config->governance.webhook);
+    fc_config_sparql_finish(&config->sparql);
+    free(config->notify.listen);
+    fc_config_sign_in_finish(&config->http.sign_in);
     free(config->http.public_url);
     free(config->http.catalogue_url);
     free(config->http.site.logo);
@@ -114,6 +119,7 @@ void fc_config_free(struct fc_config *config)
     free(config->http.site.imprint_url);
     free(config->http.site.privacy_url);
     free(config->http.site.accessibility_url);
+    free(config->http.site.admin_email);
     free(config->http.listen);
     free(config->http.tls_certificate);
     free(config->http.tls_key);
@@ -214,12 +220,15 @@ static void append_http(struct fc_buf *out, const struct fc_config_http *http)
         {"  listen: ", http->listen, http->listen_given},
         {"  public_url: ", http->public_url, http->public_url[0]},
         {"  catalogue_url: ", http->catalogue_url, http->catalogue_url[0]},
+        {"  private: ", fc_config_privacy_words[http->privacy],
+         http->privacy != FC_PRIVACY_BY_RULE},
         {"  logo: ", http->site.logo, http->site.logo != NULL},
         {"  about_url: ", http->site.about_url, http->site.about_url != NULL},
         {"  imprint_url: ", http->site.imprint_url, http->site.imprint_url != NULL},
         {"  privacy_url: ", http->site.privacy_url, http->site.privacy_url != NULL},
         {"  accessibility_url: ", http->site.accessibility_url,
          http->site.accessibility_url != NULL},
+        {"  admin_email: ", http->site.admin_email, http->site.admin_email != NULL},
         {"  tls_certificate: ", http->tls_certificate, http->tls_certificate[0]},
         {"  tls_key: ", http->tls_key, http->tls_certificate[0]},
         {"  dsp_default_policy: ", http->dsp_default_policy, http->dsp_default_policy[0]},

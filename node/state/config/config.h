@@ -4,6 +4,9 @@
 #define FC_NODE_STATE_CONFIG_CONFIG_H
 
 #include "net/core/core.h"
+#include "node/state/config/config_notify.h"
+#include "node/state/config/config_sign_in.h"
+#include "node/state/config/config_sparql.h"
 #include "node/state/home/home.h"
 
 enum fc_log_format { FC_LOG_TEXT, FC_LOG_JSON };
@@ -18,9 +21,15 @@ enum { FC_HTTP_RATE_DEFAULT = 500 };
 struct fc_config_site { /* of the web page; NULL: not set */
     char *logo;         /* an image file */
     char *about_url, *imprint_url, *privacy_url, *accessibility_url;
+    char *admin_email; /* shown to OAI-PMH harvesters */
 };
+/* Whether reading needs a sign-in: as the governors' rule says, or whatever it says. */
+enum fc_config_privacy { FC_PRIVACY_BY_RULE, FC_PRIVACY_ALWAYS, FC_PRIVACY_NEVER };
+extern const char *const fc_config_privacy_words[]; /* NULL ends them */
 struct fc_config_http {
+    enum fc_config_privacy privacy;
     struct fc_config_site site;
+    struct fc_config_sign_in sign_in;
     char *listen;      /* "127.0.0.1:7480"; "": no HTTP */
     bool listen_given; /* else, when that is taken, another port of this machine will do */
     char *public_url;  /* where others find this server: "https://data.example/catalogue", without a
@@ -68,6 +77,8 @@ struct fc_config {
     uint32_t thesauri_count;
     struct fc_config_bootstrap bootstrap;
     struct fc_config_governance governance;
+    struct fc_config_notify notify;
+    struct fc_config_sparql sparql;
     struct fc_config_log log;
     struct fc_config_http http;
     uint32_t erase_within_seconds; /* how long deleted text may stay on the disk */

@@ -85,6 +85,13 @@ static bool is_link(const char *text)
            fc_text_valid(fc_span_str(text), 1, SIZE_MAX);
 }
 
+static bool is_email(const char *text)
+{
+    const char *at = strchr(text, '@'), *dot = strrchr(text, '.');
+    return at && at > text && dot && dot > at + 1 && dot[1] && !strpbrk(text, " :<>") &&
+           fc_text_valid(fc_span_str(text), 1, SIZE_MAX);
+}
+
 /* Nothing is downloaded. */
 static bool is_path(const char *text)
 {
@@ -109,7 +116,10 @@ const struct fc_config_form
     fc_config_form_url = {fc_config_url_fits, "an http or https URL",
                           "https://data.example/catalogue/"},
     fc_config_form_link = {is_link, "an http or https URL", "https://www.example.org/privacy"},
+    fc_config_form_email = {is_email, "an e-mail address", "data@example.org"},
     fc_config_form_hub = {is_hub, "a node key, or a member's id or name", "Example Hub GmbH"},
     fc_config_form_thesaurus = {is_path, "the path of a downloaded file or folder", "eurovoc.rdf"},
     fc_config_form_region = {is_region, "a string without control characters", "DE"},
+    fc_config_form_graph_prefix = {fc_config_sparql_prefix_fits,
+                                   "an IRI that ends with / or :", "https://data.example/graphs/"},
     fc_config_form_key = {fc_home_name_fits, "a valid key name", "operator"};

@@ -11,6 +11,7 @@ struct fc_config_form {
 extern const struct fc_config_form fc_config_form_listen, fc_config_form_announce,
     fc_config_form_network, fc_config_form_origin, fc_config_form_address, fc_config_form_url,
     fc_config_form_peer, fc_config_form_seed, fc_config_form_region, fc_config_form_hub,
-    fc_config_form_thesaurus, fc_config_form_link, fc_config_form_key;
+    fc_config_form_thesaurus, fc_config_form_link, fc_config_form_email,
+    fc_config_form_graph_prefix, fc_config_form_key;
 
 #endif

@@ -26,7 +26,7 @@ enum {
     PATH_BYTES_MAX = 4096,
 };
 
-enum kind { SECTION, TEXT, WORD, COUNT, SECONDS, LIST };
+enum kind { SECTION, TEXT, WORD, COUNT, SECONDS, LIST, SIGN_IN };
 struct field {
     const char *name;    /* with its section: "http.listen" */
     size_t offset;       /* in struct fc_config */
@@ -41,6 +41,9 @@ struct field {
 };
 enum { HTTP_LISTEN, HTTP_CERTIFICATE, HTTP_KEY, OTHERS }; /* indexes for check_http() */
 
+static const char *const booleans[] = {"false", "true", NULL};
+
+#define FLAG(member)     AS(WORD, member), .words = booleans, .takes = "true or false"
 #define AS(type, member) .kind = (type), .offset = offsetof(struct fc_config, member)
 #define LIST_IN(member)  AS(LIST, member), .count_offset = offsetof(struct fc_config, member##_count)
 static const struct field fields[] = {
@@ -74,6 +77,25 @@ static const struct field fields[] = {
      .form = &fc_config_form_url},
     {"governance.webhook", AS(TEXT, governance.webhook), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link, .secret = true},
+    {"notify", .kind = SECTION},
+    {"notify.listen", AS(TEXT, notify.listen), .max = FC_NOTIFY_LISTEN_BYTES,
+     .form = &fc_config_form_notify},
+    {"notify.curve", FLAG(notify.curve)},
+    {"notify.allow_private", FLAG(notify.allow_private)},
+    {"notify.heartbeat_seconds", AS(SECONDS, notify.heartbeat_seconds), .min = 1, .max = 3600},
+    {"sparql", .kind = SECTION},
+    {"sparql.update", AS(TEXT, sparql.update), .min = 1, .max = URL_BYTES_MAX,
+     .form = &fc_config_form_url, .secret = true},
+    {"sparql.query", AS(TEXT, sparql.query), .min = 1, .max = URL_BYTES_MAX,
+     .form = &fc_config_form_url, .secret = true},
+    {"sparql.graph_store", AS(TEXT, sparql.graph_store), .min = 1, .max = URL_BYTES_MAX,
+     .form = &fc_config_form_url, .secret = true},
+    {"sparql.user", AS(TEXT, sparql.user), .min = 1, .max = ITEM_BYTES_MAX},
+    {"sparql.password_file", AS(TEXT, sparql.password_file), .min = 1, .max = PATH_BYTES_MAX},
+    {"sparql.token_file", AS(TEXT, sparql.token_file), .min = 1, .max = PATH_BYTES_MAX},
+    {"sparql.graph_prefix", AS(TEXT, sparql.graph_prefix), .min = 1,
+     .max = FC_CONFIG_GRAPH_PREFIX_BYTES, .form = &fc_config_form_graph_prefix},
+    {"sparql.allow_private", FLAG(sparql.allow_private)},
     {"log", .kind = SECTION},
     {"log.format", AS(WORD, log.format), .words = fc_config_formats, .takes = "text or json"},
     {"log.level", AS(WORD, log.level), .words = fc_config_levels,
@@ -84,6 +106,8 @@ static const struct field fields[] = {
     {"http.catalogue_url", AS(TEXT, http.catalogue_url), .max = URL_BYTES_MAX,
      .form = &fc_config_form_url},
     {"http.logo", AS(TEXT, http.site.logo), .max = PATH_BYTES_MAX},
+    {"http.admin_email", AS(TEXT, http.site.admin_email), .max = URL_BYTES_MAX,
+     .form = &fc_config_form_email},
     {"http.about_url", AS(TEXT, http.site.about_url), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link},
     {"http.imprint_url", AS(TEXT, http.site.imprint_url), .max = PATH_BYTES_MAX,
@@ -93,6 +117,9 @@ static const struct field fields[] = {
     {"http.accessibility_url", AS(TEXT, http.site.accessibility_url), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link},
     {"http.dsp_default_policy", AS(TEXT, http.dsp_default_policy), .max = PATH_BYTES_MAX},
+    {"http.private", AS(WORD, http.privacy), .words = fc_config_privacy_words,
+     .takes = "rule, true or false"},
+    {"http.sign_in", AS(SIGN_IN, http.sign_in)},
     {"http.cors", LIST_IN(http.cors), .min = 1, .max = HTTP_CORS_MAX,
      .form = &fc_config_form_origin},
     {"http.proxies", LIST_IN(http.proxies), .max = HTTP_PROXIES_MAX,
@@ -270,6 +297,9 @@ static enum fc_err read_field(struct reader *reader, const struct fc_yaml_node *
     if (field->kind == SECTION) {
         return read_section(reader, node, field->name);
     }
+    if (field->kind == SIGN_IN) {
+        return fc_config_sign_in_read(node, at, reader->fault, reader->fault_bytes);
+    }
     if (field->kind == LIST) {
         return read_list(reader, node, field, at, count);
     }
@@ -313,7 +343,8 @@ static const struct field *find_field(const char *section, const char *key)
 static enum fc_err fail_at_key(struct reader *reader, const char *section,
                                const struct fc_yaml_node *key)
 {
-    static const char *const sections[] = {"", "bootstrap", "governance", "log", "http"};
+    static const char *const sections[] = {"",     "bootstrap", "governance", "log",
+                                           "http", "notify",    "sparql"};
     size_t len = 0;
     char names[400];
     for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
@@ -341,6 +372,7 @@ static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node
                     section[0] ? section : "the file",
                     strcmp(section, "http") == 0         ? "threads: 2"
                     : strcmp(section, "governance") == 0 ? "forward_to: ['https://node.example']"
+                    : strcmp(section, "notify") == 0     ? "listen: 'ipc://notify.sock'"
                     : strcmp(section, "log") == 0        ? "level: info"
                     : strcmp(section, "bootstrap") == 0  ? "seeds: ['seed.example.org']"
                                                          : "region: 'DE'",
@@ -381,6 +413,27 @@ static enum fc_err check_http(struct reader *reader)
     return FC_OK;
 }
 
+static enum fc_err check_notify(struct reader *reader)
+{
+    if (!fc_config_notify_is_exposed(&reader->config->notify)) {
+        return FC_OK;
+    }
+    return fail(reader, reader->lines[find_field("notify", "listen") - fields],
+                "notify.listen: other machines could connect to this address; set notify.curve: "
+                "true, or use 127.0.0.1 or ipc://");
+}
+
+static enum fc_err check_sparql(struct reader *reader)
+{
+    const char *problem = fc_config_sparql_problem(&reader->config->sparql);
+    for (size_t i = 0; problem && i < FIELDS; i++) {
+        if (reader->lines[i] && name_in(&fields[i], "sparql")) {
+            return fail(reader, reader->lines[i], "%s", problem);
+        }
+    }
+    return FC_OK;
+}
+
 enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, char *fault,
                             size_t fault_bytes)
 {
@@ -397,6 +450,8 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, char
     reader.config = *config;
     err = err == FC_OK ? read_section(&reader, &root, "") : err;
     err = err == FC_OK ? check_http(&reader) : err;
+    err = err == FC_OK ? check_sparql(&reader) : err;
+    err = err == FC_OK ? check_notify(&reader) : err;
     fc_yaml_finish(&root);
     if (err != FC_OK) {
         fc_config_free(*config);

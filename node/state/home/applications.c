@@ -356,3 +356,21 @@ enum fc_err fc_applications_read(const struct fc_home *home, const char *prefix,
     free(file);
     return err;
 }
+
+enum fc_err fc_applications_sign(const struct fc_application *application,
+                                 const struct fc_sign_key *feed, const struct fc_sign_key *recovery,
+                                 struct fc_buf *out)
+{
+    struct fc_buf body = {0}, once = {0};
+    struct fc_record record;
+    enum fc_err err = fc_application_body(application, &body);
+    if (err == FC_OK)
+        err = fc_record_sign(FC_RECORD_APPLICATION, fc_buf_span(&body), feed, &once);
+    if (err == FC_OK)
+        err = fc_record_parse(fc_buf_span(&once), &record);
+    if (err == FC_OK)
+        err = fc_record_cosign(&record, recovery, out);
+    fc_buf_finish(&body);
+    fc_buf_finish(&once);
+    return err;
+}

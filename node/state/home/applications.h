@@ -14,6 +14,12 @@ enum {
     FC_APPLICATION_SAFE_HOURS = 24, /* before that it does not make room for others */
 };
 
+/* Appends the application as a record, signed by the two keys that it names. FC_E_NOMEM, and errors
+ * of fc_application_body. */
+FC_MUST_USE enum fc_err fc_applications_sign(const struct fc_application *application,
+                                             const struct fc_sign_key *feed,
+                                             const struct fc_sign_key *recovery,
+                                             struct fc_buf *out);
 /* Checks that the bytes are one application, of this federation, signed by the keys it names.
  * FC_E_KNOWN: it waits already; FC_E_FORMAT, FC_E_ARG (a record of another type), FC_E_FEDERATION,
  * FC_E_SIGNATURE, FC_E_BOUND, FC_E_IO. */

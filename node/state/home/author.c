@@ -264,6 +264,14 @@ static enum fc_err store_resumed(struct fc_replica *replica)
     return err == FC_OK ? fc_replica_begin(replica) : err;
 }
 
+enum fc_err fc_author_resume(struct fc_replica *replica, const struct fc_hash *participant,
+                             const struct fc_author_key *key, uint64_t now_ms)
+{
+    bool resumed;
+    enum fc_err err = resume(replica, participant, key->counter, now_ms, &resumed);
+    return err == FC_OK && resumed ? store_resumed(replica) : err;
+}
+
 struct signing {
     struct fc_author_key *key;
     uint32_t ops;
@@ -298,14 +306,10 @@ static enum fc_err sign(void *ctx, struct fc_span head_body, struct fc_span delt
 enum fc_err fc_author_sign(struct fc_replica *replica, struct fc_author *author,
                            struct fc_author_key *key, fc_version *version, uint32_t *ops)
 {
-    bool resumed;
     struct signing signing = {.key = key};
     struct fc_hash secret =
         fc_hash("fedcat.salts.1", fc_span(key->key.sign.b, sizeof key->key.sign.b));
-    enum fc_err err = resume(replica, &author->participant, key->counter, author->now_ms, &resumed);
-    if (err == FC_OK && resumed) {
-        err = store_resumed(replica);
-    }
+    enum fc_err err = fc_author_resume(replica, &author->participant, key, author->now_ms);
     if (err == FC_OK) {
         author->ctx = &signing;
         author->sign = sign;

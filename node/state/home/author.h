@@ -50,6 +50,10 @@ FC_MUST_USE enum fc_err fc_author_each_behind(
 FC_MUST_USE enum fc_err fc_author_sign(struct fc_replica *replica, struct fc_author *author,
                                        struct fc_author_key *key, fc_version *version,
                                        uint32_t *ops);
+/* [w] Only that first step, for a caller whose operations depend on the feed's entries. */
+FC_MUST_USE enum fc_err fc_author_resume(struct fc_replica *replica,
+                                         const struct fc_hash *participant,
+                                         const struct fc_author_key *key, uint64_t now_ms);
 /* A head's body, prepared by any node, checked against the counter and signed: appends the signed
  * head record, which may leave then. */
 FC_MUST_USE enum fc_err fc_author_sign_head(struct fc_author_key *key, struct fc_span head_body,

@@ -122,7 +122,7 @@ static void give_back_inside(int directory, const struct stat *owner, unsigned d
 
 void fc_home_give_back(const struct fc_home *home)
 {
-    enum { DEPTH = 2 }; /* store/data.mdb */
+    enum { DEPTH = 3 }; /* views/NAME/data.mdb */
     struct stat owner;
     if (geteuid() == 0 && home->path && stat(home->path, &owner) == 0 && owner.st_uid != 0) {
         give_back_inside(open(home->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC), &owner, DEPTH);

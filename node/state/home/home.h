@@ -3,6 +3,7 @@
  *     fedcat.yaml      configuration
  *     bootstrap.json   the federation and the first peers, as `join` was given them
  *     store/           the replica
+ *     views/           restricted offers, opened for each reading key; never backed up
  *     keys/            node.key, feed-NAME.key, recovery-NAME.key, governor-NAME.key, and beside
  *                      each feed key its signing counter
  *     tokens/          NAME.token: who may write over HTTP

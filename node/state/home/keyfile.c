@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -23,13 +24,15 @@ const char *fc_key_kind_name(enum fc_key_kind kind)
         return "recovery";
     case FC_KEY_GOVERNOR:
         return "governor";
+    case FC_KEY_READING:
+        return "reading";
     }
     return NULL;
 }
 
 static void derive(struct fc_keyfile *key, const uint8_t seed[SECRET_BYTES], struct fc_key *pub)
 {
-    if (key->kind == FC_KEY_NODE) {
+    if (key->kind == FC_KEY_NODE || key->kind == FC_KEY_READING) {
         fc_box_key_from_seed(seed, &key->box, pub);
     } else {
         fc_sign_key_from_seed(seed, &key->sign, pub);
@@ -136,7 +139,7 @@ static enum fc_err unhex_span(struct fc_span digits, uint8_t *out, size_t len)
 
 static bool parse_kind(struct fc_span name, enum fc_key_kind *kind)
 {
-    for (int i = FC_KEY_NODE; i <= FC_KEY_GOVERNOR; i++) {
+    for (int i = FC_KEY_NODE; i <= FC_KEY_READING; i++) {
         if (fc_span_eq(name, fc_span_str(fc_key_kind_name((enum fc_key_kind)i)))) {
             *kind = (enum fc_key_kind)i;
             return true;
@@ -273,4 +276,16 @@ enum fc_err fc_keyfile_seal(const char *path, struct fc_span passphrase, struct 
     fc_keyfile_wipe_buf(&text);
     fc_keyfile_wipe(&key);
     return err;
+}
+
+void fc_keyfile_discard(const char *path)
+{
+    static const char *const suffixes[] = {"", ".count0", ".count1"};
+    for (size_t i = 0; i < sizeof suffixes / sizeof suffixes[0]; i++) {
+        char *file = NULL;
+        if (asprintf(&file, "%s%s", path, suffixes[i]) > 0) {
+            unlink(file);
+            free(file);
+        }
+    }
 }

@@ -10,8 +10,8 @@
 
 #include "store/base/crypto.h"
 
-enum fc_key_kind { FC_KEY_NODE = 1, FC_KEY_FEED, FC_KEY_RECOVERY, FC_KEY_GOVERNOR };
-/* "node", "feed", "recovery", "governor"; NULL for none. */
+enum fc_key_kind { FC_KEY_NODE = 1, FC_KEY_FEED, FC_KEY_RECOVERY, FC_KEY_GOVERNOR, FC_KEY_READING };
+/* "node", "feed", "recovery", "governor", "reading"; NULL for none. */
 const char *fc_key_kind_name(enum fc_key_kind kind);
 
 struct fc_keyfile {
@@ -21,7 +21,7 @@ struct fc_keyfile {
     bool open; /* the secret is here */
     union {
         struct fc_sign_key sign; /* feed, recovery, governor */
-        struct fc_box_key box;   /* node */
+        struct fc_box_key box;   /* node, reading */
     };
 };
 
@@ -38,6 +38,8 @@ FC_MUST_USE enum fc_err fc_keyfile_read(const char *path, struct fc_keyfile *out
  * it. Wipe it after use. */
 FC_MUST_USE enum fc_err fc_keyfile_open(const char *path, struct fc_span passphrase,
                                         struct fc_keyfile *out);
+/* Deletes a key that has never signed a delta, with its counter. */
+void fc_keyfile_discard(const char *path);
 void fc_keyfile_wipe(struct fc_keyfile *key);
 /* Writes the file anew, sealed under `next`; `passphrase` opens it as it is. Errors of both. */
 FC_MUST_USE enum fc_err fc_keyfile_seal(const char *path, struct fc_span passphrase,

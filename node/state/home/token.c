@@ -16,7 +16,8 @@
 #include "store/os/file.h"
 
 enum { FILE_BYTES_MAX = 1024, SECRET_BYTES = 32, UNUSED_MS = 1000, NOTED_MS = 60000 };
-static const char lead[] = "fedcat_", suffix[] = ".token";
+static const char lead[] = "fedcat_", suffix[] = ".token", reads_mark[] = ",reads:";
+const char *const fc_token_role_names[] = {"publisher", "governor", "applicant", "reader", NULL};
 
 static struct fc_hash hash_of(struct fc_span text)
 {
@@ -40,9 +41,40 @@ static enum fc_err write_file(const char *path, const struct fc_token *token,
     char scope[65], digits[65], text[FILE_BYTES_MAX];
     fc_hex(token->participant.b, 32, scope);
     fc_hex(hash->b, 32, digits);
-    int len = snprintf(text, sizeof text, "fedcat-token 1\nscope %s\ncreated %llu\nhash %s\n",
-                       token->any ? "any" : scope, (unsigned long long)token->created_ms, digits);
+    bool plain = token->role == FC_TOKEN_PUBLISHER && !token->reads;
+    const char *feeds = token->any ? "any" : scope;
+    int len = snprintf(text, sizeof text, "fedcat-token %d\nscope %s%s%s\ncreated %llu\nhash %s\n",
+                       plain ? 1 : 2, plain ? feeds : fc_token_role_names[token->role],
+                       token->reads ? reads_mark : "", token->reads ? scope : "",
+                       (unsigned long long)token->created_ms, digits);
     return fc_file_write(path, fc_span(text, (size_t)len), 0600, true);
+}
+
+static enum fc_err read_scope(char format, const char *scope, struct fc_token *token)
+{
+    if (format == '1') {
+        token->any = strcmp(scope, "any") == 0;
+        if (token->any) {
+            return FC_OK;
+        }
+        return strlen(scope) == 64 ? fc_unhex(scope, token->participant.b, 32) : FC_E_FORMAT;
+    }
+    const char *mark = strstr(scope, reads_mark), *id = mark ? mark + strlen(reads_mark) : "";
+    const struct fc_span name = fc_span(scope, mark ? (size_t)(mark - scope) : strlen(scope));
+    unsigned role = 0;
+    while (fc_token_role_names[role] && !fc_span_eq(name, fc_span_str(fc_token_role_names[role]))) {
+        role++;
+    }
+    if (format != '2' || !fc_token_role_names[role]) {
+        return FC_E_FORMAT;
+    }
+    token->role = (enum fc_token_role)role;
+    token->reads = mark != NULL;
+    if (!mark) {
+        return role == FC_TOKEN_PUBLISHER ? FC_E_FORMAT : FC_OK;
+    }
+    bool may_read = role == FC_TOKEN_PUBLISHER || role == FC_TOKEN_READER;
+    return may_read && strlen(id) == 64 ? fc_unhex(id, token->participant.b, 32) : FC_E_FORMAT;
 }
 
 /* FC_E_PERMISSION (all the same read), FC_E_FORMAT, FC_E_MISSING, FC_E_IO. */
@@ -50,7 +82,7 @@ static enum fc_err read_file(const char *path, struct fc_token *token, struct fc
 {
     struct fc_buf bytes = {0};
     struct stat status;
-    char scope[65], digits[65];
+    char format = 0, scope[97], digits[65];
     unsigned long long created;
     int used = 0;
     if (stat(path, &status) != 0) {
@@ -62,8 +94,8 @@ static enum fc_err read_file(const char *path, struct fc_token *token, struct fc
         err = fc_buf_check(&bytes);
     }
     if (err == FC_OK &&
-        (sscanf((char *)bytes.data, "fedcat-token 1\nscope %64s\ncreated %llu\nhash %64s\n%n",
-                scope, &created, digits, &used) != 3 ||
+        (sscanf((char *)bytes.data, "fedcat-token %c\nscope %96s\ncreated %llu\nhash %64s\n%n",
+                &format, scope, &created, digits, &used) != 4 ||
          used == 0 || bytes.data[used] != 0)) {
         err = FC_E_FORMAT;
     }
@@ -74,13 +106,10 @@ static enum fc_err read_file(const char *path, struct fc_token *token, struct fc
     token->created_ms = created;
     uint64_t touched_ms = (uint64_t)status.st_mtim.tv_sec * 1000;
     token->used_ms = touched_ms > created + UNUSED_MS ? touched_ms : 0;
-    token->any = strcmp(scope, "any") == 0;
-    err = fc_unhex(digits, hash->b, 32);
-    if (strlen(digits) != 64 || (!token->any && strlen(scope) != 64)) {
-        return FC_E_FORMAT;
-    }
-    if (err == FC_OK && !token->any) {
-        err = fc_unhex(scope, token->participant.b, 32);
+    err = strlen(digits) == 64 ? fc_unhex(digits, hash->b, 32) : FC_E_FORMAT;
+    if (err == FC_OK) {
+        token->hash = *hash;
+        err = read_scope(format, scope, token);
     }
     return err == FC_OK && (status.st_mode & 077) ? FC_E_PERMISSION : err;
 }
@@ -376,4 +405,15 @@ enum fc_err fc_token_check(const struct fc_home *home, struct fc_span text, stru
         note_use(home, token);
     }
     return err;
+}
+
+enum fc_err fc_token_recheck(const struct fc_home *home, const char *name,
+                             const struct fc_hash *hash, struct fc_token *token)
+{
+    struct fc_hash stored;
+    if (read_named(home, name, token, &stored) != FC_OK || !fc_hash_eq(&stored, hash)) {
+        return FC_E_DENIED;
+    }
+    note_use(home, token);
+    return FC_OK;
 }

@@ -8,10 +8,17 @@
 
 enum { FC_TOKENS_MAX = 50000, FC_TOKEN_TEXT_BYTES = 72 };
 
+/* All but a plain publisher's token have a file format that releases without roles reject. */
+enum fc_token_role { FC_TOKEN_PUBLISHER, FC_TOKEN_GOVERNOR, FC_TOKEN_APPLICANT, FC_TOKEN_READER };
+extern const char *const fc_token_role_names[]; /* by role; ends with NULL */
+
 struct fc_token {
     char name[FC_HOME_NAME_BYTES_MAX + 1]; /* empty: none */
     bool any;                              /* every participant hosted here */
     struct fc_hash participant;
+    enum fc_token_role role; /* only a publisher's has `any` or `participant` */
+    struct fc_hash hash;     /* of its text; set when it is read */
+    bool reads; /* a reader or publisher that sees the restricted offers of `participant` */
     uint64_t created_ms;
     uint64_t used_ms;  /* when it was last shown, within a minute: its file's time. 0: never */
     enum fc_err fault; /* of one that is listed: what is wrong with its file, and so with it */
@@ -32,5 +39,8 @@ FC_MUST_USE enum fc_err fc_token_list(const struct fc_home *home, struct fc_toke
  * when it is none; FC_E_PERMISSION, with the token's name, when others may read its file. */
 FC_MUST_USE enum fc_err fc_token_check(const struct fc_home *home, struct fc_span text,
                                        struct fc_token *token);
+/* Reads a token again that was checked before. FC_E_DENIED: it was revoked or replaced. */
+FC_MUST_USE enum fc_err fc_token_recheck(const struct fc_home *home, const char *name,
+                                         const struct fc_hash *hash, struct fc_token *token);
 
 #endif

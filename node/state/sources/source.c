@@ -117,6 +117,45 @@ static enum fc_err count_sources(const struct fc_home *home, size_t *count)
     return err;
 }
 
+/* Earlier releases know no groups. They refuse a kind that they do not know, and keep it when they
+ * rewrite the file. */
+static const char restricted_kind[] = "restricted";
+
+static void write_kind(struct fc_json *json, const struct fc_source *source)
+{
+    fc_json_text(json, "kind", source->group[0] ? restricted_kind : source->kind);
+    if (!source->group[0])
+        return;
+    fc_json_object(json, "restricted");
+    fc_json_text(json, "kind", source->kind);
+    fc_json_text(json, "group", source->group);
+    fc_json_bool(json, "only_private", source->access != FC_SOURCE_RESTRICTED);
+    fc_json_end(json);
+}
+
+/* Without a readable group the kind stays unknown, and the source is not harvested. */
+static void read_group(const struct fc_json_value *value, struct fc_source *source)
+{
+    const struct fc_json_value *restricted = fc_json_get(value, "restricted");
+    if (strcmp(source->kind, restricted_kind) != 0)
+        return;
+    if (!fc_json_as_bool(fc_json_get(restricted, "only_private")))
+        source->access = FC_SOURCE_RESTRICTED;
+    if (get_text(restricted, "group", source->group, sizeof source->group) && source->group[0])
+        (void)get_text(restricted, "kind", source->kind, sizeof source->kind);
+}
+
+const char *fc_source_group(const struct fc_source *source)
+{
+    bool uses = source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
+    return uses && source->group[0] ? source->group : NULL;
+}
+
+bool fc_source_is_listed(const struct fc_source *source)
+{
+    return !source->provider_added && source->access != FC_SOURCE_RESTRICTED;
+}
+
 enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *source, bool fresh)
 {
     size_t count = 0;
@@ -133,13 +172,14 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     fc_json_object(json, NULL);
     fc_json_text(json, "url", source->url);
     fc_json_text(json, "catalogue", source->catalogue);
-    fc_json_text(json, "kind", source->kind);
+    write_kind(json, source);
     fc_json_text(json, "as", source->as);
     fc_json_uint(json, "every_ms", source->every_ms);
     fc_json_bool(json, "paused", source->paused);
     fc_json_bool(json, "any_address", source->any_address);
+    fc_json_bool(json, "provider_added", source->provider_added);
     /* Earlier releases publish all that "token_file" gives access to: they must not find it. */
-    bool filtered = source->access == FC_SOURCE_FILTERED;
+    bool filtered = source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
     fc_json_text(json, filtered ? "private_token_file" : "token_file", source->token_file);
     fc_json_text(json, "login", source->login);
     fc_token_supply_write(json, &source->token);
@@ -181,10 +221,12 @@ static enum fc_err read_source(const struct fc_home *home, struct fc_source *sou
         memcpy(source->catalogue, source->url, sizeof source->catalogue);
     (void)get_text(value, "kind", source->kind, sizeof source->kind);
     read_credential(value, source);
+    read_group(value, source);
     (void)get_text(value, "as", source->as, sizeof source->as);
     get_number(value, "every_ms", &source->every_ms);
     source->paused = fc_json_as_bool(fc_json_get(value, "paused"));
     source->any_address = fc_json_as_bool(fc_json_get(value, "any_address"));
+    source->provider_added = fc_json_as_bool(fc_json_get(value, "provider_added"));
     if (source->every_ms < FC_SOURCE_EVERY_MS_MIN)
         source->every_ms = FC_SOURCE_EVERY_MS;
     fc_json_free(value);
@@ -442,10 +484,9 @@ const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOUR
                                                                                            : NULL;
 }
 
-void fc_source_json(struct fc_json *json, const char *key, const struct fc_source *source)
+static void put_members(struct fc_json *json, const struct fc_source *source)
 {
     char url[FC_SOURCE_URL_BYTES_MAX + 1], warning[FC_SOURCE_TEXT_BYTES];
-    fc_json_object(json, key);
     fc_json_text(json, "name", source->name);
     fc_json_text(json, "url", fc_source_url(source->url, url));
     fc_json_text(json, "catalogue", fc_source_url(source->catalogue, url));
@@ -454,6 +495,8 @@ void fc_source_json(struct fc_json *json, const char *key, const struct fc_sourc
     fc_json_text(json, "as", source->as[0] ? source->as : NULL);
     fc_json_uint(json, "every_seconds", source->every_ms / 1000);
     fc_json_bool(json, "paused", source->paused);
+    if (source->provider_added)
+        fc_json_bool(json, "provider_added", true);
     fc_json_text(json, "result", fc_source_end_name(source->end));
     fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
     fc_json_uint(json, "failures", source->failures);
@@ -464,5 +507,20 @@ void fc_source_json(struct fc_json *json, const char *key, const struct fc_sourc
 #define SHOW_COUNT(id, name) fc_json_uint(json, name, source->counts.id);
     FC_SOURCE_COUNT_TABLE(SHOW_COUNT)
 #undef SHOW_COUNT
+}
+
+void fc_source_json(struct fc_json *json, const char *key, const struct fc_source *source)
+{
+    fc_json_object(json, key);
+    put_members(json, source);
+    fc_json_end(json);
+}
+
+void fc_source_json_own(struct fc_json *json, const char *key, const struct fc_source *source)
+{
+    fc_json_object(json, key);
+    put_members(json, source);
+    if (fc_source_group(source))
+        fc_json_text(json, "group", source->group);
     fc_json_end(json);
 }

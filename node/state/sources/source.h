@@ -8,6 +8,7 @@
 #ifndef FC_NODE_STATE_SOURCES_SOURCE_H
 #define FC_NODE_STATE_SOURCES_SOURCE_H
 
+#include "node/formats/restricted/restricted.h"
 #include "node/state/home/home.h"
 #include "node/state/sources/login.h"
 #include "node/state/sources/token_supply.h"
@@ -42,14 +43,15 @@ const char *fc_source_end_name(enum fc_source_end end);
     X(fresh, "new")                                                                                \
     X(changed, "changed")                                                                          \
     X(unchanged, "unchanged")                                                                      \
-    X(deleted, "deleted")     /* no longer in the catalogue */                                     \
-    X(kept, "kept")           /* the same, but suspiciously many, so not deleted */                \
-    X(elsewhere, "elsewhere") /* published to the same feed by another source */                   \
-    X(failed, "failed")       /* entries that could not be imported */                             \
-    X(values, "values")       /* values skipped or repaired */                                     \
-    X(held_back, "held_back") /* entries that only the credential sees: not published */           \
-    X(reduced, "reduced")     /* entries published without what only the credential sees */        \
-    X(missing, "missing")     /* not in the catalogue but not deleted, for any reason */
+    X(deleted, "deleted")       /* no longer in the catalogue */                                   \
+    X(kept, "kept")             /* the same, but suspiciously many, so not deleted */              \
+    X(elsewhere, "elsewhere")   /* published to the same feed by another source */                 \
+    X(failed, "failed")         /* entries that could not be imported */                           \
+    X(values, "values")         /* values skipped or repaired */                                   \
+    X(held_back, "held_back")   /* entries that only the credential sees: not published */         \
+    X(reduced, "reduced")       /* entries published without what only the credential sees */      \
+    X(missing, "missing")       /* not in the catalogue but not deleted, for any reason */         \
+    X(restricted, "restricted") /* of the entries, those in its group */
 struct fc_source_counts {
 #define FC_SOURCE_COUNT_MEMBER(id, name) uint64_t id;
     FC_SOURCE_COUNT_TABLE(FC_SOURCE_COUNT_MEMBER)
@@ -61,7 +63,8 @@ struct fc_source_counts {
     X(ANONYMOUS, "anonymous")     /* it has no credential */                                       \
     X(FILTERED, "filtered")       /* only what it also shows without its credential */             \
     X(PUBLIC, "public")           /* all that its credential sees, by --public */                  \
-    X(UNCONFIRMED, "unconfirmed") /* the same, as it was added before that option existed */
+    X(UNCONFIRMED, "unconfirmed") /* the same, as it was added before that option existed */       \
+    X(RESTRICTED, "restricted")   /* nothing is public: all goes to its group */
 enum fc_source_access {
 #define FC_SOURCE_ACCESS_ENUM(id, name) FC_SOURCE_##id,
     FC_SOURCE_ACCESS_TABLE(FC_SOURCE_ACCESS_ENUM)
@@ -78,10 +81,14 @@ struct fc_source {
     uint64_t every_ms;
     bool paused;
     bool any_address; /* it may be on this machine or in a private network */
+    /* It was added in the browser (node/ingest/harvest/provider_source.h); while `kind` is empty,
+     * its catalogue has not been found. */
+    bool provider_added;
     char token_file[FC_SOURCE_URL_BYTES_MAX + 1]; /* holds the access token; empty: none */
     char login[FC_LOGIN_BYTES];   /* from its URL, as a header; used without a token file */
     struct fc_token_supply token; /* used in place of both */
     enum fc_source_access access;
+    char group[FC_RESTRICTED_NAME_BYTES_MAX + 1]; /* see fc_source_group */
     /* Harvest state. */
     uint64_t started_ms, ended_ms; /* the last harvest; 0: none */
     uint64_t good_ms;              /* the last complete harvest */
@@ -94,6 +101,11 @@ struct fc_source {
 };
 
 bool fc_source_has_credential(const struct fc_source *source);
+/* The group that gets its records that are not public; NULL: there are none, or they are withheld.
+ */
+const char *fc_source_group(const struct fc_source *source);
+/* Whether anyone may know of it: not if a provider added it, or if it is restricted as a whole. */
+bool fc_source_is_listed(const struct fc_source *source);
 
 /* Writes the configuration. Errors: with `fresh`, FC_E_KNOWN if the name is taken and FC_E_BOUND if
  * there are too many sources; FC_E_ARG if the name is invalid or a string is too long; FC_E_IO,
@@ -114,7 +126,9 @@ FC_MUST_USE enum fc_err fc_source_remove(const struct fc_home *home, const char 
 /* The path of a file in a source's folder, allocated; NULL if out of memory. */
 char *fc_source_path(const struct fc_home *home, const char *name, const char *file);
 
-/* Derives an unused source name from a URL: "data.example", "data.example-2". */
+/* Derives an unused source name from a URL: "data.example", "data.example-2". Names appear in logs
+ * and metrics, so pass FC_SOURCE_UNNAMED in place of the URL of a restricted source. */
+#define FC_SOURCE_UNNAMED "restricted"
 FC_MUST_USE enum fc_err fc_source_name(const struct fc_home *home, const char *url,
                                        char name[FC_HOME_NAME_BYTES_MAX + 1]);
 /* The host of a URL: "data.example" for https://data.example:443/catalog. */
@@ -133,6 +147,8 @@ const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOUR
 
 /* Writes one source as JSON, without private fields. */
 void fc_source_json(struct fc_json *json, const char *key, const struct fc_source *source);
+/* The same with its group, for its operator or provider. */
+void fc_source_json_own(struct fc_json *json, const char *key, const struct fc_source *source);
 /* Prepends a harvest (one JSON object) to the report. */
 FC_MUST_USE enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
                                              struct fc_span harvest);

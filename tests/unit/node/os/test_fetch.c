@@ -16,6 +16,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "node/os/confinement.h"
 #include "node/os/fetch.h"
 #include "node/os/gzip.h"
 
@@ -70,6 +71,9 @@ static void answer(int fd, const char *path)
         snprintf(head, sizeof head, "302 Found\r\nLocation: http://localhost:%lu/head",
                  host ? strtoul(host + 16, NULL, 10) : 0);
         say(fd, head, "", 0);
+    } else if (strncmp(path, "/second/", 8) == 0) { /* to a port of another loopback address */
+        snprintf(head, sizeof head, "302 Found\r\nLocation: http://127.0.0.2:%lu/", number);
+        say(fd, head, "", 0);
     } else if (strncmp(path, "/file", 5) == 0) {
         say(fd, "302 Found\r\nLocation: file:///etc/hostname", "", 0);
     } else if (strncmp(path, "/packed", 7) == 0) {
@@ -105,7 +109,7 @@ static void *serve(void *ctx)
 
 static int setup(void **state)
 {
-    static struct server servers[7], *next = servers; /* one for each test that wants one */
+    static struct server servers[8], *next = servers; /* one for each test that wants one */
     struct server *server = next++;
     struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t len = sizeof at;
@@ -363,6 +367,53 @@ static void waiting_has_an_end(void **state)
     close(silent);
 }
 
+/* One request under new limits. */
+static enum fc_err get_confined(const struct server *server, struct fc_confinement limits,
+                                const char *path)
+{
+    char url[80], fault[200];
+    unsigned status;
+    struct fc_buf out = {0};
+    struct fc_fetch *fetch = fetcher(60000, false);
+    snprintf(url, sizeof url, "http://127.0.0.1:%u%s", server->port, path);
+    fc_confinement_set(&limits);
+    enum fc_err err = fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault);
+    fc_confinement_set(NULL);
+    assert_true(err != FC_E_BOUND || strstr(fault, "added in the browser is limited"));
+    fc_fetch_destroy(fetch);
+    fc_buf_finish(&out);
+    return err;
+}
+
+static void a_confinement_limits_addresses_bytes_requests_and_time(void **state)
+{
+    struct server *server = *state;
+    char network[] = "127.0.0.1/32", *networks[] = {network}, path[40];
+    const struct fc_confinement none = {NULL, 0, 500, 3, 600000},
+                                one = {networks, 1, 500, 3, 600000};
+    assert_int_equal(get_confined(server, none, "/size/1"), FC_E_DENIED);
+    assert_int_equal(atomic_load(&server->asked), 0);
+    assert_int_equal(get_confined(server, one, "/redirect/3"), FC_E_BOUND);
+    assert_int_equal(atomic_load(&server->asked), 3);
+    assert_int_equal(get_confined(server, one, "/redirect/2"), FC_OK);
+    assert_int_equal(get_confined(server, one, "/size/500"), FC_OK);
+    assert_int_equal(get_confined(server, one, "/size/501"), FC_E_BOUND);
+    assert_int_equal(
+        get_confined(server, (struct fc_confinement){networks, 1, 5000, 3, 100}, "/trickle"),
+        FC_E_BOUND);
+
+    struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK + 1)};
+    socklen_t len = sizeof at;
+    int second = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    assert_int_equal(bind(second, (struct sockaddr *)&at, len), 0);
+    assert_int_equal(listen(second, 1), 0);
+    assert_int_equal(getsockname(second, (struct sockaddr *)&at, &len), 0);
+    snprintf(path, sizeof path, "/second/%u", ntohs(at.sin_port));
+    assert_int_equal(get_confined(server, one, path), FC_E_DENIED);
+    assert_int_equal(accept(second, NULL, NULL), -1);
+    close(second);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -374,6 +425,8 @@ int main(void)
         cmocka_unit_test(what_is_no_address_is_not_asked),
         cmocka_unit_test_setup_teardown(private_addresses_are_denied, setup, teardown),
         cmocka_unit_test_setup_teardown(a_trickle_is_abandoned, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_confinement_limits_addresses_bytes_requests_and_time,
+                                        setup, teardown),
         cmocka_unit_test(waiting_has_an_end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

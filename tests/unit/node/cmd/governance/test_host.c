@@ -42,18 +42,20 @@ static void faults_are_told_by_row_and_column(void **state)
         {"host", FC_EXIT_USAGE, NULL, "missing argument: the CSV file"},
         {"host none.csv", FC_EXIT_MISSING, NULL, "none.csv"},
         {"host head.csv", FC_EXIT_USAGE, NULL, "has no column \"url\""},
-        {"host open.csv", FC_EXIT_USAGE, NULL, "open.csv: row 2: unterminated quote"},
+        {"host open.csv", FC_EXIT_USAGE, NULL, "open.csv: row 2: a quotation mark is not closed"},
         {"host bad.csv", FC_EXIT_USAGE, NULL, "bad.csv: row 3, column A (name): is empty"},
-        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 4, column C (country): must be two"},
+        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 4, column C (country): must be a country"},
         {"host bad.csv", FC_EXIT_USAGE, NULL, "row 5, column B (url): duplicate of row 2"},
         {"host bad.csv", FC_EXIT_USAGE, NULL, "row 6, column B (url): already a participant, with"},
         {"host bad.csv", FC_EXIT_USAGE, NULL, "4 errors; nothing was created"},
+        {"host bare.csv", FC_EXIT_USAGE, NULL, "row 2, column C (url): must start with https://"},
     };
     command_file(shell, "head.csv", "name;country\nAlpha;FR\n");
+    command_file(shell, "bare.csv", "name;country;url\nAlpha;FR;www.alpha.example\n");
     command_file(shell, "open.csv", "name;country;url\n\"Alpha;FR;x\n");
     command_file(shell, "bad.csv",
                  "name;url;country\nAlpha;https://alpha.example;FR\n;https://b.example;FR\n"
-                 "Gamma;https://c.example;France\nDelta;https://alpha.example;FR\n"
+                 "Gamma;https://c.example;Atlantis\nDelta;https://alpha.example;FR\n"
                  "Nimbus;https://nimbus.example;DE\n");
     COMMANDS_HOLD(shell, cases);
     assert_int_equal(command_run(shell, NULL, "key list"), 0);
@@ -81,7 +83,7 @@ static void a_table_is_admitted_and_grows(void **state)
                  "\"two\r\nlines\"\r\nM\u00fcller GmbH;DE;https://b.example;\r\n");
     COMMANDS_HOLD(shell, first);
     command_file(shell, "all.csv",
-                 "name,country,url\nAlpha SARL,FR,https://alpha.example\n"
+                 "Raison sociale,Pays,Site internet\nAlpha SARL,FR,https://alpha.example\n"
                  "M\u00fcller GmbH,DE,https://b.example\nGamma,IT,https://c.example\n");
     COMMANDS_HOLD(shell, later);
 }

@@ -103,7 +103,7 @@ static void an_export_is_whole_or_the_old_one(void **state)
         {"export --dir none/files", FC_EXIT_FAILED, NULL,
          "none/files: input or output failed: No such file"},
         {"export --dir all", FC_EXIT_FAILED, NULL, "all: input or output failed: Not a directory"},
-        {"export --format rdf", FC_EXIT_USAGE, NULL, "ndjson, dcat-turtle or dcat-jsonld"},
+        {"export --format rdf", FC_EXIT_USAGE, NULL, "dcat-turtle, dcat-jsonld, csv or xlsx"},
         {"export --format dcat-turtle", 0, "dcat:Catalog", ""},
         {"export --format dcat-jsonld --participant 'Nimbus Cloud'", 0, "\"dcat:Catalog\"", ""},
         {"bootstrap --out all.json", 0, NULL, "The file lists no nodes"},

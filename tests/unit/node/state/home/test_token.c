@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "node/os/clock.h"
+#include "node/state/access/caller.h"
 #include "node/state/home/applications.h"
 #include "node/state/home/token.h"
 #include "store/os/file.h"
@@ -390,6 +391,35 @@ static void applications_are_dropped(void **state)
     waiting_finish(&waiting);
 }
 
+static void only_new_tokens_read_restricted_offers(void **state)
+{
+    static const struct {
+        struct fc_token token;
+        bool publishes, reads, reader;
+    } cases[] = {
+        {{.name = "old", .participant = {{7}}}, .publishes = true},
+        {{.name = "any", .any = true}, .publishes = true},
+        {{.name = "both", .participant = {{7}}, .reads = true}, .publishes = true, .reads = true},
+        {{.name = "buyer", .role = FC_TOKEN_READER, .participant = {{7}}, .reads = true},
+         .reads = true},
+        {{.name = "staff", .role = FC_TOKEN_READER}, .reader = true},
+    };
+    const struct fc_home *home = *state;
+    const struct fc_hash own = {{7}}, other = {{0}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        char text[FC_TOKEN_TEXT_BYTES];
+        struct fc_token found;
+        struct fc_caller caller;
+        assert_int_equal(fc_token_new(home, &cases[i].token, text), FC_OK);
+        assert_int_equal(fc_token_check(home, fc_span_str(text), &found), FC_OK);
+        fc_caller_of_token(&found, &caller);
+        assert_int_equal(fc_caller_publishes(&caller, &own), cases[i].publishes);
+        assert_int_equal(fc_caller_reads(&caller, &own), cases[i].reads);
+        assert_int_equal(caller.reader, cases[i].reader);
+        assert_false(fc_caller_reads(&caller, &other));
+    }
+}
+
 int main(void)
 {
     assert_int_equal(fc_crypto_init(), FC_OK);
@@ -404,6 +434,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(applications_wait_in_bounded_number_and_time, setup,
                                         teardown),
         cmocka_unit_test_setup_teardown(applications_are_dropped, setup, teardown),
+        cmocka_unit_test_setup_teardown(only_new_tokens_read_restricted_offers, setup, teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,67 @@
+#include "node/control/cli/client_restricted.h"
+
+#include "node/state/home/keyfile.h"
+
+static enum fc_err visit_page(struct fc_span page, struct fc_hash *after, bool *more,
+                              fc_own_offer_visit *each, void *ctx)
+{
+    struct fc_unpack in;
+    enum fc_err err = FC_OK;
+    fc_unpack_init(&in, page);
+    fc_unpack_array(&in, 2, 2);
+    uint32_t count = fc_unpack_array(&in, 0, UINT16_MAX);
+    for (uint32_t i = 0; i < count && err == FC_OK; i++) {
+        struct fc_own_offer offer;
+        fc_own_offer_get(&in, &offer);
+        *after = offer.stored;
+        err = in.err == FC_OK ? each(ctx, &offer) : in.err;
+    }
+    *more = fc_unpack_uint(&in, 1) == 1;
+    return err == FC_OK ? fc_unpack_end(&in) : err;
+}
+
+enum fc_err fc_client_own_offers(struct fc_client *client, const struct fc_hash *participant,
+                                 fc_own_offer_visit *each, void *ctx)
+{
+    struct fc_hash after = {0};
+    enum fc_err err = FC_OK;
+    for (bool more = true, first = true; more && err == FC_OK; first = false) {
+        struct fc_buf arguments = {0}, page = {0};
+        struct fc_unpack in;
+        fc_pack_array(&arguments, 3);
+        fc_message_put_hash(&arguments, participant);
+        fc_message_put_hash_or_nil(&arguments, first ? NULL : &after);
+        fc_pack_uint(&arguments, UINT16_MAX);
+        err = fc_client_call(client, FC_VERB_OWN_OFFERS, &arguments, &in);
+        if (err == FC_E_FORMAT && first) {
+            return FC_OK; /* the node runs a release without restricted offers */
+        }
+        if (err == FC_OK) {
+            fc_buf_append(&page, in.data, in.len);
+            err = fc_buf_check(&page);
+        }
+        if (err == FC_OK) {
+            err = visit_page(fc_buf_span(&page), &after, &more, each, ctx);
+        }
+        fc_keyfile_wipe_buf(&page);
+    }
+    return err;
+}
+
+enum fc_err fc_client_own_offer(struct fc_client *client, const struct fc_hash *participant,
+                                const struct fc_hash *key_hash, fc_own_offer_visit *each, void *ctx)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    struct fc_own_offer offer;
+    fc_pack_array(&arguments, 2);
+    fc_message_put_hash(&arguments, participant);
+    fc_message_put_hash(&arguments, key_hash);
+    enum fc_err err = fc_client_call(client, FC_VERB_OWN_OFFER, &arguments, &in);
+    if (err != FC_OK) {
+        return err == FC_E_FORMAT ? FC_E_MISSING : err;
+    }
+    fc_own_offer_get(&in, &offer);
+    err = fc_unpack_end(&in);
+    return err == FC_OK ? each(ctx, &offer) : err;
+}

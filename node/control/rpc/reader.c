@@ -1,0 +1,285 @@
+/* Requests that are answered as a participant reads them, from its private views and the public
+ * replica; and the status of all views. */
+#include <stdio.h>
+
+#include "node/control/rpc/call.h"
+#include "node/control/rpc/precedence.h"
+#include "node/os/clock.h"
+#include "node/state/views/views.h"
+#include "store/verdict/verdict.h"
+
+enum { PREPARE_US = 30 * 1000 }; /* that a running node spends before it asks for patience */
+
+/* The views, then the public replica. An entry of an earlier one hides that of a later one. */
+static struct fc_replica *source_at(const struct fc_call *call, size_t index)
+{
+    return index < call->view_count ? call->views[index] : call->replica;
+}
+
+/* The first source that has the entry; the public replica if none has. */
+static enum fc_err find_source(const struct fc_call *call, const struct fc_hash *participant,
+                               const struct fc_hash *key_hash, size_t *index)
+{
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    enum fc_err err = FC_E_MISSING;
+    for (*index = 0; *index < call->view_count; (*index)++) {
+        err = fc_replica_entry(call->views[*index], participant, key_hash, &hold, &entry);
+        if (err != FC_E_MISSING)
+            break;
+    }
+    fc_buf_finish(&hold);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static void put_entry(const struct fc_call *call, size_t source, const struct fc_hash *participant,
+                      const struct fc_entry *entry, struct fc_buf *out)
+{
+    const struct fc_message_entry message = {
+        .participant = *participant,
+        .entry = *entry,
+        .hidden = fc_replica_hidden(call->replica, participant, entry->version),
+        .opened = source < call->view_count};
+    fc_message_put_entry(out, &message);
+}
+
+/* -- LIST -------------------------------------------------------------------------------------- */
+
+struct next_entry {
+    const struct fc_call *call;
+    struct fc_hash participant, key_hash;
+    size_t source;
+    struct fc_buf packed; /* the lowest entry so far; empty: none */
+};
+
+static enum fc_err keep_lowest(void *ctx, const struct fc_entry *entry)
+{
+    struct next_entry *next = ctx;
+    if (next->packed.len == 0 || fc_hash_cmp(&entry->key_hash, &next->key_hash) < 0) {
+        next->key_hash = entry->key_hash;
+        fc_buf_clear(&next->packed);
+        put_entry(next->call, next->source, &next->participant, entry, &next->packed);
+    }
+    return FC_E_AGAIN;
+}
+
+static enum fc_err find_next(struct next_entry *next, const struct fc_hash *after)
+{
+    fc_buf_clear(&next->packed);
+    for (next->source = 0; next->source <= next->call->view_count; next->source++) {
+        enum fc_err err = fc_replica_entries_all(source_at(next->call, next->source),
+                                                 &next->participant, after, keep_lowest, next);
+        if (err != FC_OK && err != FC_E_AGAIN && err != FC_E_MISSING)
+            return err;
+    }
+    return fc_buf_check(&next->packed);
+}
+
+static enum fc_err list(struct fc_call *call)
+{
+    struct fc_hash after;
+    struct next_entry next = {.call = call, .participant = fc_message_get_hash(&call->in)};
+    bool resumed = fc_message_get_hash_or_nil(&call->in, &after);
+    struct fc_page page = {.call = call, .max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX)};
+    enum fc_err err = fc_call_ready(call);
+    for (; err == FC_OK; resumed = true) {
+        err = find_next(&next, resumed ? &after : NULL);
+        if (err != FC_OK || next.packed.len == 0 || !fc_page_room(&page))
+            break;
+        fc_buf_append(&page.items, next.packed.data, next.packed.len);
+        page.count++;
+        after = next.key_hash;
+    }
+    fc_buf_finish(&next.packed);
+    return fc_page_end(&page, err);
+}
+
+/* -- FIND -------------------------------------------------------------------------------------- */
+
+struct finding {
+    const struct fc_call *call;
+    const struct fc_hash *only; /* or NULL */
+    size_t source;
+    struct fc_buf found;
+    uint32_t count;
+};
+
+static enum fc_err put_holder(void *ctx, const struct fc_hash *participant,
+                              const struct fc_entry *entry)
+{
+    struct finding *finding = ctx;
+    size_t first;
+    if (finding->only && !fc_hash_eq(finding->only, participant))
+        return FC_OK;
+    enum fc_err err = find_source(finding->call, participant, &entry->key_hash, &first);
+    if (err == FC_OK && first == finding->source) {
+        put_entry(finding->call, first, participant, entry, &finding->found);
+        finding->count++;
+    }
+    return err == FC_OK ? fc_buf_check(&finding->found) : err;
+}
+
+static enum fc_err find(struct fc_call *call)
+{
+    struct fc_hash participant;
+    bool one = fc_message_get_hash_or_nil(&call->in, &participant);
+    struct fc_hash key_hash = fc_key_hash(fc_unpack_str(&call->in, FC_KEY_BYTES_MAX));
+    struct finding finding = {.call = call, .only = one ? &participant : NULL};
+    enum fc_err err = fc_call_ready(call);
+    for (; finding.source <= call->view_count && err == FC_OK; finding.source++)
+        err =
+            fc_precedence_holders(source_at(call, finding.source), &key_hash, put_holder, &finding);
+    fc_pack_array(&call->body, finding.count);
+    fc_buf_append(&call->body, finding.found.data, finding.found.len);
+    fc_buf_finish(&finding.found);
+    return err == FC_OK && finding.count == 0 ? FC_E_MISSING : err;
+}
+
+/* -- CONTENT and VERDICT ----------------------------------------------------------------------- */
+
+/* Leaves the arguments, which name an entry, for the verb's own handler. */
+static enum fc_err peek_source(const struct fc_call *call, size_t *index)
+{
+    struct fc_unpack in = call->in;
+    struct fc_hash participant = fc_message_get_hash(&in);
+    struct fc_hash key_hash = fc_message_get_hash(&in);
+    return find_source(call, &participant, &key_hash, index);
+}
+
+static enum fc_err content(struct fc_call *call, struct fc_private_snapshot *snapshot)
+{
+    size_t source;
+    enum fc_err err = peek_source(call, &source);
+    if (err != FC_OK)
+        return err;
+    call->replica = source_at(call, source);
+    err = fc_service_content(call);
+    if (err != FC_E_CORRUPT || source == call->view_count)
+        return err;
+    fc_private_snapshot_report_damage(snapshot, source);
+    return FC_E_AGAIN;
+}
+
+/* Opened offers are not judged. */
+static enum fc_err verdict(struct fc_call *call)
+{
+    static const char unchecked[] =
+        "{\"conforms\":\"unchecked\",\"detail\":\"restricted offers are not checked against the "
+        "rules\",\"results\":[]}";
+    static const struct fc_hash nobody;
+    enum fc_verdict state;
+    size_t source;
+    enum fc_err err = peek_source(call, &source);
+    if (err != FC_OK || source == call->view_count)
+        return err == FC_OK ? fc_service_verdict(call) : err;
+    err = fc_verdict_of(call->replica, &nobody, &nobody, &state);
+    fc_pack_array(&call->body, 1);
+    fc_pack_bin(&call->body, fc_span_str(state == FC_VERDICT_NONE ? "{}" : unchecked));
+    return err;
+}
+
+/* -- AS_READER --------------------------------------------------------------------------------- */
+
+static enum fc_err dispatch(struct fc_call *call, uint64_t verb,
+                            struct fc_private_snapshot *snapshot)
+{
+    switch (verb) {
+    case FC_VERB_ASK:
+        return fc_service_ask(call);
+    case FC_VERB_LIST:
+        return list(call);
+    case FC_VERB_FIND:
+        return find(call);
+    case FC_VERB_CONTENT:
+        return content(call, snapshot);
+    case FC_VERB_VERDICT:
+        return verdict(call);
+    default:
+        return FC_E_ARG;
+    }
+}
+
+static void explain(struct fc_call *call, enum fc_err err)
+{
+    if (err == FC_E_DENIED)
+        snprintf(call->text, sizeof call->text,
+                 "this node has no usable reading key of that participant: run fedcat "
+                 "reading-key new, or import its key");
+    else if (err == FC_E_AGAIN)
+        snprintf(call->text, sizeof call->text,
+                 "the node is still opening this reader's offers: see fedcat status");
+    else if (err == FC_E_BOUND)
+        snprintf(call->text, sizeof call->text,
+                 "the reader has more than %d reading keys here: delete the old ones",
+                 FC_PRIVATE_SNAPSHOT_VIEWS_MAX);
+    else
+        snprintf(call->text, sizeof call->text, "cannot update the reader's folder in views/");
+}
+
+/* Views are updated by the thread that writes the replica. */
+static bool has_views(const struct fc_call *call)
+{
+    return call->service->private_views && fc_replica_commit_number(call->replica) == 0 &&
+           !fc_replica_writing(call->replica);
+}
+
+enum fc_err fc_service_as_reader(struct fc_call *call)
+{
+    struct fc_private_views *views = call->service->private_views;
+    struct fc_private_snapshot snapshot;
+    struct fc_hash reader = fc_message_get_hash(&call->in);
+    uint64_t verb = fc_unpack_uint(&call->in, INT16_MAX);
+    struct fc_span arguments = fc_unpack_bin(&call->in, FC_REQUEST_BYTES_MAX);
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK || !has_views(call))
+        return err == FC_OK ? FC_E_DENIED : err;
+    uint64_t deadline_us = call->service->core ? fc_clock_mono_us() + PREPARE_US : UINT64_MAX;
+    err = fc_private_views_prepare(views, &reader, deadline_us);
+    if (err == FC_OK)
+        err = fc_private_snapshot_begin(views, call->replica, &reader, 1, &snapshot);
+    if (err != FC_OK) {
+        err = err == FC_E_MISSING ? FC_E_DENIED : err;
+        explain(call, err);
+        return err;
+    }
+    call->views = snapshot.views;
+    call->view_count = snapshot.count;
+    fc_unpack_init(&call->in, arguments);
+    call->arguments = fc_unpack_array(&call->in, 0, UINT8_MAX);
+    err = dispatch(call, verb, &snapshot);
+    call->views = NULL;
+    fc_private_snapshot_end(&snapshot);
+    return err;
+}
+
+/* -- VIEWS ------------------------------------------------------------------------------------- */
+
+static void put_view(void *ctx, const struct fc_private_view_status *status)
+{
+    struct fc_page *page = ctx;
+    struct fc_participant who;
+    const struct fc_ledger *ledger = fc_replica_ledger(page->call->replica);
+    bool known = fc_ledger_participant(ledger, &status->participant, &who) == FC_OK;
+    fc_pack_array(&page->items, 9);
+    fc_pack_str(&page->items, fc_span_str(status->name));
+    fc_message_put_hash(&page->items, &status->participant);
+    fc_pack_str(&page->items, known ? who.certificate->certificate.name : fc_span_str(""));
+    fc_pack_uint(&page->items, status->entries);
+    fc_pack_uint(&page->items, status->damaged);
+    fc_pack_uint(&page->items, status->waiting);
+    fc_pack_uint(&page->items, status->backlog);
+    fc_pack_uint(&page->items, status->ready);
+    fc_pack_str(&page->items,
+                fc_span_str(status->failure == FC_OK ? "" : fc_err_text(status->failure)));
+    page->count++;
+}
+
+enum fc_err fc_service_views(struct fc_call *call)
+{
+    struct fc_page page = {.call = call};
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && has_views(call))
+        err = fc_private_views_status(call->service->private_views, call->service->core != NULL,
+                                      put_view, &page);
+    return fc_page_end(&page, err);
+}

@@ -1,0 +1,89 @@
+#include "node/control/rpc/verdicts.h"
+
+#include <stdio.h>
+
+#include "node/control/rpc/call.h"
+#include "node/state/sources/published.h"
+#include "store/verdict/batch.h"
+
+enum fc_err fc_source_violations(struct fc_replica *replica, const struct fc_home *home,
+                                 const struct fc_source *source, uint32_t rows, bool wait,
+                                 struct fc_buf *out)
+{
+    struct fc_buf hashes = {0};
+    enum fc_err err = fc_source_keys(home, source->name, &hashes);
+    const struct fc_span keys = fc_buf_span(&hashes);
+    struct fc_verdict_scope scope = {.keys = &keys, .rows = rows};
+    if (err == FC_OK)
+        err = fc_source_participant(home, source, fc_replica_ledger(replica), &scope.participant);
+    if (err == FC_OK)
+        err = fc_verdict_report(replica, &scope, wait, out);
+    fc_buf_finish(&hashes);
+    return err;
+}
+
+static bool is_offline(const struct fc_service *service)
+{
+    return !service->core && !service->snapshot && !fc_replica_writing(service->replica);
+}
+
+enum fc_err fc_service_judge_pending(const struct fc_service *service)
+{
+    return is_offline(service) ? fc_verdict_catch_up(service->replica) : FC_OK;
+}
+
+static enum fc_err put_json(struct fc_call *call, enum fc_err err, struct fc_buf *text)
+{
+    if (err == FC_E_AGAIN)
+        snprintf(call->text, sizeof call->text,
+                 "the node is loading the federation's rules: try again in a moment");
+    fc_pack_array(&call->body, 1);
+    fc_pack_bin(&call->body, fc_buf_span(text));
+    fc_buf_finish(text);
+    return err;
+}
+
+enum fc_err fc_service_verdict(struct fc_call *call)
+{
+    struct fc_buf text = {0};
+    struct fc_hash participant = fc_message_get_hash(&call->in);
+    struct fc_hash key_hash = fc_message_get_hash(&call->in);
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK)
+        err = fc_verdict_explain(call->replica, &participant, &key_hash, false, &text);
+    return put_json(call, err, &text);
+}
+
+static enum fc_err report_source(struct fc_call *call, struct fc_span name, uint32_t rows,
+                                 struct fc_buf *out)
+{
+    char text[FC_SOURCE_URL_BYTES_MAX + 1];
+    struct fc_source source;
+    snprintf(text, sizeof text, "%.*s", (int)name.len, (const char *)name.data);
+    enum fc_err err = fc_source_find(call->service->home, text, &source);
+    bool found = err == FC_OK;
+    if (found)
+        err = fc_source_violations(call->replica, call->service->home, &source, rows, false, out);
+    if (err == FC_E_MISSING)
+        snprintf(call->text, sizeof call->text, "%s",
+                 found ? "the source's participant is not admitted; see fedcat participants"
+                       : "there is no such source; see fedcat source list");
+    return err;
+}
+
+enum fc_err fc_service_violations(struct fc_call *call)
+{
+    struct fc_verdict_scope scope = {0};
+    struct fc_buf text = {0};
+    bool of_participant = fc_message_get_hash_or_nil(&call->in, &scope.participant);
+    struct fc_span source = fc_unpack_str(&call->in, FC_SOURCE_URL_BYTES_MAX);
+    scope.rows = (uint32_t)fc_unpack_uint(&call->in, FC_VERDICT_REPORT_ROWS_MAX);
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK)
+        err = fc_service_judge_pending(call->service);
+    if (err == FC_OK && of_participant)
+        err = fc_verdict_report(call->replica, &scope, false, &text);
+    else if (err == FC_OK)
+        err = source.len > 0 ? report_source(call, source, scope.rows, &text) : FC_E_ARG;
+    return put_json(call, err, &text);
+}

@@ -1,0 +1,27 @@
+/* Follows whether the node is private: remembers the governors' rule, decides when a new store has
+ * heard enough to be public, and logs each change. */
+#ifndef FC_NODE_DAEMON_TASKS_PRIVACY_WATCH_H
+#define FC_NODE_DAEMON_TASKS_PRIVACY_WATCH_H
+
+#include "node/control/rpc/service.h"
+#include "node/state/access/privacy_state.h"
+#include "node/state/config/log.h"
+
+struct fc_privacy_watch {
+    const struct fc_service *service;
+    const struct fc_log *log;
+    struct fc_privacy_shared shared;
+    struct fc_privacy_state state;
+    const char *logged; /* fc_privacy_state_text */
+    bool unsaved;
+    uint64_t retry_us; /* of saving */
+};
+
+/* Call it before the HTTP server starts, with service->expects_peers set. */
+void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_service *service,
+                           const struct fc_log *log, enum fc_config_privacy setting);
+/* Call it after every commit. */
+void fc_privacy_watch_run(struct fc_privacy_watch *watch, enum fc_config_privacy setting,
+                          uint64_t now_us);
+
+#endif

@@ -1,0 +1,112 @@
+#include "node/daemon/tasks/view_scrubbing.h"
+
+#include <string.h>
+
+#include "node/state/views/pool.h"
+#include "store/derived/derived.h"
+
+enum { WAIT_US = 20 * 1000 };
+
+void fc_view_scrubbing_finish(struct fc_view_scrubbing *scrubbing)
+{
+    if (!scrubbing->view)
+        return;
+    fc_scrubbing_finish(&scrubbing->pass);
+    fc_view_pool_release(scrubbing->views, scrubbing->view);
+    scrubbing->view = NULL;
+}
+
+enum fc_err fc_view_scrubbing_answer(void *ctx, uint64_t *ticket)
+{
+    struct fc_view_scrubbing *scrubbing = ctx;
+    enum fc_err err = fc_scrubbing_answer(scrubbing->store, ticket);
+    if (err != FC_OK || *ticket <= scrubbing->succeeded)
+        return err;
+    if (*ticket <= scrubbing->finished)
+        return scrubbing->failure;
+    scrubbing->wanted = *ticket > scrubbing->wanted ? *ticket : scrubbing->wanted;
+    return FC_E_AGAIN;
+}
+
+uint64_t fc_view_scrubbing_due_us(const struct fc_view_scrubbing *scrubbing)
+{
+    if (scrubbing->finished >= scrubbing->wanted)
+        return UINT64_MAX;
+    return scrubbing->view ? fc_scrubbing_due_us(&scrubbing->pass) : scrubbing->next_us;
+}
+
+/* The functions below return FC_E_AGAIN while the pass goes on. */
+static enum fc_err begin_pass(struct fc_view_scrubbing *scrubbing)
+{
+    struct fc_private_views *views = scrubbing->views;
+    enum fc_err err = fc_view_pool_load_keys(views);
+    if (err == FC_OK && views->count > 0)
+        err = fc_feed_watch_update(&views->watch, 0);
+    scrubbing->started = scrubbing->wanted;
+    scrubbing->round = views->watch.round;
+    scrubbing->last[0] = 0;
+    return err == FC_OK ? FC_E_AGAIN : err;
+}
+
+/* A view is scrubbed once it has followed everything that was removed before the pass began. */
+static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_us)
+{
+    struct fc_private_views *views = scrubbing->views;
+    size_t at = fc_view_pool_find(views, scrubbing->last);
+    at += at < views->count && strcmp(views->list[at]->key.name, scrubbing->last) == 0;
+    if (at == views->count)
+        return FC_OK;
+    struct fc_private_view *view = views->list[at];
+    if (now_us < view->retry_us)
+        return view->failure;
+    if (view->gone || view->damaged || !view->ready || view->followed < scrubbing->round) {
+        scrubbing->next_us = now_us + WAIT_US;
+        return FC_E_AGAIN;
+    }
+    enum fc_err err = fc_view_pool_acquire(views, view, false);
+    if (err != FC_OK) {
+        view->ready = false; /* its next update finds out why */
+        return FC_E_AGAIN;
+    }
+    scrubbing->view = view;
+    scrubbing->pass = (struct fc_scrubbing){
+        .replica = view->replica, .log = scrubbing->store->log, .name = "a private view"};
+    (void)fc_scrubbing_request(&scrubbing->pass);
+    return FC_E_AGAIN;
+}
+
+/* A damaged view is deleted and built again, and then has its turn once more. */
+static enum fc_err step_view(struct fc_view_scrubbing *scrubbing, uint64_t now_us)
+{
+    struct fc_private_view *view = scrubbing->view;
+    enum fc_err err = FC_E_AGAIN;
+    if (!view->gone && !view->damaged) {
+        fc_derived_attach(view->replica, scrubbing->store->replica);
+        fc_scrubbing_run(&scrubbing->pass, now_us, false);
+        err = fc_scrubbing_result(&scrubbing->pass, scrubbing->pass.wanted);
+        if (err == FC_E_AGAIN)
+            return err;
+    }
+    if (err == FC_E_CORRUPT)
+        view->damaged = true;
+    if (err == FC_OK)
+        memcpy(scrubbing->last, view->key.name, sizeof scrubbing->last);
+    fc_view_scrubbing_finish(scrubbing);
+    return err == FC_OK || err == FC_E_CORRUPT ? FC_E_AGAIN : err;
+}
+
+void fc_view_scrubbing_run(struct fc_view_scrubbing *scrubbing, uint64_t now_us)
+{
+    if (now_us < fc_view_scrubbing_due_us(scrubbing))
+        return;
+    enum fc_err err = scrubbing->started == scrubbing->finished ? begin_pass(scrubbing)
+                      : scrubbing->view                         ? step_view(scrubbing, now_us)
+                                                                : begin_view(scrubbing, now_us);
+    if (err == FC_E_AGAIN)
+        return;
+    scrubbing->finished = scrubbing->started;
+    if (err == FC_OK)
+        scrubbing->succeeded = scrubbing->finished;
+    else
+        scrubbing->failure = err == FC_E_MISSING ? FC_E_IO : err;
+}

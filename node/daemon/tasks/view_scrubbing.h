@@ -1,0 +1,27 @@
+/* Extends each scrubbing pass of the store (scrubbing.h) to the private views, one after another.
+ */
+#ifndef FC_NODE_DAEMON_TASKS_VIEW_SCRUBBING_H
+#define FC_NODE_DAEMON_TASKS_VIEW_SCRUBBING_H
+
+#include "node/daemon/tasks/scrubbing.h"
+#include "node/state/views/views.h"
+
+struct fc_view_scrubbing { /* set the first two members, and zero the others */
+    struct fc_scrubbing *store;
+    struct fc_private_views *views;
+    uint64_t wanted, started, finished, succeeded; /* the store's tickets */
+    enum fc_err failure;                           /* of the last pass that failed */
+    uint64_t round, next_us;
+    char last[FC_READING_KEY_NAME_BYTES]; /* the view that was done last */
+    struct fc_private_view *view;         /* that is being scrubbed, or NULL */
+    struct fc_scrubbing pass;
+};
+void fc_view_scrubbing_finish(struct fc_view_scrubbing *scrubbing);
+
+/* As fc_scrubbing_answer, but done only when the views are. */
+FC_MUST_USE enum fc_err fc_view_scrubbing_answer(void *scrubbing, uint64_t *ticket);
+/* UINT64_MAX: there is nothing to do. */
+uint64_t fc_view_scrubbing_due_us(const struct fc_view_scrubbing *scrubbing);
+void fc_view_scrubbing_run(struct fc_view_scrubbing *scrubbing, uint64_t now_us);
+
+#endif

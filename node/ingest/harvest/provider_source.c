@@ -1,0 +1,63 @@
+#include "node/ingest/harvest/provider_source.h"
+
+#include <stdio.h>
+
+#include "node/ingest/harvest/discover.h"
+#include "node/state/config/config.h"
+
+void fc_provider_harvest_begin(struct fc_provider_harvest *harvest, const struct fc_home *home,
+                               const struct fc_source *source)
+{
+    char fault[200];
+    *harvest = (struct fc_provider_harvest){
+        .confinement = {.bytes_max = FC_PROVIDER_HARVEST_BYTES_MAX,
+                        .requests_max = FC_PROVIDER_HARVEST_REQUESTS_MAX,
+                        .duration_ms = FC_PROVIDER_HARVEST_MS_MAX}};
+    if (!source->provider_added) {
+        return;
+    }
+    if (fc_config_load(home, &harvest->config, fault, sizeof fault) == FC_OK) {
+        harvest->confinement.networks = harvest->config->http.sign_in.source_networks;
+        harvest->confinement.network_count = harvest->config->http.sign_in.source_networks_count;
+    }
+    fc_confinement_set(&harvest->confinement);
+}
+
+void fc_provider_harvest_end(struct fc_provider_harvest *harvest)
+{
+    fc_confinement_set(NULL);
+    fc_config_free(harvest->config);
+}
+
+enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_source *source,
+                                        bool dry_run, char *fault, size_t fault_bytes)
+{
+    struct fc_find find = {.url = source->url};
+    struct fc_source stored;
+    if (!source->provider_added || source->kind[0]) {
+        return FC_OK;
+    }
+    enum fc_err err = fc_discover_catalogue(&find);
+    if (err != FC_OK) {
+        (void)snprintf(fault, fault_bytes, "%s", find.fault);
+        return err;
+    }
+    if (strlen(find.found) >= sizeof source->catalogue) {
+        (void)snprintf(fault, fault_bytes, "the catalogue's URL is longer than %d bytes",
+                       FC_SOURCE_URL_BYTES_MAX);
+        return FC_E_BOUND;
+    }
+    (void)fc_source_url(find.found, source->catalogue);
+    (void)snprintf(source->kind, sizeof source->kind, "%s", find.kind->name);
+    if (dry_run) {
+        return FC_OK;
+    }
+    /* The operator may have paused it while the server was asked. */
+    err = fc_source_find(home, source->name, &stored);
+    if (err != FC_OK) {
+        return err;
+    }
+    memcpy(stored.catalogue, source->catalogue, sizeof stored.catalogue);
+    memcpy(stored.kind, source->kind, sizeof stored.kind);
+    return fc_source_write(home, &stored, false);
+}

@@ -1,0 +1,246 @@
+#include "node/ingest/harvest/restricted_pass.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "node/control/cli/cli.h"
+#include "node/formats/dcat_import/origins.h"
+#include "node/ingest/harvest/source_keys.h"
+#include "node/ingest/import/deletions.h"
+#include "node/ingest/import/unnamed_keys.h"
+#include "node/ingest/protocols/offer_ids.h"
+#include "node/ingest/protocols/signed.h"
+#include "node/ingest/publish/audience_options.h"
+#include "node/ingest/publish/held.h"
+#include "node/os/clock.h"
+
+enum { NAMES_PRINTED = 20 };
+
+static const char ledger_file[] = "restricted_ledger";
+
+struct selection {
+    const struct fc_harvest_keys *keys;
+    struct fc_harvest_keys *foreign;
+    struct fc_harvest_names names;
+};
+
+struct faults {
+    const struct fc_cli *cli;
+    uint64_t count;
+};
+
+enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass, const struct fc_home *home,
+                                    const struct fc_source *source, const char *folder)
+{
+    *pass = (struct fc_restricted_pass){.source = source, .folder = folder};
+    enum fc_err err = fc_harvested_add_restricted(home, source->name, &pass->mine);
+    fc_harvest_keys_sort(&pass->mine);
+    return err == FC_OK ? fc_ledger_read_file(folder, ledger_file, &pass->crawl.ledger) : err;
+}
+
+void fc_restricted_pass_finish(struct fc_restricted_pass *pass)
+{
+    fc_private_crawl_finish(&pass->crawl);
+    fc_harvest_names_finish(&pass->deletion.kept);
+    free(pass->mine.list);
+    free(pass->closed.list);
+}
+
+static enum fc_err note_foreign(void *ctx, const struct fc_message_entry *entry)
+{
+    const struct selection *selection = ctx;
+    return fc_harvest_keys_have(selection->keys, &entry->entry.key_hash)
+               ? FC_OK
+               : fc_harvest_keys_add(selection->foreign, &entry->entry.key_hash);
+}
+
+enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
+                                       struct fc_publisher *publisher,
+                                       struct fc_harvest_keys *others)
+{
+    struct selection selection = {.keys = &pass->mine, .foreign = others};
+    const struct fc_audience audience = {.group = fc_source_group(pass->source)};
+    enum fc_err err = fc_audience_choose(publisher, &audience);
+    if (err == FC_E_NOMEM || err == FC_E_CLOSED)
+        return err;
+    if (err != FC_OK) {
+        fc_cli_note(publisher->cli, "%s: %s", pass->source->name,
+                    fc_publisher_explain(publisher, err));
+        pass->unusable = true;
+        pass->crawled = false;
+    }
+    publisher->audience = (struct fc_audience){.is_public = pass->mine.count > 0};
+    err = fc_held_for_others(publisher, note_foreign, &selection);
+    fc_harvest_keys_sort(others);
+    return err;
+}
+
+static void print_fault(void *ctx, const char *name, const char *text)
+{
+    struct faults *faults = ctx;
+    if (faults->count++ < NAMES_PRINTED)
+        fc_cli_note(faults->cli, "%s: %s", name, text);
+}
+
+static void ignore_progress(void *ctx, uint64_t done, uint64_t total)
+{
+    (void)ctx, (void)done, (void)total;
+}
+
+static void print_details(const struct fc_restricted_pass *pass, const struct fc_cli *cli)
+{
+    const struct fc_download *download = &pass->crawl.download;
+    if (cli->quiet || cli->json)
+        return;
+    fc_rdf_diagnostics_print(&download->catalogue.odds, true);
+    if (download->visit.missing[0])
+        fc_cli_note(cli, "a page is missing: %s", download->visit.missing);
+    for (size_t i = 0; i < pass->deletion.kept.count && i < NAMES_PRINTED; i++)
+        fc_cli_note(cli, "%s: missing from the source but kept", pass->deletion.kept.list[i]);
+}
+
+static enum fc_err prepare_catalogue(struct fc_restricted_pass *pass,
+                                     const struct fc_harvest *harvest)
+{
+    struct fc_download *download = &pass->crawl.download;
+    struct fc_rdf *rdf = download->catalogue.rdf;
+    struct fc_message_status status;
+    size_t own = 0;
+    enum fc_err err = fc_client_status(harvest->publisher->client, &status);
+    if (err == FC_OK)
+        err = fc_dcat_origins_settle(rdf, &status.federation, &own);
+    if (err == FC_OK && download->kind->remember)
+        err = fc_offer_ids_keep_hashed(rdf, pass->folder, !harvest->dry_run);
+    return err == FC_OK ? fc_unnamed_keys_keep(harvest, &download->catalogue,
+                                               !harvest->part && !pass->crawl.coverage.doubt[0])
+                        : err;
+}
+
+static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harvest *plan,
+                           struct fc_harvest_keys *now)
+{
+    struct fc_private_crawl *crawl = &pass->crawl;
+    struct fc_catalogue *catalogue = &crawl->download.catalogue;
+    struct faults faults = {.cli = plan->publisher->cli};
+    struct fc_harvest_keys absent = {0};
+    struct fc_harvest harvest = *plan;
+    harvest.mine = &pass->mine;
+    harvest.now = now;
+    harvest.absent = &absent;
+    harvest.keep = true; /* only the deletion rule deletes */
+    harvest.part = crawl->download.visit.missing[0] || catalogue->pages.part;
+    harvest.ctx = &faults;
+    harvest.fault = print_fault;
+    harvest.progress = ignore_progress;
+    const struct fc_deletion_rule rule = {&harvest, &crawl->download, &crawl->coverage,
+                                          &crawl->ledger};
+    enum fc_err err = prepare_catalogue(pass, &harvest);
+    if (err == FC_OK)
+        err = (crawl->download.kind->documents ? fc_signed_run : fc_harvest_run)(
+            &harvest, catalogue->rdf, &pass->counts);
+    if (err == FC_OK)
+        err = fc_deletion_rule_apply(&rule, &pass->deletion);
+    pass->counts.deleted = pass->deletion.deleted;
+    pass->values = fc_rdf_diagnostics_values(&catalogue->odds);
+    print_details(pass, faults.cli);
+    free(absent.list);
+    if (err != FC_OK || plan->dry_run)
+        return err;
+    fc_coverage_advance(&crawl->coverage, &crawl->ledger, &catalogue->inventory,
+                        fc_clock_wall_ms());
+    return fc_ledger_write_file(pass->folder, ledger_file, &crawl->ledger);
+}
+
+static enum fc_err note_selected(void *ctx, const struct fc_message_entry *entry)
+{
+    struct selection *selection = ctx;
+    return fc_harvest_keys_have(selection->keys, &entry->entry.key_hash)
+               ? fc_harvest_names_add(&selection->names, entry->entry.key)
+               : FC_OK;
+}
+
+/* Deletes the entries with these keys that `list` still finds, because they did not move. */
+static enum fc_err delete_left(
+    struct fc_restricted_pass *pass, const struct fc_harvest *plan,
+    const struct fc_harvest_keys *keys,
+    enum fc_err (*list)(const struct fc_publisher *,
+                        enum fc_err (*)(void *, const struct fc_message_entry *), void *))
+{
+    struct selection selection = {.keys = keys};
+    if (keys->count == 0 || plan->dry_run)
+        return FC_OK;
+    enum fc_err err = list(plan->publisher, note_selected, &selection);
+    if (err == FC_OK && selection.names.count > 0)
+        err = fc_harvest_delete(plan->publisher, &selection.names, &pass->counts.deleted);
+    fc_harvest_names_finish(&selection.names);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct fc_harvest *plan)
+{
+    struct fc_publisher *publisher = plan->publisher;
+    struct fc_harvest_keys now = {0};
+    const char *group = fc_source_group(pass->source);
+    enum fc_err err = FC_OK;
+    publisher->audience = (struct fc_audience){.group = group};
+    if (pass->crawled)
+        err = publish(pass, plan, &now);
+    /* Entries of a former group are deleted once everything had its chance to move. */
+    const bool whole = group ? pass->crawled && !pass->crawl.coverage.partial : !plan->part;
+    if (err == FC_OK && whole)
+        err = delete_left(pass, plan, &pass->mine, fc_held_for_others);
+    for (size_t i = 0; i < pass->mine.count && (!whole || err != FC_OK); i++)
+        if (fc_harvest_keys_add(&now, &pass->mine.list[i]) != FC_OK)
+            err = FC_E_NOMEM;
+    fc_harvest_keys_sort(&now);
+    enum fc_err saved = FC_OK;
+    if (!plan->dry_run && err != FC_E_NOMEM && now.count + pass->mine.count > 0)
+        saved = fc_harvested_write_restricted(&publisher->cli->home, pass->source->name, &now);
+    free(now.list);
+    /* After an error too: what the source has closed must not stay public. */
+    publisher->audience = (struct fc_audience){.group = NULL};
+    fc_harvest_keys_sort(&pass->closed);
+    const enum fc_err closed = delete_left(pass, plan, &pass->closed, fc_held_entries);
+    return err != FC_OK ? err : saved != FC_OK ? saved : closed;
+}
+
+void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass, const struct fc_cli *cli,
+                                enum fc_err err, char fault[FC_SOURCE_TEXT_BYTES])
+{
+    if (!pass->crawl.download.first_read && err != FC_E_FORMAT)
+        return;
+    fc_cli_note(cli, "%s: %s", pass->source->name, fault);
+    (void)snprintf(fault, FC_SOURCE_TEXT_BYTES,
+                   "its restricted records cannot be read; fedcat source run %s shows why",
+                   pass->source->name);
+}
+
+bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass,
+                                char out[FC_SOURCE_TEXT_BYTES])
+{
+    const char *name = pass->source->name;
+    if (pass->unusable)
+        (void)snprintf(out, FC_SOURCE_TEXT_BYTES,
+                       "its restricted records are withheld, because its group cannot be used; "
+                       "fedcat source run %s shows why",
+                       name);
+    else if (pass->crawl.coverage.partial)
+        (void)snprintf(out, FC_SOURCE_TEXT_BYTES,
+                       "some restricted records could not be read, so none were deleted; fedcat "
+                       "source run %s shows why",
+                       name);
+    else if (pass->deletion.too_many)
+        (void)snprintf(
+            out, FC_SOURCE_TEXT_BYTES,
+            "%zu restricted entries are no longer in the source, too many to delete "
+            "automatically. To delete them, run: fedcat source run %s --max-delete 100%%",
+            pass->deletion.kept.count, name);
+    else if (pass->counts.failed + pass->values > 0)
+        (void)snprintf(out, FC_SOURCE_TEXT_BYTES,
+                       "%" PRIu64 " restricted entries or values were skipped or repaired; fedcat "
+                       "source run %s names them",
+                       pass->counts.failed + pass->values, name);
+    else
+        return false;
+    return true;
+}

@@ -1,0 +1,54 @@
+/* The second pass of a harvest, which publishes to the source's group every record that is not
+ * public. The source's folder keeps only hashes of these records:
+ *
+ *     restricted_keys     like `keys` (node/ingest/harvest/source_keys.h)
+ *     restricted_ledger   like `ledger` (node/ingest/harvest/ledger.h)
+ *     restricted_offers   a connector's offer ids (node/ingest/protocols/offer_ids.h)
+ *
+ * Messages that may quote a record are notes on the terminal; they never reach the report. */
+#ifndef FC_NODE_INGEST_HARVEST_RESTRICTED_PASS_H
+#define FC_NODE_INGEST_HARVEST_RESTRICTED_PASS_H
+
+#include "node/ingest/harvest/deletion_rule.h"
+#include "node/ingest/harvest/private_entries.h"
+
+struct fc_restricted_pass { /* all zero is empty */
+    const struct fc_source *source;
+    const char *folder;            /* of the source */
+    struct fc_harvest_keys mine;   /* the restricted entries of its earlier harvests */
+    struct fc_harvest_keys closed; /* its public entries that must not stay public */
+    struct fc_private_crawl crawl;
+    bool crawled;  /* `crawl` has records to publish */
+    bool unusable; /* the node refused the group, so they are withheld */
+    /* Results. */
+    struct fc_harvest_counts counts;
+    struct fc_deletion_result deletion;
+    uint64_t values; /* skipped or repaired */
+};
+
+/* Reads the state of earlier harvests. The arguments are borrowed. File errors. */
+FC_MUST_USE enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass,
+                                                const struct fc_home *home,
+                                                const struct fc_source *source, const char *folder);
+void fc_restricted_pass_finish(struct fc_restricted_pass *pass);
+
+/* Call before anything is published. Checks the group, lets the public pass move this source's
+ * records into the open, and adds the feed's other restricted offers to the sorted `others`. Errors
+ * of the node. */
+FC_MUST_USE enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
+                                                   struct fc_publisher *publisher,
+                                                   struct fc_harvest_keys *others);
+/* Call after the public pass, also for a source that no longer has a group. `plan` gives the
+ * publisher, the limits, and in `others` the keys to leave alone. Errors of the node and of files.
+ */
+FC_MUST_USE enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass,
+                                               const struct fc_harvest *plan);
+
+/* Replaces the message of a failed crawl if it may quote a record, and prints the original. */
+void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass, const struct fc_cli *cli,
+                                enum fc_err err, char fault[FC_SOURCE_TEXT_BYTES]);
+/* Writes what the operator may need to fix, without naming a record. False: nothing. */
+bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass,
+                                char out[FC_SOURCE_TEXT_BYTES]);
+
+#endif

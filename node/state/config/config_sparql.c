@@ -1,0 +1,62 @@
+#include "node/state/config/config_sparql.h"
+
+#include <stdlib.h>
+
+#include "store/rdf/graph/rdf.h"
+
+#define TEXTS(s)                                                                                   \
+    {                                                                                              \
+        &(s)->update, &(s)->query, &(s)->graph_store, &(s)->user, &(s)->password_file,             \
+            &(s)->token_file, &(s)->graph_prefix                                                   \
+    }
+enum { TEXT_COUNT = 7 };
+
+const char *fc_config_sparql_problem(const struct fc_config_sparql *sparql)
+{
+    if (!sparql->update == !sparql->graph_store)
+        return "sparql needs exactly one of update and graph_store";
+    if (sparql->query && !sparql->update)
+        return "sparql.query is used only with sparql.update; remove it";
+    if (!sparql->user != !sparql->password_file)
+        return "sparql.user and sparql.password_file go together; set both or neither";
+    if (sparql->user && sparql->token_file)
+        return "sparql takes either user and password_file, or token_file";
+    return NULL;
+}
+
+bool fc_config_sparql_prefix_fits(const char *text)
+{
+    return fc_rdf_iri_ok(fc_span_str(text)) && strchr(":/", text[strlen(text) - 1]);
+}
+
+bool fc_config_sparql_same(const struct fc_config_sparql *a, const struct fc_config_sparql *b)
+{
+    char *const *these[TEXT_COUNT] = TEXTS(a), *const * those[TEXT_COUNT] = TEXTS(b);
+    for (unsigned i = 0; i < TEXT_COUNT; i++) {
+        if (strcmp(*these[i] ? *these[i] : "", *those[i] ? *those[i] : "") != 0)
+            return false;
+    }
+    return a->allow_private == b->allow_private;
+}
+
+enum fc_err fc_config_sparql_copy(const struct fc_config_sparql *from, struct fc_config_sparql *to)
+{
+    char **texts[TEXT_COUNT] = TEXTS(to);
+    enum fc_err err = FC_OK;
+    *to = *from;
+    for (unsigned i = 0; i < TEXT_COUNT; i++) {
+        if (*texts[i]) {
+            *texts[i] = strdup(*texts[i]);
+            err = *texts[i] ? err : FC_E_NOMEM;
+        }
+    }
+    return err;
+}
+
+void fc_config_sparql_finish(struct fc_config_sparql *sparql)
+{
+    char **texts[TEXT_COUNT] = TEXTS(sparql);
+    for (unsigned i = 0; i < TEXT_COUNT; i++)
+        free(*texts[i]);
+    *sparql = (struct fc_config_sparql){0};
+}

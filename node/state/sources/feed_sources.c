@@ -1,0 +1,114 @@
+#include "node/state/sources/feed_sources.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/state/config/config.h"
+#include "node/state/home/keyfile.h"
+#include "node/state/sources/published.h"
+
+static enum fc_err find_key_name(const struct fc_home *home, const struct fc_key *feed_key,
+                                 char name[FC_HOME_NAME_BYTES_MAX + 1])
+{
+    char **names = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_home_keys(home, "feed", &names, &count);
+    for (size_t i = 0; i < count && err == FC_OK && !name[0]; i++) {
+        struct fc_keyfile key;
+        char *path = NULL;
+        err = fc_home_key_path(home, "feed", names[i], &path);
+        if (err == FC_OK && fc_keyfile_read(path, &key) == FC_OK) {
+            if (fc_key_eq(&key.public_key, feed_key)) {
+                (void)snprintf(name, FC_HOME_NAME_BYTES_MAX + 1, "%s", names[i]);
+            }
+            fc_keyfile_wipe(&key);
+        }
+        free(path);
+    }
+    fc_home_names_free(names, count);
+    return err;
+}
+
+/* A source without a key name publishes as the operator. */
+static enum fc_err keep_own(const struct fc_home *home, struct fc_feed_sources *sources)
+{
+    struct fc_config *config = NULL;
+    char fault[200];
+    size_t kept = 0;
+    enum fc_err err =
+        sources->count > 0 ? fc_config_load(home, &config, fault, sizeof fault) : FC_OK;
+    for (size_t i = 0; i < sources->count && err == FC_OK; i++) {
+        const char *as = sources->list[i].as;
+        if (strcmp(as[0] ? as : config->operator_name, sources->key_name) == 0) {
+            memmove(&sources->list[kept++], &sources->list[i], sizeof *sources->list);
+        }
+    }
+    sources->count = kept;
+    fc_config_free(config);
+    return err;
+}
+
+static int by_hash(const void *a, const void *b)
+{
+    return fc_hash_cmp(a, b);
+}
+
+static enum fc_err read_keys(const struct fc_home *home, struct fc_feed_sources *sources)
+{
+    sources->keys = calloc(sources->count + 1, sizeof *sources->keys);
+    enum fc_err err = sources->keys ? FC_OK : FC_E_NOMEM;
+    for (size_t i = 0; i < sources->count && err == FC_OK; i++) {
+        struct fc_buf *keys = &sources->keys[i];
+        err = fc_source_keys(home, sources->list[i].name, keys);
+        if (err == FC_OK) {
+            err = fc_source_restricted_keys(home, sources->list[i].name, keys);
+        }
+        if (err == FC_OK && keys->len > 0) {
+            qsort(keys->data, keys->len / sizeof(struct fc_hash), sizeof(struct fc_hash), by_hash);
+        }
+    }
+    return err;
+}
+
+enum fc_err fc_feed_sources_read(const struct fc_home *home, const struct fc_key *feed_key,
+                                 bool with_keys, struct fc_feed_sources *sources)
+{
+    *sources = (struct fc_feed_sources){.count = 0};
+    enum fc_err err = find_key_name(home, feed_key, sources->key_name);
+    if (err == FC_OK && sources->key_name[0]) {
+        err = fc_source_list(home, &sources->list, &sources->count);
+    }
+    if (err == FC_OK) {
+        err = keep_own(home, sources);
+    }
+    if (err == FC_OK && with_keys) {
+        err = read_keys(home, sources);
+    }
+    if (err != FC_OK) {
+        fc_feed_sources_finish(sources);
+    }
+    return err;
+}
+
+void fc_feed_sources_finish(struct fc_feed_sources *sources)
+{
+    for (size_t i = 0; sources->keys && i < sources->count; i++) {
+        fc_buf_finish(&sources->keys[i]);
+    }
+    free(sources->keys);
+    free(sources->list);
+    *sources = (struct fc_feed_sources){.count = 0};
+}
+
+const struct fc_source *fc_feed_sources_owner(const struct fc_feed_sources *sources,
+                                              const struct fc_hash *key_hash)
+{
+    for (size_t i = 0; sources->keys && i < sources->count; i++) {
+        const struct fc_buf *keys = &sources->keys[i];
+        if (keys->len > 0 && bsearch(key_hash, keys->data, keys->len / sizeof *key_hash,
+                                     sizeof *key_hash, by_hash)) {
+            return &sources->list[i];
+        }
+    }
+    return NULL;
+}

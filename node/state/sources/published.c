@@ -1,0 +1,85 @@
+#include "node/state/sources/published.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "node/state/config/config.h"
+#include "node/state/home/keyfile.h"
+#include "store/os/file.h"
+
+enum { ENTRIES_MAX = 10 * 1000 * 1000, ID_PREFIX_DIGITS = 8 };
+
+static enum fc_err read_hashes(const struct fc_home *home, const char *name, const char *file,
+                               struct fc_buf *hashes)
+{
+    char *path = fc_source_path(home, name, file);
+    enum fc_err err = path
+                          ? fc_file_read(path, (size_t)ENTRIES_MAX * sizeof(struct fc_hash), hashes)
+                          : FC_E_NOMEM;
+    free(path);
+    if (err == FC_OK && hashes->len % sizeof(struct fc_hash) != 0)
+        return FC_E_FORMAT;
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_source_keys(const struct fc_home *home, const char *name, struct fc_buf *hashes)
+{
+    return read_hashes(home, name, "keys", hashes);
+}
+
+enum fc_err fc_source_restricted_keys(const struct fc_home *home, const char *name,
+                                      struct fc_buf *hashes)
+{
+    return read_hashes(home, name, "restricted_keys", hashes);
+}
+
+static bool read_key(const struct fc_home *home, const char *name, struct fc_key *key)
+{
+    struct fc_keyfile file;
+    char *path = NULL;
+    bool found = fc_home_key_path(home, "feed", name, &path) == FC_OK &&
+                 fc_keyfile_read(path, &file) == FC_OK;
+    if (found)
+        *key = file.public_key;
+    free(path);
+    return found;
+}
+
+static bool is_named(const struct fc_participant *who, const char *name)
+{
+    char id[2 * sizeof who->id.b + 1];
+    fc_hex(who->id.b, sizeof who->id.b, id);
+    return (strlen(name) >= ID_PREFIX_DIGITS && strncasecmp(id, name, strlen(name)) == 0) ||
+           fc_span_eq(who->certificate->certificate.name, fc_span_str(name));
+}
+
+/* As for --as: a key's name, else a participant's id or name. */
+static enum fc_err find(const struct fc_home *home, const char *name,
+                        const struct fc_ledger *ledger, struct fc_hash *id)
+{
+    struct fc_participant who;
+    struct fc_key key;
+    bool has_key = read_key(home, name, &key);
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        fc_ledger_participant_at(ledger, i, &who);
+        if (has_key ? fc_key_eq(&who.certificate->certificate.feed_key, &key)
+                    : is_named(&who, name)) {
+            *id = who.id;
+            return FC_OK;
+        }
+    }
+    return FC_E_MISSING;
+}
+
+enum fc_err fc_source_participant(const struct fc_home *home, const struct fc_source *source,
+                                  const struct fc_ledger *ledger, struct fc_hash *id)
+{
+    struct fc_config *config = NULL;
+    char fault[256];
+    enum fc_err err = source->as[0] ? FC_OK : fc_config_load(home, &config, fault, sizeof fault);
+    if (err == FC_OK)
+        err = find(home, config ? config->operator_name : source->as, ledger, id);
+    fc_config_free(config);
+    return err;
+}
