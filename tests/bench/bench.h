@@ -29,19 +29,20 @@ double bench_cpu_s(void); /* of this process, all threads: steadier where others
 void bench_die(const char *format, ...) __attribute__((format(printf, 1, 2), noreturn));
 void bench_check(int err, const char *what); /* dies unless 0; the error's text is printed */
 
-void bench_verify(struct bench *bench);    /* verify_per_s */
-void bench_apply(struct bench *bench);     /* apply_ops_per_s */
-void bench_load(struct bench *bench);      /* load_entries_per_s */
-void bench_layout(struct bench *bench);    /* layout_*: other layouts in LMDB, on a model */
-void bench_reconcile(struct bench *bench); /* reconcile_*_of_*: heads changed of all */
-void bench_many(struct bench *bench);      /* many_*: nodes in one process */
-void bench_replicas(struct bench *bench);  /* fresh_*, resync_*, visible_*, found_*: two nodes */
-void bench_search(struct bench *bench);    /* search_*: the index beside SQLite FTS5 */
-void bench_read(struct bench *bench);      /* read_*, canonical_us, credential_us: documents */
-void bench_describe(struct bench *bench);  /* describe_*: statements and descriptions of entries */
-void bench_scrub(struct bench *bench);     /* scrub_*: erasing removed content from the store */
-void bench_flood(struct bench *bench);     /* flood_*: the simulator */
-void bench_tables(struct bench *bench);    /* table_*: special hash tables beside the common one */
+void bench_verify(struct bench *bench);     /* verify_per_s */
+void bench_apply(struct bench *bench);      /* apply_ops_per_s */
+void bench_load(struct bench *bench);       /* load_entries_per_s */
+void bench_layout(struct bench *bench);     /* layout_*: other layouts in LMDB, on a model */
+void bench_reconcile(struct bench *bench);  /* reconcile_*_of_*: heads changed of all */
+void bench_many(struct bench *bench);       /* many_*: nodes in one process */
+void bench_replicas(struct bench *bench);   /* fresh_*, resync_*, visible_*, found_*: two nodes */
+void bench_search(struct bench *bench);     /* search_*: the index beside SQLite FTS5 */
+void bench_restricted(struct bench *bench); /* restricted_*: search with a private view */
+void bench_read(struct bench *bench);       /* read_*, canonical_us, credential_us: documents */
+void bench_describe(struct bench *bench);   /* describe_*: statements and descriptions of entries */
+void bench_scrub(struct bench *bench);      /* scrub_*: erasing removed content from the store */
+void bench_flood(struct bench *bench);      /* flood_*: the simulator */
+void bench_tables(struct bench *bench);     /* table_*: special hash tables beside the common one */
 
 int bench_compare_doubles(const void *a, const void *b); /* for qsort */
 

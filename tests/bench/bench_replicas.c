@@ -108,6 +108,18 @@ static void figure(struct bench *bench, const char *name, const char *suffix, do
     bench_figure(bench, full, value, unit, BENCH_LOWER, limit, limit_text);
 }
 
+/* A new node builds its index after the sync. */
+static void await_index(struct daemon *daemon)
+{
+    struct fc_message_status status = {0};
+    while (!status.index_ready) {
+        struct fc_unpack in;
+        usleep(20000);
+        bench_check(fc_client_call(daemon->client, FC_VERB_STATUS, NULL, &in), "status");
+        fc_message_get_status(&in, &status);
+    }
+}
+
 static void fresh_and_resync(struct bench *bench, unsigned feeds, const char *suffix)
 {
     static const char copy[] = "the raw bytes over one CURVE socket";
@@ -122,6 +134,7 @@ static void fresh_and_resync(struct bench *bench, unsigned feeds, const char *su
     figure(bench, "fresh_cpu_s", suffix, fresh.cpu_s, "s", 0, NULL);
     figure(bench, "fresh_peak_mb", suffix, fresh.anon_mb, "MB", 0, NULL);
     figure(bench, "fresh_peak_rss_mb", suffix, fresh.rss_mb, "MB", 0, NULL);
+    await_index(&fed.b);
     daemon_stop(&fed.b);
     for (unsigned i = 0; i < (feeds < 10 ? feeds : 10); i++) {
         char as[16];

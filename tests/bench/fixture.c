@@ -1,8 +1,11 @@
 #include "tests/bench/fixture.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "store/kv/lmdb/lmdb.h"
 #include "tests/bench/bench.h"
@@ -10,12 +13,28 @@
 
 void fixture_init(struct fixture *fixture, const char *label)
 {
-    *fixture = (struct fixture){
-        .folder = "/var/tmp/fedcat-bench-XXXXXX", .key = offer_key, .write = offer_write};
+    *fixture = (struct fixture){.folder = "/var/tmp/fedcat-bench-XXXXXX",
+                                .key = offer_key,
+                                .write = offer_write,
+                                .media_type = "application/ld+json"};
     if (!mkdtemp(fixture->folder))
         bench_die("no folder under /var/tmp");
     fc_test_federation_init(&fixture->fed, "bench", 3);
     fc_test_party_init(&fixture->party, &fixture->fed, label);
+}
+
+void fixture_keep_in(struct fixture *fixture, const char *folder)
+{
+    if (!folder || !*folder)
+        return;
+    rmdir(fixture->folder);
+    if (strlen(folder) >= sizeof fixture->folder || strchr(folder, '\''))
+        bench_die("%s: choose a path under %zu bytes without quotes", folder,
+                  sizeof fixture->folder);
+    if (mkdir(folder, 0700) != 0 && errno != EEXIST)
+        bench_die("cannot create %s: %s", folder, strerror(errno));
+    snprintf(fixture->folder, sizeof fixture->folder, "%s", folder);
+    fixture->kept = true;
 }
 
 void fixture_finish(struct fixture *fixture)
@@ -23,6 +42,8 @@ void fixture_finish(struct fixture *fixture)
     char command[96];
     fc_test_party_finish(&fixture->party);
     fc_test_federation_finish(&fixture->fed);
+    if (fixture->kept)
+        return;
     snprintf(command, sizeof command, "rm -rf '%s'", fixture->folder);
     if (system(command) != 0)
         fprintf(stderr, "bench: %s stays behind\n", fixture->folder);
@@ -31,6 +52,14 @@ void fixture_finish(struct fixture *fixture)
 void fixture_path(const struct fixture *fixture, const char *name, char path[128])
 {
     snprintf(path, 128, "%s/%s", fixture->folder, name);
+}
+
+void fixture_copy(const struct fixture *fixture, const char *from, const char *to)
+{
+    char command[256];
+    snprintf(command, sizeof command, "cd '%s' && cp -a '%s' '%s'", fixture->folder, from, to);
+    if (system(command) != 0)
+        bench_die("cannot copy the replica %s", from);
 }
 
 static struct fc_replica *open_store(const struct fixture *fixture, const char *name, bool index)
@@ -48,6 +77,8 @@ static struct fc_replica *open_store(const struct fixture *fixture, const char *
                                        .create = true,
                                        .index = index};
     bench_check(fc_replica_open(&config, &replica), "replica");
+    if (fc_ledger_participant_count(fc_replica_ledger(replica)) > 0)
+        return replica;
     bench_check(fc_replica_begin(replica), "begin");
     bench_check(fc_replica_add_record(replica, fc_buf_span(&fixture->fed.charter_record)),
                 "charter");
@@ -116,7 +147,7 @@ static void write_op(const struct fixture *fixture, uint64_t number, uint32_t re
     *op = (struct fc_op){.kind = FC_OP_PUT,
                          .key = fc_buf_span(key),
                          .key_hash = fc_key_hash(fc_buf_span(key)),
-                         .media_type = fc_span_str("application/ld+json"),
+                         .media_type = fc_span_str(fixture->media_type),
                          .size = offer->len,
                          .status = FC_STATUS_ACTIVE};
     *content = (struct fc_content){.key_hash = op->key_hash, .bytes = fc_buf_span(offer)};

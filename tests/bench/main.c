@@ -12,7 +12,7 @@ static const char usage[] =
     "itself, more is worse. --only runs figures whose name has NAME in it. --many sets the size "
     "of\n"
     "the figures many_*: nodes in one process, 200,1000,100,1000 if not said.\n"
-    "--documents is for the figures search_*, 100000 if not said.\n";
+    "--documents is for the figures search_* and restricted_*, 100000 if not said.\n";
 
 int main(int argc, char **argv)
 {
@@ -48,6 +48,7 @@ int main(int argc, char **argv)
     bench_replicas(&bench);
     bench_flood(&bench);
     bench_search(&bench);
+    bench_restricted(&bench);
     bench_read(&bench);
     bench_describe(&bench);
     bench_tables(&bench);
