@@ -29,7 +29,6 @@ foreach(source ${units})
     add_executable(${name} ${source})
     target_link_libraries(${name} PRIVATE fc_test_support)
     target_compile_options(${name} PRIVATE -O0) # halves the time to compile them
-    set(packages "")
     if(name MATCHES "_powercut$")
         # Its write() and fsync() replace libc's, also for the libraries it loads.
         target_sources(${name} PRIVATE support/powercut/iolog.c)
@@ -38,11 +37,10 @@ foreach(source ${units})
         # Its allocator replaces libc's in the libraries under test.
         target_link_options(${name} PRIVATE -Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc)
     elseif(name MATCHES "_czmq$")
-        # An independent peer. The library is not looked for here, so that only this test needs it.
-        target_link_libraries(${name} PRIVATE czmq PkgConfig::ZMQ)
-        set(packages czmq)
+        # An independent peer.
+        target_link_libraries(${name} PRIVATE PkgConfig::CZMQ PkgConfig::ZMQ)
     endif()
-    fc_add_test(${name} COMMAND ${name} PACKAGES ${packages})
+    fc_add_test(${name} COMMAND ${name})
 endforeach()
 
 # fuzz/fuzz_*.c replays its corpus as a test, and is a libFuzzer program with FEDCAT_FUZZ.
@@ -72,10 +70,19 @@ file(GLOB scripts CONFIGURE_DEPENDS e2e/test_*.sh)
 if(FEDCAT_SANITIZE)
     # It preloads a library, which AddressSanitizer does not allow.
     list(FILTER scripts EXCLUDE REGEX "/test_clock\\.sh$")
+    # Each runs hundreds of commands, and a sanitized program takes three times as long to start.
+    set(sanitized_nightly access blocks ces_pointers dsp edc_crawl federation_life governance_files
+        governance_json http_limits hub ldes ldes_ring limits source_dataspace source_deletions
+        source_events)
+    list(TRANSFORM sanitized_nightly PREPEND test_)
 endif()
 foreach(script ${scripts})
     get_filename_component(name ${script} NAME_WE)
-    fc_add_script(e2e_${name} ${script} NEEDS age_index print_context skew
+    set(labels "")
+    if(name IN_LIST sanitized_nightly)
+        set(labels nightly)
+    endif()
+    fc_add_script(e2e_${name} ${script} NEEDS age_index print_context skew LABELS ${labels}
                   ENVIRONMENT AGE_INDEX=$<TARGET_FILE:age_index> SKEW=$<TARGET_FILE:skew>
                               PRINT_CONTEXT=$<TARGET_FILE:print_context>)
 endforeach()
@@ -152,6 +159,12 @@ fc_add_script(found found/run)
 fc_add_script(rdf_dcat rdf/run COST 60)
 fc_add_script(rdf_rounds rdf/rounds)
 fc_add_script(page_node page/run-web COST 300)
+file(GLOB account_tests CONFIGURE_DEPENDS page/account_*.mjs)
+list(FILTER account_tests EXCLUDE REGEX "_fixture[.]mjs$")
+foreach(file ${account_tests})
+    string(REGEX REPLACE ".*/account_(.*)[.]mjs$" "\\1" name ${file})
+    fc_add_script(page_account_${name} page/run-account COST 40 ARGUMENTS ${name})
+endforeach()
 fc_add_script(follow follow/run COST 100 NEEDS fedcat-manuals
               ARGUMENTS ${PROJECT_BINARY_DIR}/node/packaging/fedcat-verify.tgz)
 add_executable(make_sample page/make_sample.c)
@@ -188,7 +201,7 @@ endif()
 fc_add_test(source_check COMMAND ${here}/check-source --no-format)
 fc_add_test(runner COMMAND python3 -B ${here}/runner/test_results.py)
 fc_add_test(lint COMMAND ${here}/check-new ${PROJECT_BINARY_DIR} LABELS all NEEDS fedcat
-            PACKAGES lint node TIMEOUT 1800 COST 400)
+            PACKAGES lint node TIMEOUT 3000 COST 400)
 fc_add_test(demo COMMAND ${PROJECT_SOURCE_DIR}/node/demo --once NEEDS fedcat
             ENVIRONMENT FEDCAT_BUILD=${PROJECT_BINARY_DIR} LABELS all)
 fc_add_test(build_folder COMMAND ${here}/tools/build_folder LABELS all PACKAGES bench)

@@ -15,7 +15,10 @@ at_end() {
 }
 
 finish() {
-    local status=$?
+    local status=$? command=$BASH_COMMAND
+    # Otherwise a command whose output is redirected would end the test without a word.
+    [[ $status = 0 || $command = exit* ]] ||
+        echo "FAILED with status $status: $command (lines, innermost first: ${failed_lines:-?})" >&7
     for name in "${!PID[@]}"; do
         kill -TERM "${PID[$name]}" 2>/dev/null || true
     done
@@ -29,6 +32,8 @@ finish() {
     exit $status
 }
 trap finish EXIT
+set -o errtrace
+trap 'failed_lines="$LINENO ${BASH_LINENO[*]}"; failed_lines=${failed_lines% 0}' ERR
 
 exec 7>&2 # where a failure is told, also from within a redirection
 fail() {

@@ -80,8 +80,8 @@ is() { # WORDS NAME CONTENT
     printf '%b' "$3" >"$2"
     refused 2 "$1" fc solo import "$2"
 }
-is 'a table' list.csv 'Title;URL\nTrees;https://town.example/t.csv\n'
-is 'a table' list.ttl '\xef\xbb\xbf"Title","URL"\r\n"Trees","x"\r\n'
+is 'no row of headings' list.csv 'Species;URL\nTrees;https://town.example/t.csv\n'
+is 'a table' list.ttl '\xef\xbb\xbf"Species","URL"\r\n"Trees","x"\r\n'
 is 'web page ("Sign in")' catalog.rdf '<!DOCTYPE html>\n<html><head><title>Sign in</title></head></html>'
 is 'error response.*Not authorised' catalog.json '{"success": false, "error": {"message": "Not authorised"}}'
 is 'error response (AccessDenied' catalog.xml '<?xml version="1.0"?><Error><Code>AccessDenied</Code></Error>'

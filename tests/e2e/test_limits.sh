@@ -45,8 +45,8 @@ refused 1 'recursive entity' convert round.rdf
 
 # -- a node
 found solo
-head -c 17000000 /dev/zero >large.csv
-refused 2 'limit of 16777216 bytes' fc solo host large.csv
+truncate -s 513M large.csv
+refused 2 'limit of 536870912 bytes' fc solo host large.csv
 printf 'name,country,url\n%s,FR,https://a.example\nB,FR,https://a.example\n' "$(repeat 513 n)" >bad.csv
 expect 2 fc solo host bad.csv 2>err
 grep -q 'row 2.*at most 512 bytes' err || fail "$(cat err)"

@@ -43,6 +43,7 @@ curl -s -o "$SCRATCH/answer" -w '%{http_code} again in %header{retry-after}' "$s
 grep -q "of $entries entries so far" "$SCRATCH/answer" || fail "it is not said how far it is"
 refused 6 "the search index is being rebuilt" fc solo search health
 [ "$(curl -s "$url/metrics" | sed -n 's/^fedcat_index_ready //p')" = 0 ] || fail "no count of it"
+[ "$(curl -s -w '%{http_code}' "$url/readyz")" = $'building the search index\n503' ] || fail "it is ready"
 curl -s "$url/search?q=health" | grep -q 'The search is being prepared' || fail "nor the page"
 [ "$(curl -s -o /dev/null -w '%{http_code}' "$url/v1/search.atom?q=health")" = 503 ] || fail "nor a feed"
 

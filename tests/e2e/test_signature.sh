@@ -130,6 +130,24 @@ refused 2 "credential_roots: $SCRATCH/roots/none.pem: it contains no certificate
 rm "$SCRATCH/roots/none.pem"
 fc solo delete $did $key >/dev/null
 
+# A proof that fails with an approximated context is not verifiable until the operator supplies the
+# exact one. Here that is the context which the signer had inline.
+sed 's|{"@vocab": "[^"]*"}|"https://w3id.org/gaia-x/2411#"|' "$SCRATCH/graph" >"$SCRATCH/gaia"
+fc solo publish "$SCRATCH/gaia" >/dev/null
+said="not verifiable here: .*/2411#, of which this node has only an approximation: put the exact context"
+fc solo get $other --about | grep -q "^signature  *$said" || fail "$(fc solo get $other --about)"
+over_http $other '.signature | .state == "not verifiable here" and .why_code == "PROOF_APPROXIMATION" and
+    .why_about.context == "https://w3id.org/gaia-x/2411#"'
+curl -s --data-binary "@$SCRATCH/gaia" "$(root)/xfsc/verification" | grep -q "$said" || fail "XFSC says otherwise"
+stop solo
+mkdir -p "$SCRATCH/contexts/w3id.org/gaia-x"
+jq '{"@context": ."@context"[1]}' "$SCRATCH/graph" >"$SCRATCH/contexts/w3id.org/gaia-x/2411"
+sed -i "1i contexts: $SCRATCH/contexts" "$SCRATCH/solo/fedcat.yaml"
+start solo
+fc solo get $other --about | grep -q "^signature  *verified$" || fail "$(fc solo get $other --about)"
+over_http $other '.signature.state == "verified"'
+fc solo delete $other >/dev/null
+
 document "PS256, did:web, with a certificate" | fc solo publish - >/dev/null
 version=$(fc solo participants --json | jq -r .version)
 jq -r ".documents[\"$did\"]" "$vectors" | fc solo publish - >/dev/null

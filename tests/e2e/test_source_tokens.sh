@@ -85,10 +85,10 @@ says 'requires --client-id' check --token-url "$host/token"
 says 'require --token-url' check "${audience[@]}"
 says 'mutually exclusive' check "${dcp[@]}" --token-command true
 
-# without --public, what needs a token is not published
+# with --no-public, what needs a token is not published
 found solo
 stop solo
-fc solo source add "$host/dsp" --name edc --any-address "${dcp[@]}" >/dev/null 2>&1
+fc solo source add "$host/dsp" --name edc --any-address "${dcp[@]}" --no-public >/dev/null 2>&1
 says 'held back 120 entries' fc solo source run edc
 # shellcheck disable=SC2016 # no shell may expand it
 command='"./get token" $HOME;s3cr3t "a b"'

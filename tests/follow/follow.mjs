@@ -8,6 +8,7 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { catchUp } from "./following.mjs";
+import "../support/stale_connections.mjs";
 
 const [node, folder] = process.argv.slice(2), { FEDCAT: fedcat, SCRATCH: scratch, TOKEN: token } = process.env;
 const FEEDS = 100, CHANGES = 1000;

@@ -5,6 +5,7 @@ import { execFileSync } from "node:child_process";
 import path from "node:path";
 import { Follower } from "../../node/web/js/proof/follow.js";
 import { catchUp } from "./following.mjs";
+import "../support/stale_connections.mjs";
 
 const [node] = process.argv.slice(2), { FEDCAT: fedcat, SCRATCH: scratch } = process.env;
 const fc = (...words) => execFileSync(fedcat, [...words, "--home", path.join(scratch, "solo")], { encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });

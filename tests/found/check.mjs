@@ -6,6 +6,7 @@ import path from "node:path";
 import Ajv2020 from "ajv/dist/2020.js";
 import { parseAtomFeed, parseJsonFeed } from "feedsmith";
 import { DomUtils, parseDocument } from "htmlparser2";
+import "../support/stale_connections.mjs";
 
 const [base, other] = process.argv.slice(2);
 const { FEDCAT: fedcat, SCRATCH: scratch } = process.env;

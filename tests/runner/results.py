@@ -13,6 +13,16 @@ CASE = re.compile(r"\[ RUN      \] (.*)")
 VERDICT = re.compile(r"\[ *(OK|FAILED|SKIPPED) *\] (.*)")
 REASON = re.compile(r"^SKIP: (.*)", re.MULTILINE)
 NO_REASON = "it was skipped without a line 'SKIP: reason'"
+NODE_LOGS = re.compile(r"^--- failed with \d+; last lines of the nodes' logs$", re.MULTILINE)
+
+
+def excerpt(output: str) -> list[str]:
+    """The end of a failed test's output, with its own error after the nodes' logs, not before."""
+    own, *logs = NODE_LOGS.split(output, maxsplit=1)
+    lines = own.strip().splitlines()[-60:]
+    if not logs:
+        return lines
+    return [*logs[0].strip().splitlines()[-60:], "", "==> the test's output <==", *lines]
 
 
 @dataclass
@@ -73,7 +83,7 @@ class Results:
         """The failures with the end of their output, the skips by reason, and the totals."""
         lines = []
         for name, output in self.failed:
-            lines += ["", f"--- {name} failed:", *output.strip().splitlines()[-60:]]
+            lines += ["", f"--- {name} failed:", *excerpt(output)]
         by_reason: dict[str, list[str]] = {}
         for name, reason in self.skipped:
             by_reason.setdefault(reason, []).append(name)

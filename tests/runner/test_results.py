@@ -1,13 +1,15 @@
 """The runner's counts, from a real CTest run of tests that pass, fail, crash and skip."""
 
+import os
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
-from results import Results
+from results import Results, excerpt
 
 DATA_SH = Path(__file__).resolve().parents[1] / "support/data.sh"
+E2E_SH = DATA_SH.parents[1] / "e2e/lib.sh"
 
 
 def case(name: str, verdict: str, says: str = "") -> str:
@@ -57,6 +59,14 @@ class Counts(unittest.TestCase):
         self.expect(f"FEDCAT_TEST_DATA=.; . '{DATA_SH}'; have_data script", 1, 0, 0)
         self.expect(f"FEDCAT_TEST_DATA=.; . '{DATA_SH}'; have_data gaia-x || true", 0, 1, 0)
         self.expect(f"FEDCAT_TEST_DATA=nowhere; . '{DATA_SH}'", 0, 1, 0)
+
+    def test_the_error_of_a_test_follows_the_logs_of_its_nodes(self) -> None:
+        script = f". '{E2E_SH}'; seq 100 | tee $SCRATCH/{{a,b,c,d,e}}.log >/dev/null; fail 'no hit'"
+        done = subprocess.run(["bash", "-c", script], env={**os.environ, "FEDCAT": "/bin/true"},
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        lines = excerpt(done.stdout)
+        self.assertIn("100", lines)
+        self.assertIn("no hit", lines[-1])
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 #include "tests/support/running.h"
 
 #include <arpa/inet.h>
+#include <errno.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,6 +52,8 @@ static void wait_for_port(struct running *node, const char *log)
 
 void running_init(struct running *node)
 {
+    /* A command that the node spawns is this test program again, which must not start a node. */
+    require(strcmp(program_invocation_short_name, "fedcat") != 0);
     *node = (struct running){.pid = -1};
     command_shell_init(&node->shell);
     command_shell_found(&node->shell);

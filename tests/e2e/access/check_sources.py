@@ -97,7 +97,7 @@ class Sources(unittest.TestCase):
     def test_portal(self):
         """Changing the choice takes effect at once, in both directions."""
         url = serve(self, self.respond).url + "/catalog.ttl"
-        source = self.add(url, "--token-file", TOKEN_FILE)
+        source = self.add(url, "--token-file", TOKEN_FILE, "--no-public")
         self.assertEqual((source["access"], source["held_back"], source["reduced"]),
                          ("filtered", 12, 1))
         self.assert_published(True, False)
@@ -113,13 +113,14 @@ class Sources(unittest.TestCase):
         """New offer ids are no difference."""
         url = serve(self, self.respond).url + "/.well-known/dspace-version"
         source = self.add(url, "--token-file", TOKEN_FILE)
-        self.assertEqual((source["held_back"], source["reduced"]), (1, 0))
+        self.assertEqual((source["restricted"], source["reduced"]), (1, 0))
+        self.assertIn("0 changed, 2 unchanged", self.harvest())
         self.assert_published(True, False)
 
     def test_events(self):
         """Its documents are published as they are."""
         url = serve(self, self.respond).url + "/v2/credentials-events"
-        self.assertEqual(self.add(url, "--token-file", TOKEN_FILE)["held_back"], 1)
+        self.assertEqual(self.add(url, "--token-file", TOKEN_FILE)["restricted"], 1)
         self.assert_published(True, False)
 
     def test_closed(self):
@@ -138,7 +139,7 @@ class Sources(unittest.TestCase):
     def test_password(self):
         """A password in the URL is a credential too, and is shown nowhere."""
         url = serve(self, self.respond).url.replace("//", "//me:s3cret%40@") + "/catalog.ttl"
-        self.assertEqual(self.add(url)["held_back"], 12)
+        self.assertEqual(self.add(url)["restricted"], 12)
         self.assert_published(True, False)
         self.add(self.name, "--public")
         self.assert_published(True, True)
