@@ -28,6 +28,7 @@ eventually 70 same_operator one second
 eventually 30 reaches second other
 
 # given up, and taken again
+fc one records -o "$SCRATCH/earlier.fcr"
 fc one node drop "$(key_of second)" --quiet
 [ "$(fc one node | wc -l)" = 1 ] || fail "it is still a node of this operator"
 refused 4 "is not one of this operator's nodes" fc one node drop "$(key_of second)"
@@ -37,6 +38,9 @@ for _ in 1 2 3; do # also within one second
 done
 fc one node add "$(key_of second)" --quiet
 fc one node --json | jq -e '.nodes | length == 2' >/dev/null
+# an earlier export of the records is no error, and changes nothing
+fc one submit "$SCRATCH/earlier.fcr" 2>"$SCRATCH/said"
+grep -q "descriptor of node $(key_of second | cut -c 1-16): skipped, a newer one is stored" "$SCRATCH/said"
 
 # the first node moves: its folder goes along, and with it keys, counters, tokens and the catalogue
 token=$(fc one token new shop --any 2>/dev/null)

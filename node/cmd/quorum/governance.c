@@ -164,6 +164,11 @@ static enum fc_exit submit_one(struct fc_cli *cli, struct fc_client *client, str
                                   : FC_SUBMITTED_NOT;
     if (err == FC_E_KNOWN)
         fc_cli_note(cli, "%s: already stored", line);
+    /* Nodes renew their descriptors by themselves, so any file of records may have an old one. */
+    if (err == FC_E_STALE && record.type == FC_RECORD_DESCRIPTOR) {
+        fc_cli_note(cli, "%s: skipped, a newer one is stored", line);
+        return FC_EXIT_OK;
+    }
     if (err == FC_OK && is_last && fc_takedowns_is_rule(&record)) {
         enum fc_exit status = check_rule(cli, client, &record);
         *became = status == FC_EXIT_REFUSED ? FC_SUBMITTED_VOID : *became;
