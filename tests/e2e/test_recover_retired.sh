@@ -24,6 +24,9 @@ knows hub "$(node_key a)" && fail "the hub has the recovery"
 fc hub submit "$SCRATCH/a/recovery.fcr"
 knows hub "$(node_key a)"
 stop a
+# The daemon may have renewed its descriptor since, and the next retirement has to replace that one.
+fc a records -o "$SCRATCH/latest.fcr"
+fc hub submit "$SCRATCH/latest.fcr"
 
 # The node knows that it was retired.
 cp -p "$SCRATCH/a/keys/feed-operator.key" "$SCRATCH/hub/keys/feed-loot.key"
