@@ -66,6 +66,8 @@ target_link_libraries(age_index PRIVATE fc_lmdb)
 add_executable(print_context tools/print_context.c)
 target_link_libraries(print_context PRIVATE fc_node)
 add_library(skew MODULE tools/skew.c)
+add_library(jitter MODULE tools/jitter.c) # for tests/run --jitter
+target_link_libraries(jitter PRIVATE fc_options)
 file(GLOB scripts CONFIGURE_DEPENDS e2e/test_*.sh)
 if(FEDCAT_SANITIZE)
     # It preloads a library, which AddressSanitizer does not allow.

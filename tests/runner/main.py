@@ -38,9 +38,13 @@ def read_options() -> argparse.Namespace:
                         help="only the build with AddressSanitizer and UndefinedBehaviorSanitizer")
     parser.add_argument("--without", metavar="LABEL", action="append", default=[],
                         help="leave out tests with this label; 'history' builds earlier releases")
+    parser.add_argument("--jitter", metavar="MS", type=int, default=0,
+                        help="pause fedcat at random for up to this long, to expose races")
     parser.add_argument("--list", action="store_true", help="print the names, and run nothing")
     options = parser.parse_args()
     options.all |= options.nightly or bool(os.environ.get("CI") and not options.names)
+    if options.jitter and options.sanitize:
+        parser.error("--jitter preloads a library, which AddressSanitizer does not allow")
     return options
 
 
@@ -129,6 +133,11 @@ def run_suite(options: argparse.Namespace, sanitize: bool, results: Results) -> 
     install(*needed(tests, "packages"))
     heading(f"building in {folder}")
     build(folder, "build.ninja", *needed(tests, "target"))
+    environment = dict(os.environ)
+    if options.jitter > 0 and not sanitize:
+        build(folder, "build.ninja", "jitter")
+        environment["LD_PRELOAD"] = str(Path(folder, "tests/libjitter.so").resolve())
+        environment["FEDCAT_JITTER"] = str(options.jitter)
 
     heading(f"running {len(tests)} test programs and scripts")
     report = Path(folder, "results.xml").resolve()
@@ -138,7 +147,7 @@ def run_suite(options: argparse.Namespace, sanitize: bool, results: Results) -> 
                "--output-junit", str(report), "--test-output-size-passed", OUTPUT_BYTES_MAX,
                "--test-output-size-failed", OUTPUT_BYTES_MAX]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                          errors="replace") as ctest:
+                          errors="replace", env=environment) as ctest:
         for line in ctest.stdout or ():
             if re.match(r" *\d+/\d+ Test", line):
                 print(line, end="", flush=True)
