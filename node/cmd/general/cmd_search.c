@@ -502,23 +502,22 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
 /* -- following --------------------------------------------------------------------------------- */
 
 /* A hit as it comes: as in a page of results, or as JSON in a line of its own. */
-static enum fc_exit show_hit(struct fc_cli *cli, const struct shown *shown)
+static enum fc_err show_hit(struct fc_cli *cli, const struct shown *shown)
 {
     if (!cli->json) {
         print_hit(cli, shown, fc_clock_wall_ms());
-        return FC_EXIT_OK;
+        return FC_OK;
     }
     struct fc_json *json = fc_json_create();
     fc_search_hit_json(json, &shown->hit, NULL, fc_standing_state_name(shown->standing));
     enum fc_err err = fc_json_print(json, stdout, false);
     fc_json_destroy(json);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "output");
+    return err;
 }
 
-static enum fc_exit show_new(void *ctx, struct fc_client *client, const struct fc_hash *participant,
-                             const struct fc_hash *key_hash)
+static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
+                            const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
-    struct fc_cli *cli = ctx;
     struct input one = {.limit = 1};
     struct fc_buf arguments = {0};
     struct fc_unpack in;
@@ -533,7 +532,7 @@ static enum fc_exit show_new(void *ctx, struct fc_client *client, const struct f
         err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
     }
     if (err != FC_OK) {
-        return err == FC_E_CLOSED ? FC_EXIT_OK : fc_client_fail(cli, client, err, "search");
+        return err;
     }
     fc_unpack_array(&in, 8, 13);
     for (int i = 0; i < 4; i++) {
@@ -544,7 +543,7 @@ static enum fc_exit show_new(void *ctx, struct fc_client *client, const struct f
     if (hits > 0) { /* else it was deleted meanwhile */
         get_hit(&in, &shown);
     }
-    return hits > 0 && in.err == FC_OK ? show_hit(cli, &shown) : FC_EXIT_OK;
+    return hits > 0 && in.err == FC_OK ? show_hit(cli, &shown) : FC_OK;
 }
 
 /* "-beta", which getopt would take for options that there are not. */
@@ -574,7 +573,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = search(cli, &input);
     } else if (status == FC_EXIT_OK) {
         status = read_note(cli, &input) == FC_OK
-                     ? fc_search_follow(cli, fc_buf_span(&input.query), show_new, cli)
+                     ? fc_search_follow(cli, fc_buf_span(&input.query), show_new)
                      : cli->status;
     }
     fc_buf_finish(&input.query);

@@ -13,17 +13,16 @@ enum { EVERY_S = 1, MATCHES_MAX = 1000 };
 struct follow {
     struct fc_cli *cli;
     struct fc_span query;
-    enum fc_exit (*show)(void *ctx, struct fc_client *client, const struct fc_hash *participant,
-                         const struct fc_hash *key_hash);
-    void *ctx;
+    fc_search_follow_show *show;
     uint64_t epoch; /* 0: no response from the node yet */
     struct fc_news_mark mark;
+    struct fc_buf pending; /* the last response's matches: pairs of participant and key hash */
+    size_t shown;          /* of these */
     sigset_t ending;
 };
 
 /* Makes one request; sets `*more` if further results are ready. */
-static enum fc_err ask(struct follow *follow, struct fc_client *client, struct fc_buf *matches,
-                       uint32_t *count, bool *more)
+static enum fc_err ask(struct follow *follow, struct fc_client *client, bool *more)
 {
     struct fc_buf arguments = {0};
     struct fc_unpack in;
@@ -43,40 +42,48 @@ static enum fc_err ask(struct follow *follow, struct fc_client *client, struct f
     follow->mark.version = fc_unpack_uint(&in, UINT64_MAX);
     follow->mark.key_hash = fc_message_get_hash(&in);
     *more = fc_unpack_uint(&in, 1) == 1;
-    *count = fc_unpack_array(&in, 0, MATCHES_MAX);
-    for (uint32_t i = 0; i < 2 * *count; i++) {
+    uint32_t count = fc_unpack_array(&in, 0, MATCHES_MAX);
+    for (uint32_t i = 0; i < 2 * count; i++) {
         if (i % 2 == 0) {
             fc_unpack_array(&in, 2, 2);
         }
         struct fc_hash hash = fc_message_get_hash(&in);
-        fc_buf_append(matches, hash.b, sizeof hash.b);
+        fc_buf_append(&follow->pending, hash.b, sizeof hash.b);
     }
     err = fc_unpack_end(&in);
-    return err == FC_OK ? fc_buf_check(matches) : err;
+    return err == FC_OK ? fc_buf_check(&follow->pending) : err;
+}
+
+static enum fc_err show_pending(struct follow *follow, struct fc_client *client)
+{
+    const struct fc_hash *hashes = (const struct fc_hash *)(const void *)follow->pending.data;
+    for (; follow->shown < follow->pending.len / (2 * sizeof *hashes); follow->shown++) {
+        const struct fc_hash *match = &hashes[2 * follow->shown];
+        enum fc_err err = follow->show(follow->cli, client, &match[0], &match[1]);
+        if (err != FC_OK) {
+            return err;
+        }
+    }
+    fc_buf_clear(&follow->pending);
+    follow->shown = 0;
+    return FC_OK;
 }
 
 /* Shows all matches since the last poll. */
 static enum fc_exit tell(struct follow *follow, struct fc_client *client)
 {
     bool more = true;
-    enum fc_exit status = FC_EXIT_OK;
-    while (more && status == FC_EXIT_OK) {
-        struct fc_buf matches = {0};
-        uint32_t count = 0;
-        enum fc_err err = ask(follow, client, &matches, &count, &more);
-        const struct fc_hash *hashes = (const struct fc_hash *)(const void *)matches.data;
-        for (uint32_t i = 0; err == FC_OK && i < count && status == FC_EXIT_OK; i++) {
-            status = follow->show(follow->ctx, client, &hashes[2 * i], &hashes[2 * i + 1]);
-        }
-        fc_buf_finish(&matches);
-        if (err == FC_E_CLOSED) {
-            return FC_EXIT_OK; /* the node is stopping: resume when it is back */
-        }
-        if (err != FC_OK) {
-            status = fc_client_fail(follow->cli, client, err, "search");
+    enum fc_err err = show_pending(follow, client);
+    while (more && err == FC_OK) {
+        err = ask(follow, client, &more);
+        if (err == FC_OK) {
+            err = show_pending(follow, client);
         }
     }
-    return status;
+    if (err == FC_OK || err == FC_E_CLOSED) { /* the node is stopping: resume when it is back */
+        return FC_EXIT_OK;
+    }
+    return fc_client_fail(follow->cli, client, err, "search");
 }
 
 /* Returns false if a termination signal arrived. */
@@ -86,13 +93,9 @@ static bool wait_a_while(const struct follow *follow)
     return sigtimedwait(&follow->ending, NULL, &pause) < 0;
 }
 
-enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query,
-                              enum fc_exit (*show)(void *ctx, struct fc_client *client,
-                                                   const struct fc_hash *participant,
-                                                   const struct fc_hash *key_hash),
-                              void *ctx)
+enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query, fc_search_follow_show *show)
 {
-    struct follow follow = {.cli = cli, .query = query, .show = show, .ctx = ctx};
+    struct follow follow = {.cli = cli, .query = query, .show = show};
     struct fc_client *first = NULL;
     enum fc_exit status = FC_EXIT_OK;
     bool away = false;
@@ -119,15 +122,17 @@ enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query,
         }
         away = false;
         if (fc_client_open(cli, &client) != FC_OK) {
-            return cli->status;
+            status = cli->status;
+            break;
         }
         if (fc_client_running(client)) {
             status = tell(&follow, client);
         }
         fc_client_close(client);
         if (fflush(stdout) != 0) {
-            return FC_EXIT_FAILED;
+            status = FC_EXIT_FAILED;
         }
     } while (status == FC_EXIT_OK && wait_a_while(&follow));
+    fc_buf_finish(&follow.pending);
     return status;
 }
