@@ -67,7 +67,8 @@ for field in 'name="format" value="CSV" checked' 'name="modified_from" value="20
     'type="hidden" name="kind" value="dataset"' 'The country is the provider'; do
     grep -qF "$field" "$SCRATCH/page" || fail "the page lacks $field"
 done
-curl -s "$url/search?q=B%C3%A4ume" | grep -qF 'Found in – Name: <bdi>Bäume</bdi> → <bdi>trees<' ||
+curl -s "$url/search?q=B%C3%A4ume" >"$SCRATCH/page"
+grep -qF 'Found in – Name: <bdi>Bäume</bdi> → <bdi>trees<' "$SCRATCH/page" ||
     fail "the page does not say why a hit matched"
-curl -s "$url/search?modified_from=%3Cb%3E" | grep -q 'must be a date.*&lt;b&gt;' ||
-    fail "the page does not explain a bad date"
+curl -s "$url/search?modified_from=%3Cb%3E" >"$SCRATCH/page"
+grep -q 'must be a date.*&lt;b&gt;' "$SCRATCH/page" || fail "the page does not explain a bad date"

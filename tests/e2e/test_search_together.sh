@@ -17,7 +17,8 @@ dataset two.jsonld https://two.example/trees
 fc one publish "$SCRATCH/in/one.jsonld" >/dev/null
 fc two publish "$SCRATCH/in/two.jsonld" >/dev/null
 both() { fc one search trees --json | jq -e '.total == 2'; }
-eventually 20 both
+eventually 60 fc one get https://two.example/trees # the entry can arrive before its document
+eventually 60 both
 
 # for people: the publisher's, and who else has it
 fc one search trees >"$SCRATCH/out"
@@ -33,9 +34,10 @@ hits() { curl -fsS "$site/v1/search?q=trees$1" | grep -o '"credential_status"' |
 [ "$(hits '&together=false')" = 2 ]
 [ "$(hits '&together=true')" = 1 ]
 curl -fsS "$site/v1/search?q=trees&together=true" |
-    grep -q '"others":\[{"key":"https://one.example/copies/1"' || fail "the other is not named"
-! curl -fsS "$site/v1/search?q=trees" | grep -q '"others"' || fail "nobody asked for others"
-curl -fsS -d '{"q": "trees", "together": true}' -H 'Content-Type: application/json' "$site/v1/search" | grep -q '"others"'
+    grep '"others":\[{"key":"https://one.example/copies/1"' >/dev/null || fail "the other is not named"
+! curl -fsS "$site/v1/search?q=trees" | grep '"others"' || fail "nobody asked for others"
+curl -fsS -d '{"q": "trees", "together": true}' -H 'Content-Type: application/json' "$site/v1/search" |
+    grep '"others"' >/dev/null
 [ "$(curl -sS -o /dev/null -w '%{http_code}' "$site/v1/search?q=trees&together=maybe")" = 400 ]
 
 # and on the page

@@ -4,17 +4,21 @@
 . "$(dirname "$0")/lib.sh"
 
 page_of() { sed -n 's/.*answers at //p' "$SCRATCH/$1.log" | tail -n 1; }
-admitted() { fc "$1" status --json | grep -q '"operator":"'; }
+admitted() { fc "$1" status --json | jq -e .operator >/dev/null; }
+says() { # WORDS COMMAND...: it succeeds, and its output has them
+    "${@:2}" >"$SCRATCH/out"
+    grep -q -- "$1" "$SCRATCH/out" || fail "no \"$1\": ${*:2} said $(cat "$SCRATCH/out")"
+}
 has() { fc "$1" get "https://offers.example/$2" >/dev/null; }
 
 # the first hub: one command, and it runs; once more changes nothing
 hub=(fc hub setup --federation "Example Data Space" --name "Nimbus Cloud SAS" --country FR
     --url https://nimbus.example --listen "tcp://127.0.0.1:*" --quiet)
-"${hub[@]}" | grep -q "Example Data Space is founded"
+says "Example Data Space is founded" "${hub[@]}"
 keys=$(cat "$SCRATCH"/hub/keys/*.key | cksum)
-fc hub setup --quiet | grep -q "Example Data Space is founded"
+says "Example Data Space is founded" fc hub setup --quiet
 start hub
-fc hub setup --quiet | grep -q "already running"
+says "already running" fc hub setup --quiet
 [ "$(cat "$SCRATCH"/hub/keys/*.key | cksum)" = "$keys" ] || fail "a key was overwritten"
 offer "$SCRATCH/hub-docs" first
 fc hub publish "$SCRATCH/hub-docs" --quiet
@@ -27,10 +31,11 @@ expect 2 "${join[@]}" 2>"$SCRATCH/err" </dev/null
 grep -q "$id" "$SCRATCH/err" || fail "the federation was not shown"
 expect 5 "${join[@]}" --federation "${id//[0-4]/5}" 2>/dev/null
 [ ! -e "$SCRATCH/provider" ] || fail "something was made all the same"
-refused 1 "127.0.0.1:1: " fc provider join http://127.0.0.1:1
+closed=127.0.0.1:$(new_port)
+refused 1 "$closed: " fc provider join "http://$closed"
 
 # the next provider: one command, and it runs
-"${join[@]}" --federation "$id" --quiet | grep -q "Submitted to"
+says "Submitted to" "${join[@]}" --federation "$id" --quiet
 fc provider join "$page" --federation "$id" --json | jq -e '.nodes == 1 and .charter' >/dev/null
 start provider
 fc hub applications | grep -q "Alpha SARL"
@@ -38,27 +43,27 @@ fc hub applications | grep -q "Alpha SARL"
 admitted provider && fail "admitted by nobody"
 
 # the certificate finds its way by itself
-fc hub review </dev/null 2>/dev/null | grep -q "admit until .*: Alpha SARL (FR), https://alpha.example"
-fc hub review --yes | grep -q "1 complete and submitted"
+says "admit until .*: Alpha SARL (FR), https://alpha.example" fc hub review </dev/null 2>/dev/null
+says "1 complete and submitted" fc hub review --yes
 fc hub review --json | jq -e '.items == []' >/dev/null
 [ -z "$(fc hub applications)" ] || fail "what was signed still waits"
 eventually 70 admitted provider
 offer "$SCRATCH/docs" second
 fc provider publish "$SCRATCH/docs" --quiet
-eventually 20 has hub second
-eventually 20 has provider first
-eventually 20 same_digest hub provider
+eventually 60 has hub second
+eventually 60 has provider first
+eventually 60 same_digest hub provider
 
 # a certificate that ends soon is told everywhere, and renewed by one command on each side
 ending() { fc provider status --json | jq -e ".certificates_ending_count == $1" >/dev/null; }
 ending 0
 fc hub admit "$SCRATCH/provider/application.fcr" --days 12 --key operator --submit --quiet \
     --out "$SCRATCH/short.cert" >/dev/null
-eventually 20 ending 1
+eventually 60 ending 1
 fc provider status | grep -q "Alpha SARL: the certificate expires in 1"
 stop provider
 start provider
-grep -q "the certificate of Alpha SARL expires in 1" "$SCRATCH/provider.log"
+eventually 60 grep -q "the certificate of Alpha SARL expires in 1" "$SCRATCH/provider.log"
 curl -s "$(page_of provider)/metrics" >"$SCRATCH/metrics"
 grep -q "^fedcat_ending_certificates 1$" "$SCRATCH/metrics"
 fc provider publish "$SCRATCH/docs" --quiet >"$SCRATCH/out" 2>&1

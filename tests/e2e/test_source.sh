@@ -33,6 +33,7 @@ source_is() { # NAME RESULT
 }
 
 found solo
+http=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
 portal stadt 1 25
 
 # what an address has can be seen before anything is done, and without a node
@@ -60,7 +61,7 @@ grep -q '^200' "$SCRATCH/stadt/asked" && fail "a page was sent again"
 # what changed, came and went
 sed -i 's/^7$/7 neu/; /^12$/d; $a 26' "$SCRATCH/stadt/sets"
 says '1 new, 1 changed, 23 unchanged, 0 deleted' fc solo source run stadt
-curl -sf "$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)/sources/stadt" >"$SCRATCH/page"
+curl -sf "$http/sources/stadt" >"$SCRATCH/page"
 grep -q 'stadt.example/set/12' "$SCRATCH/page" || fail "the page does not name the missing entry"
 says '25 unchanged, 1 deleted' fc solo source run stadt # a second harvest confirms the absence
 has 25 || fail "$(entries) entries"
@@ -107,8 +108,6 @@ says '13 deleted' fc solo source run land --max-delete 100%
 has 26 || fail "$(entries) entries"
 
 # what a publisher is shown
-http=$(sed -n 's/.*\(http:[^ ]*\).*/\1/p' "$SCRATCH/solo.log" | tail -n 1)
-http=${http%/}
 curl -sf "$http/v1/sources" >"$SCRATCH/all"
 grep -q '"name":"stadt"' "$SCRATCH/all" && grep -q '"name":"land"' "$SCRATCH/all" || fail "no sources"
 curl -sf "$http/v1/sources/stadt" >"$SCRATCH/one"

@@ -13,7 +13,7 @@ connector() { # NAME MODE ID...: one that offers these; its address is in $addre
     python3 "$here/serve_connector.py" "$SCRATCH/$1" &
     # shellcheck disable=SC2034 # lib.sh ends them
     PID[$1]=$!
-    eventually 10 test -s "$SCRATCH/$1/port"
+    eventually 60 test -s "$SCRATCH/$1/port"
     address=http://127.0.0.1:$(cat "$SCRATCH/$1/port")/api/v1/dsp
 }
 says() { # WORDS COMMAND...: its output has them

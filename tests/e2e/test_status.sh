@@ -106,5 +106,5 @@ revoked_again
 fc solo import "$SCRATCH/cat.ttl" >/dev/null
 is revoked "the same catalogue"
 sed -i 's/a river/two rivers/' "$SCRATCH/cat.ttl"
-fc solo import "$SCRATCH/cat.ttl" | grep -q "1 changed" || fail "nothing was imported"
+fc solo import "$SCRATCH/cat.ttl" | grep "1 changed" >/dev/null || fail "nothing was imported"
 is revoked "a changed catalogue"

@@ -72,7 +72,7 @@ finds "fr nl" bords de schorre
 finds "fr" Salzwiesenrand --without kwelderrand
 finds "" Salzwiesenrand --exact
 finds "newt" Teichmolch
-fc solo search Teichmolch 2>&1 | grep -q 'also.*tritone' || fail "the expansion is not reported"
+fc solo search Teichmolch 2>&1 | grep 'also.*tritone' >/dev/null || fail "the expansion is not reported"
 
 # Unchanged files are not read again, and a broken one leaves the previous thesaurus in use.
 reload
