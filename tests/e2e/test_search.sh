@@ -105,10 +105,15 @@ fc solo verify >/dev/null || fail "verify"
 url=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
 waiting() { curl -s "$url/metrics" | sed -n 's/^fedcat_index_waiting_entries //p'; }
 merged() { [ "$(waiting)" = 0 ]; }
-entry wald "Waldbrandkarte" fire "Maps of fires" de DE >"$SCRATCH/late.json"
-fc solo publish "$SCRATCH/late.json" >/dev/null
-[ "$(waiting)" = 1 ] || fail "$(waiting) entries wait, and not the one that was published"
-eventually 30 merged
+# An entry waits for only two seconds, so a busy machine may need another version to see that.
+edition=0
+published_entry_waits() {
+    merged || return 1
+    entry wald "Waldbrandkarte" fire "Maps of fires $((++edition))" de DE | fc solo publish - &&
+        [ "$(waiting)" = 1 ]
+}
+eventually 60 published_entry_waits
+eventually 60 merged
 finds "wald" waldbrandkarte
 
 # a provider's name and country stand in its own entry

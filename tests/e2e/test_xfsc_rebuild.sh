@@ -21,18 +21,33 @@ find_url() { url=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)/
 find_url
 hash=$(curl -sf "$url/assets/urn:credential:old" | jq -r .assetHash)
 member=$(curl -sf "$url/participants" | jq -r '.items[0].id | @uri')
-stop solo
-"$AGE_INDEX" "$SCRATCH/solo/store" || fail "the index was not made old"
 
 # The rebuild waits for a copy of the store, and this copy never ends.
-python3 -c 'import signal, socket, sys, time
+start_with_endless_copy() {
+    stop solo
+    "$AGE_INDEX" "$SCRATCH/solo/store" || fail "the index was not made old"
+    : >"$SCRATCH/copy"
+    python3 -c 'import signal, socket, sys, time
 s = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
+print("connecting", flush=True)
 while s.connect_ex(sys.argv[1]) != 0:
     time.sleep(0.01)
 s.sendall(b"\0\0\0\6" b"\x93\1\x1a\xc4\1\x90") # [1, COPY, []]
-signal.pause()' "$SCRATCH/solo/fedcat.sock" &
-PID['copy']=$!
-start solo
+s.recv(1)
+print("copying", flush=True)
+signal.pause()' "$SCRATCH/solo/fedcat.sock" >>"$SCRATCH/copy" &
+    PID['copy']=$!
+    eventually 60 grep -q connecting "$SCRATCH/copy"
+    start solo
+    eventually 60 grep -q copying "$SCRATCH/copy"
+}
+# The copy can only be requested from a running node, which may have finished the rebuild by then.
+for attempt in {1..5}; do
+    start_with_endless_copy
+    [ "$(fc solo status --json | jq -r .search_index)" = ready ] || break
+    [ "$attempt" -lt 5 ] || fail "the rebuild does not wait for a copy"
+    kill_hard copy
+done
 find_url
 
 expect() { # NAME 'STATUS[ RETRY-AFTER]' METHOD PATH [BODY]; the response is saved as NAME
