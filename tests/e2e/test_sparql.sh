@@ -38,6 +38,10 @@ both_have() {
 reports() { # NODE CONDITION
     fc "$1" status --json | jq -e ".sparql | $2"
 }
+# A node writes its position after the graphs, and overlooks a loss that happens in between.
+has_finished() { # NODE GRAPHS
+    eventually 60 reports "$1" ".state == \"in step\" and .graphs == $2"
+}
 
 # Wrong credentials are reported, and the file is read again.
 put one a Alpha
@@ -123,9 +127,11 @@ fc one delete https://data.example/a >/dev/null
 fc one takedown "Operator of one" https://data.example/c "${governors[@]}" >/dev/null 2>&1
 eventually 60 reports one '.state == "failing"'
 launch_virtuoso
+await_virtuoso
 both_have "Alpha of two" Beta
 
 # The store loses everything of one node's.
+for node in one two; do has_finished $node 2; done
 update "$(ask "SELECT DISTINCT ?g { GRAPH ?g { ?s ?p ?o } FILTER STRSTARTS(STR(?g), 'urn:one:') }" |
     sed 's/.*/DROP SILENT GRAPH <&>/' | paste -sd';')"
 eventually 60 has one "Alpha of two" Beta
@@ -159,13 +165,16 @@ small_has() {
 }
 configure two "graph_store: $small/store" "${login[@]}" "allow_private: true"
 eventually 60 small_has "Alpha of two" Beta Epsilon
+has_finished two 3
 curl -fsS -X POST "$small/save"
 echo "Bearer secret" >header
 echo secret >two/token
 configure two "graph_store: $small/store" "token_file: token" "allow_private: true"
-fc one delete https://data.example/e >/dev/null
 put one b "Beta 2"
+eventually 60 small_has "Alpha of two" "Beta 2" Epsilon
+fc one delete https://data.example/e >/dev/null
 eventually 60 small_has "Alpha of two" "Beta 2"
+has_finished two 2
 curl -fsS -X POST "$small/restore"
 eventually 60 small_has "Alpha of two" "Beta 2"
 
