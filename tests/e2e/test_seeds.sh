@@ -63,6 +63,8 @@ page=http://127.0.0.1:$(new_port)
 sed -i "s|^http:|&\n  listen: '${page#http://}'\n  public_url: '$page'|" "$SCRATCH/later/fedcat.yaml"
 start later
 eventually 60 connected later
+lists_both() { fc later bootstrap | jq -e '.nodes | length == 2'; }
+eventually 60 lists_both # the descriptors follow the admission
 unconnected() { fc later bootstrap --txt seed.test 2>&1 >/dev/null | sed -n 's/.*\(tcp:.*\): not connected.*/\1/p'; }
 [ -z "$(unconnected)" ] || fail "a connected node is noted"
 stop founder

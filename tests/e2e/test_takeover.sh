@@ -16,6 +16,7 @@ put main kept
 put main hosted --as tenant.example
 eventually 60 knows hub "$(node_key standby)"
 eventually 60 same_digest hub main
+for name in kept hosted; do eventually 60 holds hub $name; done
 stop main
 put main lost # signed while no peer listens
 
@@ -33,7 +34,7 @@ put standby hosted-new --as tenant.example
 
 start main
 eventually 60 same_digest hub standby main
-for name in kept hosted new hosted-new; do holds main $name; done
+for name in kept hosted new hosted-new; do eventually 60 holds main $name; done
 lacks main lost
 refused 5 "was replaced with the recovery key" put main again
 eventually 60 grep -q "stopped signing with keys/feed-operator.key" "$SCRATCH/main.log"

@@ -7,6 +7,7 @@ require node
 
 found a b
 start b
+eventually 60 fc b status --check # it refuses writes until it has heard from its peer
 look xfsc-client "$(url a)" "$(token a portal)" # leaves nothing behind
 look xfsc "$(url a)" "$(token a writer)" "$(url b)" "$(token b writer)" \
     "$(dirname "$0")/../vectors/credentials.json"
@@ -19,8 +20,10 @@ for i in down kept; do offer "$SCRATCH/in" "$i"; done
 fc a publish "$SCRATCH/in" >/dev/null
 offer "$SCRATCH/other" down "of another participant"
 fc b publish "$SCRATCH/other" >/dev/null
-two_hold() { [ "$(curl -sf "$A/xfsc/assets?ids=$(of down)" | jq .totalCount)" = 2 ]; }
-eventually 20 two_hold
+two_hold() {
+    curl -sf "$A/xfsc/assets?ids=$(of down)" | jq -e '.totalCount == 2 and all(.items[]; .meta.assetHash)'
+}
+eventually 60 two_hold
 fc a takedown "Operator of a" https://offers.example/down --local --reason "a court's order" >/dev/null 2>&1
 [ "$(status "$A/xfsc/assets/$(of down)")" = 200 ] || fail "$(cat "$SCRATCH/body")"
 jq -e '.assetHash and (.alternatives[0] | .assetHash == null and
