@@ -221,7 +221,8 @@ static void reply_catalog(struct fc_http_call *call, struct fc_replica *replica,
     struct fc_buf list = {0};
     char as_of[FC_DATE_TEXT_BYTES];
     if ((scan->more || (scan->fills && !scan->done)) && !asking->by_reader) {
-        fc_interop_remember(interop, &scan->query.hash, asking->offset + scan->count, &scan->last);
+        fc_interop_remember(interop, &scan->query.hash, asking->offset + scan->count, &scan->last,
+                            fc_clock_mono_us() / 1000);
     }
     set_links(call, asking);
     if (scan->as_of_ms > 0) {
@@ -422,8 +423,8 @@ static bool take_body(struct fc_http_call *call, struct asking *asking)
     asking->offset = scan->query.offset;
     scan->skip = asking->offset;
     if (!asking->by_reader) {
-        scan->skip -=
-            fc_interop_recall(fc_http_interop(call), &scan->query.hash, asking->offset, &scan->at);
+        scan->skip -= fc_interop_resume(fc_http_interop(call), &scan->query.hash, asking->offset,
+                                        &scan->at, fc_clock_mono_us() / 1000);
     }
     scan->hands_over = scan->fills && !asking->by_reader;
     if (scan->hands_over) { /* the other half is for the datasets that the scanner locates */

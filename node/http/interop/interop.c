@@ -14,6 +14,7 @@ struct fc_interop {
         struct fc_hash query;
         uint64_t offset;
         struct fc_interop_place place;
+        uint64_t resume_until_ms;    /* 0: a request has resumed here */
     } places[FC_INTEROP_PLACES_MAX]; /* a ring: the oldest goes */
     size_t place_count, place_next;
     struct kept_filter {
@@ -119,7 +120,7 @@ uint64_t fc_interop_log_busy_until(struct fc_interop *interop)
 }
 
 void fc_interop_remember(struct fc_interop *interop, const struct fc_hash *query, uint64_t offset,
-                         const struct fc_interop_place *place)
+                         const struct fc_interop_place *place, uint64_t now_ms)
 {
     pthread_mutex_lock(&interop->mutex);
     size_t at = interop->place_next;
@@ -131,6 +132,7 @@ void fc_interop_remember(struct fc_interop *interop, const struct fc_hash *query
     interop->places[at].query = *query;
     interop->places[at].offset = offset;
     interop->places[at].place = *place;
+    interop->places[at].resume_until_ms = now_ms + FC_INTEROP_RESUME_MS;
     if (at == interop->place_next) {
         interop->place_next = (at + 1) % FC_INTEROP_PLACES_MAX;
     }
@@ -138,6 +140,24 @@ void fc_interop_remember(struct fc_interop *interop, const struct fc_hash *query
         interop->place_count++;
     }
     pthread_mutex_unlock(&interop->mutex);
+}
+
+uint64_t fc_interop_resume(struct fc_interop *interop, const struct fc_hash *query, uint64_t offset,
+                           struct fc_interop_place *place, uint64_t now_ms)
+{
+    uint64_t found = 0;
+    *place = (struct fc_interop_place){.placed = false};
+    pthread_mutex_lock(&interop->mutex);
+    for (size_t i = 0; offset > 0 && i < interop->place_count; i++) {
+        if (interop->places[i].offset == offset && now_ms < interop->places[i].resume_until_ms &&
+            fc_hash_eq(&interop->places[i].query, query)) {
+            interop->places[i].resume_until_ms = 0;
+            *place = interop->places[i].place;
+            found = offset;
+        }
+    }
+    pthread_mutex_unlock(&interop->mutex);
+    return found;
 }
 
 uint64_t fc_interop_recall(struct fc_interop *interop, const struct fc_hash *query, uint64_t offset,

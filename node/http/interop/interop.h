@@ -39,14 +39,20 @@ uint64_t fc_interop_log_busy_until(struct fc_interop *interop);
 
 /* Clients that page by offset alone come back for the next one: the last places are kept, so that
  * nobody counts from the start again. */
-enum { FC_INTEROP_PLACES_MAX = 256 };
+enum { FC_INTEROP_PLACES_MAX = 256, FC_INTEROP_RESUME_MS = 10 * 60 * 1000 };
 struct fc_interop_place { /* after that entry, in the order of (participant, H(key)) */
     bool placed;          /* false: at the start */
     struct fc_hash participant, key_hash;
 };
 void fc_interop_remember(struct fc_interop *interop, const struct fc_hash *query, uint64_t offset,
-                         const struct fc_interop_place *place);
-/* The place of the greatest offset known that is not above `offset`; returns that offset. */
+                         const struct fc_interop_place *place, uint64_t now_ms);
+/* For a request by offset: the place where a page ended at exactly `offset`, within the last
+ * FC_INTEROP_RESUME_MS. Changes to the catalogue move the offsets, so only the first such request
+ * continues from there. Returns `offset`, or 0 and the start. */
+uint64_t fc_interop_resume(struct fc_interop *interop, const struct fc_hash *query, uint64_t offset,
+                           struct fc_interop_place *place, uint64_t now_ms);
+/* For a link to an earlier page: the place of the greatest offset known that is not above `offset`,
+ * as it was when that page was served; returns that offset. */
 uint64_t fc_interop_recall(struct fc_interop *interop, const struct fc_hash *query, uint64_t offset,
                            struct fc_interop_place *place);
 

@@ -42,8 +42,7 @@ struct listing {
     uint64_t total, bytes;
     bool counted;         /* how many match is known, so that the page is all that is looked for */
     uint64_t count, rows; /* rows: scanned so far */
-    struct fc_hash question; /* where its pages begin and end is remembered by */
-    struct fc_interop_place begin;
+    struct fc_hash question; /* identifies the list when the end of a page is remembered */
     bool placed;
     bool truncated; /* an id or hash has more than FC_ASSETS_FOUND_MAX assets */
     struct fc_hash participant, key_hash;
@@ -123,7 +122,7 @@ static bool read_hashes(struct fc_http_call *call, struct listing *listing)
     while (fc_xfsc_next(&rest, &value)) {
         if (!fc_xfsc_hash_read(value, &hash)) {
             fc_xfsc_refuse(call, 400, "client_error",
-                           "hashes must be SHA-256 hashes of 64 hexadecimal digits.");
+                           "hashes must be SHA-256 hashes of 64 lower-case hexadecimal digits.");
             return false;
         }
     }
@@ -138,8 +137,8 @@ static bool read_question(struct fc_http_call *call, struct listing *listing)
     if (!fc_http_query_uint(call, "offset", UINT32_MAX, &listing->offset) ||
         !fc_http_query_uint(call, "limit", LIMIT_MAX, &listing->limit) || listing->limit == 0) {
         fc_xfsc_refuse(call, 400, "client_error",
-                       "offset must be a non-negative integer, and limit an integer from 1 to %d.",
-                       LIMIT_MAX);
+                       "offset must be an integer from 0 to %u, and limit an integer from 1 to %d.",
+                       UINT32_MAX, LIMIT_MAX);
         return false;
     }
     return read_statuses(call, listing) && read_hashes(call, listing) &&
@@ -258,9 +257,6 @@ static enum fc_err scan_entry(void *ctx, const struct fc_entry *entry)
     enum fc_err err = add(listing, &listing->participant, entry);
     listing->placed = true;
     listing->key_hash = entry->key_hash;
-    if (listing->total == listing->offset) {
-        listing->begin = (struct fc_interop_place){true, listing->participant, entry->key_hash};
-    }
     if (err == FC_OK && is_full(listing)) {
         return FC_E_CLOSED;
     }
@@ -305,8 +301,8 @@ static void begin_scan(struct fc_http_call *call, struct listing *listing)
         return;
     }
     listing->question = fc_hash("fedcat.xfsc.1", fc_span(&statuses, 1));
-    listing->total =
-        fc_interop_recall(fc_http_interop(call), &listing->question, listing->offset, &place);
+    listing->total = fc_interop_resume(fc_http_interop(call), &listing->question, listing->offset,
+                                       &place, fc_clock_mono_us() / 1000);
     listing->placed = place.placed;
     listing->participant = place.participant;
     listing->key_hash = place.key_hash;
@@ -390,15 +386,12 @@ static enum fc_err scan(struct fc_http_call *call, struct listing *listing)
     if (is_filtered(listing)) {
         return err == FC_E_CLOSED ? FC_OK : err;
     }
-    if (listing->counted && listing->begin.placed) {
-        fc_interop_remember(fc_http_interop(call), &listing->question, listing->offset,
-                            &listing->begin);
-    }
     if (err != FC_E_CLOSED) {
         return err;
     }
     const struct fc_interop_place end = {true, listing->participant, listing->key_hash};
-    fc_interop_remember(fc_http_interop(call), &listing->question, listing->total, &end);
+    fc_interop_remember(fc_http_interop(call), &listing->question, listing->total, &end,
+                        fc_clock_mono_us() / 1000);
     return FC_OK;
 }
 
