@@ -531,8 +531,9 @@ enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, 
     errno = 0; /* the fault was at the other end, or is in the text */
     if (client && client->timed_out)
         return report_timeout(cli);
-    /* The general text of FC_E_DENIED blames the certificate, but the node knows the cause. */
-    if (client && client->text[0] && err == FC_E_DENIED) {
+    /* The general text of FC_E_DENIED blames the certificate, and that of FC_E_STALE a version, but
+     * the node knows the cause. */
+    if (client && client->text[0] && (err == FC_E_DENIED || err == FC_E_STALE)) {
         fc_cli_warn(cli, "%s: %s", what, client->text);
         return cli->status = fc_cli_exit(err);
     }

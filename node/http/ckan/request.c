@@ -84,9 +84,12 @@ static enum fc_err add(struct fc_ckan_request *request, const char *name, struct
     if ((mark == '?' || mark == '!') && !fc_ckan_flag(request, name, &flag)) {
         return FC_E_ARG;
     }
-    return mark == '!' && flag ? fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
-                                                "This node supports only the value false.")
-                               : FC_OK;
+    if (mark != '!' || !flag) {
+        return FC_OK;
+    }
+    return fc_ckan_refuse(
+        request, FC_CKAN_VALIDATION, name, "This node supports only the value false.%s",
+        strcmp(name, "include_datasets") == 0 ? " List them with package_search and fq." : "");
 }
 
 static enum fc_err add_json(struct fc_ckan_request *request, const char *name,

@@ -189,8 +189,8 @@ static void call_action(struct fc_http_call *call)
     enum fc_err err = request->action
                           ? fc_ckan_request_read(request)
                           : fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
-                                           "Action name not known. This node is read-only; "
-                                           "/api/3 lists its actions.");
+                                           "Action name not known. This node has only the read "
+                                           "actions that /api/3 lists.");
     if (err == FC_OK) {
         proceed(call);
     } else {

@@ -252,7 +252,8 @@ static enum fc_err show(struct fc_ckan_request *request, struct page *page)
     enum fc_err err = fc_ckan_filter_id(request, text, request->packages);
     err = err == FC_OK ? select_page(request, request->packages, page) : err;
     if (err == FC_OK && page->count == 0) {
-        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
+        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL,
+                              "Not found. The id is a UUID, as package_search returns it.");
     }
     return err == FC_OK ? write_packages(request, "result", page) : err;
 }
