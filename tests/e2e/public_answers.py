@@ -23,10 +23,14 @@ CATALOGUE_REQUEST = {
     "@context": ["https://w3id.org/dspace/2025/1/context.jsonld"],
     "@type": "CatalogRequestMessage",
 }
-# All that is masked: clocks, the size of the store's file, and the values (not the names) of the
-# metrics. Feeds send Last-Modified only some time after an arrival.
+# All that is masked: clocks, the size of the store's file, the values (not the names) of the
+# metrics, and which of its stopped peers the node is dialling at the moment. Feeds send
+# Last-Modified only some time after an arrival.
 CLOCK_HEADERS = {"date", "last-modified"}
-VARYING_FIELDS = re.compile(rb'("(?:now|started|age_ms|store_bytes)": ?)("[^"]*"|\d+)')
+VARYING_FIELDS = re.compile(
+    rb'("(?:now|started|age_ms|store_bytes|peers_dialling)": ?)("[^"]*"|\d+)'
+)
+DIALLED_PEERS = re.compile(rb'\{[^{}]*"state":"dialling"[^{}]*\},?')
 OAI_TIMES = re.compile(rb"(<(?:responseDate|datestamp)>)[^<]*")
 METRIC_VALUES = re.compile(rb"^([^#].*) \S+$", re.M)
 
@@ -99,7 +103,9 @@ def masked(path, status, headers, body):
     steady = METRIC_VALUES.sub(rb"\1", body) if path == "/metrics" else body
     steady = VARYING_FIELDS.sub(rb"\1-", steady)
     steady = OAI_TIMES.sub(rb"\1-", steady)
-    skipped = CLOCK_HEADERS | ({"content-length", "etag"} if steady != body else set())
+    steady = DIALLED_PEERS.sub(b"", steady)
+    varies = steady != body or path == "/v1/peers"
+    skipped = CLOCK_HEADERS | ({"content-length", "etag"} if varies else set())
     lines = [f"{name}: {value}" for name, value in headers if name.lower() not in skipped]
     return "\n".join([str(status), *lines, ""]).encode() + steady + b"\n"
 

@@ -31,6 +31,8 @@ sed -i 's/^checkpoint_seconds:.*/checkpoint_seconds: 0/; s/rate_per_second:.*/ra
     reader/fedcat.yaml
 start reader
 start outsider
+# A new node serves entries only once it is in sync.
+for node in reader outsider; do eventually 60 fc $node status --check; done
 provider=$(api provider /v1/status .operator)
 reader=$(api reader /v1/status .operator)
 echo '@prefix sh: <http://www.w3.org/ns/shacl#> . <urn:shape> a sh:NodeShape ;
@@ -181,4 +183,8 @@ is "$(api reader "/v1/entries?list=1&key=$outer" '.entries[0].content')" refused
 fc provider delete --force "$group" >/dev/null
 expect 4 fc provider get "$group" 2>/dev/null
 eventually 60 fc provider leave --yes
-is "$(fc outsider list --participant "$provider" --json)" ""
+has_nothing() { # the peer that confirmed may have been the other one
+    local listed
+    listed=$(fc outsider list --participant "$provider" --json) && [ -z "$listed" ]
+}
+eventually 60 has_nothing
