@@ -12,9 +12,10 @@ cat >>"$SCRATCH/solo/fedcat.yaml" <<'END'
 http:
   listen: '127.0.0.1:0'
   cors: ['https://Good.example/']
-  request_seconds: 2
   rate_per_second: 400
 END
+# A checkpoint would move the cursor of the changes at a random time.
+sed -i 's/^checkpoint_seconds:.*/checkpoint_seconds: 0/' "$SCRATCH/solo/fedcat.yaml"
 start solo
 url=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
 for i in 1 2 3; do
@@ -52,6 +53,8 @@ status 304 -H "If-None-Match: $etag" "$url/v1/entries?key=https://offers.example
 said_of() { # FILE: of a head, what 304 has to say as well
     grep -iE '^(etag|vary|cache-control|link):' "$1" | sort
 }
+has_volume() { curl -s "$url/ldes/feed.trig" | grep /ldes/volumes/; }
+eventually 60 has_volume # it is written in the background, and changes the feed's ETag
 page=$(curl -s "$url/" | grep -o '/assets/[^"]*main.js' | head -n 1)
 for path in "v1/entries?key=https://offers.example/o1" v1/openapi.json "v1/records/$(curl -s "$url/v1/charter" | field hash)" \
     "v1/search.atom?limit=1" sitemap.xml help ldes/feed.trig "${page#/}"; do
@@ -295,8 +298,12 @@ status 414 "$url/v1/participants/$P/entries?limit=1&x=$(filled $((8193 - 100)))"
 status 431 -H "X-Large: $(filled 40000)" "$url/v1"
 status 405 -X PUT "$url/v1/changes"
 header "^allow: get, head, options"
-python3 - "$url" "$SCRATCH/late408" <<'END'
-import socket, sys, time
+stop solo
+sed -i 's/^http:/&\n  request_seconds: 2/' "$SCRATCH/solo/fedcat.yaml"
+start solo
+url=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
+python3 - "$url" <<'END'
+import contextlib, socket, sys, time
 host, port = sys.argv[1].rsplit("/", 1)[1].split(":")
 s = socket.create_connection((host, int(port)))
 s.sendall(b"POST /v1/applications HTTP/1.1\r\nHost: x\r\nContent-Length: 1000\r\n\r\n")
@@ -304,7 +311,8 @@ s.settimeout(0.2)
 got, until = b"", time.time() + 60
 while time.time() < until:
     try:
-        s.sendall(b"x")
+        with contextlib.suppress(ConnectionError):  # the answer is still there to be read
+            s.sendall(b"x")
         part = s.recv(4096)
         if not part:
             break

@@ -19,10 +19,6 @@ for i in range(int(sys.argv[1])):
         dcat:accessURL <https://data.example/{i}.csv> ] .""")
 END_PYTHON
 }
-write 250 Table >"$SCRATCH/all.ttl"
-fc solo import "$SCRATCH/all.ttl" >/dev/null
-offer "$SCRATCH/in" credential # of no class that such feeds have
-fc solo publish "$SCRATCH/in" >/dev/null
 
 members() { # ADDRESS: as the client finds them
     node "$here/ldes/follow.mjs" "$1" 2>"$SCRATCH/client.log" >"$SCRATCH/members" ||
@@ -38,6 +34,12 @@ told() { # NUMBER of activities that the stream has
     done
     [ "$count" = "$1" ]
 }
+# No page shows the credential, but it changes an ETag when it is logged. So it goes first.
+offer "$SCRATCH/in" credential # of no class that such feeds have
+fc solo publish "$SCRATCH/in" >/dev/null
+eventually 60 pages "$site/ldes/feed.trig" volumes
+write 250 Table >"$SCRATCH/all.ttl"
+fc solo import "$SCRATCH/all.ttl" >/dev/null
 eventually 60 told 250
 members "$site/ldes"
 [ "$(wc -l <"$SCRATCH/members")" = 250 ] || fail "members come twice"

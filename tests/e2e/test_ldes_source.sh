@@ -21,11 +21,11 @@ found there
 entries() { # NODE'S SCRATCH, NODE
     "$FEDCAT" list --home "$1" --json | grep -o '"key":"[^"]*"' | sort
 }
-told() { # NUMBER of activities, in the last part and those before
-    local count=0 part volume
+told() { # NUMBER [PATTERN]: of activities, in the last part and those before
+    local count=0 part volume pattern=${2:-'activitystreams#published> "'}
     for volume in $(curl -fsS "$site/ldes/feed.trig" | grep -o "http[^>]*volumes/[0-9]*.trig" | sort -u); do
         for part in $(curl -fsS "$volume" | grep -o "http[^>]*parts/[0-9]*.trig" | sort -u); do
-            count=$((count + $(curl -fsS "$part" | grep -c 'activitystreams#published> "')))
+            count=$((count + $(curl -fsS "$part" | grep -c "$pattern")))
         done
     done
     [ "$count" = "$1" ]
@@ -43,8 +43,9 @@ fc there erase >/dev/null
 # what changes and goes there does so here
 write 117 Table | sed 's/Table 7"/Another"/' >"$all/fewer.ttl"
 "$FEDCAT" import "$all/fewer.ttl" --home "$all/here" >/dev/null
-sleep 2
-eventually 60 told 120
+eventually 60 told 3 '\sa <[^>]*activitystreams#Delete>'
+eventually 60 told 1 '\sa <[^>]*activitystreams#Update>'
+told 120 || fail "the stream has other activities"
 fc there source run here >"$all/out" 2>&1 || fail "$(cat "$all/out")"
 grep -q '0 new, 1 changed, 116 unchanged, 3 deleted' "$all/out" || fail "$(cat "$all/out")"
 same || fail "other entries"
