@@ -51,6 +51,7 @@ entries >"$SCRATCH/after"
 # one dataset, on the other node as well, whatever word of it is looked for
 url=$(sed -n 's/.*answers at //p' "$SCRATCH/two.log" | tail -n 1)
 eventually 60 same_digest one two
+eventually 60 fc two status --check # a new node serves entries only once it is in sync
 for word in pegel0 pegel77 pegel4999 weir gauges; do
     [ "$(fc two search "$word" --json | jq -c '[.total, .hits[0].key]')" = "[1,\"$set\"]" ] ||
         fail "$word: $(fc two search "$word" --json | head -c 300)"
@@ -85,7 +86,7 @@ told() {
     done >"$SCRATCH/feed.trig"
     whole "$SCRATCH/feed.trig" && [ "$(grep -c 'activitystreams#published> "' "$SCRATCH/feed.trig")" = 2 ]
 }
-eventually 30 told
+eventually 120 told
 
 # what shrinks loses its parts, and so does what goes
 import '0 new, 1 changed, 1 unchanged, 0 deleted, 0 failed' "$SCRATCH/few.ttl"

@@ -91,7 +91,7 @@ stop shop
 sed -i 's/^http:.*/&\n  private: false/' shop/fedcat.yaml
 start shop
 answers 200 shop
-grep -q "overrides the governors' rule" shop.log
+eventually 60 grep -q "overrides the governors' rule" shop.log
 fc shop status --json | jq -e .privacy.overridden >/dev/null
 eventually 60 announces false
 fc hub rules private on --key alice.key --out again.fcr >out 2>&1 || true

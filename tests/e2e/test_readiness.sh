@@ -55,6 +55,9 @@ for node in one removed frozen spare; do ready $node "in sync"; done
 
 put frozen early
 eventually 60 same_digest one removed frozen spare
+# The digest leaves out descriptors, without which these two could not find each other later.
+knows_all_nodes() { fc "$1" nodes --json | jq -se 'map(select(.release)) | length == 4'; }
+for node in removed frozen; do eventually 60 knows_all_nodes $node; done
 stop removed
 stop frozen
 fc one revoke "Operator of removed" --remove --reason fraud "${governors[@]}" -o "$SCRATCH/1.fcr" >/dev/null

@@ -43,6 +43,8 @@ renews() { # OPTION...
 }
 renews "${acme[@]}"
 fc a recover "$who" --recovery ./safe.key >/dev/null 2>&1
+knows_recovery() { fc one participants --json | jq -se 'any(.incarnation == 2)'; }
+eventually 60 knows_recovery
 renews
 [ "$(fc a init --json | jq -r .participant)" = "$who" ] || fail "init names another participant"
 has_no_recovery_key a

@@ -29,6 +29,8 @@ fc hub admit "$SCRATCH/renewal.app" --key "$SCRATCH/alice.key" --key "$SCRATCH/b
     --out "$SCRATCH/renewal.cert" --submit >/dev/null
 put hub later
 eventually 60 holds spoke later
+knows_renewal() { fc spoke participants --json | jq -se 'any(.name == "Renamed Hub")'; }
+eventually 60 knows_renewal
 lose hub
 
 address=127.0.0.1:$(new_port)

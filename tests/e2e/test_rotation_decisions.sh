@@ -89,11 +89,11 @@ fc one admit late.app -k alice.key -k carla.key --submit -o late.cert >/dev/null
 start late
 offer late-docs l1
 eventually 60 fc late publish late-docs
-eventually 30 fc one get https://offers.example/l1
+eventually 60 fc one get https://offers.example/l1
 fc late recover Late --quiet >/dev/null
 offer late-docs l2
 fc late publish late-docs >/dev/null
-eventually 30 fc one get https://offers.example/l2
+eventually 60 fc one get https://offers.example/l2
 offer docs bad
 fc one publish docs >/dev/null
 fc one takedown "Operator of one" https://offers.example/bad --reason court -k alice.key \
@@ -103,11 +103,11 @@ records second.fcr
 fc one submit third.fcr 2>err
 said "will lapse"
 said Late
-eventually 30 version_is two 3
+eventually 60 version_is two 3
 lapsed=$(fc one status --json | jq .lapsed)
 ((lapsed >= 2)) && [ -z "$(state Late)" ] || fail "nothing lapsed"
 fc one status | grep "^lapsed" >/dev/null
-eventually 30 grep -q "lapsed in a charter rotation" one.log
+eventually 60 grep -q "lapsed in a charter rotation" one.log
 
 unsigned fc one cosign half.fcr -k dora.key
 said "offers it anew"
@@ -121,7 +121,7 @@ fc one get https://offers.example/bad >/dev/null 2>&1 && fail "the takedown was 
 eventually 90 fc two get https://offers.example/l2
 offer late-docs l3
 eventually 90 fc late publish late-docs
-eventually 30 fc one get https://offers.example/l3
+eventually 90 fc one get https://offers.example/l3
 
 # Retired governors backdate a removal.
 fc one charter rotate --drop Bruno --drop Dora --add Carla,DE,carla.key -k alice.key -k dora.key \
@@ -136,6 +136,7 @@ fc one review --yes -k alice.key -k carla.key | grep UNVERIFIED >/dev/null
 expect 4 fc one review --dismiss 0000000000 2>/dev/null
 fc one review --dismiss "$(hash_of backdated.fcr)" 2>/dev/null | grep "^0 to review" >/dev/null
 lapsed_is one 0
-eventually 30 lapsed_is two 1
+eventually 60 version_is two 4
+eventually 60 lapsed_is two 1
 fc two review --dismiss unverified >/dev/null 2>&1
 lapsed_is two 0

@@ -49,6 +49,7 @@ start two
 start old
 fc two publish --strict good.json bad.json >/dev/null 2>&1
 eventually 60 same_digest one two old
+eventually 60 fc two status --check # a new node serves the API only once it is in sync
 ask 200 /v1/validate --data-binary @bad.json
 is '.rules == null and .verdict == "no_rule"'
 
@@ -73,6 +74,7 @@ in_force one "" || fail "trying a rule set put it in force"
 # The second governor sees the change on her own node, and signs there.
 printf 'governance:\n  forward_to: ["%s"]\n' "$(page two)" >>one/fedcat.yaml
 kill -HUP "${PID[one]}"
+eventually 60 grep -q "configuration reloaded" one.log
 fc one rules add shapes.ttl --kind dataset -o first.fcr >/dev/null 2>&1
 refused 2 "already has another shapes.ttl" fc one rules try other/shapes.ttl --kind service --amend first.fcr
 fc one rules try other/shapes.ttl --kind service --remove shapes.ttl --amend first.fcr >out 2>&1
