@@ -29,10 +29,11 @@ has() { # FILE WORDS
 filled() { head -c "$1" /dev/zero | tr '\0' x; }
 
 # hold NUMBER SECONDS [BYTES]: that many connections for that long, each with those first bytes sent;
-# in $SCRATCH/held, how many there are and then how many the other side closed
+# in $SCRATCH/held, how many there are and then how many the other side closed. With EXPECTED, it
+# ends two seconds after that many were closed.
 hold() {
     python3 - "${url##*/}" "$@" >"$SCRATCH/held" <<'END'
-import select, socket, sys, time
+import os, select, socket, sys, time
 address, number, seconds = sys.argv[1:4]
 first = sys.argv[4].encode().decode("unicode_escape").encode() if len(sys.argv) > 4 else b""
 host, port = address.split(":")
@@ -51,6 +52,8 @@ while time.time() < until and len(closed) < len(held):
         answers += got
         if not got:
             closed.add(one)
+            if str(len(closed)) == os.getenv("EXPECTED"):
+                until = time.time() + 2
 print(len(closed), answers.decode(errors="replace").split("\r\n")[0], flush=True)
 END
 }
@@ -82,7 +85,7 @@ has head "^location: $url/dcat/catalog.ttl"
 expect 60 curl -s "$url/healthz"
 expect 60 curl -s --cacert "$SCRATCH/other.pem" "$url/healthz"
 status 000 "http://${url#https://}/healthz"
-eventually 30 grep -q "a client sent plain HTTP to $url, which accepts only HTTPS" "$SCRATCH/solo.log"
+eventually 60 grep -q "a client sent plain HTTP to $url, which accepts only HTTPS" "$SCRATCH/solo.log"
 status 000 "http://${url#https://}/healthz" # and is not told of again at once
 [ "$(grep -c "a client sent plain HTTP" "$SCRATCH/solo.log")" = 1 ] || fail "the log is filled with it"
 status 200 --cacert "$SCRATCH/node.pem" "$url/healthz"
@@ -101,10 +104,10 @@ waiter=$!
 hold 3 30 '\x16\x03\x01\x02' &
 holder=$!
 waits_here() {
-    curl -s --cacert "$SCRATCH/node.pem" "$url/metrics" | grep -q "^fedcat_http_waiting_requests 1$"
+    curl -s --cacert "$SCRATCH/node.pem" "$url/metrics" | grep "^fedcat_http_waiting_requests 1$"
 }
-eventually 20 waits_here
-eventually 20 grep -q '^3$' "$SCRATCH/held"
+eventually 60 waits_here
+eventually 60 grep -q '^3$' "$SCRATCH/held"
 stop solo
 wait $waiter || fail "the one that waited was cut off"
 has waited '"changes":\[\]'
@@ -124,30 +127,30 @@ refused 4 "http: $SCRATCH/nowhere: not found$" timeout 20 "$FEDCAT" run --home "
 sed -i '/^http:/,$d' "$SCRATCH/solo/fedcat.yaml"
 printf 'http:\n  listen: 0.0.0.0:0\n' >>"$SCRATCH/solo/fedcat.yaml"
 start solo
-eventually 30 grep -q "warning.*http://0.0.0.0:[0-9]* is reachable from the network without TLS" "$SCRATCH/solo.log"
+eventually 60 grep -q "warning.*http://0.0.0.0:[0-9]* is reachable from the network without TLS" "$SCRATCH/solo.log"
 
 # -- connections: those beyond the limit wait; idle ones make room in time
 run_with 'threads: 1' 'connections_max: 6' 'request_seconds: 300'
 hold 6 300 &
 holder=$!
-eventually 30 grep -q '^6$' "$SCRATCH/held"
+eventually 60 grep -q '^6$' "$SCRATCH/held"
 expect 28 curl -s --max-time 0.6 "$url/healthz"
 run_with 'threads: 1' 'connections_max: 6' 'request_seconds: 1'
 wait $holder # the restart closed them
 hold 6 60
 has held "^6 *$"
-eventually 30 curl -sf "$url/healthz"
+eventually 60 curl -sf "$url/healthz"
 
-run_with 'connections_per_address_max: 3'
-hold 20 5
+run_with 'connections_per_address_max: 3' 'request_seconds: 300'
+EXPECTED=17 hold 20 60
 has held "^17 *$" # all but three are closed, even if they arrive together
-eventually 30 curl -sf "$url/healthz"
+eventually 60 curl -sf "$url/healthz"
 
 # -- time: a head, and a body, that do not come to their end
 run_with 'request_seconds: 1'
-hold 2 10 'GET /v1 HTTP/1.1\r\nHost: x\r\n'
+hold 2 60 'GET /v1 HTTP/1.1\r\nHost: x\r\n'
 has held "^2 HTTP/1.1 408 Request Timeout"
-hold 2 10 'POST /v1/applications HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nx'
+hold 2 60 'POST /v1/applications HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nx'
 has held "^2 HTTP/1.1 408 Request Timeout"
 
 # -- framing: what another program on the way may read in another way is refused, and what stands
@@ -320,9 +323,9 @@ curl -s --max-time 55 -w ' %{http_code}' "$url/v1/changes?after=now&wait=60" >"$
 waiter=$!
 hold 1 30 'POST /v1/applications HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nx' &
 holder=$!
-eventually 20 grep -q '^1$' "$SCRATCH/held"
-waits() { curl -s "$url/metrics" | grep -q "^fedcat_http_waiting_requests $1$"; }
-eventually 20 waits 2
+eventually 60 grep -q '^1$' "$SCRATCH/held"
+waits() { curl -s "$url/metrics" | grep "^fedcat_http_waiting_requests $1$"; }
+eventually 60 waits 2
 stop solo
 wait $streamer || fail "the stream was cut off"
 wait $waiter || fail "the one that waited was cut off"

@@ -47,7 +47,7 @@ for mode in running stopped; do
     fc solo get "$site/dataset/haltestellen" --about >"$d/about"
     grep -q "^name  *Stops$" "$d/about" || fail "$(cat "$d/about")"
     grep -q "^provider_name  *Verkehrsbetriebe Auenland$" "$d/about" || fail "$(cat "$d/about")"
-    fc solo get "$site/dataset/baumkataster" | grep -q '"vcard:fn":"Gartenamt"'
+    fc solo get "$site/dataset/baumkataster" | grep '"vcard:fn":"Gartenamt"' >/dev/null
 
     # other names for blank nodes and another order say the same; another word does not
     sed 's/N4a1f/Nother/; s/N77/M1/; s/N91/A/' "$data/ckan.rdf" >"$d/renamed.rdf"

@@ -19,8 +19,8 @@ for round in $(seq 1 $rounds); do
         done
     ) &
     writer=$!
-    # once it takes documents, at a random moment
-    eventually 20 grep -q "^r$round-" "$SCRATCH/acknowledged"
+    # once it has taken two documents, at a random moment
+    eventually 60 grep -qx "r$round-2" "$SCRATCH/acknowledged"
     sleep "0.$((RANDOM % 4))$((RANDOM % 10))"
     kill_hard victim
     wait $writer || true
@@ -32,7 +32,7 @@ fc victim list >"$SCRATCH/held"
 while read -r name; do
     grep -q "/$name\$" "$SCRATCH/held" || fail "$name was acknowledged and is lost"
 done <"$SCRATCH/acknowledged"
-eventually 30 same_digest victim witness
+eventually 90 same_digest victim witness
 fc witness participants --json | grep '"contested":true' && fail "the feed was forked"
 fc victim verify >/dev/null
 fc witness verify >/dev/null

@@ -30,6 +30,7 @@ entries two 4 || fail "entries were deleted"
 
 # a peer that does not answer confirms nothing; the command continues where it stopped
 mkdir -p two/sources/portal
+echo '{"next_ms": 4102444800000}' >two/sources/portal/state.json # a harvest could outlast --wait
 echo '{"url": "http://127.0.0.1:1/", "catalogue": "http://127.0.0.1:1/", "as": "alpha.example",
        "every_ms": 3600000}' >two/sources/portal/source.json
 kill -STOP "${PID[one]}"

@@ -8,6 +8,9 @@ awk 'BEGIN { for (i = 0; i < 30000; i++)
     printf "{\"id\":\"urn:offer:%d\",\"type\":\"ServiceOffering\",\"name\":\"Storage %d\",\"description\":\"room %d of word%d\"}\n",
         i, i, i, i % 997 }' | fc solo publish --quiet --ndjson - >/dev/null
 
+free_bytes() { df --block-size=1 --output=avail "$SCRATCH" | tail -n 1; }
+free_before=$(free_bytes)
+
 published=0
 # If publishing waited for the check, no round could get beyond its second offer.
 publishes_during_check() {
@@ -26,7 +29,8 @@ eventually 120 publishes_during_check
 
 # the map cannot grow while somebody reads, so it had room for a quarter of what the disk can take
 room=$(curl -s "$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log")/metrics" | awk '$1 == "fedcat_store_map_bytes" { print $2 }')
-free=$(df --block-size=1 --output=avail "$SCRATCH" | tail -n 1)
+free=$(free_bytes)
+free=$((free < free_before ? free : free_before)) # other programs may have made room since
 [ "$room" -ge $(((free < 1 << 40 ? free : 1 << 40) / 4)) ] ||
     fail "publishing would have had to wait after $room bytes"
 

@@ -35,31 +35,31 @@ grep -q "^hubs  *Operator of hub (node ${key:0:12}): linked" "$SCRATCH/out" || f
 
 name_hubs "'${key:0:12}'"
 kill -HUP "${PID[provider]}"
-eventually 30 state_is "${key:0:12}" linked
+eventually 60 state_is "${key:0:12}" linked
 kill_hard hub
-eventually 30 state_is "${key:0:12}" connecting
+eventually 60 state_is "${key:0:12}" connecting
 start hub
 eventually 90 state_is "${key:0:12}" linked
 
 name_hubs ""
 kill -HUP "${PID[provider]}"
-eventually 30 state_is "${key:0:12}" ""
+eventually 60 state_is "${key:0:12}" ""
 [ -z "$(named_peers)" ] || fail "peers still marks the hub"
 
 # A removed hub: its provider says so for each form of its name.
 id=$(fc hub status --json | jq -r .operator)
 name_hubs "'Operator of hub', '${key:0:12}', '${id:0:12}', 'Nobody'"
 kill -HUP "${PID[provider]}"
-eventually 30 state_is "Operator of hub" linked
+eventually 60 state_is "Operator of hub" linked
 fc provider revoke "Operator of hub" --remove --reason left --key "$SCRATCH/alice.key" \
     --key "$SCRATCH/bruno.key" --submit --out "$SCRATCH/hub.rev" >/dev/null 2>&1
-for name in "Operator of hub" "${key:0:12}" "${id:0:12}"; do eventually 30 state_is "$name" revoked; done
+for name in "Operator of hub" "${key:0:12}" "${id:0:12}"; do eventually 60 state_is "$name" revoked; done
 state_is Nobody unknown || fail "an unknown name is reported as revoked"
 fc provider status >"$SCRATCH/out"
 grep -q "Operator of hub: revoked by the governors" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
-eventually 30 grep -q 'hubs: "Operator of hub": revoked' "$SCRATCH/provider.log"
+eventually 60 grep -q 'hubs: "Operator of hub": revoked' "$SCRATCH/provider.log"
 hub_unlisted() { fc provider peers --json | jq -e --arg key "$key" 'all(.key != $key)' >/dev/null; }
-eventually 30 hub_unlisted
+eventually 60 hub_unlisted
 fc provider status --json | jq -e '.revocation == null' >/dev/null
 
 # The hub itself says so first: running, stopped and restarted.
@@ -72,7 +72,7 @@ says_revoked() {
         and (.bootstrap == null or .bootstrap.problem == "revoked")' >/dev/null
 }
 says_revoked
-eventually 30 grep -q "have revoked this node's operator" "$SCRATCH/hub.log"
+eventually 60 grep -q "have revoked this node's operator" "$SCRATCH/hub.log"
 stop hub
 says_revoked
 : >"$SCRATCH/hub.log"

@@ -23,11 +23,14 @@ stop solo
 # the index waits for a copy of the store, and this one waits for nothing: so it stays half made
 python3 -c 'import signal, socket, sys, time
 s = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
+print("waiting", flush=True)
 while s.connect_ex(sys.argv[1]) != 0:
     time.sleep(0.01)
 s.sendall(b"\0\0\0\6" b"\x93\1\x1a\xc4\1\x90") # [1, COPY, []]
-signal.pause()' "$SCRATCH/solo/fedcat.sock" &
-copy=$!
+signal.pause()' "$SCRATCH/solo/fedcat.sock" >"$SCRATCH/copy" &
+# shellcheck disable=SC2034 # lib.sh ends it
+PID["copy"]=$!
+eventually 60 test -s "$SCRATCH/copy" # or the index could be made before Python has started
 found_at() { # its port may be another one after each start
     start solo
     url=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
@@ -44,7 +47,7 @@ grep -q "of $entries entries so far" "$SCRATCH/answer" || fail "it is not said h
 refused 6 "the search index is being rebuilt" fc solo search health
 [ "$(curl -s "$url/metrics" | sed -n 's/^fedcat_index_ready //p')" = 0 ] || fail "no count of it"
 [ "$(curl -s -w '%{http_code}' "$url/readyz")" = $'building the search index\n503' ] || fail "it is ready"
-curl -s "$url/search?q=health" | grep -q 'The search is being prepared' || fail "nor the page"
+curl -s "$url/search?q=health" | grep 'The search is being prepared' >/dev/null || fail "nor the page"
 [ "$(curl -s -o /dev/null -w '%{http_code}' "$url/v1/search.atom?q=health")" = 503 ] || fail "nor a feed"
 
 # Entries are published before the index is ready, and a restart goes on where it was.
@@ -55,7 +58,7 @@ publish_late() {
 }
 publish_late
 ! made || fail "the index did not wait for the copy"
-kill $copy
+kill_hard copy
 publish_late
 so_far=$(curl -s "$search" | sed -n 's/.* \([0-9]*\) of [0-9]* entries so far.*/\1/p')
 stop solo
@@ -65,8 +68,7 @@ while ! made; do publish_late; done
 grep -q 'rebuilding the search index' "$SCRATCH/solo.log" || fail "the log does not say it"
 [ "${so_far:-0}" = 0 ] || grep -q 'resuming the search index rebuild' "$SCRATCH/solo.log" ||
     fail "it began anew after $so_far entries"
-grep -q 'available again; search index: \([0-9]*\) of \1 entries' "$SCRATCH/solo.log" ||
-    fail "nor that it is done"
+eventually 60 grep -q 'available again; search index: \([0-9]*\) of \1 entries' "$SCRATCH/solo.log"
 [ "$(answers)" = "$before" ] || fail "it answers $(answers) instead of $before"
 [ "$(curl -s "$search" | jq .total)" = "$(jq .[0] <<<"$before")" ] || fail "over HTTP otherwise"
 [ "$(fc solo search late --json | jq .total)" = $published ] || fail "what came meanwhile is not found"

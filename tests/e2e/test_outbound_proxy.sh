@@ -20,7 +20,7 @@ found solo
 stop solo
 check() { fc solo source check "$@"; }
 
-http_proxy=$proxy check http://portal.test/ | grep -q '1 entry' || fail "not read through the proxy"
+http_proxy=$proxy check http://portal.test/ | grep '1 entry' >/dev/null || fail "not read through the proxy"
 grep -q 'GET http://portal.test[:80]*/de/ .*gate' "$SCRATCH/requests" || fail "the redirect went directly"
 https_proxy=$proxy refused 1 'proxy did not connect.*403' check https://portal.test/
 http_proxy=${proxy/me:secret@/} refused 1 'proxy requires' check http://portal.test/

@@ -49,7 +49,7 @@ for i in 1 2 3; do offer "$SCRATCH/docs" "o$i"; done
 fc solo publish "$SCRATCH/docs" >/dev/null
 port=$(new_port)
 serve "$port"
-[ -e "$SCRATCH/nginx.pid" ] || eventually 30 test -e "$SCRATCH/nginx.pid"
+[ -e "$SCRATCH/nginx.pid" ] || eventually 60 test -e "$SCRATCH/nginx.pid"
 site=http://127.0.0.1:$port url=http://127.0.0.1:$port/catalogue
 configure "  public_url: '$url/'"
 

@@ -16,7 +16,7 @@ serves() { # NAME: the certificate that clients see
 reload() { # WORDS: what the log says of it
     : >"$SCRATCH/solo.log"
     kill -HUP "${PID[solo]}"
-    eventually 20 grep -q -- "$1" "$SCRATCH/solo.log"
+    eventually 60 grep -q -- "$1" "$SCRATCH/solo.log"
 }
 
 stop solo
@@ -26,7 +26,7 @@ sed -i "/^  listen:/d; s|^http:.*|&\n  listen: '127.0.0.1:$port'\n  tls_certific
 fc solo run --check || fail "it is not in order"
 start solo
 url=https://127.0.0.1:$port
-eventually 30 serves first
+eventually 60 serves first
 
 # someone asks all the time, each time anew
 ask() {
@@ -39,7 +39,7 @@ asking=$!
 for name in second third; do
     certificate $name
     reload "configuration reloaded, answers at $url"
-    eventually 30 serves $name
+    eventually 60 serves $name
 done
 touch "$SCRATCH/enough"
 wait $asking

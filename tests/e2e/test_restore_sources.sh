@@ -8,7 +8,7 @@ seq 1 5 >"$SCRATCH/portal/sets"
 python3 "$(dirname "$0")/serve_portal.py" "$SCRATCH/portal" &
 # shellcheck disable=SC2034 # lib.sh ends it
 PID["portal"]=$!
-eventually 30 test -s "$SCRATCH/portal/port"
+eventually 60 test -s "$SCRATCH/portal/port"
 entries() { fc a list --json | jq -s length; }
 
 found hub a

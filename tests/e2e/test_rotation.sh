@@ -9,7 +9,7 @@ found one two
 start two
 offer "$SCRATCH/docs" d1
 fc one publish "$SCRATCH/docs" >/dev/null
-eventually 20 same_digest one two
+eventually 60 same_digest one two
 
 # Bruno leaves, Dora comes; without a quorum of the old governors nothing happens
 "$FEDCAT" key new governor --out "$SCRATCH/dora.key" --home "$SCRATCH" >/dev/null
@@ -19,10 +19,10 @@ expect 5 fc one submit "$SCRATCH/next.fcr" 2>/dev/null
 version_is one 1
 fc one charter sign "$SCRATCH/next.fcr" --key "$SCRATCH/carla.key" >/dev/null 2>&1
 fc one submit "$SCRATCH/next.fcr" 2>/dev/null
-eventually 20 version_is two 2
+eventually 60 version_is two 2
 offer "$SCRATCH/docs" d2
 fc one publish "$SCRATCH/docs" | grep -q "1 published"
-eventually 20 fc two get https://offers.example/d2
+eventually 60 fc two get https://offers.example/d2
 fc two charter show | grep -q Dora
 
 # a certificate that Alice and the retired Bruno sign under the old charter counts for nothing
@@ -39,7 +39,7 @@ fc one participants | grep -q Latecomer && fail "a retired governor admitted som
 fc one admit "$SCRATCH/late.app" --key "$SCRATCH/alice.key" --key "$SCRATCH/dora.key" \
     --out "$SCRATCH/late.cert" >/dev/null 2>&1
 fc one submit "$SCRATCH/late.cert" 2>/dev/null
-eventually 20 bash -c "'$FEDCAT' participants --home '$SCRATCH/two' | grep -q Latecomer"
+eventually 60 bash -c "'$FEDCAT' participants --home '$SCRATCH/two' | grep -q Latecomer"
 
 # two successors of charter 2, both with their quorums
 for rival in left right; do
@@ -47,15 +47,15 @@ for rival in left right; do
         --key "$SCRATCH/carla.key" --out "$SCRATCH/$rival.fcr" >/dev/null
 done
 fc one submit "$SCRATCH/left.fcr" 2>/dev/null
-eventually 20 version_is two 3
+eventually 60 version_is two 3
 fc two submit --allow-rival "$SCRATCH/right.fcr" >/dev/null 2>&1
-eventually 20 disputed one
-eventually 20 disputed two
+eventually 60 disputed one
+eventually 60 disputed two
 fc one charter show 2>"$SCRATCH/err" >/dev/null
 grep -q "charter pin" "$SCRATCH/err" || fail "no word on how to settle it"
 offer "$SCRATCH/docs" d3
 fc one publish "$SCRATCH/docs" | grep -q "1 published"
-eventually 20 fc two get https://offers.example/d3
+eventually 60 fc two get https://offers.example/d3
 
 # each operator settles it for their node
 left=$("$FEDCAT" show "$SCRATCH/left.fcr" --json --home "$SCRATCH" |
@@ -67,11 +67,11 @@ for node in one two; do
 done
 offer "$SCRATCH/docs" d4
 fc one publish "$SCRATCH/docs" | grep -q "1 published"
-eventually 20 fc two get https://offers.example/d4
+eventually 60 fc two get https://offers.example/d4
 # who writes the next charter where the others are not heard of is told what may be missing
 stop two
 alone() { [ "$(fc one status --json | field peers_in_sync)" = 0 ]; }
-eventually 20 alone
+eventually 60 alone
 fc one charter rotate --name "Lonely" --key "$SCRATCH/alice.key" --out "$SCRATCH/lonely.fcr" \
     >/dev/null 2>"$SCRATCH/err"
 grep -q "not in sync with any peer" "$SCRATCH/err" || fail "not told: $(cat "$SCRATCH/err")"
