@@ -11,7 +11,9 @@ PID["json"]=$!
 "$FEDCAT" search storage --follow --home "$SCRATCH/solo" >"$SCRATCH/text" 2>&1 &
 PID["text"]=$!
 mkfifo "$SCRATCH/pipe"
-"$FEDCAT" search storage --follow --json --home "$SCRATCH/solo" >"$SCRATCH/pipe" &
+# While the pipe is full it does not react to SIGTERM, so a failing test has to kill it.
+timeout --foreground --kill-after=5 0 \
+    "$FEDCAT" search storage --follow --json --home "$SCRATCH/solo" >"$SCRATCH/pipe" &
 PID["piped"]=$!
 read_pipe() {
     cat <&"$pipe" >>"$SCRATCH/piped" &
