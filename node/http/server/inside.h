@@ -43,6 +43,7 @@ struct fc_http {
     bool caught_up; /* atomic: node/http/server/restore_gate.h need not look again */
     struct fc_watches *watches;
     struct fc_memory *memory;
+    bool replaced;   /* atomic: another server takes the new connections */
     bool stopping;   /* atomic, as the counts below */
     uint64_t active; /* calls */
     uint64_t swept_us;

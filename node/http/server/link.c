@@ -202,7 +202,8 @@ static enum MHD_Result queue(struct fc_http_call *call, struct MHD_Response *res
     if (sync) {
         MHD_add_response_header(response, "Fedcat-Sync", sync);
     }
-    if (call->closes || fc_http_is_stopping(call->server)) {
+    if (call->closes || fc_http_is_stopping(call->server) ||
+        __atomic_load_n(&call->server->replaced, __ATOMIC_ACQUIRE)) {
         MHD_add_response_header(response, "Connection", "close");
     }
     add_cors(call, response);
@@ -658,6 +659,7 @@ enum fc_err fc_http_link_start(struct fc_http *http, int fd, char *fault, size_t
 void fc_http_link_yield(struct fc_http *http)
 {
     fc_http_loops_yield(http->loops);
+    __atomic_store_n(&http->replaced, true, __ATOMIC_RELEASE);
     close(http->listening);
     http->listening = -1;
 }

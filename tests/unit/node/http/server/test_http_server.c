@@ -30,7 +30,11 @@
 #include "tests/support/replica.h"
 #include "tests/support/tempdir.h"
 
-enum { PATIENCE_US = 400 * 1000, ANSWER_BYTES = 4096 };
+enum {
+    PATIENCE_US = 60 * 1000 * 1000,
+    BRIEF_US = 1000 * 1000, /* the patience in tests that let it run out */
+    ANSWER_BYTES = 4096,
+};
 
 static void ok(enum fc_err err)
 {
@@ -159,7 +163,7 @@ struct world {
     struct fc_http *http;
     uint16_t port;
     unsigned served;
-    uint64_t slow_us; /* what the daemon takes for an answer */
+    int awaited_fd; /* 0, or a client whose response must come before the daemon answers */
 };
 
 static void serve_with(struct world *world, uint64_t ask_us)
@@ -218,7 +222,9 @@ static void answer(void *ctx, struct fc_span request, struct fc_buf *response)
     struct world *world = ctx;
     assert_true(request.len > 0);
     world->served++;
-    usleep((useconds_t)world->slow_us);
+    if (world->awaited_fd > 0)
+        (void)poll(&(struct pollfd){.fd = world->awaited_fd, .events = POLLIN}, 1,
+                   PATIENCE_US / 1000);
     fc_service_response(FC_OK, "", fc_span("\x90", 1), response);
 }
 
@@ -370,6 +376,7 @@ static void what_a_node_says_of_itself_waits_for_no_daemon(void **state)
     static const char request[] = "GET /look HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
     const struct fc_service service = {.replica = world->replica, .started_ms = 77};
     char text[ANSWER_BYTES];
+    serve_with(world, BRIEF_US);
     fc_snapshots_leave(world->snapshots, &service, fc_clock_mono_us());
     assert_int_equal(read_answer(send_request(world, request), text), 200);
     assert_non_null(strstr(text, "Started: as the daemon left it"));
@@ -378,6 +385,7 @@ static void what_a_node_says_of_itself_waits_for_no_daemon(void **state)
     /* One that has not been heard of for long may have come to a halt: that shows. */
     fc_snapshots_leave(world->snapshots, &service, fc_clock_mono_us() - 30 * 1000 * 1000);
     assert_int_equal(read_answer(send_request(world, request), text), 503);
+    serve_with(world, PATIENCE_US);
     int fd = send_request(world, request);
     be_daemon(world, 1);
     assert_int_equal(read_answer(fd, text), 200);
@@ -388,9 +396,10 @@ static void what_was_not_begun_is_never_begun(void **state)
 {
     struct world *world = *state;
     char text[ANSWER_BYTES];
+    serve_with(world, BRIEF_US);
     uint64_t start_us = fc_clock_mono_us();
     assert_int_equal(read_answer(send_question(world), text), 503);
-    assert_true(fc_clock_mono_us() - start_us >= PATIENCE_US);
+    assert_true(fc_clock_mono_us() - start_us >= BRIEF_US);
     assert_non_null(strstr(text, "the request was not started"));
     assert_non_null(strstr(text, "Retry-After: 5"));
     assert_false(fc_http_serve(world->http, world, answer));
@@ -401,13 +410,14 @@ static void what_takes_too_long_is_said_to_be_unfinished(void **state)
 {
     struct world *world = *state;
     char text[ANSWER_BYTES];
+    serve_with(world, BRIEF_US);
     int fd = send_question(world);
-    world->slow_us = 3 * PATIENCE_US;
+    world->awaited_fd = fd;
     be_daemon(world, 1);
     assert_int_equal(read_answer(fd, text), 504);
     assert_non_null(strstr(text, "\"code\":\"UNFINISHED\""));
     assert_non_null(strstr(text, "Check whether it completed"));
-    world->slow_us = 0;
+    world->awaited_fd = 0;
     fd = send_question(world); /* the next one is not meant */
     be_daemon(world, 2);
     assert_int_equal(read_answer(fd, text), 200);
@@ -419,7 +429,7 @@ static void more_than_may_wait_are_turned_away(void **state)
     char text[ANSWER_BYTES];
     int fds[FC_HTTP_QUEUE_MAX + 1];
     unsigned good = 0, busy = 0;
-    serve_with(world, 30 * 1000 * 1000);
+    serve_with(world, PATIENCE_US);
     for (unsigned i = 0; i <= FC_HTTP_QUEUE_MAX; i++)
         fds[i] = send_question(world);
     wait_for_questions(world, FC_HTTP_QUEUE_MAX + 1);
@@ -512,13 +522,34 @@ static void a_stop_answers_those_who_wait(void **state)
 {
     struct world *world = *state;
     char text[ANSWER_BYTES];
-    serve_with(world, 30 * 1000 * 1000);
+    serve_with(world, PATIENCE_US);
     int fd = send_question(world);
     wait_for_questions(world, 1);
     fc_http_stop(world->http, 5000);
     assert_int_equal(read_answer(fd, text), 503);
     assert_non_null(strstr(text, "is shutting down; the request was not started"));
     assert_int_equal(world->served, 0);
+}
+
+/* Otherwise a proxy would stay with the old configuration, and be refused when that server ends. */
+static void a_replaced_server_sends_its_clients_on(void **state)
+{
+    static const char request[] = "GET /hold HTTP/1.1\r\nHost: x\r\n\r\n";
+    struct world *world = *state;
+    const struct fc_http_setup next = {.config = &world->config->http,
+                                       .log = &world->log,
+                                       .readers = world->readers,
+                                       .snapshots = world->snapshots,
+                                       .groups = groups,
+                                       .before = world->http};
+    char text[ANSWER_BYTES], fault[200];
+    int fd = send_request(world, request);
+    assert_true(recv(fd, text, sizeof text, 0) > 0);
+    ok(fc_http_create(&next, &world->http, fault, sizeof fault));
+    assert_int_equal(send(fd, request, strlen(request), 0), strlen(request));
+    assert_int_equal(read_answer(fd, text), 200);
+    assert_non_null(strstr(text, "Connection: close\r\n"));
+    fc_http_destroy(next.before);
 }
 
 static void an_answer_for_one_who_left_is_forgotten(void **state)
@@ -547,7 +578,7 @@ static void who_may_not_sleep_is_answered_at_once(void **state)
     struct world *world = *state;
     char text[ANSWER_BYTES];
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        serve_with(world, 30 * 1000 * 1000);
+        serve_with(world, PATIENCE_US);
         int fd = send_request(world, "GET /hold HTTP/1.1\r\nHost: x\r\n\r\n");
         assert_true(recv(fd, text, sizeof text, 0) > 0);
         fc_http_stop(world->http, 5000);
@@ -734,6 +765,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_full_server_goes_on_with_the_next, setup, teardown),
         cmocka_unit_test_setup_teardown(an_address_has_so_many_connections, setup, teardown),
         cmocka_unit_test_setup_teardown(a_stop_answers_those_who_wait, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_replaced_server_sends_its_clients_on, setup, teardown),
         cmocka_unit_test_setup_teardown(an_answer_for_one_who_left_is_forgotten, setup, teardown),
         cmocka_unit_test_setup_teardown(who_may_not_sleep_is_answered_at_once, setup, teardown),
         cmocka_unit_test_setup_teardown(a_stop_finds_clients_asleep_in_every_way, setup, teardown),
