@@ -27,12 +27,17 @@ const badge = (source) => isPending(source) ? h("span", { class: "badge" }, t("s
 function watcher({ signal }, path, draw) {
   let timer = 0, shown = "";
   signal.addEventListener("abort", () => clearTimeout(timer));
+  /* A request that fails while the node reloads or restarts does not end the watching. */
+  const later = () => {
+    clearTimeout(timer);
+    timer = window.setTimeout(() => look().catch((problem) => { if (problem.status === 0 || problem.status >= 500) later(); }), POLL_MS);
+  };
   const look = async () => {
     const answer = await send("GET", path, { signal }), text = JSON.stringify(answer);
     if (text !== shown) await draw(answer);
     shown = text;
     clearTimeout(timer);
-    if ((answer.sources ?? [answer.source]).some(isPending)) timer = window.setTimeout(() => look().catch(() => {}), POLL_MS);
+    if ((answer.sources ?? [answer.source]).some(isPending)) later();
   };
   return look;
 }
