@@ -1,7 +1,8 @@
 /* Fixture for the signed-in pages: a federation of running nodes, and a headless browser.
  * Node i holds the sealed key of governor i, if there is one; the governors' nodes forward to each
  * other. Each node's operator is a participant called "Operator 1", "Operator 2" and so on.
- *   FEDCAT: the program    SHOTS: a folder for the screenshots that axe() takes, if wanted */
+ *   FEDCAT: the program    PORTS: two free ones for each node
+ *   SHOTS: a folder for the screenshots that axe() takes, if wanted */
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,7 +15,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright-core";
 import "../support/stale_connections.mjs";
 
-const program = process.env.FEDCAT;
+const program = process.env.FEDCAT, ports = process.env.PORTS.split("\n");
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const browsers = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
 export const passphrase = "correct horse battery";
@@ -31,17 +32,6 @@ export async function eventually(condition, what = String(condition)) {
       failure = error;
     }
     assert.ok(Date.now() < deadline, `timed out: ${what} ${failure ?? ""}`);
-  }
-}
-
-/* A port below those that the kernel hands out and above those of tests/e2e/lib.sh. */
-export async function freePort() {
-  for (;;) {
-    const port = 20000 + Math.floor(Math.random() * 12000), server = net.createServer().listen(port, "127.0.0.1");
-    if (await once(server, "listening").then(() => true, () => false)) {
-      await once(server.close(), "close");
-      return port;
-    }
   }
 }
 
@@ -79,12 +69,22 @@ class Node {
     await eventually(() => this.run("bootstrap").includes('"endpoint"'));
   }
 
-  /** Applies changes to `settings` without a restart. */
+  /** A connection that the running HTTP server has accepted. */
+  async connect() {
+    const { hostname, port, host } = new URL(this.url), socket = net.connect(Number(port), hostname);
+    socket.write(`GET /healthz HTTP/1.1\r\nHost: ${host}\r\n\r\n`);
+    await once(socket, "data");
+    return socket.resume();
+  }
+
+  /** Applies changes to `settings` without a restart. Open connections keep the old ones until the node closes them. */
   async reload() {
+    const old = await this.connect();
     const reloads = () => this.log().split("configuration reloaded").length, before = reloads();
     writeFileSync(path.join(this.home, "fedcat.yaml"), JSON.stringify(this.settings));
     this.process.kill("SIGHUP");
     await eventually(() => reloads() > before, "the configuration is reloaded");
+    await eventually(() => old.destroyed, "the previous HTTP server ends");
   }
 
   async stop() {
@@ -126,6 +126,7 @@ async function found(scratch, nodes, governors, quorum, quotas) {
 
 /** Fails on accessibility findings, and if the page is wider than the window. */
 async function axe(page, name) {
+  await page.locator("[aria-busy]").first().waitFor({ state: "detached" });
   await page.evaluate(() => Promise.all(document.getAnimations().map((it) => it.finished.catch(() => {}))));
   if (name && process.env.SHOTS) await page.screenshot({ path: path.join(process.env.SHOTS, `${name}.png`), fullPage: true });
   if (!await page.evaluate(() => "axe" in globalThis)) await page.evaluate(axeSource);
@@ -147,7 +148,7 @@ export async function fixture({ nodes: count = 1, governors = 1, quorum = 1, quo
   }
   try {
     for (let i = 0; i < count; i++) {
-      nodes.push(new Node(scratch, i, await freePort(), await freePort()));
+      nodes.push(new Node(scratch, i, ports[2 * i], ports[2 * i + 1]));
       nodes[i].settings.http.sign_in = { offers: true, apply: true, review: true, ...settings };
     }
     await found(scratch, nodes, governors, quorum, quotas);

@@ -22,7 +22,8 @@ async function api(method, target, body) {
 const forms = new Map();
 const loadForm = ({ class: type }) => forms.get(type) ?? forms.set(type, api("GET", `/v1/account/form?kind=dataset&class=${encodeURIComponent(type)}`)).get(type);
 const control = (page, property) => page.locator(`[data-property="${property}"] > .values > .value > .control`).first();
-const submit = (page) => page.locator(".editor button[type=submit]").click();
+/* By key, because the button moves when the findings arrive. */
+const submit = (page) => page.locator(".editor button[type=submit]").press("Enter");
 
 /* The same dataset, spelled in different ways, with members that no form shows. */
 const hidden = '"unmapped":{"n":12345678901234567890.0,"s":"\\u00e9"},"https://example.org/list":{"@list":[2,1]}';
@@ -177,6 +178,7 @@ async function editAndDelete(page) {
   page.once("dialog", (dialog) => dialog.accept());
   await page.locator(".offers .tabs a").first().click();
   await act("Usuń");
+  await page.locator("dialog").waitFor();
   await f.axe(page, "delete");
   await page.locator("dialog .main").click();
   await eventually(async () => (await entry()).status === 404);
@@ -260,7 +262,7 @@ async function restrictOffers() {
   const row = (name) => page.locator("tbody tr", { hasText: name }), publicHits = async () => (await api("GET", "/v1/search?q=tariffs")).hits;
   const listed = (name) => eventually(async () => {
     await page.goto(`${node.url}/account/offers`);
-    await page.locator(".offers [role=status]").waitFor();
+    await page.locator(".offers").waitFor(); /* with an error instead of the list while the view is built */
     return await row(name).locator(".badge.restricted").count() > 0;
   });
   const edit = async (name, change) => {

@@ -1,7 +1,7 @@
 /* From application to a conforming offer on another node, with nothing but browsers; and what
  * "Take part" and "Review" refuse. Two governors have a node each, and a third node has none. */
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { after, test } from "node:test";
 import { fixture, phone } from "./account_fixture.mjs";
@@ -30,9 +30,10 @@ const shapes = `@prefix sh: <http://www.w3.org/ns/shacl#>.
 async function pendingItem(page, ...texts) {
   const item = texts.reduce((found, hasText) => found.filter({ hasText }), page.locator("article:has(.button.main)"));
   await f.eventually(async () => {
+    await page.locator(".review:not(:has([aria-busy]))").waitFor();
     if (await item.count()) return true;
-    await Promise.all([page.waitForResponse("**/v1/account/review"), page.locator(".review-head button").click()]);
-    return item.waitFor({ timeout: 300 }).then(() => true, () => false);
+    await page.locator(".review-head button").click();
+    return false;
   }, texts.join());
   return item;
 }
@@ -64,10 +65,21 @@ async function call(node, route, { token, headers, ...options } = {}) {
   return { status: response.status, ...await response.json() };
 }
 
+/** Empty if the running node has removed the file since it was listed. */
+function contentOf(file) {
+  try {
+    return readFileSync(path.join(file.parentPath ?? file.path, file.name));
+  } catch (error) {
+    if (error.code !== "ENOENT") throw error;
+    return "";
+  }
+}
+
 test("the public page says how to take part, without JavaScript", async () => {
   const page = await f.newPage({ javaScriptEnabled: false });
   await page.goto(first.url);
   await page.getByRole("link", { name: "Take part" }).click();
+  await page.waitForURL("**/take-part");
   assert.match(await page.locator("main").innerText(), new RegExp(`operator holds the keys[^]*fedcat join ${first.url}[^]*fedcat publish`));
 });
 
@@ -122,20 +134,21 @@ test("the provider uploads a sheet and corrects an offer, and a third node finds
 
   await provider.goto(`${first.url}/account/offers/new/dataset`);
   const control = (name) => provider.locator(`[data-property="${DCT}${name}"] :is(input, textarea)`).first();
+  const publish = () => provider.getByRole("button", { name: "Opublikuj", exact: true }).press("Enter"); /* it moves when findings arrive */
   await control("title").fill("Rozkład jazdy autobusów");
   await control("description").fill("Za krótki");
-  await provider.getByRole("button", { name: "Opublikuj", exact: true }).click();
+  await publish();
   await provider.locator(".summary .notice.bad li").waitFor();
   await f.axe(provider, "done-offer-fails");
   await control("description").fill("Godziny odjazdów wszystkich linii autobusowych w gminie");
-  await provider.getByRole("button", { name: "Opublikuj", exact: true }).click();
+  await publish();
   await provider.waitForURL("**/account/offers");
   await provider.getByRole("link", { name: "Rozkład jazdy autobusów" }).first().waitFor();
   await f.axe(provider, "done-offers");
 
   await f.eventually(async () => (await call(third, "/v1/search?q=conforms:yes")).total === 21);
   await provider.goto(`${third.url}/search?q=${encodeURIComponent("rozkład conforms:yes")}`);
-  await provider.locator(".results", { hasText: "Rozkład jazdy autobusów" }).waitFor();
+  await provider.locator("main:not(:has([data-served])) .results", { hasText: "Rozkład jazdy autobusów" }).waitFor();
   await f.axe(provider, "done-found");
 });
 
@@ -168,7 +181,7 @@ test("signing needs the hash that was shown, a sealed key and a confidential con
   assert.deepEqual([await attempt("2"), await attempt("bare"), await attempt("../node"), await attempt("2", { "X-Forwarded-For": "192.0.2.7" })], ["CHANGED", "UNSEALED", "KEY", "INSECURE"]);
   for (const node of [first, second]) {
     const files = readdirSync(node.home, { recursive: true, withFileTypes: true }).filter((it) => it.isFile() && it.name !== "data.mdb");
-    for (const file of files) assert.ok(!readFileSync(path.join(file.parentPath ?? file.path, file.name)).includes(f.passphrase), file.name);
+    for (const file of files) assert.ok(!contentOf(file).includes(f.passphrase), file.name);
     assert.ok(!node.log().includes(f.passphrase));
   }
 });
@@ -179,8 +192,9 @@ test("revocations, blocks and charters are shown in words, and a charter is comp
     return readFileSync(file);
   };
   const [{ key }] = (await call(first, `/v1/search?q=${encodeURIComponent("rozkład")}`)).hits;
-  writeFileSync(path.join(first.home, "to-sign.fcr"), Buffer.concat([draft("revoke", "Operator 3", "--remove", "--reason", "left"),
+  writeFileSync(file, Buffer.concat([draft("revoke", "Operator 3", "--remove", "--reason", "left"),
     draft("takedown", "Gmina Łąka", key, "--reason", "court order"), draft("charter", "rotate", "--admit", "1")]));
+  renameSync(file, path.join(first.home, "to-sign.fcr")); /* the node reads it at any time */
   await pendingItem(alice, "Remove all entries of Operator 3", "left");
   await pendingItem(alice, "Take down and block an entry of Gmina Łąka", key, "Godziny odjazdów", "court order");
   await f.axe(alice, "review-kinds");

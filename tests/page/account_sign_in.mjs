@@ -88,6 +88,7 @@ test("a publisher's session survives a reload, and its end loses no typed text",
   const opened = page.context().waitForEvent("page");
   await page.locator("dialog a").click();
   await logIn(await opened, "anna");
+  await (await opened).locator(".account-bar nav").waitFor();
   assert.equal(await pending, 200);
   assert.equal(await page.locator("#typed").inputValue(), "kept");
 

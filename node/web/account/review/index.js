@@ -102,9 +102,12 @@ function obstacles({ confidential, keys }) {
  */
 export async function open({ place, signal }) {
   const title = t("account.review"), outcome = h("div", { class: "review-outcome", tabindex: "-1", role: "status" }), content = h("div", { class: "stack" });
+  let loading = 0;
   async function load() {
+    loading++;
+    content.setAttribute("aria-busy", "true");
     /** @type {Pending} */
-    const pending = await send("GET", PATH, { signal });
+    const pending = await send("GET", PATH, { signal }).finally(() => { if (--loading === 0) content.removeAttribute("aria-busy"); });
     const cards = pending.review.items.filter((it) => !it.complete).map((it) => itemCard(pending, it, done));
     replace(content, obstacles(pending), pending.notes.map((it) => notice("warn", h("p", {}, said(it)))),
       cards.sort((a, b) => Number(b.open) - Number(a.open)).map((it) => it.card), cards.length === 0 && empty("check", t("review.empty")));
