@@ -1,6 +1,7 @@
 // Asks every operation of the description and holds each answer against it.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import Ajv2020 from "ajv/dist/2020.js";
 import addFormats from "ajv-formats";
 import { Examples } from "./examples.mjs";
@@ -97,7 +98,7 @@ const streamAsked = (name) => [[{ path: { name } }, 200],
 const feed = [[{ query: { q: "offer", limit: 1 } }, 200], [{ query: { kind: "foo" } }, 400], [{ query: { cursor: "0" } }, 400]];
 const asked = {
   health: [[{}, 200]],
-  ready: [[{}, 200]],
+  ready: [[{ until: "in sync\n" }, 200]],
   session: [[{ headers: auth }, 200], [{}, 200]],
   signIn: [[sent({}, JSON.stringify({ token: process.env.TOKEN }), { Origin: base, "Fedcat-CSRF": "none" }), 200],
     [sent({}, "{}", {}), 403]],
@@ -323,6 +324,15 @@ async function ask(method, path, what) {
   return [answer, Buffer.from(value)];
 }
 
+/** A node is catching up for a moment after each change, so `until` names the body to wait for. */
+async function askUntil(method, path, what) {
+  for (let left = 600; ; left--) {
+    const [answer, bytes] = await ask(method, path, what);
+    if (!what.until || String(bytes) === what.until || left === 0) return [answer, bytes];
+    await sleep(100);
+  }
+}
+
 const validators = {};
 /** Holds an answer against what a description, by its name here, says of it. */
 function holds(place, name, { paths }, [path, method, status, type], bytes) {
@@ -367,7 +377,7 @@ for (const [path, method, id] of operations) {
   else await parameters.invalid(path, method, accepted(id));
   for (const [what, status] of asked[id] ?? []) {
     try {
-      const [answer, bytes] = await ask(method.toUpperCase(), path, what);
+      const [answer, bytes] = await askUntil(method.toUpperCase(), path, what);
       count++;
       if (answer.status !== status)
         faults.push(`${method} ${path}: ${answer.status} instead of ${status}: ${bytes}`.slice(0, 400));

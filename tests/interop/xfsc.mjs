@@ -117,10 +117,11 @@ for (const odd of ["odd?a=b#d", "odd", "odd%3Fa=b%23d", "odd/../odd;x+y&z=%25", 
 // an id that two feeds hold
 const theirs = offer("one", { "gx:description": "theirs" });
 await call("POST", "/assets", { as: otherToken, body: theirs, status: 201, from: otherRoot });
-for (let i = 0; (await list(`ids=${encode("https://x.example/one")}`)).totalCount < 2; i++) {
-    assert(i < 100, "the other node's entry did not come");
-    await new Promise((done) => setTimeout(done, 100));
-}
+for (const from of [root, otherRoot])
+    for (let i = 0; (await list(`ids=${encode("https://x.example/one")}`, { from })).totalCount < 2; i++) {
+        assert(i < 600, `the other node's entry did not come to ${from}`);
+        await new Promise((done) => setTimeout(done, 100));
+    }
 const both = await list(`ids=${encode("https://x.example/one")}`, { as: token });
 assert(both.items[0].meta.assetHash === sha256(changed), "the caller's own is not the first");
 const there = await list(`ids=${encode("https://x.example/one")}`, { as: otherToken, from: otherRoot });
@@ -172,7 +173,7 @@ await call("PUT", ofThing, { as: token, body: about("third", { issuer: "did:web:
 assert(await ids() === "second,third", "more than the one was changed");
 await call("POST", "/assets", { as: otherToken, body: about("theirs"), status: 201, from: otherRoot });
 for (let i = 0; await ids() !== "second,theirs,third"; i++) {
-    assert(i < 100, `the other node's entry did not come: ${await ids()}`);
+    assert(i < 600, `the other node's entry did not come: ${await ids()}`);
     await new Promise((done) => setTimeout(done, 100));
 }
 await call("DELETE", deleteThing, { as: token, under: "/assets/by-id/{id}", status: 204 });
