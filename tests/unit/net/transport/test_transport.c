@@ -31,7 +31,9 @@ static void messages_go_both_ways(void **state)
     assert_non_null(event);
     assert_int_equal(event->link, pair.of_b);
     assert_true(fc_span_eq(event->bytes, fc_span_str("first")));
-    link_node_idle(&pair.b, &pair.a, 50);
+    for (uint64_t end = link_now_ms() + LINK_NODE_WAIT_MS;
+         pair.b.seen_count < 2 && link_now_ms() < end;)
+        link_node_idle(&pair.b, &pair.a, 10);
     assert_int_equal(pair.b.seen_count, 2);
     assert_true(fc_span_eq(pair.b.seen[1].bytes, fc_span_str("second")));
     link_node_say(&pair.b, pair.of_b, "back");
@@ -160,7 +162,9 @@ static void odd_messages_are_dropped_and_counted(void **state)
     link_node_forget(&pair.a);
     stranger_start(&named, &d, &pair.a, "I am someone");
     zmq_send(named.socket, "hello", 5, 0);
-    link_node_idle(&pair.a, &pair.b, 300);
+    for (uint64_t end = link_now_ms() + LINK_NODE_WAIT_MS;
+         stats_of(&pair.a).dropped < 4 && link_now_ms() < end;)
+        link_node_idle(&pair.a, &pair.b, 10);
     assert_int_equal(pair.a.seen_count, 0);
     assert_int_equal(stats_of(&pair.a).dropped, 4);
     stranger_stop(&several);
@@ -395,8 +399,7 @@ static void who_never_speaks_is_shut_out(void **state)
     link_node_name(&b, 2);
     link_node_admit(&a, &b);
     link_node_admit(&b, &a);
-    link_node_start_with(&a, "tcp://127.0.0.1:*",
-                         (struct fc_transport_config){.handshake_ms = 300});
+    link_node_start(&a, "tcp://127.0.0.1:*");
     link_node_start(&b, NULL);
     link_node_dial(&b, &a.key, link_node_address(&a));
     assert_non_null(link_node_await(&b, &a, FC_EVENT_LINK_UP));

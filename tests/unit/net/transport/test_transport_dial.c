@@ -89,7 +89,7 @@ static void all_addresses_are_tried(void **state)
 {
     struct link_pair pair;
     (void)state;
-    start(&pair, 1000);
+    start(&pair, 4000); /* each address has a quarter of that to connect */
     int walled = listen_silently("127.0.0.2", &pair.a), filled = fill_queue(walled);
     int silent = listen_silently("127.0.0.3", &pair.a);
     names.list[0] = "::1"; /* where nobody listens */

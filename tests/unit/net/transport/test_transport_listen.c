@@ -34,12 +34,13 @@ static size_t find(void *ctx, const char *host, struct fc_address *list, size_t 
 
 static enum fc_err listen_at(struct link_node *node, const char *endpoint, char fault[300])
 {
+    const uint32_t handshake_ms = strstr(endpoint, "slow") ? 300 : LINK_NODE_WAIT_MS;
     struct fc_transport_config config = {.secret = node->secret,
                                          .bind = &endpoint,
                                          .bind_count = 1,
                                          .ctx = node,
                                          .admits = link_node_admits,
-                                         .handshake_ms = 300,
+                                         .handshake_ms = handshake_ms,
                                          .lookup = {NULL, find}};
     return fc_transport_create(&config, &node->transport, fault, 300);
 }

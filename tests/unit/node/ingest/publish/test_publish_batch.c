@@ -191,8 +191,9 @@ struct story {
     struct seen seen;
     char text[64 * 1024];
     size_t len;
-    atomic_uint overtook; /* sends during which more was added */
     atomic_uint added;
+    unsigned awaited;        /* sending waits until so many were added */
+    unsigned added_at_first; /* when the first send went on; 0 before */
 };
 
 static void tell_fault(void *ctx, const char *place, const char *text)
@@ -207,15 +208,15 @@ static enum fc_err send_slowly(void *ctx, const struct fc_op *ops, uint32_t op_c
                                uint32_t *changed)
 {
     struct story *story = ctx;
-    unsigned before = story->added;
-    for (int i = 0; i < 5 && story->added == before; i++) {
+    usleep(5000);
+    for (int i = 0; i < 60000 && !story->added_at_first && story->added < story->awaited; i++) {
         usleep(1000);
     }
-    story->overtook += story->added > before;
+    story->added_at_first = story->added_at_first ? story->added_at_first : story->added;
     return send(&story->seen, ops, op_count, contents, content_count, changed);
 }
 
-static struct fc_batch_counts play(struct story *story, bool ahead)
+static struct fc_batch_counts play(struct story *story, bool ahead, unsigned awaited)
 {
     enum { DOCUMENTS = 140, BYTES = 700 * 1024 };
     struct fc_batch_config config = {.ops_max = 5,
@@ -227,7 +228,7 @@ static struct fc_batch_counts play(struct story *story, bool ahead)
     struct fc_batch *batch = NULL;
     char *text = malloc(BYTES), place[32];
     assert_non_null(text);
-    *story = (struct story){.seen.quota = 12};
+    *story = (struct story){.seen.quota = 12, .awaited = awaited};
     assert_int_equal(fc_batch_create(&config, &batch), FC_OK);
     for (unsigned i = 0; i < DOCUMENTS; i++) {
         int head = snprintf(text, BYTES, "{\"id\":\"https://x.example/%u\",\"a\":\"", i);
@@ -249,15 +250,13 @@ static void who_reads_on_hears_the_same(void **state)
     static struct story stories[2];
     struct fc_batch_counts counts[2];
     (void)state;
-    for (int i = 0; i < 2; i++) {
-        counts[i] = play(&stories[i], i == 1);
-    }
+    counts[0] = play(&stories[0], false, 0);
+    counts[1] = play(&stories[1], true, stories[0].added_at_first + 1);
     assert_int_equal(counts[0].published, 12);
     assert_memory_equal(&counts[0], &counts[1], sizeof counts[0]);
     assert_string_equal(stories[0].text, stories[1].text);
     assert_int_equal(stories[0].seen.sends, stories[1].seen.sends);
-    assert_int_equal(stories[0].overtook, 0);
-    assert_true(stories[1].overtook > 0);
+    assert_true(stories[1].added_at_first > stories[0].added_at_first);
 }
 
 static void what_ends_the_run_is_heard_later(void **state)
