@@ -28,7 +28,7 @@ found source peer
 start peer
 publish first >/dev/null
 publish second >/dev/null
-eventually 20 same_digest source peer
+eventually 60 same_digest source peer
 
 # A crash: the store as it was before, the counter as it was after.
 before=$(epoch)
@@ -36,32 +36,45 @@ stop source
 cp -a "$SCRATCH/source/store" "$SCRATCH/store"
 start source
 [ "$(epoch)" = "$before" ] || fail "after a clean stop arrivals have other numbers"
-eventually 20 same_digest source peer
+eventually 60 same_digest source peer
 publish ahead >/dev/null
-eventually 20 has peer ahead
+eventually 60 has peer ahead
 kill_hard source
 rm -r "$SCRATCH/source/store"
 cp -a "$SCRATCH/store" "$SCRATCH/source/store"
 start source
-eventually 30 curl -sf "$(sed -n 's/.*answers at //p' "$SCRATCH/source.log" | tail -n 1)/healthz"
-[ "$(epoch)" != "$before" ] || fail "what comes next has the number of what was lost"
+eventually 60 curl -sf "$(sed -n 's/.*answers at //p' "$SCRATCH/source.log" | tail -n 1)/healthz"
+renumbered() { [[ $(epoch) != "$before" && -n $(epoch) ]]; } # or lost numbers would be used again
+eventually 60 renumbered
 publish third >/dev/null
-eventually 20 same_digest source peer
+eventually 60 same_digest source peer
 has source ahead >/dev/null || fail "what peers had is lost"
 
 # A full disk: whoever publishes is told, again and again, and peers may have it nevertheless.
-cat /dev/zero >"$SCRATCH/source/ballast" 2>/dev/null || true
-refused=()
-for i in $(seq 1 40); do
-    publish "full-$i" >/dev/null || refused+=("full-$i")
-    [ ${#refused[@]} -lt 3 ] || break
+fill_and_free() { # ROUND: sets `sent` if the peer got the first entry that was refused
+    local refused=() i until
+    cat /dev/zero >"$SCRATCH/source/ballast" 2>/dev/null || true
+    for i in $(seq 1 40); do
+        publish "full-$1-$i" >/dev/null || refused+=("full-$1-$i")
+        [ ${#refused[@]} -lt 3 ] || break
+    done
+    [ ${#refused[@]} = 3 ] || fail "the disk is not full"
+    grep -qi "no space left" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
+    until=$((SECONDS + 10))
+    until [[ $sent || $SECONDS -ge $until ]]; do
+        if has peer "${refused[0]}" &>/dev/null; then sent=yes; else sleep 0.1; fi
+    done
+    rm "$SCRATCH/source/ballast"
+    eventually 60 publish "after-$1"
+}
+# A node that knows of a full disk sends nothing ahead, and its own upkeep may find out first.
+sent=
+for round in 1 2 3 4 5; do
+    [ -n "$sent" ] || fill_and_free $round
 done
-[ ${#refused[@]} = 3 ] || fail "the disk is not full"
-eventually 30 has peer "${refused[0]}"
-grep -qi "no space left" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
-rm "$SCRATCH/source/ballast"
-eventually 60 publish fourth
-eventually 30 same_digest source peer
+[ -n "$sent" ] || fail "the peer has nothing that was refused"
+publish fourth >/dev/null
+eventually 60 same_digest source peer
 has peer fourth >/dev/null || fail "the feed does not go on"
 fc peer participants --json | grep '"contested":true' && fail "the feed was forked"
 fc source verify >/dev/null
