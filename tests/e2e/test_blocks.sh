@@ -117,7 +117,11 @@ carriers=$(($(entries) - before))
 eventually 60 has_terms shop
 key=$(fc hub history "Operator of hub" --json | grep -o 'urn:fedcat:rules:[^"]*' | sed -n 1p)
 fc hub delete "$key" --quiet >/dev/null
-eventually 60 shows hub "$key"
+carried() { # two nodes may step in at once, and get then wants to know whose entry is meant
+    local node
+    for node in hub shop old; do fc hub get "$key" -p "Operator of $node" && return; done
+}
+eventually 60 carried
 eventually 60 same_digest hub shop old
 # shellcheck disable=SC2016 # expanded at each try
 eventually 60 eval '[ "$(fc old log --type takedown --json | wc -l)" = \

@@ -11,11 +11,11 @@ mkdir "$SCRATCH/elsewhere"
     SCRATCH="$SCRATCH/elsewhere"
     trap - EXIT
     found b
-    echo "${PID[b]}" >"$SCRATCH/pid"
+    stop b
 )
 ln -s elsewhere/b "$SCRATCH/b"
 ln -s elsewhere/b.log "$SCRATCH/b.log"
-PID[b]=$(cat "$SCRATCH/elsewhere/pid")
+start b # as a child of this shell, which waits for it before it removes the files
 
 for i in $(seq 1 50); do offer "$SCRATCH/in" "$i"; done
 fc a publish "$SCRATCH/in" >/dev/null
@@ -117,5 +117,6 @@ grep -q "^fedcat follow: event .*: only references a credential" "$SCRATCH/err" 
 
 # what is none, and what is not there
 expect 2 fc b follow ftp://x.example/ --once 2>"$SCRATCH/err"
-expect 1 fc b follow http://127.0.0.1:9/ --once >/dev/null 2>"$SCRATCH/err"
-grep -q "http://127.0.0.1:9/: " "$SCRATCH/err"
+nobody=http://127.0.0.1:$(new_port)/
+expect 1 fc b follow "$nobody" --once >/dev/null 2>"$SCRATCH/err"
+grep -q "$nobody: " "$SCRATCH/err"

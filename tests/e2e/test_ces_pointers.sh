@@ -152,17 +152,18 @@ held late
 jq -e '.waitingSince == null and .lastReceivedID == "e3"' "$SCRATCH"/b/follow/*.json >/dev/null
 # so does a place where nobody answers
 document last
-event e4 "$(pointer dead "sha256-$(canonical last)" RFC8785:JCS | jq -c '.id = "http://127.0.0.1:9/dead"')" \
+dead=http://127.0.0.1:$(new_port)/dead
+event e4 "$(pointer dead "sha256-$(canonical last)" RFC8785:JCS | jq -c --arg id "$dead" '.id = $id')" \
     "$(good last)"
 follow 1 --any-address
 is events 0
-told 'http://127.0.0.1:9/dead is temporarily unavailable: '
+told "$dead is temporarily unavailable: "
 # but not for ever
 follow 3 --any-address --patience 0s
 is events 1 && is published 1 && is skipped 1
-told 'http://127.0.0.1:9/dead: .*; skipped because the retry period for this page has ended'
+told "$dead: .*; skipped because the retry period for this page has ended"
 held last
-event e5 "$(pointer dead "sha256-$(canonical last)" RFC8785:JCS | jq -c '.id = "http://127.0.0.1:9/dead"')"
+event e5 "$(pointer dead "sha256-$(canonical last)" RFC8785:JCS | jq -c --arg id "$dead" '.id = $id')"
 follow 1 --any-address
 jq -c '.waitingSince = 1' "$SCRATCH"/b/follow/*.json >"$SCRATCH/state"
 cat "$SCRATCH/state" >"$(echo "$SCRATCH"/b/follow/*.json)"

@@ -25,6 +25,9 @@ quick one
 again one
 offer "$SCRATCH/offers" first
 fc one publish "$SCRATCH/offers" >/dev/null
+# Nothing changes once each node has signed its first heartbeat.
+all_feeds() { [ "$(fc one digest --json | field feeds)" = 3 ]; }
+eventually 60 all_feeds
 eventually 60 same_digest one two three
 
 # what another signed agrees with what is held here

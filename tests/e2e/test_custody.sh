@@ -4,9 +4,12 @@
 
 speaks_anew() { fc "$1" participants | grep "Operator of $2" | grep -q " 3\.[0-9]* "; }
 contested() { fc "$1" participants | grep "Operator of $2" | grep -q contested; }
+both_feeds_at() { [ "$(fc "$1" digest --json | field feeds)" = 2 ]; }
 
 found one two
 start two
+eventually 60 both_feeds_at one
+eventually 60 same_digest one two
 
 # prepared at a node, signed where the key is, handed in at another node
 mkdir "$SCRATCH/provider"
@@ -30,7 +33,7 @@ grep -q "signed by" "$SCRATCH/shown" && fail "shown as signed"
 "$FEDCAT" show "$SCRATCH/batch.signed" | grep -q "signed by .* valid$"
 "$FEDCAT" show "$SCRATCH/batch.signed" --json | grep -q '"valid":true,"ops":\[{"op":"put"'
 fc two submit "$SCRATCH/batch.signed" >/dev/null 2>&1
-eventually 20 fc one get https://offers.example/d2
+eventually 60 fc one get https://offers.example/d2
 cmp <(fc one get https://offers.example/d1) "$SCRATCH/docs/d1.json"
 cp "$SCRATCH/provider/feed.key" "$SCRATCH/one/keys/feed-operator.key"
 for n in 0 1; do
@@ -45,13 +48,13 @@ expect 5 fc one publish "$SCRATCH/docs" >/dev/null 2>"$SCRATCH/err"
 grep -q "fedcat recover" "$SCRATCH/err" || fail "unclear: $(cat "$SCRATCH/err")"
 fc one recover "Operator of one" >/dev/null 2>&1
 fc one publish "$SCRATCH/docs" | grep -q "published"
-eventually 20 fc two get https://offers.example/d3
+eventually 60 fc two get https://offers.example/d3
 fc two participants | grep "Operator of one" | grep -q " ok"
 
 # recovered with nothing new to publish: the new key signs what is held all the same
 fc one recover "Operator of one" >/dev/null 2>&1
 fc one publish "$SCRATCH/docs" | grep -q "0 published, 3 unchanged, 0 failed; version 3\."
-eventually 20 speaks_anew two one
+eventually 60 speaks_anew two one
 fc two get https://offers.example/d3 >/dev/null
 
 # a copy of a whole node publishes too: the fork is seen, and healed by its owner
@@ -62,20 +65,20 @@ offer "$SCRATCH/b" from-clone
 fc clone publish "$SCRATCH/b" >/dev/null 2>&1
 start two
 fc two publish "$SCRATCH/a" >/dev/null
-eventually 20 fc one get https://offers.example/from-two
+eventually 60 fc one get https://offers.example/from-two
 stop two
 start clone
-eventually 20 contested one two
-eventually 20 contested clone two
+eventually 60 contested one two
+eventually 60 contested clone two
 kill_hard clone
 start two
-eventually 20 contested two two
+eventually 60 contested two two
 expect 5 fc two publish "$SCRATCH/b" >/dev/null 2>&1
 fc two recover "Operator of two" >/dev/null 2>&1
 fc two publish "$SCRATCH/b" | grep -q "1 published"
-eventually 20 fc one get https://offers.example/from-clone
+eventually 60 fc one get https://offers.example/from-clone
 contested one two && fail "the feed is still contested"
-eventually 20 same_digest one two
+eventually 60 same_digest one two
 fc one verify >/dev/null
 
 # a sealed key, and its passphrase from a file

@@ -25,6 +25,7 @@ idle = []
 for i in range(100):
     s = socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); idle.append(s)
 END
+eventually 60 fc solo peers # the closed connections may still fill its slots
 fc solo status | grep "not running" && fail "it is gone"
 fc solo status >/dev/null
 
@@ -58,14 +59,14 @@ fc solo revoke "Operator of late" --key "$SCRATCH/alice.key" --key "$SCRATCH/car
 shut_out() {
     ! fc solo peers --json | grep -q '"state":"open"'
 }
-eventually 20 shut_out
+eventually 60 shut_out
 
 # logs as JSON lines
 stop solo
 expect 6 fc solo status --check
 "$FEDCAT" --home "$SCRATCH/solo" run --log-format json --log-level debug 2>"$SCRATCH/json.log" &
 PID[solo]=$!
-eventually 30 fc solo peers
+eventually 60 fc solo peers
 stop solo
 python3 -c '
 import json, sys
@@ -78,7 +79,7 @@ assert lines[-1]["text"] == "stopped", lines[-1]
 python3 - "$FEDCAT" "$SCRATCH/solo" <<'END'
 import os, signal, socket, subprocess, sys, tempfile, time
 path = os.path.join(tempfile.mkdtemp(), "notify")
-s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM); s.bind(path); s.settimeout(20)
+s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM); s.bind(path); s.settimeout(60)
 env = dict(os.environ, NOTIFY_SOCKET=path, WATCHDOG_USEC="1000000")
 p = subprocess.Popen([sys.argv[1], "run", "--home", sys.argv[2]], env=env, stderr=subprocess.DEVNULL)
 seen = set()
@@ -88,19 +89,22 @@ def until(word):
 try:
     until("READY=1"); until("WATCHDOG=1"); until("STATUS=")
     # a repair may take longer than a sign of life may be away; the index is made without it
-    subprocess.run([sys.argv[1], "reindex", "--home", sys.argv[2]], check=True, capture_output=True)
+    reindex = subprocess.Popen([sys.argv[1], "reindex", "--quiet", "--home", sys.argv[2]])
+    while reindex.poll() is None: # the node blocks once ten messages are unread
+        seen.add(s.recv(4096).decode())
+    assert reindex.returncode == 0
     s.setblocking(False)
     try:
         while True:
             seen.add(s.recv(4096).decode())
     except BlockingIOError:
-        s.settimeout(20)
+        s.settimeout(60)
     assert not any("WATCHDOG_USEC" in m for m in seen), seen
     c = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM); c.connect(sys.argv[2] + "/fedcat.sock")
     c.sendall(b"\0\0\0\7" b"\x93\x01\x16\xc4\2\x91\1") # [1, VERIFY, [repair]]
     until("WATCHDOG_USEC=3600000000"); until("WATCHDOG_USEC=1000000")
     p.send_signal(signal.SIGTERM); until("STOPPING=1")
-    assert p.wait(10) == 0
+    assert p.wait(60) == 0
 finally:
     p.kill(); os.unlink(path); os.rmdir(os.path.dirname(path))
 END

@@ -15,7 +15,7 @@ publish() {
 }
 # page URL: prints its datasets' names, and sets `next`
 page() {
-    curl -fsS "$1" >"$SCRATCH/page.rdf"
+    curl -fsS --retry 3 "$1" >"$SCRATCH/page.rdf" # 503 if the changelog is seconds behind
     "$FEDCAT" convert "$SCRATCH/page.rdf" --to ntriples >"$SCRATCH/page.nt" 2>/dev/null
     sed -n 's|.*/primaryTopic> <https://data.example/\(.*\)> \.|\1|p' "$SCRATCH/page.nt"
     next=$(sed -n 's|.*#nextPage> <\(.*\)> \.|\1|p' "$SCRATCH/page.nt")

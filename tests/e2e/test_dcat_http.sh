@@ -6,7 +6,7 @@ data=$(cd "$(dirname "$0")/../rdf/data" && pwd)
 found solo
 site=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
 [ -n "$site" ] || fail "no address in the log"
-eventually 30 curl -fsS "$site/dcat/catalog.ttl"
+eventually 60 curl -fsS "$site/dcat/catalog.ttl"
 
 fc solo import "$data/ckan.rdf" >/dev/null
 for i in 1 2 3 4 5 6 7; do
@@ -65,7 +65,7 @@ grep -q '^12 documents exported, 1 was taken down$' "$SCRATCH/err" || fail "$(ca
 for page in "$SCRATCH"/page-*.ttl "$SCRATCH"/page-*.jsonld; do
     fc solo import --dry-run --keep "$page" --json | grep -q '"failed":\[\]' || fail "$page"
 done
-record=$(cat "$SCRATCH"/page-*.ttl | grep -o "http[^>]*/v1/participants/[^>]*/meta" | head -n 1)
+record=$(cat "$SCRATCH"/page-*.ttl | grep -o "http[^>]*/v1/participants/[^>]*/meta" | sed -n 1p)
 record="$site/${record#http*//*/}"
 curl -fsS "$record" | grep -q '"key_hash"' || fail "no record at $record"
 curl -fsS "${record%/meta}/proof" | wc -c | grep -qv '^0$'

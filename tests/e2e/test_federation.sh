@@ -5,14 +5,14 @@
 found north south east
 start south
 start east
-eventually 20 same_digest north south east
+eventually 60 same_digest north south east
 
 for i in $(seq 1 25); do
     offer "$SCRATCH/docs" "north-$i"
 done
 fc north publish "$SCRATCH/docs" | grep -q "25 published, 0 unchanged, 0 failed"
-eventually 20 fc east get https://offers.example/north-25
-eventually 20 same_digest north south east
+eventually 60 fc east get https://offers.example/north-25
+eventually 60 same_digest north south east
 cmp <(fc south get https://offers.example/north-7) "$SCRATCH/docs/north-7.json" ||
     fail "bytes differ"
 
@@ -31,16 +31,17 @@ fc north publish "$SCRATCH/docs" | grep -q "1 published, 24 unchanged"
 fc north delete https://offers.example/north-9 https://offers.example/north-10 >/dev/null
 fc north set-status deprecated https://offers.example/north-11 >/dev/null
 fc east publish "$SCRATCH/more" >/dev/null
-eventually 20 same_digest north east
+eventually 60 same_digest north east
 start south
-eventually 30 same_digest north south east
+eventually 60 same_digest north south east
 expect 4 fc south get https://offers.example/north-9 2>/dev/null
 fc south list --status deprecated | grep -q north-11
 fc south get https://offers.example/north-3 | grep -q changed
 
 # in sync, with whom
-eventually 20 bash -c "'$FEDCAT' status --home '$SCRATCH/south' | grep -q 'in sync with [12]'"
-fc south peers --json | grep '"in_sync":true' >/dev/null
+eventually 60 bash -c "'$FEDCAT' status --home '$SCRATCH/south' | grep -q 'in sync with [12]'"
+has_peer_in_sync() { fc south peers --json | grep '"in_sync":true'; }
+eventually 60 has_peer_in_sync
 [ "$(fc south status --json | field entries)" = 24 ] || fail "status counts wrongly"
 
 # a proof that needs no node

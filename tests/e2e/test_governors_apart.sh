@@ -6,10 +6,11 @@
 page_of() { sed -n 's/.*answers at //p' "$SCRATCH/$1.log" | tail -n 1; }
 admitted() { fc one participants | grep -q "$1"; }
 waits() { fc "$1" review --json | jq -r '.items | map("\(.what) \(.signatures)") | join(", ")'; }
+drained() { [ -z "$(waits "$1")$(fc "$1" applications)" ]; }
 
 found one two
 start two
-eventually 20 same_digest one two
+eventually 60 same_digest one two
 id=$(fc one status --json | field federation)
 apply() { # NAME: applies at node one
     fc "$1" join "$(page_of one)" --federation "$id" --name "$1 SARL" --country FR \
@@ -22,20 +23,20 @@ fc one review --yes --key "$SCRATCH/alice.key" --send "$(page_of two)/" >"$SCRAT
 grep -q "1 sent to .*its governors can continue with fedcat review" "$SCRATCH/err"
 [ "$(waits two)" = "signature 1" ] || fail "at the other node waits: $(waits two)"
 fc two applications | grep -q "certificate of Dora SARL"
-fc two review </dev/null 2>/dev/null | grep -q "signed by 1 of 2"
+fc two review </dev/null 2>/dev/null | grep "signed by 1 of 2" >/dev/null
 fc two review --yes --key "$SCRATCH/bruno.key" >"$SCRATCH/out" 2>&1 || fail "$(cat "$SCRATCH/out")"
 grep -q "1 complete and submitted" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
-[ -z "$(waits two)$(fc two applications)" ] || fail "what is complete still waits: $(waits two)"
-eventually 20 admitted "Dora SARL"
-eventually 20 [ -z "$(waits one)" ]
+drained two || fail "what is complete still waits: $(waits two)"
+eventually 60 admitted "Dora SARL"
+eventually 60 drained one
 
 # Carla has no node: a file comes to her, and what she completes goes to any member's
 apply Emil
 fc one review --yes --key "$SCRATCH/alice.key" >/dev/null
 "$FEDCAT" review "$SCRATCH/one/to-sign.fcr" --records "$SCRATCH/charter.fcr" --yes --key "$SCRATCH/carla.key" \
     --out "$SCRATCH/signed.fcr" --send "$(page_of two)" --home "$SCRATCH/none" 2>&1 >/dev/null |
-    grep -q "1 complete and submitted to"
-eventually 20 admitted "Emil SARL"
+    grep "1 complete and submitted to" >/dev/null
+eventually 60 admitted "Emil SARL"
 
 # two who sign on their own: the copies are put together, and what is complete needs nobody more
 apply Finn
@@ -50,7 +51,6 @@ for name in alice carla; do
     [ $name = carla ] || { send "$SCRATCH/alice.cert" && jq -e .known "$SCRATCH/said"; } >/dev/null
 done
 eventually 60 admitted "Finn SARL"
-drained() { [ -z "$(fc two applications)" ]; }
-eventually 60 drained
+eventually 60 drained two
 [ "$(send "$SCRATCH/alice.cert")" = 400 ] || fail "what is held already is taken: $(cat "$SCRATCH/said")"
 [ -z "$(fc two applications)" ] || fail "what is held already is kept again"

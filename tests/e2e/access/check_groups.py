@@ -1,8 +1,11 @@
 """Publishing to a group: by command, from catalogues, sheets and sources, and over HTTP."""
 
+import contextlib
 import json
+import os
 import time
 import unittest
+from pathlib import Path
 
 from support import HOME, SCRATCH, fedcat, firms, get, request, serve
 
@@ -45,9 +48,10 @@ class Groups(unittest.TestCase):
             for name, *more in (["writer"], ["editor", "--read"]))
 
     def tearDown(self):
-        for path in HOME.rglob("*"):
+        for path in (Path(folder, name) for folder, _, names in os.walk(HOME) for name in names):
             if path.is_file() and not path.relative_to(HOME).parts[0].startswith("views"):
-                self.assertFalse(SECRET.encode() in path.read_bytes(), path)
+                with contextlib.suppress(FileNotFoundError):  # the node renames its drafts
+                    self.assertFalse(SECRET.encode() in path.read_bytes(), path)
         self.assertNotIn(SECRET, (SCRATCH / "solo.log").read_text())
         self.assertNotIn(SECRET, fedcat("export").stdout)
 
