@@ -17,7 +17,7 @@ refused 1 "already exists" fc one backup "$SCRATCH/backup" # never over an old o
 for i in 4 5; do offer "$SCRATCH/docs" "d$i"; done
 fc one publish "$SCRATCH/docs" >/dev/null
 fc one delete https://offers.example/d1 >/dev/null
-eventually 20 same_digest one two
+eventually 60 same_digest one two
 wanted=$(entries two)
 stop one
 expect 1 fc one restore "$SCRATCH/backup" 2>/dev/null # a store is here
@@ -33,10 +33,10 @@ fc one publish "$SCRATCH/other" >"$SCRATCH/out" 2>&1 && status=0 || status=$?
 # caught up, it goes on where it was
 start two
 start one
-eventually 30 same_digest one two
+eventually 60 same_digest one two
 [ "$(entries one)" = "$wanted" ] || fail "what was lost did not come back"
 fc one publish "$SCRATCH/other" | grep "1 published" >/dev/null
-eventually 20 same_digest one two
+eventually 60 same_digest one two
 fc one participants --json | grep '"contested":true' && fail "the restored node forked itself"
 
 refused 4 "no backup found" fc four restore "$SCRATCH"

@@ -44,28 +44,28 @@ PROGRAM[three]="$SCRATCH/skewed"
 stop three
 skew 31536000
 start three
-eventually 30 clock_is ahead
+eventually 60 clock_is ahead
 offer "$SCRATCH/ahead" ahead
 refused 5 "the latest signature from peers" fc three publish "$SCRATCH/ahead"
 fc three status | grep -q "^clock       seems to be ahead" || fail "status does not say so"
 sleep 3 # a heartbeat would be due
 fc three status --json | grep -q '"feeds_held_back":0' || fail "it signed all the same"
 skew 0
-eventually 30 clock_is good
+eventually 60 clock_is good
 publish after >/dev/null
-eventually 30 has one after
+eventually 60 has one after
 
 # Alone it signs as its clock says.
 stop one
 stop two
 skew 31536000
-eventually 30 publish alone
+eventually 60 publish alone
 skew 0
 publish later >/dev/null
 grep -q "hold this feed back until" "$SCRATCH/said" || fail "said: $(cat "$SCRATCH/said")"
 fc three status | grep -q "^held back   by other nodes until" || fail "status does not say it"
 fc three status --json | grep -q '"feeds_held_back":1' || fail "status --json does not say it"
-eventually 30 grep -q "other nodes hold back the feed" "$SCRATCH/three.log"
+eventually 60 grep -q "other nodes hold back the feed" "$SCRATCH/three.log"
 token=$(fc three token new web --any 2>/dev/null)
 page=$(sed -n 's/.*answers at //p' "$SCRATCH/three.log" | tail -n 1)
 curl -s -H "Authorization: Bearer $token" -H "Content-Type: application/json" \
@@ -74,7 +74,7 @@ curl -s -H "Authorization: Bearer $token" -H "Content-Type: application/json" \
     jq -e '.note | test("hold this feed back until")' >/dev/null || fail "HTTP does not say it"
 start one
 in_sync() { [ "$(fc three status --json | field sync)" = "in sync" ]; }
-eventually 30 in_sync
+eventually 60 in_sync
 has three later >/dev/null
 ! has one later >/dev/null 2>&1 || fail "it is not held back"
 

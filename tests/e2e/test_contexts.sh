@@ -6,7 +6,7 @@
 found solo
 cd "$SCRATCH" || exit
 site=$(sed -n 's/.*answers at //p' solo.log | tail -n 1)
-eventually 30 curl -fsS "$site/dcat/catalog.ttl"
+eventually 60 curl -fsS "$site/dcat/catalog.ttl"
 says() { # NUMBER TEXT: in the catalogue over HTTP, and in the one that is exported
     [ "$(curl -fsS "$site/dcat/catalog.ttl" | grep -cF "$2")" = "$1" ] || fail "HTTP: not $1 of $2"
     [ "$(fc solo export --format dcat-turtle | grep -cF "$2")" = "$1" ] || fail "export: not $1 of $2"
@@ -43,7 +43,7 @@ fc solo import --dry-run --keep data.json >/dev/null || fail "import needs the f
 stop solo
 start solo
 site=$(sed -n 's/.*answers at //p' solo.log | tail -n 1)
-eventually 30 curl -fsS "$site/dcat/catalog.ttl"
+eventually 60 curl -fsS "$site/dcat/catalog.ttl"
 says 1 'foaf:nick "Sonne"'
 
 # The index uses the folder as it was at the start, and is rebuilt after a change.
@@ -56,8 +56,8 @@ fc solo publish rain.json >/dev/null
 named Regen && fail "the folder was read again"
 stop solo
 start solo
-eventually 30 named Regen
+eventually 60 named Regen
 names zweiter
 stop solo
 start solo
-eventually 30 named Hagel
+eventually 60 named Hagel

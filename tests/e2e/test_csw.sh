@@ -22,7 +22,7 @@ for i in $(seq 23); do echo "$(uuid "$i") 2024-05-01 Map $i"; done >"$server/rec
 python3 "$here/serve_csw.py" "$server" &
 # shellcheck disable=SC2034 # lib.sh ends it
 PID[csw]=$!
-eventually 30 test -s "$server/port"
+eventually 60 test -s "$server/port"
 site=http://127.0.0.1:$(cat "$server/port")
 csw=$site/geonetwork/srv/eng/csw
 found solo

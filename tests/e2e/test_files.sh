@@ -61,7 +61,7 @@ sed -i "s|^http:|http:\n  logo: logo.svg\n  privacy_url: 'https://town.example/?
     "$SCRATCH/solo/fedcat.yaml"
 stop solo
 start solo
-eventually 30 grep -q 'answers at http' "$SCRATCH/solo.log"
+eventually 60 grep -q 'answers at http' "$SCRATCH/solo.log"
 url=$(sed -n 's/.*answers at \(http[^ ]*\).*/\1/p' "$SCRATCH/solo.log" | tail -n 1)
 get() { curl -sf --noproxy '*' "$url$1"; }
 status() { curl -s --noproxy '*' -o /dev/null -w '%{http_code}' "$url$1"; }

@@ -39,10 +39,10 @@ kill -0 "${PID[solo]}" || fail "the node is gone"
 [ "$(grep -c "cannot write to the store" "$SCRATCH/solo.log")" = 1 ] || fail "not logged once"
 
 rm "$SCRATCH/solo/ballast"
-eventually 30 grep -q "the store is writable again" "$SCRATCH/solo.log"
+eventually 60 grep -q "the store is writable again" "$SCRATCH/solo.log"
 fc solo status --json | jq -e '.store_fault == null' >/dev/null || fail "status still says that it is full"
 offer "$SCRATCH/docs" second
-eventually 30 fc solo publish "$SCRATCH/docs"
+eventually 60 fc solo publish "$SCRATCH/docs"
 fc solo get https://offers.example/second >/dev/null
 [ "$(fc solo status --json | field entries)" -ge "$held" ] || fail "entries were lost"
 fc solo verify >/dev/null

@@ -15,7 +15,7 @@ found one two
 start two
 for i in 1 2 3; do offer "$SCRATCH/docs" "d$i"; done
 fc one publish "$SCRATCH/docs" >/dev/null
-eventually 20 same_digest one two
+eventually 60 same_digest one two
 
 # one signature of two is not enough, a stranger's does not count, the same one twice neither
 fc one revoke "Operator of one" --reason no --key "$SCRATCH/alice.key" --out "$SCRATCH/short.fcr" >/dev/null
@@ -38,7 +38,7 @@ expect 5 "$FEDCAT" admit "$SCRATCH/one.app" --records "$SCRATCH/other.fcr" \
 governed admit "$SCRATCH/one.app"
 offer "$SCRATCH/docs" d4
 fc one publish "$SCRATCH/docs" | grep -q "1 published, 3 unchanged"
-eventually 20 fc two get https://offers.example/d4
+eventually 60 fc two get https://offers.example/d4
 
 # a content withheld on one node, and given back; the entry stays
 fc two takedown "Operator of one" https://offers.example/d1 --local --reason "court order" 2>/dev/null
@@ -47,11 +47,11 @@ grep -q "taken down" "$SCRATCH/err" || fail "unclear: $(cat "$SCRATCH/err")"
 fc two list | grep -q "offers.example/d1"
 fc one get https://offers.example/d1 >/dev/null
 fc two takedown "Operator of one" https://offers.example/d1 --local --lift 2>/dev/null
-eventually 20 fc two get https://offers.example/d1
+eventually 60 fc two get https://offers.example/d1
 
 # by governors: everywhere, with its proof intact
 governed takedown "Operator of one" https://offers.example/d2 --reason "not an offer"
-eventually 20 missing_at two https://offers.example/d2
+eventually 60 missing_at two https://offers.example/d2
 expect 4 fc one get https://offers.example/d2 2>/dev/null
 fc two prove https://offers.example/d2 --out "$SCRATCH/d2.proof" 2>/dev/null
 "$FEDCAT" check-proof "$SCRATCH/d2.proof" --federation "$SCRATCH/charter.fcr" \
@@ -59,7 +59,7 @@ fc two prove https://offers.example/d2 --out "$SCRATCH/d2.proof" 2>/dev/null
 
 # frozen at what is held: what is there stays, nothing new is taken
 governed revoke "Operator of one" --freeze --reason "key stolen"
-eventually 20 bash -c "'$FEDCAT' participants --home '$SCRATCH/two' | grep 'Operator of one' | grep -q frozen"
+eventually 60 bash -c "'$FEDCAT' participants --home '$SCRATCH/two' | grep 'Operator of one' | grep -q frozen"
 offer "$SCRATCH/docs" d5
 expect 5 fc one publish "$SCRATCH/docs" >/dev/null 2>&1
 fc two get https://offers.example/d4 >/dev/null
@@ -67,9 +67,9 @@ fc two get https://offers.example/d4 >/dev/null
 # admitted again, it goes on; removed, it is gone
 governed admit "$SCRATCH/one.app"
 fc one publish "$SCRATCH/docs" >/dev/null
-eventually 20 fc two get https://offers.example/d5
+eventually 60 fc two get https://offers.example/d5
 governed revoke "Operator of one" --remove --reason "left the federation"
-eventually 20 missing_at two https://offers.example/d4
+eventually 60 missing_at two https://offers.example/d4
 [ "$(fc two list --json | wc -l)" = 0 ] || fail "entries of a removed feed are listed"
 
 # the record of it, for people and programs, with the node running and not

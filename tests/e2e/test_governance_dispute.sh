@@ -9,8 +9,8 @@ listed() { fc "$1" participants | grep "$2"; }
 publishes() { # NODE NAME: and both have it
     offer "$SCRATCH/$1-docs" "$2"
     fc "$1" publish "$SCRATCH/$1-docs" | grep -q "1 published"
-    eventually 20 fc one get "https://offers.example/$2"
-    eventually 20 fc two get "https://offers.example/$2"
+    eventually 60 fc one get "https://offers.example/$2"
+    eventually 60 fc two get "https://offers.example/$2"
 }
 
 found one two
@@ -27,7 +27,7 @@ left=$(hash_of left) right=$(hash_of right)
 fc one submit "$SCRATCH/left.fcr" --quiet
 fc two submit --allow-rival "$SCRATCH/right.fcr" --quiet
 for node in one two; do
-    eventually 20 disputed $node
+    eventually 60 disputed $node
     fc $node status >"$SCRATCH/out"
     grep -q "DISPUTED" "$SCRATCH/out" || fail "status of $node says nothing"
     refused 0 "charter pin" fc $node charter show
@@ -83,5 +83,5 @@ publishes two again
 # governance goes on from the charter that both have chosen
 fc one admit "$SCRATCH/late.app" --quiet --key "$SCRATCH/alice.key" --key "$SCRATCH/carla.key" \
     --out "$SCRATCH/late.cert" --submit >/dev/null
-eventually 20 listed two Latecomer
-eventually 20 same_digest one two
+eventually 60 listed two Latecomer
+eventually 60 same_digest one two

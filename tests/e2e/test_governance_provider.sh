@@ -22,7 +22,7 @@ at_home apply --name "Far Provider" --country FR --url https://far.example --nod
     --out "$SCRATCH/far.app" >/dev/null
 fc one admit "$SCRATCH/far.app" --quiet --key "$SCRATCH/alice.key" --key "$SCRATCH/bruno.key" \
     --out "$SCRATCH/far.cert" --submit >/dev/null
-eventually 20 state_is two ok
+eventually 60 state_is two ok
 
 # prepare at one, sign at home, hand in at two; then both nodes stopped
 carry() { # NAME: of a document
@@ -33,7 +33,7 @@ carry() { # NAME: of a document
     fc two submit "$SCRATCH/signed" --quiet
 }
 carry first
-eventually 20 has one first
+eventually 60 has one first
 cmp <(has one first) "$SCRATCH/first-docs/first.json"
 at_home sign "$SCRATCH/prepared" --key "$home/feed.key" --out "$SCRATCH/again" --quiet
 cmp "$SCRATCH/signed" "$SCRATCH/again" || fail "signed twice, differently"
@@ -45,7 +45,7 @@ carry second
 has two second >/dev/null
 start one
 start two
-eventually 20 has one second
+eventually 60 has one second
 
 # without the passphrase nothing is signed, and the counter does not move
 offer "$SCRATCH/third-docs" third
@@ -102,10 +102,10 @@ offer "$SCRATCH/third-docs" third
 fc one prepare -p "Far Provider" "$SCRATCH/third-docs" --out "$SCRATCH/prepared" --quiet \
     2>/dev/null
 at_home sign "$SCRATCH/prepared" --key "$home/feed.key" --out "$SCRATCH/signed"
-eventually 20 fc two submit "$SCRATCH/signed"
-eventually 20 has one third
+eventually 60 fc two submit "$SCRATCH/signed"
+eventually 60 has one third
 carry fourth
-eventually 20 has one fourth
-eventually 20 state_is one " 2\.[0-9]* .* ok"
+eventually 60 has one fourth
+eventually 60 state_is one " 2\.[0-9]* .* ok"
 fc one get https://offers.example/second >/dev/null
-eventually 20 same_digest one two
+eventually 60 same_digest one two

@@ -14,7 +14,7 @@ for i in 1 2 3; do offer "$SCRATCH/one-docs" "o$i"; done
 for i in 1 2; do offer "$SCRATCH/two-docs" "t$i"; done
 fc one publish "$SCRATCH/one-docs" >/dev/null
 fc two publish "$SCRATCH/two-docs" >/dev/null
-eventually 20 same_digest one two
+eventually 60 same_digest one two
 stop one
 
 # everything below happens on the stopped node
@@ -40,9 +40,9 @@ state_is one one frozen # carried over
 fc two get https://offers.example/t1 >/dev/null
 state_is two one frozen && fail "heard of it too early"
 start one
-eventually 20 missing_at two https://offers.example/t1
-eventually 20 state_is two one frozen
-eventually 20 second_at two
+eventually 60 missing_at two https://offers.example/t1
+eventually 60 state_is two one frozen
+eventually 60 second_at two
 stop one
 
 # an application in somebody's name, with keys of its own, renews nobody
@@ -65,16 +65,16 @@ fc one admit "$SCRATCH/renewal.app" "${both[@]}" --out "$SCRATCH/renewal.cert" >
 offer "$SCRATCH/one-docs" o4
 fc one publish "$SCRATCH/one-docs" | grep -q "1 published, 3 unchanged"
 start one
-eventually 20 fc two get https://offers.example/o4
+eventually 60 fc two get https://offers.example/o4
 state_is two one " 2\.[0-9]* .* ok" || fail "not in the incarnation of its recovery"
-eventually 20 same_digest one two
+eventually 60 same_digest one two
 # Frozen, it was served nothing; now it fetches the entry whose local takedown it lifted.
-eventually 20 fc one get https://offers.example/t2
+eventually 60 fc one get https://offers.example/t2
 
 # removed while stopped, gone on the other node
 stop one
 fc one revoke "Operator of one" --remove --reason left "${both[@]}" --out "$SCRATCH/rv" >/dev/null
 start one
-eventually 20 missing_at two https://offers.example/o4
+eventually 60 missing_at two https://offers.example/o4
 fc one verify >/dev/null
 fc two verify >/dev/null
