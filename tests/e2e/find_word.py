@@ -40,10 +40,18 @@ def contains(data, word):
     return word in data.lower()
 
 
+def read(path):
+    """A running node may remove a temporary file at any time."""
+    try:
+        return path.read_bytes()
+    except FileNotFoundError:
+        return b""
+
+
 def main():
     root, word = pathlib.Path(sys.argv[1]), sys.argv[2].lower().encode()
     for path in sorted(root.rglob("*")):
-        if path.is_file() and contains(path.read_bytes(), word):
+        if path.is_file() and contains(read(path), word):
             print(path.relative_to(root))
 
 
