@@ -35,6 +35,12 @@ const list = async (query, more) => (await call("GET", `/assets?${query}`, { und
 const health = await fetch(`${root}/xfsc/actuator/health`);
 assert(health.status === 200 && (await health.json()).status === "UP", "it is not up");
 
+// a new node refuses readers until it has been in sync
+for (let i = 0; (await fetch(`${otherRoot}/xfsc/assets`, { method: "HEAD" })).status !== 200; i++) {
+    assert(i < 600, "the other node serves no readers");
+    await new Promise((done) => setTimeout(done, 100));
+}
+
 // nothing yet
 assert((await list("")).totalCount === 0, "assets in an empty feed");
 

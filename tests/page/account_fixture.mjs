@@ -120,7 +120,12 @@ async function found(scratch, nodes, governors, quorum, quotas) {
     if (i) first.run("submit", file(`${i}.cert`));
     await node.start();
     if (!i) node.run("bootstrap", "--out", file("bootstrap.json"));
-    node.participant = (await (await fetch(`${node.url}/v1/participants`)).json()).participants.find((it) => it.name === node.name).participant;
+    /* A new node refuses anonymous readers until it has been in sync. */
+    const { participants } = await eventually(async () => {
+      const response = await fetch(`${node.url}/v1/participants`), body = await response.json();
+      return response.ok && body;
+    }, `${node.name} serves readers`);
+    node.participant = participants.find((it) => it.name === node.name).participant;
   }
 }
 
