@@ -4,7 +4,7 @@ import { generateKeyPairSync, sign } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { gzipSync } from "node:zlib";
-import { api, entry, fc, loire, ok, proofFile, reader, scratch, sound, status } from "./reader.mjs";
+import { api, entry, fc, loire, ok, proofFile, reader, scratch, sound, status, until } from "./reader.mjs";
 
 /* -- an entry and its proof ---------------------------------------------------------------------- */
 
@@ -273,7 +273,7 @@ export async function copies() {
     "@type": "dcat:Dataset", "dct:title": "Copied gauges", "dct:identifier": "G1", "dct:publisher": { "@id": "https://hub-fr.example/office" } });
   put("nl", copy("https://hub-nl.example/copied"));
   put("fr", copy("https://hub-fr.example/copied"));
-  for (let i = 0; i < 100 && (await api("/v1/search?q=copied+gauges&limit=0")).total < 2; i++) await page.waitForTimeout(200);
+  await until(async () => (await api("/v1/search?q=copied+gauges&limit=0")).total === 2, "the other node's copy did not come");
   await open("/search?q=copied+gauges");
   ok(await page.locator(".hit", { hasText: "Copied gauges" }).count() === 1, "a dataset that two have is there twice");
   await page.locator(".hit .others", { hasText: "Also from" }).getByRole("link").click();

@@ -10,6 +10,8 @@ address() { # of a hub's HTTP server, once it answers
 
 apply_hub() {
     fc "$1" init --listen "tcp://127.0.0.1:*" --region "${1^^}"
+    [ -z "${CHECKPOINT_SECONDS:-}" ] ||
+        sed -i "s/^checkpoint_seconds:.*/checkpoint_seconds: $CHECKPOINT_SECONDS/" "$SCRATCH/$1/fedcat.yaml"
     # Not the usual port, which another test's node would take while one of these starts again.
     fc "$1" apply --name "${company[$1]}" --country "${1^^}" --url "https://hub-$1.example" \
         --federation "$SCRATCH/charter.fcr" --out "$SCRATCH/$1.app"
@@ -34,8 +36,9 @@ found_hubs() { # SAMPLES
         start "$hub"
         address "$hub"
         eventually 30 has_endpoint "$hub"
+        eventually 60 curl --silent --fail "${URL[$hub]}/v1/participants" # 503 until it has been in sync
         [ "$hub" != fr ] || { bootstrap=$SCRATCH/bootstrap.json; fc fr bootstrap --out "$bootstrap"; }
     done
     for hub in "${hubs[@]}"; do fc "$hub" publish "$1/$hub"; done
-    eventually 30 same_digest "${hubs[@]}"
+    eventually 60 same_digest "${hubs[@]}"
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { placeOf } from "./entries.mjs";
-import { api, fc, ok, participants, reader, scratch, sound, until } from "./reader.mjs";
+import { api, fc, linked, ok, participants, reader, scratch, sound, until } from "./reader.mjs";
 
 /* -- what governors and two signatures for one version make of a feed ------------------------------ */
 
@@ -84,7 +84,7 @@ async function crowd(page, count) {
 }
 
 export async function manyNodes() {
-  await until(async () => (await api("/v1/peers")).peers.filter((it) => it.state === "open" && it.in_sync).length === 2, "the others are not linked again");
+  await linked();
   for (const [count, words, wanted] of [[197, "", 1], [198, "Showing 200 of 201 nodes, ", 1], [997, "Showing 200 of 1,000 nodes, ", 1], [998, "The map shows 1,000 of 1,001 nodes. Showing 200 of 1,001 nodes, ", 2], [5200, "The map shows 1,000 of more than 5,000 nodes.", 5]]) {
     const { page, open, close } = await reader(), pages = await crowd(page, count);
     await open("/federation");

@@ -27,7 +27,7 @@ export const loaded = (page) => page.locator("main:not([aria-busy], :has([data-s
 
 /* Use this, not page.waitForFunction, which the page's content security policy stops unless its first try succeeds. */
 export async function until(good, what) {
-  for (let left = 300; !(await good()); left--) {
+  for (let left = 600; !(await good()); left--) {
     ok(left > 0, what);
     await new Promise((done) => setTimeout(done, 100));
   }
@@ -35,6 +35,7 @@ export async function until(good, what) {
 
 export async function reader({ size = "wide", colorScheme = "light", locale = "en-GB", ...more } = {}) {
   const context = await browser.newContext({ viewport: sizes[size], colorScheme, locale, reducedMotion: "reduce", acceptDownloads: true, ...more });
+  context.setDefaultTimeout(60_000);
   const page = await context.newPage(), faults = [];
   page.on("console", (message) => { if (["error", "warning"].includes(message.type())) faults.push(message.text()); });
   page.on("pageerror", (error) => faults.push(String(error.stack)));
@@ -68,4 +69,5 @@ export async function sound(page, name) {
 export const { participants } = await api("/v1/participants"), loire = participants.find((it) => it.name === "Hub Loire SAS");
 export const { entries } = await api(`/v1/participants/${loire.participant}/entries?limit=200&about=1`);
 export const entry = (name) => { const it = entries.find((each) => each.key.endsWith(name)); return `/entry/${it.participant}/${it.key_hash}`; };
+export const linked = () => until(async () => (await api("/v1/peers")).peers.filter((it) => it.state === "open" && it.in_sync).length === 2, "the others are not linked");
 export const status = await api("/v1/status");

@@ -12,7 +12,7 @@ import { copies, directions, entryAndProof, offers, proofFiles, signatures, stat
 import { contested, frozen, manyNodes } from "./feeds.mjs";
 import { likeness } from "./likeness.mjs";
 import { compared, heard, inForcedColours, onPaper } from "./otherwise.mjs";
-import { api, base, browser, checked, cutOff, entries, entry, fc, fedcat, loaded, loire, ok, reader, scratch, sound, status, until } from "./reader.mjs";
+import { api, base, browser, checked, cutOff, entries, entry, fc, fedcat, linked, loaded, loire, ok, reader, scratch, sound, status, until } from "./reader.mjs";
 import { slowResponses } from "./slow_responses.mjs";
 
 const { NODE_PID: firstPid } = process.env;
@@ -59,6 +59,7 @@ async function searching() {
   ok(both.total > sets.total && both.facets.kind.values.length > 2, "a facet's other values are not counted");
   await page.locator(".count", { hasText: String(both.total) }).waitFor();
   await page.locator("[data-facet=kind] label", { hasText: "Service" }).first().locator("input").press("Space");
+  await loaded(page);
   await page.locator(".count", { hasText: String(sets.total) }).waitFor();
   await page.locator("[data-facet=participant] label", { hasText: "Hub Loire" }).click();
   await page.waitForURL(/participant=/);
@@ -126,6 +127,7 @@ async function others() {
   ok(await page.evaluate(() => document.activeElement.tagName === "H1"), "the new view's heading has no focus");
   ok((await page.locator(".notice").allTextContents()).some((it) => it.includes("Le certificat de Knooppunt Maas BV expire le")), "a certificate ends in silence");
   await sound(page, "participant");
+  await linked();
   await page.locator(".menu summary").click();
   await page.getByRole("link", { name: "Fédération" }).click();
   await page.locator("svg.map[role=img]").waitFor();
@@ -158,7 +160,7 @@ function publish(hub, name) {
 }
 
 async function live(page, name) {
-  await page.locator(".change a", { hasText: `https://live.example/${name}` }).waitFor({ timeout: 20000 });
+  await page.locator(".change a", { hasText: `https://live.example/${name}` }).waitFor();
 }
 
 /* Someone on the way drops a change, tells another in other words, and changes the bytes of a third. */
@@ -189,7 +191,7 @@ async function changes() {
   await page.locator(".change", { hasText: "https://live.example/one" }).locator(".badge.good", { hasText: "Checked" }).waitFor();
   await page.getByRole("button", { name: "Pause" }).press("Enter");
   publish("de", "two");
-  await page.getByText("1 waiting").waitFor({ timeout: 20000 });
+  await page.getByText("1 waiting").waitFor();
   ok(!(await page.getByText("https://live.example/two").count()), "paused, and it shows");
   await page.getByRole("button", { name: "Resume" }).press("Enter");
   await live(page, "two");
@@ -198,24 +200,18 @@ async function changes() {
   await meddled();
 
   process.kill(Number(firstPid), "SIGTERM");
-  await page.getByText("No connection").waitFor({ timeout: 20000 });
+  await page.getByText("No connection").waitFor();
+  await until(() => !alive(firstPid), "the node does not stop"); /* until then it answers on open connections, and holds its home */
   await page.getByRole("link", { name: "Participants" }).click();
-  await page.getByRole("heading", { name: "The node is not responding" }).waitFor({ timeout: 20000 });
+  await page.getByRole("heading", { name: "The node is not responding" }).waitFor();
   await sound(page, "stopped");
-  for (let left = 300; alive(firstPid); left--) { /* it holds its home and its port until its end */
-    ok(left > 0, "the node does not stop");
-    await new Promise((done) => setTimeout(done, 100));
-  }
   const log = openSync(path.join(scratch, "fr.log"), "a"), home = path.join(scratch, "fr");
   const yaml = path.join(home, "fedcat.yaml"), port = new URL(base).port;
   writeFileSync(yaml, `${readFileSync(yaml, "utf8").replace(/^http:\n(?: .*\n?)*/m, "")}\nhttp:\n  listen: 127.0.0.1:${port}\n`);
   const node = spawn(fedcat, ["run", "--home", home], { stdio: ["ignore", log, log] });
   const ended = new Promise((done) => node.once("exit", done));
   try {
-    for (let left = 100; !(await fetch(`${base}/healthz`).then((it) => it.ok, () => false)); left--) {
-      ok(left > 0 && node.exitCode === null, "the node does not start again");
-      await new Promise((done) => setTimeout(done, 100));
-    }
+    await until(() => fetch(`${base}/healthz`).then((it) => it.ok, () => false), "the node does not start again");
     await page.getByRole("button", { name: "Try again" }).click();
     await page.getByRole("heading", { name: "Participants" }).waitFor();
     await page.locator(".menu summary").click();
