@@ -254,6 +254,9 @@ class Lists:
                 ("time range", f"fq=metadata_modified:[{since}+TO+*]"),
                 ("id range", f"sort=id+asc&fq=id:[{some_id}+TO+*]")):
             yield f"far: CKAN {name}", '"resources"', search + query, list
+        for name, words in (("few", "name:wil*"), ("most", "-name:bir*+-name:cor*+-name:dun*")):
+            yield (f"far: by name, {name} match", '"key"',
+                   f"/v1/search?limit=100&sort=name&q={words}", list)
         assets = "/xfsc/assets?limit=100&"
         for name, query in (
                 ("offset", f"offset={middle}"),

@@ -5,7 +5,10 @@
 #include "store/base/list.h"
 #include "store/search/read/by_name.h"
 
-enum { NAMES_CACHED = 2 * 1024 * 1024 }; /* 8 MB for each direction */
+enum {
+    NAMES_CACHED = 2 * 1024 * 1024, /* 8 MB for each direction */
+    SAMPLE_ONE_IN = 256,
+};
 
 struct named {
     uint32_t doc;
@@ -40,25 +43,73 @@ static bool behind(const struct named *last, const struct named *named, bool up)
     return up ? order >= 0 : order < 0;
 }
 
-static enum fc_err list_names(struct fc_run *run, const struct named *last,
-                              const struct fc_docs *docs, struct named **names, size_t *count)
+/* The names nearest to the start of the page, among those seen so far. */
+struct selection {
+    const struct named *last; /* the page starts behind it; NULL: at one end */
+    bool up;
+    uint32_t wanted;
+    struct named *names; /* with capacity for twice `wanted`, and one more */
+    size_t count;
+    bool trimmed; /* the first `wanted` names are sorted, and all others must beat one of them */
+};
+
+/* Sorts the names in ascending order, and drops those that cannot be on the page. */
+static void trim(struct selection *selection)
 {
-    bool up = run->query->sort == FC_QUERY_NAME_UP;
-    size_t total = (size_t)fc_docs_count(docs), kept = 0;
-    uint32_t *list = malloc((total + 1) * sizeof *list);
-    *names = malloc((total + 1) * sizeof **names);
-    enum fc_err err = list && *names ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK)
-        total = fc_docs_up(docs, 0, list, total);
-    for (size_t i = 0; i < total && err == FC_OK; i++) {
-        err = named_get(run, list[i], &(*names)[kept]);
-        kept += err == FC_OK && behind(last, &(*names)[kept], up);
+    qsort(selection->names, selection->count, sizeof *selection->names, compare_named);
+    if (selection->count <= selection->wanted)
+        return;
+    if (!selection->up)
+        memmove(selection->names, selection->names + selection->count - selection->wanted,
+                selection->wanted * sizeof *selection->names);
+    selection->count = selection->wanted;
+    selection->trimmed = true;
+}
+
+static void consider(struct selection *selection, uint32_t doc, struct fc_span name)
+{
+    struct named *named = &selection->names[selection->count];
+    if (selection->trimmed) {
+        const struct named *worst = &selection->names[selection->up ? selection->wanted - 1 : 0];
+        int order = fc_span_cmp(name, fc_span(worst->name, worst->len));
+        if (order == 0)
+            order = doc < worst->doc ? -1 : 1;
+        if (selection->up ? order > 0 : order < 0)
+            return;
+    }
+    named->doc = doc;
+    named->len = (uint8_t)name.len;
+    memcpy(named->name, name.data, name.len);
+    selection->count += behind(selection->last, named, selection->up);
+    if (selection->count > 2 * (size_t)selection->wanted)
+        trim(selection);
+}
+
+/* Reads the names of all `docs`. A sample goes first, so that few of the others are sorted even if
+ * the documents were added in order of their names. */
+static enum fc_err select_names(struct fc_run *run, const struct fc_docs *docs,
+                                struct selection *selection)
+{
+    size_t total = (size_t)fc_docs_count(docs);
+    uint32_t *list = malloc((total + 1) * sizeof *list), page = UINT32_MAX;
+    struct fc_span row = {0};
+    struct fc_index_doc place;
+    enum fc_err err = list ? FC_OK : FC_E_NOMEM;
+    total = list ? fc_docs_up(docs, 0, list, total) : 0;
+    for (unsigned pass = 0; pass < 2; pass++) {
+        for (size_t i = 0; i < total && err == FC_OK; i++) {
+            uint32_t doc = list[i];
+            if ((i % SAMPLE_ONE_IN == 0) != (pass == 0))
+                continue;
+            err = doc / FC_DOC_PAGE == page ? FC_OK : fc_run_row(run, doc, &row);
+            err = err == FC_OK ? fc_index_doc_parse(row, doc, &place) : err;
+            page = doc / FC_DOC_PAGE;
+            if (err == FC_OK)
+                consider(selection, doc, place.name);
+        }
     }
     free(list);
-    if (err == FC_OK)
-        qsort(*names, kept, sizeof **names, compare_named);
-    *count = kept;
-    return err;
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
 /* Moves to the next name row: up, the first from `at` on; down, the last before it. An empty `at`
@@ -136,7 +187,8 @@ static enum fc_err take_if_found(struct fc_run *run, struct walking *walking, ui
     return named_get(run, doc, walking->next++);
 }
 
-/* Reads the rows from `at` on, and appends them to `walk` if there is one. */
+/* Reads the rows from `at` on, and appends them to `walk` if there is one. FC_E_BOUND: the matches
+ * are too far away. */
 static enum fc_err walk_rows(struct fc_run *run, struct fc_index_key at, struct walk *walk,
                              struct walking *walking)
 {
@@ -146,8 +198,8 @@ static enum fc_err walk_rows(struct fc_run *run, struct fc_index_key at, struct 
     enum fc_err err = fc_kv_cursor_open(run->txn, FC_TABLE_INDEX, &cursor);
     if (err != FC_OK)
         return err;
-    while (err == FC_OK && walking->wanted > 0) {
-        err = step(cursor, up, &at, &key);
+    for (uint32_t rows = 0; err == FC_OK && walking->wanted > 0; rows++) {
+        err = rows < run->memory->names_walked_max ? step(cursor, up, &at, &key) : FC_E_BOUND;
         if (err != FC_OK)
             break;
         uint32_t doc = fc_get_be32(key.data + key.len - 4);
@@ -165,14 +217,14 @@ static enum fc_err walk_rows(struct fc_run *run, struct fc_index_key at, struct 
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static enum fc_err walk_merged(struct fc_run *run, const struct named *from, uint32_t wanted,
-                               struct named *names, size_t *count)
+static enum fc_err walk_merged(struct fc_run *run, struct selection *selection)
 {
-    bool up = run->query->sort == FC_QUERY_NAME_UP;
+    const struct named *from = selection->last;
+    bool up = selection->up;
     struct fc_index_key at = {.len = 1, .b = {up ? FC_INDEX_NAME : FC_INDEX_NAME + 1}};
     struct walk *walk = from ? NULL : walk_of(run, up);
-    struct walking walking = {calloc(run->chunks + 1, sizeof *walking.found), names + *count,
-                              wanted};
+    struct walking walking = {calloc(run->chunks + 1, sizeof *walking.found), selection->names,
+                              selection->wanted};
     enum fc_err err = walking.found ? FC_OK : FC_E_NOMEM;
     for (uint32_t chunk = 0; err == FC_OK && chunk < run->chunks; chunk++)
         fc_docs_open(run->found, chunk, &walking.found[chunk]);
@@ -187,7 +239,7 @@ static enum fc_err walk_merged(struct fc_run *run, const struct named *from, uin
     }
     if (err == FC_OK)
         err = walk_rows(run, at, walk, &walking);
-    *count = (size_t)(walking.next - names);
+    selection->count = err == FC_OK ? (size_t)(walking.next - selection->names) : 0;
     free(walking.found);
     return err;
 }
@@ -211,35 +263,44 @@ static enum fc_err find_last(struct fc_run *run, const struct fc_name_cursor *cu
     return FC_OK;
 }
 
-/* Merges in the documents whose names are still in pending rows. If a part has few matches,
- * it reads all their names instead. */
+static enum fc_err select_pending(struct fc_run *run, struct selection *selection)
+{
+    struct fc_docs *pending = fc_docs_create();
+    for (uint32_t i = 0; pending && i < run->pending_count; i++)
+        if (fc_docs_has(run->found, run->pending[i].doc))
+            fc_docs_add(pending, run->pending[i].doc);
+    enum fc_err err = pending ? select_names(run, pending, selection) : FC_E_NOMEM;
+    fc_docs_destroy(pending);
+    return err;
+}
+
+/* Walks the name rows, and adds the documents whose names are still in pending rows. If a part has
+ * few matches, or they are far away in the rows, it reads the names of all matches instead. */
 enum fc_err fc_run_by_folded_name(struct fc_run *run, const struct fc_name_cursor *cursor,
                                   uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
-    struct named place, *last = cursor->given ? &place : NULL;
-    bool up = run->query->sort == FC_QUERY_NAME_UP;
+    struct named place;
+    struct selection selection = {.last = cursor->given ? &place : NULL,
+                                  .up = run->query->sort == FC_QUERY_NAME_UP,
+                                  .wanted = wanted};
     bool few = fc_docs_count(run->found) <= run->memory->names_read_max;
-    struct fc_docs *waiting = fc_docs_copy(few ? run->found : NULL);
-    struct named *names = NULL, *more = NULL;
-    size_t total = 0;
-    for (uint32_t i = 0; waiting && i < run->pending_count; i++)
-        if (fc_docs_has(run->found, run->pending[i].doc))
-            fc_docs_add(waiting, run->pending[i].doc);
-    enum fc_err err = waiting ? find_last(run, cursor, &place) : FC_E_NOMEM;
+    *count = 0;
+    if (wanted == 0)
+        return FC_OK;
+    selection.names = malloc((2 * (size_t)wanted + 1) * sizeof *selection.names);
+    enum fc_err err = selection.names ? find_last(run, cursor, &place) : FC_E_NOMEM;
     if (err == FC_OK)
-        err = list_names(run, last, waiting, &names, &total);
-    if (err == FC_OK && (more = realloc(names, (total + wanted) * sizeof *names)))
-        names = more;
-    else if (err == FC_OK)
-        err = FC_E_NOMEM;
-    if (err == FC_OK && !few)
-        err = walk_merged(run, last, wanted, names, &total);
+        err = few ? FC_E_BOUND : walk_merged(run, &selection);
     if (err == FC_OK)
-        qsort(names, total, sizeof *names, compare_named);
-    *count = (uint32_t)(total < wanted ? total : wanted);
-    for (uint32_t i = 0; i < *count && err == FC_OK; i++)
-        list[i] = (struct fc_ranked){0, names[up ? i : total - 1 - i].doc};
-    free(names);
-    fc_docs_destroy(waiting);
+        err = select_pending(run, &selection);
+    else if (err == FC_E_BOUND)
+        err = select_names(run, run->found, &selection);
+    if (err == FC_OK) {
+        trim(&selection);
+        *count = (uint32_t)selection.count;
+    }
+    for (uint32_t i = 0; i < *count; i++)
+        list[i] = (struct fc_ranked){0, selection.names[selection.up ? i : *count - 1 - i].doc};
+    free(selection.names);
     return err;
 }

@@ -8,6 +8,7 @@
 
 enum {
     FC_NAMES_READ_MAX = 2048, /* results up to this size are sorted directly */
+    FC_NAMES_WALKED = 65536,  /* rows in index order, before a search reads its matches instead */
     FC_CURSOR_NAME_BYTES = 54,
 };
 

@@ -36,8 +36,8 @@ struct fc_query_memory {
     struct fc_name_walks *walks;
     struct fc_unmerged_items *unmerged;
     struct fc_spellings *spellings;
-    uint32_t names_read_max,
-        names_kept_max; /* as in store/search/read/by_name.h; smaller in tests */
+    /* As in store/search/read/by_name.h; smaller in tests. */
+    uint32_t names_read_max, names_kept_max, names_walked_max;
     struct fc_spoken *spoken;
     struct fc_copies *copies;
     uint64_t truncated, truncated_number; /* as in the result, and the commit it was counted in */

@@ -347,6 +347,7 @@ static struct fc_query_memory *memory_of(struct fc_replica *replica)
         return memory;
     memory->names_read_max = FC_NAMES_READ_MAX;
     memory->names_kept_max = FC_NAME_ORDER_DOCS_MAX;
+    memory->names_walked_max = FC_NAMES_WALKED;
     replica->searches.data = memory;
     replica->searches.destroy = memory_destroy;
     return memory;

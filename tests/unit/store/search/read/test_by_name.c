@@ -229,6 +229,29 @@ static void a_very_large_catalogue_goes_by_folded_names(void **state)
     world_finish(&world);
 }
 
+/* Other entries lie between the matches, and some names are equal. */
+static void a_walk_that_stops_early_gives_the_same_pages(void **state)
+{
+    static const char *const sorted = "Aa|Ab|Älvsbyn|Åmål|Arboga|Ol|Öl|Olja|Zink|Zz|";
+    struct world world;
+    start(&world, *(const enum fc_test_backend *)*state);
+    publish_list(&world, "sv", "Zz|Ab|");
+    assert_ok(fc_replica_begin(world.node.replica));
+    assert_ok(fc_replica_index_merge(world.node.replica, true));
+    assert_ok(fc_replica_commit(world.node.replica));
+    drop(&world, "x:sv/Öl");
+    publish_list(&world, "sv", "Aa|Öl|Ol|"); /* these stay in pending rows */
+    set_bounds(&world, 0, 0);
+    struct fc_query_memory *memory = world.node.replica->searches.data;
+    for (uint32_t rows = 0; rows < 50; rows += 1 + rows / 4) {
+        memory->names_walked_max = rows;
+        for (uint32_t limit = 1; limit < 12; limit++)
+            expect(&world, "sv", "language:sv", limit, sorted);
+        expect_down(&world, "sv", "language:sv", sorted);
+    }
+    world_finish(&world);
+}
+
 #define BOTH(test)                                                                                 \
     {#test " (memory)", test, NULL, NULL, &fc_test_backends[0]},                                   \
     {                                                                                              \
@@ -242,6 +265,7 @@ int main(void)
         BOTH(pages_go_on_while_the_catalogue_changes),
         BOTH(cursors_of_older_releases_go_on),
         BOTH(a_very_large_catalogue_goes_by_folded_names),
+        BOTH(a_walk_that_stops_early_gives_the_same_pages),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
