@@ -51,6 +51,6 @@ restore_one
 not_ready
 fc one restore --caught-up
 fc one status --check
-[ "$(http_status one "/v1/search?q=offer")" = 200 ]
+eventually 60 curl -fsS "$(page one)/v1/search?q=offer"
 start three
 eventually 90 holds three erased

@@ -49,7 +49,7 @@ start two
 start old
 fc two publish --strict good.json bad.json >/dev/null 2>&1
 eventually 60 same_digest one two old
-eventually 60 fc two status --check # a new node serves the API only once it is in sync
+eventually 60 curl -fsS "$(page two)/v1/participants" # refused until the first sync
 ask 200 /v1/validate --data-binary @bad.json
 is '.rules == null and .verdict == "no_rule"'
 
