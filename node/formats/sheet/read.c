@@ -2,9 +2,17 @@
 #include <stdlib.h>
 
 #include "node/formats/sheet/reading.h"
+#include "store/base/ascii.h"
 #include "store/os/resident.h"
 
 enum { SAMPLE_BYTES = 64 * 1024 };
+
+/* As JSON, XML and most Turtle do. */
+static bool begins_like_a_document(struct fc_span text)
+{
+    text = fc_ascii_trim(text);
+    return text.len == 0 || (text.data[0] != 0 && strchr("{[<@", text.data[0]));
+}
 
 bool fc_sheet_is(struct fc_span bytes)
 {
@@ -15,11 +23,13 @@ bool fc_sheet_is(struct fc_span bytes)
         return true;
     if (bytes.len > SAMPLE_BYTES)
         bytes.len = SAMPLE_BYTES;
+    if (begins_like_a_document(bytes)) /* looking for headings is slow */
+        return false;
     /* The rows before an error count, for the sample may end anywhere. */
     enum fc_err err =
         fc_workbook_read(bytes, &(struct fc_workbook_options){.is_heading = fc_heading_is}, &book);
     if (err != FC_E_NOMEM && book.is_csv && book.row_count > 0 &&
-        !strchr("{[<@", fc_workbook_text(&book, book.cells[0].text)[0]))
+        !begins_like_a_document(fc_span_str(fc_workbook_text(&book, book.cells[0].text))))
         fields = fc_sheet_find_headings(&book, 0, &row, &language);
     fc_workbook_finish(&book);
     return fields > 1;
