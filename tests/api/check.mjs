@@ -1,6 +1,6 @@
 // Asks every operation of the description and holds each answer against it.
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import Ajv2020 from "ajv/dist/2020.js";
 import addFormats from "ajv-formats";
@@ -23,13 +23,12 @@ const stream = "get /v1/changes, 200: has no text/event-stream";
 const corrected = {
   dc251d5: ["put /xfsc/assets/{asset}: has no status 404", stream], // as XFSC's own, it makes what is not there
   "3f56db3": [stream],
+  "1e6be05": [],
 };
-const releasedFolder = process.env.DATA && `${process.env.DATA}/../released`;
-const releases = releasedFolder && existsSync(releasedFolder)
+const releasedFolder = process.env.RELEASED_FILES;
+const releases = releasedFolder
   ? Object.keys(corrected).map((commit) => [commit, JSON.parse(readFileSync(`${releasedFolder}/${commit}/openapi.json`))])
   : [];
-if (!releases.length)
-  console.error("SKIP: the comparison with the releases needs released/ beside the folder that FEDCAT_TEST_DATA names");
 for (const [commit, then] of releases) {
   ajv.addSchema(lenient(then), `release-${commit}`);
   const missing = new Released(then, description, commit).descriptions();

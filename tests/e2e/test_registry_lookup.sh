@@ -8,4 +8,5 @@ require node
 
 found solo
 node "$here/../interop/registry-lookup.mjs" --documents | fc solo publish --ndjson - >/dev/null
+have_data dsp-2025-1/context gaia-x/ontology-2511/gx.context.jsonld || true # else built-in copies
 look registry-lookup "$(url solo)" "$DATA"

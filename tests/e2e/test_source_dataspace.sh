@@ -68,6 +68,7 @@ curl -sf "$(url solo)/dsp/2025-1/catalog/request" -H 'Content-Type: application/
     jq -e '[.dataset[]["@id"]] == ["asset-7"]' >/dev/null || fail "it is not found by a query"
 
 # all of it, statement by statement, by another reader of JSON-LD
+have_data dsp-2025-1/context gaia-x/ontology-2511/gx.context.jsonld || true # else built-in copies
 look dsp-source "$(url solo)" "$DATA" "$SCRATCH/offered.json"
 
 # what is gone is deleted; a bad night deletes nothing, and is forgotten the morning after

@@ -31,7 +31,8 @@ static const char *find_source(const char *name, char line[LINE_BYTES])
         size_t len = strcspn(line, " ");
         line[strcspn(line, "\n")] = 0;
         line[len] = 0;
-        source = strncmp(name, line, len) == 0 ? line + len + 1 : NULL;
+        if (strncmp(name, line, len) == 0 && (name[len] == '/' || name[len] == 0))
+            source = line + len + 1;
     }
     (void)fclose(file);
     if (!source)
@@ -48,11 +49,10 @@ const char *data_path(const char *format, ...)
     (void)vsnprintf(name, sizeof name, format, arguments);
     va_end(arguments);
 
+    const char *source = find_source(name, line);
     const char *named = getenv("FEDCAT_TEST_DATA");
-    named = named && *named ? named : NULL;
     const char *folder = named ? named : FEDCAT_SOURCE_DIR "/../shared/data";
-    if (!named && access(folder, F_OK) != 0) {
-        const char *source = find_source(name, line);
+    if (named ? *named == 0 : access(folder, F_OK) != 0) {
         (void)snprintf(reason, sizeof reason,
                        "needs the public data %s, from %s (FEDCAT_TEST_DATA names its folder)",
                        line, source);

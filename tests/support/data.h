@@ -6,8 +6,8 @@
 void skip_because(const char *reason);
 
 /* The path of a public file or folder, given relative to the folder of public data; valid until the
- * next call. Skips the running test if there is no such folder, and fails it if the folder lacks
- * the file. */
+ * next call. Skips the running test if there is no such folder. Fails it if the folder lacks the
+ * file, or if data_sources.txt does not list its origin. */
 __attribute__((format(printf, 1, 2))) const char *data_path(const char *format, ...);
 
 #endif

@@ -1,17 +1,18 @@
 # shellcheck shell=bash
 # Test data from outside the project, for scripts (docs/testing.md; data.h is the same for C).
-# DATA is the folder of public files, and is empty if there is none.
 data_support=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-DATA=${FEDCAT_TEST_DATA:-$data_support/../../../shared/data}
-if [ -d "$DATA" ]; then
-    DATA=$(realpath "$DATA")
+data_folder=${FEDCAT_TEST_DATA-$data_support/../../../shared/data}
+if [ -d "$data_folder" ]; then
+    data_folder=$(realpath "$data_folder")
 elif [ -n "${FEDCAT_TEST_DATA:-}" ]; then
-    echo "FAILED: FEDCAT_TEST_DATA names $DATA, which is not a folder" >&2
+    echo "FAILED: FEDCAT_TEST_DATA names $data_folder, which is not a folder" >&2
     exit 1
 else
-    DATA=""
+    data_folder=""
 fi
-export DATA
+# Only the functions below set these. They report a skip if the data is absent, which tells
+# tests/run to run the script again with it.
+unset DATA RELEASED_FILES
 
 # skip REASON: ends the test, which counts as skipped.
 skip() {
@@ -24,34 +25,37 @@ skip_part() {
     echo "SKIP: $*" >&2
 }
 
-# have_data PATH...: whether the public files are there. If not, the part that needs them counts as
-# skipped. A folder of public files that lacks one of them fails the test.
+# have_data PATH...: whether the public files are there, and sets DATA to their folder. If they are
+# not, DATA is empty and the part that needs them counts as skipped. The test fails if the folder
+# lacks one of them, or if data_sources.txt does not list its origin.
 have_data() {
-    local path source
-    if [ -z "$DATA" ]; then
-        source=$(awk -v path="$1" 'index(path, $1) == 1 { sub(/ /, ", from "); print; exit }' \
-            "$data_support/data_sources.txt")
-        skip_part "needs the public data $source (FEDCAT_TEST_DATA names its folder)"
-        return 1
-    fi
+    local path source first=""
+    export DATA=$data_folder
     for path in "$@"; do
-        [ -e "$DATA/$path" ] || {
+        source=$(awk -v path="$path/" 'index(path, $1 "/") == 1 { sub(/ /, ", from "); print }' \
+            "$data_support/data_sources.txt")
+        if [ -z "$source" ]; then
+            echo "FAILED: tests/support/data_sources.txt does not say where $path comes from" >&2
+            exit 1
+        elif [ -n "$DATA" ] && [ ! -e "$DATA/$path" ]; then
             echo "FAILED: the public test data in $DATA has no $path" >&2
             exit 1
-        }
+        fi
+        first=${first:-$source}
     done
+    [ -z "$DATA" ] || return 0
+    skip_part "needs the public data $first (FEDCAT_TEST_DATA names its folder)"
+    return 1
 }
 
-# need_released COMMIT: sets RELEASED_FILES to the folder of files that this release wrote, which is
-# beside the public data. Skips the test if there is none.
-need_released() {
-    local all=${DATA%/*}/released
-    [ -n "$DATA" ] && [ -d "$all" ] ||
-        skip "needs the files that release $1 wrote, in released/$1 beside the folder that" \
-            "FEDCAT_TEST_DATA names (docs/testing.md)"
-    RELEASED_FILES=$all/$1
-    [ -d "$RELEASED_FILES" ] || {
-        echo "FAILED: $all has no $1" >&2
-        exit 1
-    }
+# have_released: whether the files that the releases wrote are there, beside the public data. Sets
+# RELEASED_FILES to their folder, which has one folder for each commit.
+have_released() {
+    if [ -n "$data_folder" ] && [ -d "${data_folder%/*}/released" ]; then
+        export RELEASED_FILES=${data_folder%/*}/released
+        return 0
+    fi
+    skip_part "needs the files that the releases wrote, in released/ beside the folder that" \
+        "FEDCAT_TEST_DATA names (docs/testing.md)"
+    return 1
 }

@@ -1,6 +1,6 @@
 /* The readers of Turtle and its kin and of RDF/XML against the W3C's own tests of them. TriG's
- * suite is not part of the public test data: add it as w3c/rdf-trig, and run `test_rdf_w3c trig`.
- */
+ * suite is not part of the public test data: add it as w3c/rdf-trig, with a line in
+ * tests/support/data_sources.txt, and run `test_rdf_w3c trig`. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
