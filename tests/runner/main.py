@@ -2,23 +2,19 @@
 
 The last line is "N passed, N failed, N skipped". A test that fails is not run again.
 Where CI is set, warnings are errors, and a run without NAME is one with --all.
+
+Tests first run as in a plain clone, without the public data. Those that ask for it
+then run again with it, if FEDCAT_TEST_DATA or ../shared/data has it (docs/testing.md).
 """
 
 import argparse
-import json
 import os
-import re
 import subprocess
 import sys
-import time
 from pathlib import Path
 
 from results import Results
-
-STARTED = time.monotonic()
-OUTPUT_BYTES_MAX = str(16 << 20)  # of one test in the report; CTest's default would cut cases off
-
-Tests = dict[str, list[str]]  # the labels of each test (tests/add_test.cmake)
+from suite import Suite, Tests, exactly, heading
 
 
 class StepFailed(Exception):
@@ -48,8 +44,14 @@ def read_options() -> argparse.Namespace:
     return options
 
 
-def heading(text: str) -> None:
-    print(f"== {text} ({time.monotonic() - STARTED:.0f} s)", flush=True)
+def find_data() -> str:
+    """The folder of public data, or nothing. It is absolute, because tests run in other folders."""
+    named = os.environ.get("FEDCAT_TEST_DATA")
+    folder = "../shared/data" if named is None else named
+    if named and not os.path.isdir(named):
+        sys.exit(f"tests/run: FEDCAT_TEST_DATA names {os.path.abspath(named)}, which is not a "
+                 "folder; set it to nothing to run without the public data")
+    return os.path.realpath(folder) if os.path.isdir(folder) else ""
 
 
 def install(*sections: str) -> None:
@@ -81,21 +83,7 @@ def configure(folder: str, sanitize: bool, bench: bool) -> None:
     build(folder, *(f"-D{name}={value}" for name, value in settings.items()), "build.ninja")
 
 
-def exactly(tests: Tests) -> list[str]:
-    """CTest's options for these tests and the fixtures that they need."""
-    return ["-R", "^(" + "|".join(re.escape(name) for name in tests) + ")$"]
-
-
-def list_tests(folder: str, *selection: str) -> Tests:
-    command = ["ctest", "--test-dir", folder, "--show-only=json-v1", *selection]
-    text = subprocess.run(command, check=True, capture_output=True, text=True).stdout
-    return {
-        test["name"]: next(it["value"] for it in test["properties"] if it["name"] == "LABELS")
-        for test in json.loads(text[text.index("{"):])["tests"]
-    }
-
-
-def select(tests: Tests, options: argparse.Namespace) -> Tests:
+def select(tests: Tests, options: argparse.Namespace, everything: bool) -> Tests:
     unwanted = set(options.without)
     names = set() if options.names else set(tests)
     for name in options.names:
@@ -104,8 +92,8 @@ def select(tests: Tests, options: argparse.Namespace) -> Tests:
             sys.exit(f"tests/run: no test has '{name}' in its name; see tests/run --all --list")
         names |= found
     if not options.names:
-        unwanted |= set() if options.all else {"all"}
-    unwanted |= set() if options.nightly else {"nightly"}
+        unwanted |= set() if everything else {"all"}
+    unwanted |= set() if everything and options.nightly else {"nightly"}
     return {
         name: labels for name, labels in tests.items()
         if name in options.names or (name in names and unwanted.isdisjoint(labels))
@@ -118,57 +106,62 @@ def needed(tests: Tests, kind: str) -> list[str]:
     return sorted(label.split(":")[1] for label in labels if label.startswith(f"{kind}:"))
 
 
-def run_suite(options: argparse.Namespace, sanitize: bool, results: Results) -> None:
-    folder = "build-asan" if sanitize else "build-gcc"
-    bench = options.all or any(name.startswith(("bench", "lint")) for name in options.names)
-    configure(folder, sanitize, bench and not sanitize)
-    tests = select(list_tests(folder), options)
-    if options.list:
-        print("\n".join(tests))
-        return
-    if not tests:
-        sys.exit("tests/run: the options leave no test to run")
-    selection = exactly(tests)
-    tests = list_tests(folder, *selection)
+def prepare(suite: Suite, tests: Tests) -> None:
+    """Installs and builds what these tests and their fixtures need."""
+    tests = suite.tests(*exactly(tests))
     install(*needed(tests, "packages"))
-    heading(f"building in {folder}")
-    build(folder, "build.ninja", *needed(tests, "target"))
-    environment = dict(os.environ)
-    if options.jitter > 0 and not sanitize:
-        build(folder, "build.ninja", "jitter")
-        environment["LD_PRELOAD"] = str(Path(folder, "tests/libjitter.so").resolve())
-        environment["FEDCAT_JITTER"] = str(options.jitter)
+    heading(f"building in {suite.folder}")
+    build(suite.folder, "build.ninja", *needed(tests, "target"))
 
-    heading(f"running {len(tests)} test programs and scripts")
-    report = Path(folder, "results.xml").resolve()
-    report.unlink(missing_ok=True)
-    jobs = 2 * len(os.sched_getaffinity(0))  # tests with daemons, browsers or disks mostly wait
-    command = ["ctest", "--test-dir", folder, "-j", str(jobs), *selection,
-               "--output-junit", str(report), "--test-output-size-passed", OUTPUT_BYTES_MAX,
-               "--test-output-size-failed", OUTPUT_BYTES_MAX]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                          errors="replace", env=environment) as ctest:
-        for line in ctest.stdout or ():
-            if re.match(r" *\d+/\d+ Test", line):
-                print(line, end="", flush=True)
-    failed_before = len(results.failed)
-    if report.exists():
-        results.add_report(report, " [sanitizers]" if sanitize else "")
-    if ctest.returncode != 0 and len(results.failed) == failed_before:
-        raise StepFailed("ctest", f"it ended with status {ctest.returncode}")
+
+def add_jitter(suite: Suite, pause_ms: int) -> None:
+    build(suite.folder, "build.ninja", "jitter")
+    suite.environment["LD_PRELOAD"] = str(Path(suite.folder, "tests/libjitter.so").resolve())
+    suite.environment["FEDCAT_JITTER"] = str(pause_ms)
+
+
+def run_suite(options: argparse.Namespace, sanitize: bool, data: str, results: Results) -> None:
+    suite = Suite("build-asan" if sanitize else "build-gcc", data, results)
+    for report in [] if options.list else Path(suite.folder).glob("results-*.xml"):
+        report.unlink()
+    # The default suite goes first and alone, so that it cannot rely on a package or a target that
+    # only --all installs or builds.
+    apart = options.all and not (sanitize or options.names or options.list)
+    done: Tests = {}
+    for everything in (False, True) if apart else (options.all,):
+        bench = everything or any(name.startswith(("bench", "lint")) for name in options.names)
+        configure(suite.folder, sanitize, bench and not sanitize)
+        selected = select(suite.tests(), options, everything)
+        tests = {name: labels for name, labels in selected.items() if name not in done}
+        if options.list:
+            print("\n".join(tests))
+            return
+        if not tests:
+            continue
+        prepare(suite, tests)
+        stage = "all" if everything else "default"
+        if sanitize:
+            suite.run(stage, exactly(tests), data, " [sanitizers]")
+        else:
+            if options.jitter > 0:
+                add_jitter(suite, options.jitter)
+            suite.run_without_data(stage, tests)
+        done |= tests
+    if not done:
+        sys.exit("tests/run: the options leave no test to run")
+    suite.run_postponed()
 
 
 def main() -> int:
     options = read_options()
+    data = find_data()
     os.environ["PATH"] = f"{Path('build-tools').resolve()}:{os.environ['PATH']}"
     os.environ.pop("CMOCKA_MESSAGE_OUTPUT", None)  # results.py reads the default format
-    if os.environ.get("FEDCAT_TEST_DATA"):  # tests run in other folders
-        os.environ["FEDCAT_TEST_DATA"] = os.path.abspath(os.environ["FEDCAT_TEST_DATA"])
     both = options.all and not (options.names or options.list or options.sanitize)
     results = Results()
     for sanitize in (False, True) if both else (options.sanitize,):
         try:
-            run_suite(options, sanitize, results)
+            run_suite(options, sanitize, data, results)
         except StepFailed as failure:
             results.failed.append((failure.args[0], failure.args[1]))
     if results.failed or not options.list:

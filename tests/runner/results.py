@@ -12,6 +12,7 @@ from xml.etree import ElementTree
 CASE = re.compile(r"\[ RUN      \] (.*)")
 VERDICT = re.compile(r"\[ *(OK|FAILED|SKIPPED) *\] (.*)")
 REASON = re.compile(r"^SKIP: (.*)", re.MULTILINE)
+NEEDS_DATA = "FEDCAT_TEST_DATA"  # every skip for lack of the public data names this variable
 NO_REASON = "it was skipped without a line 'SKIP: reason'"
 NODE_LOGS = re.compile(r"^--- failed with \d+; last lines of the nodes' logs$", re.MULTILINE)
 
@@ -67,8 +68,10 @@ class Results:
         if outcome == "failed" and len(self.failed) == failed_before:
             self.failed.append((name, output))
 
-    def add_report(self, report: Path, suffix: str = "") -> None:
-        """Counts all tests of a report; `suffix` is appended to their names."""
+    def add_report(self, report: Path, suffix: str = "", postpone: bool = False) -> list[str]:
+        """Counts the tests of a report; `suffix` is appended to their names. With `postpone`, tests
+        that lacked the public data and did not fail are returned instead, to be run with it."""
+        postponed = []
         for test in ElementTree.parse(report).iter("testcase"):
             not_run = test.find("skipped")
             why = "" if not_run is None else not_run.get("message", "")
@@ -76,8 +79,16 @@ class Results:
                 outcome = "skipped"
             else:
                 outcome = "passed" if test.get("status") == "run" else "failed"
-            output = test.findtext("system-out") or why
-            self.add_test(test.get("name", "") + suffix, outcome, output)
+            name, output = test.get("name", ""), test.findtext("system-out") or why
+            own = Results()
+            own.add_test(name + suffix, outcome, output)
+            if postpone and not own.failed and any(NEEDS_DATA in it for _, it in own.skipped):
+                postponed.append(name)
+            else:
+                self.passed += own.passed
+                self.failed += own.failed
+                self.skipped += own.skipped
+        return postponed
 
     def summary(self) -> str:
         """The failures with the end of their output, the skips by reason, and the totals."""
