@@ -54,6 +54,12 @@ require() {
     done
 }
 
+# released_before VERSION: whether RELEASED is set, and is a release earlier than VERSION
+released_before() {
+    [ -n "${RELEASED:-}" ] || return 1
+    ! printf '%s\n' "$1" "$("$RELEASED" --version | awk 'NR == 1 { print $2 }')" | sort -CV
+}
+
 # fc NODE COMMAND...: a command on that node's home
 fc() {
     local node=$1

@@ -44,6 +44,7 @@ said "first text"
 said "block this key"
 fc old submit "$SCRATCH/a.fcr" --quiet
 for node in hub shop; do eventually 60 blocks_are $node "$o/a $o/b"; done
+released_before 0.3 || eventually 60 blocks_are old "$o/a $o/b"
 eventually 60 withheld old $o/a
 [ "$(fc hub show "$SCRATCH/a.fcr" --json | jq -r '.[0].reason')" = "court order" ]
 
@@ -115,6 +116,7 @@ governed rules set terms "$SCRATCH/terms"
 carriers=$(($(entries) - before))
 [ $carriers = 4 ] && [ "$(fc hub list -p "Operator of hub" --json | wc -l)" = "$listed" ]
 eventually 60 has_terms shop
+released_before 0.3 || eventually 60 has_terms old
 key=$(fc hub history "Operator of hub" --json | grep -o 'urn:fedcat:rules:[^"]*' | sed -n 1p)
 fc hub delete "$key" --quiet >/dev/null
 carried() { # two nodes may step in at once, and get then wants to know whose entry is meant

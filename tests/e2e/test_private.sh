@@ -35,7 +35,7 @@ fc shop backup before >/dev/null 2>&1
 fc hub token new anna --role reader >anna.token 2>/dev/null
 fc hub token new shop --participant "Operator of shop" --read >shop.token 2>/dev/null
 fc hub token new stranger --role applicant >stranger.token 2>/dev/null
-if [ -n "${RELEASED:-}" ]; then
+if released_before 0.3; then
     "$other" token list --home hub >out 2>&1 || true
     said "shop.token"
     fc hub nodes >out
@@ -55,6 +55,7 @@ fc hub cosign on.fcr --key bruno.key --submit >/dev/null 2>&1
 answers 401 hub
 eventually 60 ended "$stream"
 eventually 60 answers 401 shop
+released_before 0.3 || eventually 60 answers 401 old
 answers 403 hub -H "$(as stranger)"
 answers 200 hub -H "$(as shop)"
 answers 200 hub -H "$(as anna)"

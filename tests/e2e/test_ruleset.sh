@@ -89,6 +89,13 @@ said "adds terms.jsonld: context https://terms.example/v1"
 for node in one two; do eventually 60 in_force $node "codes.ttl shapes.ttl terms.jsonld"; done
 fc two rules export exported >/dev/null
 cmp exported/shapes.ttl shapes.ttl
+judges() { # NODE VERDICT KEY
+    fc "$1" search "conforms:$2" --json | jq -e --arg key "$3" '[.hits[].key] == [$key]'
+}
+if ! released_before 0.3; then
+    eventually 60 judges old yes urn:good
+    eventually 60 judges old no urn:bad
+fi
 
 # Publishing.
 fails 5 "dct:title is missing" fc two publish --strict worse.json

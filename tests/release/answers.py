@@ -1,11 +1,16 @@
-"""Asks a node over HTTP, and keeps its answers or compares them with others'.
+"""Asks a node over HTTP and by commands, and keeps its answers or compares them with others'.
 
-    answers.py ADDRESS keep FILE       writes what it answers
-    answers.py ADDRESS compare FILE    says what of that is missing now, and ends with 1
+    answers.py PROGRAM ADDRESS keep FILE       writes what it answers
+    answers.py PROGRAM ADDRESS compare FILE    says what of that is missing now, and ends with 1
+
+It asks what the release in RELEASED can answer.
 """
 
 import json
+import os
 import re
+import shlex
+import subprocess
 import sys
 import urllib.error
 import urllib.request
@@ -13,8 +18,9 @@ import urllib.request
 NONE = "0" * 64
 CONTEXT = "https://w3id.org/dspace/2025/1/context.jsonld"
 KEY = "https%3A%2F%2Foffers.example%2Ftwo"
-# A path, after a method where it is not GET, and a body where there is one.
-ASKED = """
+# By the first release that answers it: a path, after a method where it is not GET, and a body where
+# there is one; or "$" and a command, which is run with --json.
+ASKED = {(0, 1): """
 /healthz
 /readyz
 /metrics
@@ -72,7 +78,59 @@ POST /dsp/2025-1/catalog/request {"@context": ["CONTEXT"], "@type": "x"}
 /xfsc/assets/x
 /xfsc/participants
 /xfsc/query/info
-"""
+$ status
+$ digest
+$ participants
+$ list
+$ get https://offers.example/two
+$ get https://offers.example/none
+$ search beds
+$ history PARTICIPANT
+$ log
+$ charter show
+$ key list
+$ verify
+""", (0, 2): """
+/ldes/feed.jsonld
+/ldes/feed.trig
+/v1/search.atom
+/v1/search.json-feed
+/v1/sources
+/xfsc/actuator/health
+/xfsc/assets/KEY/versions
+/xfsc/assets/KEY/provenance
+""", (0, 3): """
+/api/3/action/package_list
+/api/3/action/package_search?q=beds
+/api/3/action/package_show?id=none
+/api/3/action/organization_list
+/dcat/catalog.rdf
+/oai?verb=Identify
+/v1/session
+/v1/rules
+/v1/rules/files/shapes.ttl
+/v1/participants/PARTICIPANT/violations
+/v1/participants/PARTICIPANT/entries/ENTRY/verdict
+/xfsc/schemas
+POST /v1/validate {"@id": "urn:x", "@type": "http://www.w3.org/ns/dcat#Dataset"}
+$ nodes
+$ group list
+$ group show partners
+$ reading-key list
+$ token list
+$ rules list
+$ violations
+$ search --reader PARTICIPANT restricted:yes
+$ get --reader PARTICIPANT https://offers.example/four
+"""}
+
+
+def run(program, line):
+    """Exit status, media type and output of a command, as `ask` gives them."""
+    done = subprocess.run([program, *shlex.split(line)[1:], "--json"], stdout=subprocess.PIPE,
+                          stderr=subprocess.DEVNULL, check=False)
+    assert done.returncode != 2, f"{program} does not understand {line}"
+    return done.returncode, "application/json", [json.loads(it) for it in done.stdout.splitlines()]
 
 
 def ask(address, line):
@@ -141,11 +199,15 @@ def metrics(text):
 
 
 def main():
-    address, command, path = sys.argv[1:]
+    program, address, command, path = sys.argv[1:]
+    version = subprocess.check_output([os.environ["RELEASED"], "--version"], text=True).split()[1]
+    asked = "".join(text for since, text in ASKED.items()
+                    if since <= tuple(int(part) for part in version.split(".")))
     known = ids(address)
     lines = [re.sub("|".join(known), lambda word: known[word[0]], line)
-             for line in ASKED.split("\n") if line]
-    answers = {line: ask(address, line) for line in lines}
+             for line in asked.split("\n") if line]
+    answers = {line: run(program, line) if line.startswith("$") else ask(address, line)
+               for line in lines}
     if command == "keep":
         with open(path, "w", encoding="utf-8") as file:
             json.dump(answers, file)
