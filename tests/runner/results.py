@@ -82,7 +82,7 @@ class Results:
             name, output = test.get("name", ""), test.findtext("system-out") or why
             own = Results()
             own.add_test(name + suffix, outcome, output)
-            if postpone and not own.failed and any(NEEDS_DATA in it for _, it in own.skipped):
+            if postpone and not own.failed and NEEDS_DATA in "".join(REASON.findall(output)):
                 postponed.append(name)
             else:
                 self.passed += own.passed

@@ -66,6 +66,7 @@ class Counts(unittest.TestCase):
         script = 'have_data gaia-x || exit 77; [ -d "$DATA/gaia-x" ]'
         self.expect(script, 1, 0, 0)
         self.expect(script, 0, 0, 1, with_data=False)
+        self.expect("have_data gaia-x || skip 'a reason of its own'", 1, 0, 0)
         cases = (f"{case('a', 'OK')} echo '[ RUN      ] b'; "
                  "have_data gaia-x && echo '[  OK  ] b' || echo '[  SKIPPED  ] b'")
         self.expect(cases, 2, 0, 0)

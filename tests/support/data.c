@@ -53,9 +53,10 @@ const char *data_path(const char *format, ...)
     const char *named = getenv("FEDCAT_TEST_DATA");
     const char *folder = named ? named : FEDCAT_SOURCE_DIR "/../shared/data";
     if (named ? *named == 0 : access(folder, F_OK) != 0) {
-        (void)snprintf(reason, sizeof reason,
-                       "needs the public data %s, from %s (FEDCAT_TEST_DATA names its folder)",
-                       line, source);
+        (void)snprintf(
+            reason, sizeof reason,
+            "needs the public data %s, from %s (see FEDCAT_TEST_DATA in docs/testing.md)", line,
+            source);
         skip_because(reason);
     }
     (void)snprintf(path, sizeof path, "%s/%s", folder, name);

@@ -30,6 +30,7 @@ skip_part() {
 # lacks one of them, or if data_sources.txt does not list its origin.
 have_data() {
     local path source first=""
+    : "${1:?have_data needs the paths that the test reads}"
     export DATA=$data_folder
     for path in "$@"; do
         source=$(awk -v path="$path/" 'index(path, $1 "/") == 1 { sub(/ /, ", from "); print }' \
@@ -44,7 +45,7 @@ have_data() {
         first=${first:-$source}
     done
     [ -z "$DATA" ] || return 0
-    skip_part "needs the public data $first (FEDCAT_TEST_DATA names its folder)"
+    skip_part "needs the public data $first (see FEDCAT_TEST_DATA in docs/testing.md)"
     return 1
 }
 
