@@ -23,16 +23,16 @@ const stream = "get /v1/changes, 200: has no text/event-stream";
 const corrected = {
   dc251d5: ["put /xfsc/assets/{asset}: has no status 404", stream], // as XFSC's own, it makes what is not there
   "3f56db3": [stream],
-  "1e6be05": [],
 };
 const releasedFolder = process.env.RELEASED_FILES;
 const releases = releasedFolder
-  ? Object.keys(corrected).map((commit) => [commit, JSON.parse(readFileSync(`${releasedFolder}/${commit}/openapi.json`))])
+  ? readdirSync(releasedFolder).filter((name) => /^[0-9a-f]{7,}$/.test(name))
+    .map((commit) => [commit, JSON.parse(readFileSync(`${releasedFolder}/${commit}/openapi.json`))])
   : [];
 for (const [commit, then] of releases) {
   ajv.addSchema(lenient(then), `release-${commit}`);
   const missing = new Released(then, description, commit).descriptions();
-  faults.push(...missing.filter((fault) => !corrected[commit].some((it) => fault.startsWith(it))));
+  faults.push(...missing.filter((fault) => !corrected[commit]?.some((it) => fault.startsWith(it))));
 }
 const escape = (part) => encodeURIComponent(part.replaceAll("~", "~0").replaceAll("/", "~1"));
 

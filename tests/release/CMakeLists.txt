@@ -1,8 +1,7 @@
-# Compatibility with the releases, each named by its commit. A new release needs a word here and one
-# in tests/api/check.mjs.
-set(first dc251d5) # 0.1.0
-set(second 3f56db3) # 0.2.0
-set(latest 1e6be05) # 0.3.0
+# Compatibility with the releases, each named by its commit. docs/testing.md says how to add one.
+set(before_groups dc251d5 3f56db3) # 0.1.0, 0.2.0
+set(releases ${before_groups} 1e6be05) # 0.3.0
+list(GET releases -1 latest)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(programs ${PROJECT_BINARY_DIR}/released)
 
@@ -22,7 +21,7 @@ function(add_mixed_test name)
     set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED "${test_RELEASES}")
 endfunction()
 
-foreach(commit ${first} ${second} ${latest})
+foreach(commit ${releases})
     set(name release_${commit})
     fc_add_test(${name}_stored COMMAND ${here}/stored ${commit} NEEDS fedcat)
     fc_add_test(${name}_interface COMMAND ${here}/interface ${commit} NEEDS fedcat fedcat-sim)
@@ -30,10 +29,10 @@ foreach(commit ${first} ${second} ${latest})
     fc_add_test(${name}_build COMMAND ${here}/build ${commit} ${programs}/${commit}/fedcat
                 LABELS all history PACKAGES history COST 100)
     set_tests_properties(${name}_build PROPERTIES FIXTURES_SETUP ${commit} PROCESSORS 2)
-    if(commit STREQUAL first OR commit STREQUAL second) # they only carry restricted offers
+    if(commit IN_LIST before_groups) # they only carry restricted offers
         add_mixed_test(${name}_restricted RELEASES ${commit} COMMAND ${here}/restricted)
     else()
-        add_mixed_test(${name}_groups RELEASES ${commit} COMMAND ${here}/groups)
+        add_mixed_test(${name}_restricted RELEASES ${commit} COMMAND ${here}/groups)
     endif()
     add_mixed_test(${name}_founds RELEASES ${commit} COMMAND ${here}/together old)
     add_mixed_test(${name}_joins RELEASES ${commit} COMMAND ${here}/together new)
@@ -55,6 +54,6 @@ fc_add_test(release_1e6be05_state COMMAND ${here}/state NEEDS fedcat)
 add_mixed_test(release_${latest}_restore RELEASES ${latest}
                COMMAND ${here}/../e2e/test_restore_machine.sh)
 add_mixed_test(release_${latest}_takeover RELEASES ${latest} COMMAND ${here}/../e2e/test_takeover.sh)
-add_mixed_test(release_three_versions RELEASES ${first} ${second} COMMAND ${here}/together new)
-add_mixed_test(release_federation_life RELEASES ${first} ${second} ${latest}
+add_mixed_test(release_three_versions RELEASES ${before_groups} COMMAND ${here}/together new)
+add_mixed_test(release_federation_life RELEASES ${before_groups} ${latest}
                COMMAND ${here}/../e2e/test_federation_life.sh)
