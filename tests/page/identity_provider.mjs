@@ -26,7 +26,11 @@ export async function startIdentityProvider({ secret, redirects, keys, users }) 
     callback = provider.callback();
   }
   restart();
-  const running = { issuer, keyFetches: 0, restart, stop: () => server.close().closeAllConnections() };
+  function stop() {
+    server.close(); /* returns nothing in Node.js 18, which Debian 12 has */
+    server.closeAllConnections();
+  }
+  const running = { issuer, keyFetches: 0, restart, stop };
   /* The provider's own login page loads fonts from the Internet. */
   server.on("request", async (request, response) => {
     const url = new URL(request.url, issuer), accountId = url.searchParams.get("user");
