@@ -8,7 +8,26 @@ static const struct fc_takedown *takedown_at(const struct party *party, size_t i
     return &party->takedowns.list[index]->fact->held.takedown;
 }
 
-static void consider(const struct slot *slot, struct fc_ruling *ruling)
+/* A dispute suspends a rule that no pin would keep. A lift is exempt, because the block that it
+ * ended would delete documents, and so is the privacy rule. */
+static bool is_suspended(const struct roll *roll, const struct fc_held *held,
+                         const struct fc_rule *rule)
+{
+    if (rule->kind == FC_RULE_LIFT || !fc_ledger_every_pin_ends(roll, &held->record.hash))
+        return false;
+    const struct fc_hash privacy = fc_key_hash(fc_span_str(FC_PRIVACY_SECTION));
+    return rule->kind != FC_RULE_SECTION || !fc_hash_eq(&held->takedown.key, &privacy);
+}
+
+bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash *record)
+{
+    const struct fc_held *held = fc_ledger_find(ledger, record);
+    struct fc_rule rule;
+    return held && held->record.type == FC_RECORD_TAKEDOWN &&
+           fc_rule_read(held->takedown.reason, &rule) && is_suspended(ledger->roll, held, &rule);
+}
+
+static void consider(const struct roll *roll, const struct slot *slot, struct fc_ruling *ruling)
 {
     const struct fc_held *held = &slot->fact->held;
     struct fc_rule rule;
@@ -16,7 +35,7 @@ static void consider(const struct slot *slot, struct fc_ruling *ruling)
         return;
     if (rule.serial >= ruling->next_serial)
         ruling->next_serial = rule.serial + 1;
-    if (!slot->counts || rule.kind == FC_RULE_UNKNOWN)
+    if (!slot->counts || rule.kind == FC_RULE_UNKNOWN || is_suspended(roll, held, &rule))
         return;
     if (rule.kind == FC_RULE_LIFT && rule.serial > ruling->last_lift)
         ruling->last_lift = rule.serial;
@@ -29,13 +48,13 @@ static void consider(const struct slot *slot, struct fc_ruling *ruling)
 }
 
 /* Decides among the takedowns of `key_hash` from `*at` on, and moves past them. */
-static struct fc_ruling decide(const struct party *party, const struct fc_hash *key_hash,
-                               size_t *at)
+static struct fc_ruling decide(const struct roll *roll, const struct party *party,
+                               const struct fc_hash *key_hash, size_t *at)
 {
     struct fc_ruling ruling = {.next_serial = 1};
     for (; *at < party->takedowns.count && fc_hash_eq(&takedown_at(party, *at)->key, key_hash);
          ++*at)
-        consider(party->takedowns.list[*at], &ruling);
+        consider(roll, party->takedowns.list[*at], &ruling);
     return ruling;
 }
 
@@ -47,7 +66,7 @@ struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct f
         return (struct fc_ruling){.next_serial = 1};
     size_t at = fc_lower_bound(i, party->takedowns.count,
                                fc_hash_cmp(&takedown_at(party, i)->key, key_hash) < 0);
-    return decide(party, key_hash, &at);
+    return decide(ledger->roll, party, key_hash, &at);
 }
 
 uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
@@ -89,7 +108,7 @@ enum fc_err fc_ledger_rulings(const struct fc_ledger *ledger, const struct fc_ha
     const struct party *party = fc_ledger_party(ledger->roll, participant);
     enum fc_err err = FC_OK;
     for (size_t at = 0; party && at < party->takedowns.count && err == FC_OK;) {
-        struct fc_ruling ruling = decide(party, &takedown_at(party, at)->key, &at);
+        struct fc_ruling ruling = decide(ledger->roll, party, &takedown_at(party, at)->key, &at);
         if (ruling.held)
             err = each(ctx, &ruling);
     }

@@ -1,10 +1,13 @@
 /* The rules in force (store/record/rule.h). Of the rules that count for one subject, the highest
- * serial wins, then the lower hash. Results are borrowed from the ledger until the next add. */
+ * serial wins, then the lower hash. During a dispute, a rule that every rival omits is
+ * suspended. Results are borrowed from the ledger until the next add. */
 #ifndef FC_STORE_LEDGER_RULES_H
 #define FC_STORE_LEDGER_RULES_H
 
 #include "store/ledger/ledger.h"
 #include "store/record/rule.h"
+
+#define FC_PRIVACY_SECTION "private" /* store/rules/privacy.h */
 
 struct fc_ruling {
     const struct fc_held *held; /* the rule in force, or NULL */
@@ -19,6 +22,8 @@ uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant,
                                       const struct fc_hash *key_hash,
                                       const struct fc_hash *commitment);
+/* Whether a dispute keeps this rule out of force. */
+bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash *record);
 /* The block that covers an entry, by its own key or as a part; or NULL. */
 const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span key,

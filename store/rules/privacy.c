@@ -1,6 +1,5 @@
 #include "store/rules/privacy.h"
 
-#include "store/ledger/rules.h"
 #include "store/rules/section.h"
 
 struct fc_span fc_privacy_data(bool on)

@@ -4,9 +4,7 @@
 #ifndef FC_STORE_RULES_PRIVACY_H
 #define FC_STORE_RULES_PRIVACY_H
 
-#include "store/ledger/ledger.h"
-
-#define FC_PRIVACY_SECTION "private"
+#include "store/ledger/rules.h"
 
 /* The section's data. */
 struct fc_span fc_privacy_data(bool on);

@@ -102,6 +102,11 @@ enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_led
         (rule.kind != FC_RULE_SECTION ||
          fc_hash_eq(&ruling.held->takedown.commitment, &takedown.commitment)))
         return FC_EXIT_OK;
+    if (fc_ledger_is_suspended(ledger, &record->hash)) {
+        fc_cli_warn(cli, "the rule was stored but is suspended, because every rival charter omits "
+                         "it: once a charter is pinned, sign it again with fedcat review");
+        return FC_EXIT_OK;
+    }
     if (fc_ledger_in_force(ledger, &record->hash))
         fc_cli_warn(cli,
                     "the rule was stored but is not in force: another rule for the same %s ranks "

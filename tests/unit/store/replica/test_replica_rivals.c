@@ -2,6 +2,7 @@
 #include "tests/support/replica_case.h"
 
 #include "store/ledger/frozen.h"
+#include "store/ledger/rules.h"
 
 /* Adds a successor of the first charter that carries the certificate and, if given, `decision`. */
 static struct fc_hash add_rival(struct fc_test_case *test, const char *label,
@@ -104,6 +105,74 @@ static void test_a_takedown_that_one_carries_holds(void **state)
     fc_buf_finish(&content);
 }
 
+static void sign_rule(struct fc_test_case *test, const struct fc_hash *participant, const char *key,
+                      const char *tag, struct fc_buf *out)
+{
+    struct fc_buf body = {0};
+    const struct fc_takedown rule = {.federation = test->fed.id,
+                                     .charter = test->fed.charter_hash,
+                                     .participant = *participant,
+                                     .key = fc_key_hash(fc_span_str(key)),
+                                     .commitment = fc_rule_no_content(),
+                                     .reason = fc_span_str(tag)};
+    assert_ok(fc_takedown_body(&rule, &body));
+    fc_test_sign(FC_RECORD_TAKEDOWN, &body, test->fed.governors, test->fed.governor_count, out);
+    fc_buf_finish(&body);
+}
+
+static void test_a_block_that_both_omit(void **state)
+{
+    struct fc_test_case *test = *state;
+    struct fc_buf block = {0};
+    struct fc_hash first;
+    fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
+    sign_rule(test, &test->acme.id, "urn:one", "[rule 1: block this key]", &block);
+    dispute(test, &block, false, &first);
+    expect_kept_by_pin(test, &first);
+    fc_buf_finish(&block);
+}
+
+/* Suspending the lift would let the block delete what the pin of the first rival keeps. */
+static void test_a_lift_that_both_omit_still_ends_a_block(void **state)
+{
+    struct fc_test_case *test = *state;
+    struct fc_buf block = {0}, lift = {0};
+    sign_rule(test, &test->acme.id, "urn:one", "[rule 1: block this key]", &block);
+    sign_rule(test, &test->acme.id, "urn:one", "[rule 2: lift the block]", &lift);
+    assert_ok(fc_test_add(&test->a, &block));
+    assert_ok(fc_test_add(&test->a, &lift));
+    fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
+    struct fc_hash first = add_rival(test, "left", NULL);
+    add_rival(test, "right", &block);
+    expect_kept_by_pin(test, &first);
+    fc_buf_finish(&block);
+    fc_buf_finish(&lift);
+}
+
+static bool is_in_force(struct fc_test_case *test, const char *section)
+{
+    const struct fc_hash name = fc_key_hash(fc_span_str(section));
+    return fc_ledger_ruling(fc_replica_ledger(test->a.replica), &test->fed.id, &name).held != NULL;
+}
+
+static void test_omitted_sections_are_suspended_except_privacy(void **state)
+{
+    struct fc_test_case *test = *state;
+    struct fc_buf rules[3] = {{0}};
+    struct fc_hash first;
+    sign_rule(test, &test->fed.id, "private", "[rule 1: section private]", &rules[0]);
+    sign_rule(test, &test->fed.id, "validation", "[rule 1: section validation]", &rules[1]);
+    sign_rule(test, &test->fed.id, "restricted", "[rule 1: section restricted]", &rules[2]);
+    assert_ok(fc_test_add(&test->a, &rules[0]));
+    assert_ok(fc_test_add(&test->a, &rules[1]));
+    dispute(test, &rules[2], true, &first);
+    assert_true(is_in_force(test, "private"));
+    assert_false(is_in_force(test, "validation"));
+    assert_true(is_in_force(test, "restricted")); /* one rival carries it */
+    for (size_t i = 0; i < 3; i++)
+        fc_buf_finish(&rules[i]);
+}
+
 int main(void)
 {
     static const struct CMUnitTest tests[] = {
@@ -112,6 +181,9 @@ int main(void)
         FC_TEST_BOTH(test_a_freeze_that_both_omit),
         FC_TEST_BOTH(test_a_takedown_that_both_omit),
         FC_TEST_BOTH(test_a_takedown_that_one_carries_holds),
+        FC_TEST_BOTH(test_a_block_that_both_omit),
+        FC_TEST_BOTH(test_a_lift_that_both_omit_still_ends_a_block),
+        FC_TEST_BOTH(test_omitted_sections_are_suspended_except_privacy),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
