@@ -117,7 +117,8 @@ static bool newer(const struct slot *a, const struct slot *b)
 
 /* Of the descriptors for one node from *at on, the one by the newest key; NULL when none counts.
  * A key that was lost speaks no more once its successor has. */
-static struct slot *standing_descriptor(const struct party *party, size_t *at)
+static struct slot *standing_descriptor(const struct party *party, struct cut_off cut_off,
+                                        size_t *at)
 {
     const struct slots *descriptors = &party->descriptors;
     const struct fc_key *key = &descriptors->list[*at]->fact->held.descriptor.node_key;
@@ -127,7 +128,9 @@ static struct slot *standing_descriptor(const struct party *party, size_t *at)
            fc_key_eq(&descriptors->list[*at]->fact->held.descriptor.node_key, key);
          (*at)++) {
         struct slot *slot = descriptors->list[*at];
-        if (!signer_rank(party, &slot->fact->signer, &rank))
+        const struct fact *fact = slot->fact;
+        if (!signer_rank(party, &fact->signer, &rank) ||
+            fc_party_is_void(party, cut_off, &fact->signer, fact->held.descriptor.time_ms))
             continue;
         bool equal = rank.g == best_rank.g && rank.r == best_rank.r;
         bool higher = rank.g > best_rank.g || (rank.g == best_rank.g && rank.r > best_rank.r);
@@ -157,6 +160,7 @@ static enum fc_err list_claims(struct party *party, struct claims *claims)
 {
     const struct fc_certificate *certificate = &party->certificate->fact->held.certificate;
     const struct slots *descriptors = &party->descriptors;
+    const struct cut_off cut_off = fc_party_cut_off(party);
     uint32_t room = certificate->quota_nodes;
     bool first = !fc_key_is_zero(&certificate->node_key);
     struct slot *of_first = NULL;
@@ -164,7 +168,7 @@ static enum fc_err list_claims(struct party *party, struct claims *claims)
     for (size_t i = 0; first && i < descriptors->count;) {
         bool same = fc_key_eq(&descriptors->list[i]->fact->held.descriptor.node_key,
                               &certificate->node_key);
-        struct slot *slot = standing_descriptor(party, &i);
+        struct slot *slot = standing_descriptor(party, cut_off, &i);
         of_first = same ? slot : of_first;
     }
     if (first && !(of_first && of_first->fact->held.descriptor.retired)) {
@@ -172,7 +176,7 @@ static enum fc_err list_claims(struct party *party, struct claims *claims)
         room -= room > 0;
     }
     for (size_t i = 0; i < descriptors->count && room > 0 && err == FC_OK;) {
-        struct slot *slot = standing_descriptor(party, &i);
+        struct slot *slot = standing_descriptor(party, cut_off, &i);
         if (!slot || slot->fact->held.descriptor.retired ||
             fc_key_eq(&slot->fact->held.descriptor.node_key, &certificate->node_key))
             continue;
@@ -253,6 +257,8 @@ enum fc_err fc_ledger_add_descriptor(const struct roll *roll, struct slot *slot,
     enum fc_err err = check_signer(roll, party, slot->fact);
     if (err != FC_OK)
         return err;
+    if (fc_cut_off_is_copy(slot->fact))
+        return FC_E_DENIED;
     const struct slots *descriptors = &party->descriptors;
     size_t at = fc_party_descriptor_place(party, slot), same = 0;
     if (at < descriptors->count && compare_descriptors(descriptors->list[at], slot) == 0) {
@@ -286,7 +292,8 @@ enum fc_err fc_roll_check_checkpoint(const struct roll *roll, struct fact *fact)
     struct rank rank;
     enum fc_err err = check_signer(roll, party, fact);
     if (err == FC_OK && (!is_node_of(roll, party, &checkpoint->node_key) ||
-                         !signer_rank(party, &fact->signer, &rank)))
+                         !signer_rank(party, &fact->signer, &rank) ||
+                         fc_party_is_void(party, fc_party_cut_off(party), &fact->signer, 0)))
         err = FC_E_UNKNOWN;
     return err;
 }

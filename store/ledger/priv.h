@@ -242,6 +242,19 @@ void fc_governed_count(struct roll *roll, struct slot *slot);
 /* Where a takedown stands in its party's list, or would. */
 size_t fc_party_takedown_place(const struct party *party, const struct slot *slot);
 
+/* store/ledger/cut_off.c */
+struct cut_off {
+    uint16_t incarnation; /* of its signer; 0: the party has none in effect */
+    uint64_t time_ms;
+};
+/* A cut-off that names another signer. Holding it would keep out the original, which has its hash.
+ */
+bool fc_cut_off_is_copy(const struct fact *fact);
+struct cut_off fc_party_cut_off(const struct party *party);
+/* Whether the cut-off ends what this key signed at this time. */
+bool fc_party_is_void(const struct party *party, struct cut_off cut_off,
+                      const struct fc_key *signer, uint64_t time_ms);
+
 /* store/ledger/node.c */
 /* Checks, and finds what the new one displaces. */
 enum fc_err fc_ledger_add_descriptor(const struct roll *roll, struct slot *slot,

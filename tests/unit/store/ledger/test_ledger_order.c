@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/ledger/cut_off.h"
 #include "store/ledger/pool.h"
 #include "store/ledger/priv.h"
 #include "tests/support/ledger.h"
@@ -160,18 +161,21 @@ static void take_evidence(const struct fc_test_party *party, uint64_t seq)
     fc_buf_finish(&b);
 }
 
-static void take_descriptor(const struct fc_test_party *party, const struct fc_test_box *box,
-                            uint64_t seq, bool retired)
+static void take_signed(const struct fc_test_party *party, struct fc_descriptor descriptor)
 {
     struct fc_buf body = {0};
-    struct fc_descriptor descriptor = {.federation = set.fed.id,
-                                       .participant = party->id,
-                                       .node_key = box->pub,
-                                       .seq = seq,
-                                       .retired = retired};
+    descriptor.federation = set.fed.id;
+    descriptor.participant = party->id;
     assert_int_equal(fc_descriptor_body(&descriptor, &body), FC_OK);
     fc_test_sign(FC_RECORD_DESCRIPTOR, &body, &party->feed, 1, item());
     fc_buf_finish(&body);
+}
+
+static void take_descriptor(const struct fc_test_party *party, const struct fc_test_box *box,
+                            uint64_t seq, bool retired)
+{
+    take_signed(party,
+                (struct fc_descriptor){.node_key = box->pub, .seq = seq, .retired = retired});
 }
 
 /* -- orders ------------------------------------------------------------------------------------ */
@@ -702,6 +706,143 @@ static void keys_lost_and_recovered(void **state)
     fc_test_party_finish(&recovered);
 }
 
+/* Acme's nodes among the boxes "a", "b" and "c", after the last order. */
+static void expect_nodes(const char *expected)
+{
+    char found[4] = "", label[2] = "a";
+    for (size_t count = 0; label[0] <= 'c'; label[0]++) {
+        const struct fc_test_box box = fc_test_box(label, 0);
+        struct fc_node node;
+        if (fc_ledger_node(set.kept[(set.turns - 1) % KEPT], &box.pub, &node) == FC_OK)
+            found[count++] = label[0];
+    }
+    assert_string_equal(found, expected);
+}
+
+static void take_node(const struct fc_test_party *party, const char *label, uint64_t time_ms)
+{
+    take_signed(party, (struct fc_descriptor){
+                           .node_key = fc_test_box(label, 0).pub, .seq = 1, .time_ms = time_ms});
+}
+
+static void take_cut_off(const struct fc_test_party *signer, const struct fc_test_party *named,
+                         uint64_t signed_count, uint64_t time_ms)
+{
+    char region[FC_TEXT_BYTES_MAX];
+    struct fc_descriptor cut_off = fc_cut_off_make(&named->feed.pub, signed_count, region);
+    cut_off.time_ms = time_ms;
+    take_signed(signer, cut_off);
+}
+
+/* Six records: the old key names "a" and "b", and the new one keeps "a". Finish the result. */
+static struct fc_test_party take_recovery_that_keeps_a(void)
+{
+    struct fc_test_party recovered = fork_of(&set.acme);
+    fc_test_recover(&recovered, 1, 0);
+    take(&set.fed.charter_record);
+    take_certificate(&set.acme);
+    take_certificate(&recovered);
+    take_node(&set.acme, "a", 0);
+    take_node(&set.acme, "b", FC_TEST_NOW_MS);
+    take_node(&recovered, "a", 20);
+    return recovered;
+}
+
+static void a_cut_off_ends_the_nodes_of_older_keys(void **state)
+{
+    (void)state;
+    struct fc_test_party recovered = take_recovery_that_keeps_a();
+    all_orders("node");
+    expect_nodes("ab");
+    take_cut_off(&recovered, &recovered, 1, 20);
+    all_orders("node");
+    expect_nodes("a");
+    fc_test_party_finish(&recovered);
+}
+
+static void a_cut_off_waits_for_the_nodes_that_stay(void **state)
+{
+    (void)state;
+    struct fc_test_party recovered = take_recovery_that_keeps_a();
+    take_cut_off(&recovered, &recovered, 2, 20);
+    some_orders(50, 1);
+    expect_nodes("ab");
+    take_node(&recovered, "c", 20);
+    some_orders(50, 1);
+    expect_nodes("ac");
+    fc_test_party_finish(&recovered);
+}
+
+static void a_cut_off_outlasts_renewals_and_recoveries(void **state)
+{
+    (void)state;
+    struct fc_test_party recovered = take_recovery_that_keeps_a();
+    take_cut_off(&recovered, &recovered, 1, 20);
+    /* Governors who missed the recovery renew the old key, and its holder tries a cut-off too. */
+    struct fc_test_party unaware = fork_of(&set.acme);
+    unaware.certificate.g = 2;
+    fc_test_certify(&unaware, &set.fed);
+    take_certificate(&unaware);
+    take_cut_off(&unaware, &unaware, 0, 20);
+    some_orders(200, 2);
+    expect_nodes("a");
+    struct fc_test_party renewed = fork_of(&recovered);
+    renewed.certificate.g = 3;
+    renewed.certificate.r = 0;
+    fc_test_certify(&renewed, &set.fed);
+    take_certificate(&renewed);
+    /* An earlier release makes a second recovery, without a cut-off. */
+    struct fc_test_party second = fork_of(&renewed);
+    fc_test_recover(&second, 2, 0);
+    take_certificate(&second);
+    take_node(&second, "c", 0);
+    some_orders(200, 3);
+    expect_nodes("ac");
+    take_cut_off(&second, &second, 1, 20);
+    some_orders(200, 4);
+    expect_nodes("c");
+    fc_test_party_finish(&recovered);
+    fc_test_party_finish(&unaware);
+    fc_test_party_finish(&renewed);
+    fc_test_party_finish(&second);
+}
+
+/* A record's hash leaves out the signature, so whichever copy comes first is the one that is held.
+ */
+static void a_thief_cannot_hold_off_a_cut_off_by_copying_it(void **state)
+{
+    (void)state;
+    struct fc_test_party recovered = take_recovery_that_keeps_a();
+    take_node(&set.acme, "c", 20);
+    take_cut_off(&set.acme, &recovered, 2, 20);
+    take_node(&recovered, "c", 20);
+    take_cut_off(&recovered, &recovered, 2, 20);
+    some_orders(0, 0);
+    expect_nodes("a");
+    fc_test_party_finish(&recovered);
+}
+
+/* Two restores from one backup use the same provisional key. */
+static void a_provisional_key_can_add_a_node_after_a_cut_off(void **state)
+{
+    (void)state;
+    struct fc_test_party provisional = fork_of(&set.acme);
+    fc_test_recover(&provisional, 1, FC_PROVISIONAL_FLOOR);
+    struct fc_test_party recovered = fork_of(&provisional);
+    fc_test_recover(&recovered, 2, 0);
+    take(&set.fed.charter_record);
+    take_certificate(&set.acme);
+    take_certificate(&provisional);
+    take_certificate(&recovered);
+    take_node(&provisional, "a", 10);
+    take_cut_off(&recovered, &recovered, 0, 20);
+    take_node(&provisional, "b", 30);
+    all_orders("node");
+    expect_nodes("b");
+    fc_test_party_finish(&provisional);
+    fc_test_party_finish(&recovered);
+}
+
 static void keys_that_do_not_count(void **state)
 {
     (void)state;
@@ -862,6 +1003,11 @@ int main(void)
         ORDERS(keys_two_operators_name),
         ORDERS(first_place_given_up),
         ORDERS(keys_lost_and_recovered),
+        ORDERS(a_cut_off_ends_the_nodes_of_older_keys),
+        ORDERS(a_cut_off_waits_for_the_nodes_that_stay),
+        ORDERS(a_cut_off_outlasts_renewals_and_recoveries),
+        ORDERS(a_thief_cannot_hold_off_a_cut_off_by_copying_it),
+        ORDERS(a_provisional_key_can_add_a_node_after_a_cut_off),
         ORDERS(keys_that_do_not_count),
         ORDERS(evidence_of_heads),
         ORDERS(more_nodes_than_a_key_describes),
