@@ -10,6 +10,7 @@
 #include "net/core/probe.h"
 #include "net/core/proof.h"
 #include "net/core/refusals.h"
+#include "net/core/survey.h"
 #include "net/exchange/arrivals.h"
 #include "net/exchange/catchup.h"
 #include "net/exchange/compare.h"
@@ -149,6 +150,7 @@ void fc_core_destroy(struct fc_core *core)
         core->spread_ops->destroy(core->spread);
     fc_named_hubs_destroy(core);
     fc_history_finish(&core->history);
+    free(core->survey);
     free(core->witness.list);
     fc_buf_finish(&core->push_tail);
     fc_effects_finish(&none);
@@ -308,6 +310,7 @@ static void run(struct fc_core *core)
         core->view_ops->on_tick(core->view, core->now_us);
     if (core->spread_ops->deadline_us(core->spread) <= core->now_us)
         core->spread_ops->on_tick(core->spread, core->now_us);
+    fc_survey_run(core);
     if (core->err == FC_OK)
         fc_sync_run(core);
     if (core->err == FC_OK)
@@ -335,6 +338,7 @@ static uint64_t find_deadline_us(struct fc_core *core)
     at_us = fc_earlier(at_us, fc_paused_deadline_us(core));
     at_us = fc_earlier(at_us, fc_want_deadline_us(core));
     at_us = fc_earlier(at_us, fc_witness_deadline_us(core));
+    at_us = fc_earlier(at_us, fc_survey_deadline_us(core));
     if (core->session_count != 0)
         at_us = fc_earlier(at_us, core->audit_at_us);
     if (core->tidy_due)
@@ -376,16 +380,6 @@ void fc_core_withhold(struct fc_core *core, uint64_t accepted_ms)
         core->deadline_us = 0;
     }
     core->withheld_ms = accepted_ms;
-}
-
-bool fc_core_has_current_peer(const struct fc_core *core)
-{
-    for (uint32_t i = 0; i < core->session_count; i++) {
-        const struct fc_session *session = core->sessions[i];
-        if (fc_cursor_is_synced(session) && !session->unproven && !session->peer->outdated)
-            return true;
-    }
-    return false;
 }
 
 uint64_t fc_core_deadline_us(const struct fc_core *core)

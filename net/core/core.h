@@ -54,9 +54,6 @@ void fc_core_hub_at(struct fc_core *core, size_t index, struct fc_named_hub *out
  * but no entries or contents, and requests for them wait. For a store that may hold what has since
  * been erased. Call it between steps. */
 void fc_core_withhold(struct fc_core *core, uint64_t accepted_ms);
-/* Whether the node is in sync with a peer that has not asked for any withheld feed. A peer that has
- * is behind this node, and says nothing about what was erased since. */
-bool fc_core_has_current_peer(const struct fc_core *core);
 
 /* What `status` and `peers` show. */
 enum fc_peer_state { FC_PEER_DIALLING, FC_PEER_GREETING, FC_PEER_CHARTERS, FC_PEER_OPEN };
@@ -99,6 +96,7 @@ struct fc_core_status {
     uint32_t loading;      /* feeds being caught up */
     uint64_t contents_wanted;
     uint64_t deltas_in, deltas_duplicate, deltas_refused;
+    uint64_t rollbacks; /* times that a recovery or a freeze made it give up versions of a feed */
     struct fc_core_audit audit;
     uint64_t witnessed, witnessed_ms; /* checkpoints of others that agreed; the time of the last */
     uint64_t changed_us;              /* when the replica last changed, on the monotonic clock */

@@ -92,6 +92,7 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
                                    .deltas_in = core->deltas_in,
                                    .deltas_duplicate = core->deltas_duplicate,
                                    .deltas_refused = core->deltas_refused,
+                                   .rollbacks = core->rollbacks,
                                    .audit = core->audit,
                                    .witnessed = core->witness.agreed,
                                    .witnessed_ms = core->witness.agreed_ms,

@@ -1,5 +1,7 @@
 #include "net/exchange/best_head.h"
 
+#include <inttypes.h>
+
 #include "store/ledger/frozen.h"
 
 /* Whether the held head, or the lack of one, may lose to a head that is no newer. */
@@ -92,4 +94,42 @@ bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participan
     return fc_frozen_prefers(
         &freeze, (struct fc_frozen_head){version, named},
         (struct fc_frozen_head){feed.version, fc_frozen_names(&freeze, &feed.head_hash)});
+}
+
+/* The last version up to `before` that `after` is based on: a later incarnation keeps those up to
+ * its floor. */
+static fc_version last_kept(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                            fc_version before, fc_version after)
+{
+    const uint16_t from = fc_version_incarnation(before), to = fc_version_incarnation(after);
+    fc_version kept = after < before ? after : before;
+    for (size_t i = 0; from < to && i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        const struct fc_certificate *next = &held->certificate;
+        if (held->record.type == FC_RECORD_CERTIFICATE &&
+            fc_hash_eq(&next->participant, participant) && next->incarnation > from &&
+            next->incarnation <= to && next->floor < fc_version_seq(kept) &&
+            fc_ledger_in_force(ledger, &held->record.hash))
+            kept = fc_version_make(from, next->floor);
+    }
+    return kept;
+}
+
+void fc_best_head_moved(struct fc_core *core, const struct fc_hash *participant, fc_version before,
+                        fc_version after)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
+    const fc_version kept = last_kept(ledger, participant, before, after);
+    struct fc_participant who;
+    if (kept == before || fc_ledger_participant(ledger, participant, &who) != FC_OK)
+        return;
+    const struct fc_span name = who.certificate->certificate.name;
+    core->rollbacks++;
+    fc_effects_log(core->effects, FC_LOG_WARNING,
+                   "feed %s (%.*s) rolled back from version %u.%" PRIu64 " to %u.%" PRIu64
+                   " by %s: the changes in between are lost",
+                   fc_short_hash(participant).text, (int)name.len, (const char *)name.data,
+                   fc_version_incarnation(before), fc_version_seq(before),
+                   fc_version_incarnation(kept), fc_version_seq(kept),
+                   who.revocation ? "a freeze" : "a key replacement");
 }

@@ -6,6 +6,7 @@
 
 #include "net/exchange/accept.h"
 #include "net/exchange/arrivals.h"
+#include "net/exchange/best_head.h"
 #include "net/exchange/want.h"
 #include "net/session/peer.h"
 #include "store/replica/load_saved.h"
@@ -250,7 +251,16 @@ static bool take_head(struct fc_core *core, struct fc_catchup *load, struct fc_s
     return core->err == FC_OK;
 }
 
-static void finished(struct fc_core *core, struct fc_catchup *load, const struct fc_record *record)
+static fc_version kept_version(const struct fc_core *core, const struct fc_catchup *load)
+{
+    struct fc_feed feed;
+    return fc_replica_feed_kept(core->config.replica, &load->participant, &feed) == FC_OK
+               ? feed.version
+               : 0;
+}
+
+static void finished(struct fc_core *core, struct fc_catchup *load, const struct fc_record *record,
+                     fc_version before)
 {
     struct fc_session *session = load->session;
     const struct fc_source from = {.session = session};
@@ -268,6 +278,7 @@ static void finished(struct fc_core *core, struct fc_catchup *load, const struct
                    fc_short_hash(&participant).text, fc_short_key(&session->key).text,
                    fc_version_incarnation(feed.version),
                    (unsigned long long)fc_version_seq(feed.version));
+    fc_best_head_moved(core, &participant, before, feed.version);
     fc_pending_drop_feed(core, &participant, feed.version);
     fc_arrivals_tell(core, &from, &hash);
     if (feed.missing != 0)
@@ -295,11 +306,12 @@ static void finish(struct fc_core *core, struct fc_catchup *load)
     struct fc_record record;
     enum fc_err err = fc_record_parse(fc_buf_span(&load->head), &record);
     assert(err == FC_OK); /* it was judged */
+    fc_version before = kept_version(core, load);
     err = fc_load_finish(load->load, &record, core->wall_ms);
     if (fc_core_store_failed(core, err))
         return;
     if (err == FC_OK)
-        finished(core, load, &record);
+        finished(core, load, &record, before);
     else if (err == FC_E_ROOT)
         wrong_root(core, load);
     else if (err == FC_E_CORRUPT && !load->whole)
@@ -483,6 +495,7 @@ static void finish_together(struct fc_core *core)
 {
     struct fc_catchup *loads[FC_LOADS_MAX + FC_THROUGH_MAX];
     struct fc_load_end ends[FC_LOADS_MAX + FC_THROUGH_MAX];
+    fc_version before[FC_LOADS_MAX + FC_THROUGH_MAX];
     size_t count = 0;
     for (uint32_t i = 0; i < core->load_count && count < sizeof ends / sizeof ends[0]; i++) {
         struct fc_catchup *load = &core->loads[i];
@@ -490,6 +503,7 @@ static void finish_together(struct fc_core *core)
             fc_record_parse(fc_buf_span(&load->head), &ends[count].head) != FC_OK)
             continue;
         ends[count].load = load->load;
+        before[count] = kept_version(core, load);
         loads[count++] = load;
     }
     enum fc_err err = count > 1 ? fc_load_finish_together(ends, count, core->wall_ms) : FC_E_AGAIN;
@@ -499,7 +513,7 @@ static void finish_together(struct fc_core *core)
         loads[i]->load = NULL;
     for (size_t i = 0; i < count; i++)
         if (loads[i]->used) /* telling peers of an earlier one may have closed its session */
-            finished(core, loads[i], &ends[i].head);
+            finished(core, loads[i], &ends[i].head, before[i]);
 }
 
 void fc_catchup_settle(struct fc_core *core)

@@ -21,6 +21,7 @@ struct fc_compare {
     bool audit;   /* the cursor said in sync */
     bool listing; /* items are asked for, from above `after` on */
     bool more;
+    bool is_current; /* see struct fc_sync */
     struct fc_riblt_item after;
     struct fc_riblt_item *lacking;
     uint32_t count, done, asked;
@@ -52,6 +53,7 @@ void fc_compare_note(struct fc_core *core, struct fc_session *session, uint32_t 
     audit->peer = session->key;
     audit->lacking = lacking;
     audit->ahead = ahead;
+    session->sync.is_current = ahead == 0 || (compare && compare->is_current);
     session->sync.compared_us = core->audited_us = core->now_us;
     /* What a freeze makes better was not lacking when this began. */
     session->sync.audit = compare && compare->freezes != core->freezes;
@@ -194,6 +196,11 @@ static void fetch(struct fc_core *core, struct fc_session *session,
     if (count != 0)
         memcpy(compare->lacking, items, count * sizeof *items);
     compare->done = 0;
+    compare->is_current =
+        core->surveyed_ms != 0 &&
+        fc_holding_is_shown(core->config.replica,
+                            &(struct fc_shown){&compare->key, compare->lacking, count,
+                                               compare->listing, core->surveyed_ms, core->wall_ms});
     compare->count = fc_holding_lacking(&compare->own, compare->lacking, count, &here, &err);
     if (err != FC_OK)
         core->err = err;

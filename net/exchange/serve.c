@@ -100,8 +100,6 @@ static void begin(struct fc_core *core, struct fc_session *session, const struct
         served = served_new(core, session);
     if (!served)
         return; /* more at once than any honest peer asks for */
-    if (is_withheld(core, &asked->participant))
-        session->peer->outdated = true;
     *served = *asked;
     served->used = served->first = true;
     served->mode = served->since == 0 ? FC_MODE_WHOLE : FC_MODE_CHANGES;

@@ -18,10 +18,11 @@ static enum fc_state said_state(struct fc_core *core, const struct fc_session *s
 }
 
 /* The own history says what was held. That nothing of it was lost since is taken for granted only
- * for a while after a comparison. */
+ * for a while after a comparison, and never by a survey. */
 static bool is_trusted(const struct fc_core *core)
 {
-    return core->audited_us != 0 && core->now_us - core->audited_us < FC_AUDIT_TRUST_US;
+    return !core->survey && core->audited_us != 0 &&
+           core->now_us - core->audited_us < FC_AUDIT_TRUST_US;
 }
 
 /* Where little of what the peer holds can be here, its pages are shorter than a comparison. */

@@ -226,3 +226,28 @@ uint32_t fc_holding_lacking(const struct fc_holding *holding, struct fc_riblt_it
     free(settled);
     return kept;
 }
+
+/* Peers hold back a head that is dated ahead, so none can show it. */
+static enum fc_err find_shown(void *ctx, const struct fc_held_item *held)
+{
+    const struct fc_shown *shown = ctx;
+    const struct fc_feed *feed = held->feed;
+    if (!feed || feed->time_ms > shown->now_ms ||
+        (feed->accepted_ms > shown->accepted_ms && feed->accepted_ms <= shown->now_ms))
+        return FC_OK;
+    bool has_same = false;
+    for (uint32_t i = first_of_tag(shown->items, shown->count, &held->item);
+         i < shown->count && compare_tags(&shown->items[i], &held->item) == 0; i++) {
+        if (version_of(&shown->items[i]) > version_of(&held->item))
+            return FC_OK;
+        has_same = has_same || fc_holding_compare(&shown->items[i], &held->item) == 0;
+    }
+    return has_same == shown->listed ? FC_OK : FC_E_MISSING;
+}
+
+bool fc_holding_is_shown(struct fc_replica *replica, const struct fc_shown *shown)
+{
+    struct fc_shown sorted = *shown;
+    qsort(sorted.items, sorted.count, sizeof *sorted.items, fc_holding_compare);
+    return fc_holding_each(replica, shown->key, find_shown, &sorted) == FC_OK;
+}

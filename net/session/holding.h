@@ -50,6 +50,16 @@ void fc_holding_finish(struct fc_holding *holding);
  * how many; `*here` is how many were held. FC_E_NOMEM comes back in `*err`. */
 uint32_t fc_holding_lacking(const struct fc_holding *holding, struct fc_riblt_item *items,
                             uint32_t count, uint32_t *here, enum fc_err *err);
+/* What a comparison has told about a peer. */
+struct fc_shown {
+    const struct fc_sip_key *key;
+    struct fc_riblt_item *items; /* are sorted here */
+    uint32_t count;
+    bool listed; /* the items are the peer's; otherwise those that only one side holds */
+    uint64_t accepted_ms, now_ms;
+};
+/* Whether the peer holds each head that was accepted here up to `accepted_ms`, or a newer one. */
+bool fc_holding_is_shown(struct fc_replica *replica, const struct fc_shown *shown);
 int fc_holding_compare(const void *a, const void *b); /* items, for qsort */
 
 #endif

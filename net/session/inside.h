@@ -21,6 +21,7 @@ struct fc_doubt;        /* net/exchange/witness.h */
 struct fc_peer;         /* net/session/peer.h */
 struct fc_relayed;      /* net/exchange/arrivals.c */
 struct fc_session;      /* net/session/session.h */
+struct fc_survey;       /* net/core/survey.c */
 struct fc_want_request; /* net/exchange/want.c */
 
 struct fc_core {
@@ -33,7 +34,9 @@ struct fc_core {
     struct fc_view *view;
     struct fc_named_hubs *named_hubs; /* NULL: none */
     struct fc_spread *spread;
-    uint64_t withheld_ms; /* see fc_core_withhold */
+    uint64_t withheld_ms;     /* see fc_core_withhold */
+    struct fc_survey *survey; /* NULL: none is running */
+    uint64_t surveyed_ms;     /* it asks about the heads accepted up to then; 0: none is running */
 
     /* of the step under way */
     uint64_t now_us, wall_ms;
@@ -115,7 +118,7 @@ struct fc_core {
     uint64_t synced_ms;
     struct fc_key refusing[8]; /* since a member last accepted this node: net/core/refusals.h */
     uint32_t refusing_count;
-    uint64_t deltas_in, deltas_duplicate, deltas_refused;
+    uint64_t deltas_in, deltas_duplicate, deltas_refused, rollbacks;
 };
 
 static inline uint64_t fc_earlier(uint64_t a, uint64_t b)

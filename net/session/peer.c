@@ -142,6 +142,14 @@ static void dial(struct fc_core *core, struct fc_peer *peer)
     fc_effects_dial(core->effects, &peer->key, endpoint);
 }
 
+void fc_peer_dial_now(struct fc_core *core, const struct fc_key *key)
+{
+    struct fc_peer *peer = fc_peer_get(core, key);
+    if (peer && !peer->session && !peer->dialling && peer->avoid_until_us <= core->now_us)
+        dial(core, peer);
+    core->peers_changed = true;
+}
+
 void fc_peer_run(struct fc_core *core)
 {
     if (fc_peer_deadline_us(core) > core->now_us)

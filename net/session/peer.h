@@ -24,7 +24,6 @@ struct fc_peer {
     uint64_t cursor_epoch, cursor_index;
     uint32_t strikes;
     uint32_t syncs_lost;     /* sync requests that it did not answer in time */
-    bool outdated;           /* it asked for a withheld feed: see fc_core_withhold */
     uint64_t load_failed_us; /* when a catch-up from it last failed; 0: never */
     uint64_t avoid_until_us;
     uint32_t timeouts; /* of probes; the last was at timed_out_us */
@@ -36,6 +35,8 @@ struct fc_peer {
 struct fc_peer *fc_peer_find(const struct fc_core *core, const struct fc_key *key);
 struct fc_peer *fc_peer_get(struct fc_core *core, const struct fc_key *key); /* NULL: NOMEM */
 void fc_peer_dial_later(struct fc_core *core, struct fc_peer *peer);
+/* Dials once, whatever the view wants, unless it has a link or is banned. */
+void fc_peer_dial_now(struct fc_core *core, const struct fc_key *key);
 void fc_peer_strike(struct fc_core *core, struct fc_peer *peer); /* bans it for a time */
 void fc_peer_run(struct fc_core *core);
 uint64_t fc_peer_deadline_us(struct fc_core *core);

@@ -50,6 +50,7 @@ struct fc_sync {
     bool compare_first; /* what is held, for pages from the cursor on would be longer */
     bool audit;         /* compare what is held although the cursor says in sync */
     bool auditing;      /* that is under way, and has found nothing lacking so far */
+    bool is_current;    /* a comparison has shown all heads that the survey asks about */
     bool again; /* the answer will not do: something of it found no room, or the cursor went back */
     uint64_t deadline_us, asked_us;
     uint64_t overdue_us; /* when to ask although no slot is free; 0: it does not wait for that */

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "net/core/core.h"
+#include "net/core/survey.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/restored.h"
 #include "store/ledger/replaced.h"
@@ -11,8 +11,7 @@
 enum {
     CHECK_US = 100 * 1000,
     KEYS_US = 1000 * 1000,
-    ALL_PEERS_US = 1000 * 1000,       /* lets other peers connect, in case the first is behind */
-    SOME_PEERS_US = 30 * 1000 * 1000, /* a peer that never finishes must not block the node */
+    SOME_PEERS_US = 30 * 1000 * 1000, /* nodes that never answer must not block this one */
 };
 
 void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_service *service,
@@ -26,31 +25,27 @@ void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_servi
     fc_log_say(log, FC_LOG_WARNING, "this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
 }
 
-static bool has_lasted(uint64_t *since_us, bool holds, uint64_t now_us, uint64_t span_us)
-{
-    if (!holds)
-        *since_us = 0;
-    else if (*since_us == 0)
-        *since_us = now_us;
-    return holds && now_us - *since_us >= span_us;
-}
-
+/* Serving can be undone, unlike a new feed key, so in the end one current peer is enough. */
 static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
 {
     const struct fc_service *service = watch->service;
+    struct fc_survey_node nodes[FC_SURVEY_NODES_MAX];
     struct fc_core_status status;
     fc_core_get_status(service->core, &status);
-    bool some = status.loading == 0 && fc_core_has_current_peer(service->core);
-    bool all = some && status.in_sync_with == status.open;
-    some = has_lasted(&watch->some_us, some, now_us, SOME_PEERS_US);
-    all = has_lasted(&watch->all_us, all, now_us, ALL_PEERS_US);
-    if (some || all ? fc_restored_clear(service->home) != FC_OK
-                    : fc_restored_pending(service->home))
+    enum fc_survey_result result =
+        fc_survey_result(nodes, fc_core_survey(service->core, false, nodes));
+    if (result == FC_SURVEY_NOTHING || status.loading > 0)
+        watch->serve_at_us = now_us + SOME_PEERS_US;
+    bool is_current =
+        now_us >= watch->serve_at_us ||
+        (result >= FC_SURVEY_MAJORITY && status.loading == 0 && status.in_sync_with == status.open);
+    if (is_current ? fc_restored_clear(service->home) != FC_OK : fc_restored_pending(service->home))
         return;
     watch->pending = false;
     fc_core_withhold(service->core, 0);
     fc_log_say(watch->log, FC_LOG_INFO, "%s: serving entries again",
-               some || all ? "caught up after the restore" : "the operator accepted the restore");
+               fc_restored_accepted(service->home) ? "the operator accepted the restore"
+                                                   : "caught up after the restore");
 }
 
 static void check_key(const struct fc_restore_watch *watch, const char *name)

@@ -11,7 +11,7 @@ struct fc_restore_watch {
     const struct fc_log *log;
     bool pending;
     uint64_t next_us;
-    uint64_t some_us, all_us; /* since when in sync with some and with all peers; 0: not now */
+    uint64_t serve_at_us; /* even if most nodes stay silent */
     uint64_t keys_next_us;
     uint64_t incarnations; /* the sum over all participants when the keys were last checked */
 };
