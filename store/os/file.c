@@ -94,6 +94,11 @@ enum fc_err fc_file_write_all(int fd, struct fc_span bytes)
     return FC_OK;
 }
 
+enum fc_err fc_file_remove(const char *path)
+{
+    return unlink(path) == 0 ? fc_file_sync_directory(path) : fc_file_error(errno);
+}
+
 enum fc_err fc_file_sync_directory(const char *path)
 {
     char *copy = strdup(path);

@@ -27,6 +27,8 @@ struct fc_file_draft {
 FC_MUST_USE enum fc_err fc_file_draft_open(const char *path, struct fc_file_draft *draft);
 /* Not `whole`: what was there before stays, and FC_OK. */
 FC_MUST_USE enum fc_err fc_file_draft_close(struct fc_file_draft *draft, unsigned mode, bool whole);
+/* Deletes a file so that it stays deleted after a power cut. FC_E_MISSING, FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_file_remove(const char *path);
 /* Syncs the directory that holds `path`, so that a new name in it outlives a power cut. */
 FC_MUST_USE enum fc_err fc_file_sync_directory(const char *path);
 /* All bytes, whatever write(2) takes at a time. FC_E_FULL, FC_E_IO. */

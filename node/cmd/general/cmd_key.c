@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/groups/key_transfer.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/passphrase.h"
 
@@ -23,10 +24,12 @@ static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     fc_cli_check_subcommand(state, input->verb,
-                            (const char *const[]){"new", "show", "seal", "list", NULL});
+                            (const char *const[]){"new", "show", "seal", "list", "export", NULL});
     if (strcmp(input->verb, "list") != 0 && !input->kind) {
         argp_error(state, "missing argument: %s requires a %s", input->verb,
-                   strcmp(input->verb, "new") == 0 ? "key kind" : "key file");
+                   strcmp(input->verb, "new") == 0      ? "key kind"
+                   : strcmp(input->verb, "export") == 0 ? "folder"
+                                                        : "key file");
     }
 }
 
@@ -147,19 +150,20 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return show_path(cli, input.kind);
     }
     fc_home_choose(&cli->home, FC_HOME_NODE);
-    return run_list(cli);
+    return strcmp(input.verb, "export") == 0 ? fc_keys_export(cli, input.kind) : run_list(cli);
 }
 
 const struct fc_command fc_command_key = {
     .name = "key",
     .family = "life",
-    .args = "new KIND [NAME] | show FILE | seal FILE | list",
-    .summary = "Create, show, passphrase-protect and list keys",
+    .args = "new KIND [NAME] | show FILE | seal FILE | list | export DIR",
+    .summary = "Create, show, passphrase-protect, list and export keys",
     .help = "Kinds: governor (signs charters and certificates), feed (signs a participant's "
             "entries), recovery (replaces a lost feed key), node (identifies the node to peers). "
             "Key files are created with mode 0600 and rejected if other users can read them. seal "
-            "sets or changes the passphrase of an existing key. For reading keys, see fedcat "
-            "reading-key.",
+            "sets or changes the passphrase of an existing key. export copies the reading, "
+            "recovery and governor keys, which backups leave out, to a folder. For reading keys, "
+            "see fedcat reading-key.",
     .example = "fedcat key new governor alice --seal",
     .options = options,
     .home = FC_HOME_OWN,

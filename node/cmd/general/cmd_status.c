@@ -6,6 +6,7 @@
 #include "node/cmd/general/status_hubs.h"
 #include "node/cmd/general/status_pending.h"
 #include "node/cmd/general/status_views.h"
+#include "node/cmd/groups/gap_report.h"
 #include "node/cmd/groups/group_report.h"
 #include "node/cmd/privacy/privacy_report.h"
 #include "node/cmd/rules/block_list.h"
@@ -305,6 +306,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_sparql_status_json(json, &cli->home);
         fc_status_blocks_json(json, client);
         fc_group_report_status(client, json);
+        fc_gap_report_status(client, json);
         fc_status_views_json(json, client);
         fc_key_report_json(json, fc_buf_span(&input->keys));
         fc_json_end(json);
@@ -319,6 +321,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
     fc_sparql_status_print(&cli->home);
     fc_status_blocks_print(client);
     fc_group_report_status(client, NULL);
+    fc_gap_report_status(client, NULL);
     fc_status_views_print(client);
     return FC_EXIT_OK;
 }

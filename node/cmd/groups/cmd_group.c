@@ -1,13 +1,15 @@
 /* `group`: a provider's groups, whose members can read its restricted offers. */
 #include <stdlib.h>
 
+#include "node/cmd/groups/gap_report.h"
 #include "node/cmd/groups/group_report.h"
 #include "node/cmd/groups/provider.h"
 #include "node/formats/restricted/restricted.h"
+#include "node/state/home/marks.h"
 
-enum verb { NEW, ADD, REMOVE, DELETE, REFRESH, LIST, SHOW };
-static const char *const verbs[] = {"new",     "add",  "remove", "delete",
-                                    "refresh", "list", "show",   NULL};
+enum verb { NEW, ADD, REMOVE, DELETE, REFRESH, CONFIRM, LIST, SHOW };
+static const char *const verbs[] = {"new",     "add",  "remove", "delete", "refresh",
+                                    "confirm", "list", "show",   NULL};
 
 struct input {
     struct fc_publisher_options key;
@@ -15,12 +17,16 @@ struct input {
     char **arguments; /* the group, then members */
     int argument_count;
     enum verb verb;
+    bool all;
 };
 
-static const struct fc_option options[] = {FC_PUBLISHER_OPTIONS,
-                                           FC_ARGUMENT(word, NULL),
-                                           FC_ARGUMENTS(arguments, argument_count, NULL),
-                                           {0}};
+static const struct fc_option options[] = {
+    {"all", 0, NULL, "With confirm: for every participant on this node that waits for it",
+     FC_FLAG(all)},
+    FC_PUBLISHER_OPTIONS,
+    FC_ARGUMENT(word, NULL),
+    FC_ARGUMENTS(arguments, argument_count, NULL),
+    {0}};
 
 static void check(struct argp_state *state)
 {
@@ -33,6 +39,7 @@ static void check(struct argp_state *state)
                  {2, true, "remove NAME MEMBER..."},
                  {1, false, "delete NAME"},
                  {0, false, "refresh"},
+                 {0, false, "confirm"},
                  {0, false, "list"},
                  {1, false, "show NAME"}};
     struct input *input = state->input;
@@ -43,6 +50,9 @@ static void check(struct argp_state *state)
     int more = input->argument_count - forms[input->verb].least;
     if (more < 0 || (more > 0 && !forms[input->verb].takes_members)) {
         argp_error(state, "expected %s", forms[input->verb].usage);
+    }
+    if (input->all && (input->verb != CONFIRM || input->key.as || input->key.key_file)) {
+        argp_error(state, "--all is only valid with confirm, and without --as or --key");
     }
     struct fc_span name = fc_span_str(input->argument_count > 0 ? input->arguments[0] : "");
     if (name.len > FC_RESTRICTED_NAME_BYTES_MAX || !fc_utf8_valid(name)) {
@@ -132,15 +142,51 @@ static enum fc_exit refresh(struct fc_publisher *publisher)
     return status;
 }
 
+/* Nobody can confirm members that the node cannot show. */
+static enum fc_exit confirm(struct fc_cli *cli, struct fc_client *client,
+                            const struct fc_hash *provider)
+{
+    char id[2 * sizeof provider->b + 1];
+    fc_hex(provider->b, sizeof provider->b, id);
+    enum fc_err err = fc_group_report_members(cli, client, provider);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "participant %.12s: %s", id, fc_client_explain(client, err));
+        return fc_cli_exit(err);
+    }
+    err = fc_mark_clear(&cli->home, FC_MARK_UNCONFIRMED, provider->b);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "%s/marks", cli->home.path);
+    }
+    fc_cli_note(cli, "participant %.12s can publish to its groups", id);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit confirm_all(struct fc_cli *cli, struct fc_client *client)
+{
+    struct fc_buf ids = {0};
+    fc_gap_report_ids(client, FC_GAP_GROUPS_UNCONFIRMED, &ids);
+    enum fc_exit status = ids.failed ? fc_cli_fail(cli, FC_E_NOMEM, "participants") : FC_EXIT_OK;
+    for (size_t at = 0; at < ids.len; at += sizeof(struct fc_hash)) {
+        if (confirm(cli, client, (const void *)(ids.data + at)) != FC_EXIT_OK) {
+            status = FC_EXIT_PARTLY;
+        }
+    }
+    fc_buf_finish(&ids);
+    return status;
+}
+
 static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
     struct fc_publisher publisher;
     struct fc_hash provider;
-    if (input->verb >= LIST) {
+    if (input->all) {
+        return confirm_all(cli, client);
+    }
+    if (input->verb >= CONFIRM) {
         enum fc_exit status = fc_provider_find(cli, client, &input->key, &provider);
-        if (status != FC_EXIT_OK) {
-            return status;
+        if (status != FC_EXIT_OK || input->verb == CONFIRM) {
+            return status == FC_EXIT_OK ? confirm(cli, client, &provider) : status;
         }
         return input->verb == LIST
                    ? fc_group_report_list(cli, client, &provider)
@@ -165,14 +211,16 @@ const struct fc_command fc_command_group = {
     .family = "catalogue",
     .args =
         "new NAME [MEMBER...] | add NAME MEMBER... | remove NAME MEMBER... | list | show NAME | "
-        "delete NAME | refresh",
+        "delete NAME | refresh | confirm",
     .summary = "Manage the groups that can read your restricted offers",
     .help =
         "A MEMBER is a participant's name, id or id prefix. It can read once it has a reading "
         "key. The built-in group \"members\" holds all current members of the federation. A "
         "member that is removed, revoked or expired keeps what it could read, and reads nothing "
         "that is published afterwards. refresh applies such changes now; a running node does "
-        "that by itself if it can sign. A group has at most 4,096 members.",
+        "that by itself if it can sign. confirm lists the members and lets restricted publishing "
+        "go on, "
+        "after a recovery that may have lost a removal. A group has at most 4,096 members.",
     .example = "fedcat group new partners \"Nimbus Cloud\" 3fa85f64",
     .options = options,
     .check = check,

@@ -1,13 +1,11 @@
 /* `reading-key`: the keys that open restricted offers. */
-#include <errno.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "node/cmd/groups/key_transfer.h"
 #include "node/cmd/groups/provider.h"
+#include "node/state/home/marks.h"
 #include "node/state/reading/reading_keys.h"
 #include "node/state/views/views.h"
-#include "store/os/file.h"
 
 enum { KEY_DIGITS_LEAST = 8 };
 
@@ -81,39 +79,11 @@ static enum fc_exit print_key(struct fc_cli *cli, const struct fc_hash *particip
     return fc_cli_print_json(cli, json);
 }
 
-static enum fc_err remove_file(const struct fc_home *home, const struct fc_hash *participant,
-                               const struct fc_key *key)
-{
-    char *path = fc_reading_key_path(home, participant, key);
-    enum fc_err err = !path               ? FC_E_NOMEM
-                      : unlink(path) != 0 ? fc_file_error(errno)
-                                          : fc_file_sync_directory(path);
-    free(path);
-    return err;
-}
-
 static enum fc_exit publish_new(struct fc_publisher *publisher, const struct input *input)
 {
     struct fc_cli *cli = publisher->cli;
-    struct fc_audience audience = {.action = FC_GROUP_READING_KEY};
-    uint64_t deltas;
-    bool has_signed;
-    enum fc_err err =
-        fc_reading_key_create(&cli->home, &publisher->participant, &audience.reading_key);
-    if (err != FC_OK) {
-        return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
-    }
-    fc_home_give_back(&cli->home); /* the node has to read it now */
-    fc_version before = publisher->version;
-    enum fc_exit status = fc_provider_send(publisher, &audience, &has_signed);
-    /* After any other failure the delta may have been signed, and will be submitted again. */
-    if ((status == FC_EXIT_REFUSED || status == FC_EXIT_USAGE) && publisher->version == before &&
-        remove_file(&cli->home, &publisher->participant, &audience.reading_key) != FC_OK) {
-        fc_cli_warn(cli, "the unused key remains: see fedcat reading-key list");
-    }
-    if (status == FC_EXIT_OK) {
-        status = fc_provider_repeat(publisher, FC_GROUP_REFRESH, &deltas);
-    }
+    struct fc_key key;
+    enum fc_exit status = fc_provider_new_reading_key(publisher, &key);
     if (status != FC_EXIT_OK) {
         return status;
     }
@@ -123,7 +93,7 @@ static enum fc_exit publish_new(struct fc_publisher *publisher, const struct inp
         fc_cli_note(cli, "providers encrypt to the new key once their nodes have seen it. The old "
                          "key still opens everything that was encrypted to it");
     }
-    return print_key(cli, &publisher->participant, &audience.reading_key, true);
+    return print_key(cli, &publisher->participant, &key, true);
 }
 
 static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const struct input *input)
@@ -142,6 +112,9 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
         status = FC_EXIT_USAGE;
     } else if (input->discard_groups) {
         status = fc_provider_repeat(&publisher, FC_GROUP_DISCARD, &deltas);
+        if (status == FC_EXIT_OK) { /* nothing is left to confirm */
+            (void)!fc_mark_clear(&cli->home, FC_MARK_UNCONFIRMED, publisher.participant.b);
+        }
     }
     if (status == FC_EXIT_OK) {
         status = publish_new(&publisher, input);
@@ -173,7 +146,7 @@ static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
                          "restricted offers are lost; to delete it anyway, add --force");
         return FC_EXIT_USAGE;
     }
-    enum fc_err err = remove_file(&cli->home, &found->participant, &found->public_key);
+    enum fc_err err = fc_reading_key_remove(&cli->home, &found->participant, &found->public_key);
     if (err != FC_OK) {
         return fc_cli_fail(cli, err, "cannot delete the key");
     }
@@ -240,12 +213,13 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_reading_key = {
     .name = "reading-key",
     .family = "life",
-    .args = "new | list | export FILE | import FILE | delete KEY",
+    .args = "new | list | export FILE | import FILE|DIR | delete KEY",
     .summary = "Manage the keys that open restricted offers",
     .help =
         "new makes a participant's reading key and publishes its public half, so that providers "
         "can encrypt to it. export and import keep a copy of it, or lend it to another node, "
-        "which can then read for the participant but not sign. Backups leave reading keys out.",
+        "which can then read for the participant but not sign. Backups leave reading keys out: "
+        "fedcat key export saves all of them in a folder, which import also reads.",
     .example = "fedcat reading-key export reading.key",
     .options = options,
     .check = check,

@@ -163,10 +163,13 @@ static enum fc_err list_group(struct fc_cli *cli, struct fc_client *client,
     return err;
 }
 
-enum fc_exit fc_group_report_list(struct fc_cli *cli, struct fc_client *client,
-                                  const struct fc_hash *provider)
+/* Calls back for each group but the built-in one. */
+static enum fc_err each_group(struct fc_cli *cli, struct fc_client *client,
+                              const struct fc_hash *provider,
+                              enum fc_err (*each)(struct fc_cli *cli, struct fc_client *client,
+                                                  const struct fc_hash *provider,
+                                                  struct fc_span name))
 {
-    const struct fc_span built_in = fc_span_str(FC_GROUP_OF_MEMBERS);
     struct fc_buf arguments = {0}, names = {0};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
@@ -176,17 +179,59 @@ enum fc_exit fc_group_report_list(struct fc_cli *cli, struct fc_client *client,
         fc_buf_append(&names, in.data, in.len);
         err = fc_buf_check(&names);
     }
-    if (err == FC_OK) {
-        err = list_group(cli, client, provider, built_in);
-    }
     fc_unpack_init(&in, fc_buf_span(&names));
     fc_unpack_array(&in, 1, 1);
     for (uint32_t left = fc_unpack_array(&in, 0, UINT16_MAX); left > 0 && err == FC_OK; left--) {
         struct fc_span name = fc_unpack_str(&in, FC_TEXT_BYTES_MAX);
-        err = fc_span_eq(name, built_in) ? FC_OK : list_group(cli, client, provider, name);
+        if (!fc_span_eq(name, fc_span_str(FC_GROUP_OF_MEMBERS))) {
+            err = each(cli, client, provider, name);
+        }
     }
     fc_buf_finish(&names);
+    return err;
+}
+
+enum fc_exit fc_group_report_list(struct fc_cli *cli, struct fc_client *client,
+                                  const struct fc_hash *provider)
+{
+    enum fc_err err = list_group(cli, client, provider, fc_span_str(FC_GROUP_OF_MEMBERS));
+    err = err == FC_OK ? each_group(cli, client, provider, list_group) : err;
     return err == FC_OK ? FC_EXIT_OK : fc_provider_fail(cli, client, err);
+}
+
+static enum fc_err list_members(struct fc_cli *cli, struct fc_client *client,
+                                const struct fc_hash *provider, struct fc_span name)
+{
+    struct fc_message_participant owner;
+    struct fc_record record;
+    struct fc_certificate certificate;
+    struct fc_unpack in;
+    uint64_t keys = 0;
+    uint32_t count = 0;
+    enum fc_err err = fc_client_participant(client, provider, &owner);
+    err = err == FC_OK ? fc_record_parse(owner.certificate, &record) : err;
+    err = err == FC_OK ? fc_certificate_parse(&record, &certificate) : err;
+    if (err != FC_OK || cli->json) {
+        return err;
+    }
+    printf("group   ");
+    fc_terminal_put(stdout, name, FC_TEXT_BYTES_MAX, false);
+    printf(" of ");
+    fc_terminal_put(stdout, certificate.name, FC_TEXT_BYTES_MAX, false);
+    err = ask_group(client, provider, name, &in, &keys, &count);
+    puts(err == FC_OK && count == 0 ? ": no members" : "");
+    for (uint32_t i = 0; i < count && err == FC_OK; i++) {
+        struct member member = read_member(&in);
+        show_member(&member, NULL);
+    }
+    (void)fflush(stdout); /* a message about them follows */
+    return err;
+}
+
+enum fc_err fc_group_report_members(struct fc_cli *cli, struct fc_client *client,
+                                    const struct fc_hash *provider)
+{
+    return each_group(cli, client, provider, list_members);
 }
 
 void fc_group_report_status(struct fc_client *client, struct fc_json *json)

@@ -4,6 +4,8 @@
 #include <unistd.h>
 
 #include "node/formats/restricted/reading_key.h"
+#include "node/state/home/marks.h"
+#include "node/state/reading/reading_keys.h"
 
 static bool names_key_file(const struct fc_home *home, const char *name)
 {
@@ -95,4 +97,30 @@ enum fc_exit fc_provider_repeat(struct fc_publisher *publisher, enum fc_group_ac
         status = fc_provider_send(publisher, &audience, &has_signed);
     }
     return status;
+}
+
+enum fc_exit fc_provider_new_reading_key(struct fc_publisher *publisher, struct fc_key *key)
+{
+    struct fc_cli *cli = publisher->cli;
+    uint64_t deltas;
+    bool has_signed;
+    enum fc_err err = fc_reading_key_create(&cli->home, &publisher->participant, key);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
+    }
+    fc_home_give_back(&cli->home); /* the node has to read it now */
+    const struct fc_audience audience = {.action = FC_GROUP_READING_KEY, .reading_key = *key};
+    fc_version before = publisher->version;
+    enum fc_exit status = fc_provider_send(publisher, &audience, &has_signed);
+    /* After any other failure the delta may have been signed, and will be submitted again. */
+    if ((status == FC_EXIT_REFUSED || status == FC_EXIT_USAGE) && publisher->version == before &&
+        fc_reading_key_remove(&cli->home, &publisher->participant, key) != FC_OK) {
+        fc_cli_warn(cli, "the unused key remains: see fedcat reading-key list");
+    }
+    if (status != FC_EXIT_OK) {
+        return status;
+    }
+    /* A mark that stays has no effect while a key is published. */
+    (void)!fc_mark_clear(&cli->home, FC_MARK_STOLEN, publisher->participant.b);
+    return fc_provider_repeat(publisher, FC_GROUP_REFRESH, &deltas);
 }

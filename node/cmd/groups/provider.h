@@ -19,6 +19,9 @@ FC_MUST_USE enum fc_exit fc_provider_send(struct fc_publisher *publisher,
 /* Repeats an action until it leads to no more deltas, and counts them. */
 FC_MUST_USE enum fc_exit fc_provider_repeat(struct fc_publisher *publisher,
                                             enum fc_group_action action, uint64_t *deltas);
+/* Makes and publishes a reading key, and gives the groups new keys. Prints what is wrong. */
+FC_MUST_USE enum fc_exit fc_provider_new_reading_key(struct fc_publisher *publisher,
+                                                     struct fc_key *key);
 /* Prints the node's explanation of a failed call. */
 enum fc_exit fc_provider_fail(struct fc_cli *cli, const struct fc_client *client, enum fc_err err);
 

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/cmd/groups/gap_report.h"
 #include "node/cmd/recovery/inventory.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -88,6 +89,17 @@ static enum fc_err scrub_copy(struct fc_cli *cli, const char *path)
     return err;
 }
 
+/* A running node ends the connection after the copy. */
+static void name_unsaved_keys(struct fc_cli *cli, struct fc_client *client)
+{
+    struct fc_client *again = NULL;
+    if (!cli->quiet && (!fc_client_running(client) || fc_client_open(cli, &again) == FC_OK)) {
+        fc_gap_report_warn(cli, again ? again : client, FC_GAP_READING_KEY_UNSAVED,
+                           FC_GAP_GOVERNOR_KEY_UNSAVED);
+    }
+    fc_client_close(again);
+}
+
 static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *input)
 {
     const char *path = ((const struct input *)input)->path;
@@ -118,6 +130,7 @@ static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *i
                     "%s: backed up the store and the configuration; keys, counters and tokens are "
                     "not included",
                     full);
+        name_unsaved_keys(cli, client);
     } else {
         rmdir(path); /* only when nothing went in */
     }
@@ -141,7 +154,7 @@ const struct fc_command fc_command_backup = {
     .args = "DIR",
     .summary = "Write a consistent, compacted copy of the store to a new directory",
     .help = "Works while the node is running. Keys, signing counters and tokens are not copied: "
-            "back up keys separately, and never copy a counter.",
+            "save keys with fedcat key export, and never copy a counter.",
     .example = "fedcat backup /srv/backup/fedcat-monday",
     .options = backup_options,
     .run = run_backup,

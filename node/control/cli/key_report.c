@@ -1,7 +1,6 @@
 #include "node/control/cli/key_report.h"
 
 #include "node/os/terminal.h"
-#include "node/state/home/key_problems.h"
 
 enum { KEYS_SHOWN = 16, NAME_COLUMNS = 60 };
 
@@ -37,6 +36,20 @@ static bool read_row(struct fc_unpack *in, struct row *row)
     snprintf(row->file, sizeof row->file, "keys/feed-%.*s.key", (int)key_name.len,
              (const char *)key_name.data);
     return true;
+}
+
+bool fc_key_report_has(struct fc_client *client, const struct fc_hash *participant,
+                       enum fc_key_reason reason)
+{
+    struct fc_buf report = {0};
+    struct fc_unpack in;
+    struct row row;
+    bool has = false;
+    fc_key_report_fetch(client, &report);
+    for (uint32_t left = open_report(&in, fc_buf_span(&report)); left-- && read_row(&in, &row);)
+        has = has || (row.reason == reason && fc_hash_eq(&row.participant, participant));
+    fc_buf_finish(&report);
+    return has;
 }
 
 void fc_key_report_print(struct fc_span report)

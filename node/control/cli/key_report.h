@@ -3,6 +3,7 @@
 #define FC_NODE_CONTROL_CLI_KEY_REPORT_H
 
 #include "node/control/cli/client.h"
+#include "node/state/home/key_problems.h"
 #include "store/json/json.h"
 
 /* Appends the node's report, or nothing if the daemon is too old to make one. */
@@ -10,5 +11,8 @@ void fc_key_report_fetch(struct fc_client *client, struct fc_buf *report);
 void fc_key_report_print(struct fc_span report);
 /* Adds the member `unusable_keys` to an open object. */
 void fc_key_report_json(struct fc_json *json, struct fc_span report);
+/* Whether the participant's key has this problem. Makes a call. */
+bool fc_key_report_has(struct fc_client *client, const struct fc_hash *participant,
+                       enum fc_key_reason reason);
 
 #endif

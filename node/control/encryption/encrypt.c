@@ -1,7 +1,6 @@
 #include "node/control/encryption/encrypt.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "node/control/encryption/rewrite.h"
 
@@ -19,13 +18,9 @@ void fc_encrypted_batch_finish(struct fc_encrypted_batch *batch)
 void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const struct fc_home *home,
                                 const struct fc_hash *participant)
 {
-    char *path = fc_key_is_zero(&batch->made_key)
-                     ? NULL
-                     : fc_reading_key_path(home, participant, &batch->made_key);
-    if (path) {
-        unlink(path);
+    if (!fc_key_is_zero(&batch->made_key)) {
+        (void)!fc_reading_key_remove(home, participant, &batch->made_key);
     }
-    free(path);
 }
 
 /* Only the node writes encrypted entries and reading keys. A participant that leaves deletes them.

@@ -1,6 +1,7 @@
 /* Rewrites operations on real keys into operations on public and encrypted entries. */
 #include "node/control/encryption/forbidden.h"
 #include "node/control/encryption/rewrite.h"
+#include "node/state/home/marks.h"
 #include "store/os/entropy.h"
 #include "store/record/part.h"
 
@@ -41,6 +42,18 @@ static enum fc_err look_up(struct fc_rewrite *rewrite, struct target *target)
         return refuse(rewrite, err, "the restricted offer has not arrived from peers yet");
     }
     return fc_group_error_is_fatal(err) ? err : FC_OK;
+}
+
+static enum fc_err check_confirmed(const struct fc_rewrite *rewrite)
+{
+    const struct fc_group_owner *owner = &rewrite->owner;
+    const struct fc_home *home = owner->context.home;
+    if (!home || fc_mark_find(home, FC_MARK_UNCONFIRMED, owner->participant.b) == FC_E_MISSING) {
+        return FC_OK;
+    }
+    return refuse(rewrite, FC_E_DENIED,
+                  "a recovery may have put a removed member back into the participant's groups: "
+                  "the node's operator must check them, and then run fedcat group confirm");
 }
 
 static enum fc_err seal(struct fc_rewrite *rewrite, const struct target *target,
@@ -165,7 +178,8 @@ static enum fc_err set_status(struct fc_rewrite *rewrite, const struct target *t
         return FC_OK;
     }
     offer.status = target->op->status;
-    enum fc_err err = fc_rewrite_use_group(rewrite, target->group, &draft);
+    enum fc_err err = check_confirmed(rewrite);
+    err = err == FC_OK ? fc_rewrite_use_group(rewrite, target->group, &draft) : err;
     return err == FC_OK ? seal(rewrite, target, &offer, draft) : err;
 }
 
@@ -221,9 +235,11 @@ static enum fc_err open_group(struct fc_rewrite *rewrite, const char *name,
     for (uint32_t i = 0; i < author->op_count; i++) {
         puts = puts || author->ops[i].kind == FC_OP_PUT;
     }
-    enum fc_err err = puts || author->op_count == 0
-                          ? fc_restricted_check_allowed(&rewrite->owner.context)
-                          : FC_OK;
+    enum fc_err err = FC_OK;
+    if (puts || author->op_count == 0) {
+        err = fc_restricted_check_allowed(&rewrite->owner.context);
+        err = err == FC_OK ? check_confirmed(rewrite) : err;
+    }
     if (err != FC_OK) {
         return err;
     }

@@ -5,12 +5,13 @@
 #include "node/control/encryption/owner.h"
 #include "node/control/encryption/roster.h"
 #include "node/control/rpc/call.h"
+#include "node/state/home/key_set.h"
 
 struct survey {
     struct fc_call *call;
     struct fc_roster roster;
-    struct fc_buf providers;              /* of struct fc_hash */
-    struct fc_buf open_keys, sealed_keys; /* of struct fc_key: the feed keys in the home */
+    struct fc_buf providers; /* of struct fc_hash */
+    struct fc_key_set feed_keys;
     struct fc_buf items;
     uint32_t count;
 };
@@ -21,37 +22,6 @@ static enum fc_err add_provider(void *ctx, const struct fc_hash *participant,
     (void)entry;
     fc_buf_append(ctx, participant, sizeof *participant);
     return fc_buf_check(ctx);
-}
-
-static enum fc_err list_feed_keys(struct survey *survey)
-{
-    const struct fc_home *home = survey->call->service->home;
-    char **names = NULL;
-    size_t count = 0;
-    enum fc_err err = fc_home_keys(home, "feed", &names, &count);
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        struct fc_keyfile key;
-        char *path = NULL;
-        err = fc_home_key_path(home, "feed", names[i], &path);
-        if (err == FC_OK && fc_keyfile_read(path, &key) == FC_OK) {
-            struct fc_buf *list = key.sealed ? &survey->sealed_keys : &survey->open_keys;
-            fc_buf_append(list, &key.public_key, sizeof key.public_key);
-            err = fc_buf_check(list);
-        }
-        free(path);
-    }
-    fc_home_names_free(names, count);
-    return err;
-}
-
-static bool contains(const struct fc_buf *keys, const struct fc_key *key)
-{
-    for (size_t at = 0; at < keys->len; at += sizeof *key) {
-        if (memcmp(keys->data + at, key, sizeof *key) == 0) {
-            return true;
-        }
-    }
-    return false;
 }
 
 static enum fc_err count_stale(struct survey *survey, struct fc_group_owner *owner, uint64_t *count)
@@ -81,8 +51,8 @@ static enum fc_err examine(struct survey *survey, const struct fc_hash *particip
         return FC_OK;
     }
     const struct fc_certificate *certificate = &member.certificate->certificate;
-    bool signs = contains(&survey->open_keys, &certificate->feed_key);
-    bool is_sealed = contains(&survey->sealed_keys, &certificate->feed_key);
+    const struct fc_keyfile *key = fc_key_set_find(&survey->feed_keys, &certificate->feed_key);
+    bool is_sealed = key && key->sealed, signs = key && !is_sealed;
     enum fc_err err = fc_group_owner_open(FC_CALL_GROUP_CONTEXT(survey->call), participant, &owner);
     bool opens = owner.has_key && owner.locked != FC_E_DENIED;
     if (err == FC_OK && (signs ? !opens : is_sealed || opens)) {
@@ -109,7 +79,7 @@ enum fc_err fc_service_stale_groups(struct fc_call *call)
         err = fc_group_indexes(call->replica, add_provider, &survey.providers);
     }
     if (err == FC_OK && survey.providers.len > 0) {
-        err = list_feed_keys(&survey);
+        err = fc_key_set_load(call->service->home, FC_KEY_FEED, &survey.feed_keys);
     }
     for (size_t at = 0; at < survey.providers.len && err == FC_OK; at += sizeof(struct fc_hash)) {
         err = examine(&survey, (const void *)(survey.providers.data + at));
@@ -118,8 +88,7 @@ enum fc_err fc_service_stale_groups(struct fc_call *call)
     fc_buf_append(&call->body, survey.items.data, survey.items.len);
     err = err == FC_OK ? fc_buf_check(&survey.items) : err;
     fc_buf_finish(&survey.providers);
-    fc_buf_finish(&survey.open_keys);
-    fc_buf_finish(&survey.sealed_keys);
+    free(survey.feed_keys.list);
     fc_buf_finish(&survey.items);
     fc_roster_finish(&survey.roster);
     return err;

@@ -20,14 +20,14 @@ struct fc_health fc_health_of(const struct fc_service *service)
     return health;
 }
 
-static uint32_t count_refusing(const struct fc_service *service)
+static struct fc_core_status core_status(const struct fc_service *service)
 {
     struct fc_core_status core = {0};
     if (service->snapshot)
         core = service->snapshot->core;
     else if (service->core)
         fc_core_get_status(service->core, &core);
-    return core.refusing;
+    return core;
 }
 
 static enum fc_err put_verdicts(struct fc_call *call)
@@ -58,11 +58,19 @@ enum fc_err fc_service_health(struct fc_call *call)
     fc_pack_uint(&call->body, health.expects_peers && !(home && fc_restored_accepted(home)));
     fc_pack_uint(&call->body, home && fc_restored_pending(home));
     fc_pack_uint(&call->body, fc_lapsed_count(home, fc_replica_ledger(call->replica)));
-    fc_pack_uint(&call->body, count_refusing(call->service));
+    fc_pack_uint(&call->body, core_status(call->service).refusing);
     fc_pack_uint(&call->body,
                  fc_operator_has_left(fc_replica_ledger(call->replica), &call->service->node_key));
     enum fc_err err = put_verdicts(call);
     return err == FC_OK ? fc_service_status(call) : err;
+}
+
+enum fc_err fc_service_metrics(struct fc_call *call)
+{
+    fc_pack_array(&call->body, 3);
+    fc_pack_uint(&call->body, core_status(call->service).rollbacks);
+    fc_pack_uint(&call->body, call->service->new_nodes);
+    return fc_service_health(call);
 }
 
 void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out)

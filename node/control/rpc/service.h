@@ -90,6 +90,7 @@ enum {
     X(HEALTH, health, 40, false)                /* [] -> [membership, expects peers, STATUS] */    \
     X(KEY_PROBLEMS, key_problems, 41, false)    /* [] -> [[reason, key name, participant,          \
                                                    its name]...] */                                \
+    X(METRICS, metrics, 42, false)              /* [] -> [rollbacks, new nodes, HEALTH] */         \
     X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] ->      \
                                                    [[block...], more] */                           \
     X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \
@@ -97,6 +98,8 @@ enum {
     X(SCRUB, scrub, 50, false)                  /* [ticket, or 0 to ask for a pass] -> [ticket,    \
                                                    done]; a running node only begins */            \
     X(COMPARE, compare, 47, false)              /* [node key] -> [] */                             \
+    X(SURVEY, survey, 48, false)                /* [afresh] -> [[node key, participant, state,     \
+                                                   own, its recovery key, its name]...] */         \
     X(PIECE, piece, 62, false)                  /* [hash] -> [piece of a section of the rules] */  \
     X(KEEP_PIECE, keep_piece, 63, true)         /* [piece] -> [] */                                \
     X(VERDICT, verdict, 70, false)              /* [participant, H(key)] -> [JSON] */              \
@@ -108,6 +111,7 @@ enum {
     X(GROUPS, groups, 84, false)                /* [participant] -> [[name...]] */                 \
     X(GROUP, group, 85, false)                  /* [participant, name] -> [keys, [MEMBER...]]      */\
     X(STALE_GROUPS, stale_groups, 86, false)    /* [] -> [[participant, why, stale]...] */         \
+    X(KEY_GAPS, key_gaps, 88, false)            /* [] -> [[gap, id, name]...] */                   \
     X(AS_READER, as_reader, 90, false)          /* [participant, verb, arguments] -> as ASK, LIST, \
                                                    FIND, CONTENT or VERDICT, with the offers that  \
                                                    its reading keys open */                        \
@@ -142,6 +146,7 @@ struct fc_service {
     uint64_t started_ms;        /* 0: does not run */
     struct fc_core_clock clock; /* as of late */
     enum fc_err store_fault;    /* why the store takes no writes just now; FC_OK: it does */
+    uint64_t new_nodes;         /* seen in the name of its operator or of a hosted participant */
     bool expects_peers;         /* it knows of other nodes that run, or have run */
     bool changed;               /* set by a handler that took something in */
     void (*progress)(void *ctx, uint64_t done, uint64_t total); /* of a verify; or NULL */

@@ -101,6 +101,7 @@ void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service 
         .clock = service->clock,
         .expects_peers = service->expects_peers,
         .store_fault = service->store_fault,
+        .new_nodes = service->new_nodes,
     };
     snapshots->left_us = now_us;
     pthread_mutex_unlock(&snapshots->mutex);

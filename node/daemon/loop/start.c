@@ -385,6 +385,7 @@ static void finish(struct fc_daemon *d)
     fc_private_views_destroy(d->private_views);
     fc_snapshots_destroy(d->snapshots);
     fc_upkeep_finish(&d->upkeep);
+    fc_alerts_finish(&d->troubles);
     fc_author_places_finish(&d->key_places);
     fc_readers_destroy(d->readers);
     fc_core_destroy(d->core);

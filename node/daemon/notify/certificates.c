@@ -167,7 +167,7 @@ enum fc_err fc_curve_remove(const struct fc_home *home, const char *name)
     char *path = subscriber_path(home, name);
     enum fc_err err = FC_E_NOMEM;
     if (path)
-        err = unlink(path) == 0 ? fc_file_sync_directory(path) : fc_file_error(errno);
+        err = fc_file_remove(path);
     free(path);
     return err;
 }

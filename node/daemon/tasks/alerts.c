@@ -5,6 +5,7 @@
 
 #include "node/control/render/record_text.h"
 #include "node/state/home/author.h"
+#include "node/state/home/key_set.h"
 #include "node/state/home/lapsed.h"
 #include "node/state/home/revocation.h"
 #include "store/os/file.h"
@@ -135,6 +136,68 @@ static void check_lapsed(struct fc_alerts *alerts)
     alerts->lapsed = lapsed;
 }
 
+static int by_key(const void *a, const void *b)
+{
+    return fc_key_cmp(a, b);
+}
+
+static bool was_member(const struct fc_alerts *alerts, const struct fc_key *key)
+{
+    return alerts->nodes.len > 0 &&
+           bsearch(key, alerts->nodes.data, alerts->nodes.len / sizeof *key, sizeof *key, by_key);
+}
+
+static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
+                        struct fc_key_set *feed_keys)
+{
+    struct fc_service *service = alerts->service;
+    struct fc_participant owner;
+    char hex[65];
+    if ((!feed_keys->list && fc_key_set_load(service->home, FC_KEY_FEED, feed_keys) != FC_OK) ||
+        fc_ledger_participant(fc_replica_ledger(service->replica), &node->participant, &owner) !=
+            FC_OK)
+        return;
+    const struct fc_certificate *certificate = &owner.certificate->certificate;
+    if (!fc_hash_eq(&owner.id, &service->operator_id) &&
+        !fc_key_set_find(feed_keys, &certificate->feed_key))
+        return;
+    fc_hex(node->key.b, sizeof node->key.b, hex);
+    service->new_nodes++;
+    fc_log_say(alerts->log, FC_LOG_WARNING,
+               "%.*s has a new node, %s: if you did not add it, the feed key was stolen",
+               (int)certificate->name.len, (const char *)certificate->name.data, hex);
+}
+
+/* Until this node is a member itself, it is only learning who else is. */
+static void check_new_nodes(struct fc_alerts *alerts)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
+    const uint64_t index = fc_replica_arrival_mark(alerts->service->replica).index;
+    if (index == alerts->nodes_index)
+        return;
+    const bool reports = was_member(alerts, &alerts->service->node_key);
+    struct fc_key_set feed_keys = {0};
+    struct fc_buf now = {0};
+    for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
+        struct fc_node node;
+        fc_ledger_node_at(ledger, i, &node);
+        fc_buf_append(&now, &node.key, sizeof node.key);
+        if (reports && !was_member(alerts, &node.key))
+            report_node(alerts, &node, &feed_keys);
+    }
+    free(feed_keys.list);
+    if (now.failed)
+        fc_buf_finish(&now);
+    fc_buf_finish(&alerts->nodes);
+    alerts->nodes = now;
+    alerts->nodes_index = index;
+}
+
+void fc_alerts_finish(struct fc_alerts *alerts)
+{
+    fc_buf_finish(&alerts->nodes);
+}
+
 bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us)
 {
     if (now_us < alerts->next_us) {
@@ -144,6 +207,7 @@ bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us)
     fc_alerts_revocation(alerts);
     check_named_hubs(alerts);
     check_lapsed(alerts);
+    check_new_nodes(alerts);
     look_at_names(alerts);
     check_own_feeds(alerts, now_us);
     return alerts->service->store_fault == FC_E_FULL &&

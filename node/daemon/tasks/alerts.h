@@ -1,6 +1,6 @@
 /* Alerts: logs conditions that need an operator when they begin and when they end. These are a full
- * disk, name servers that do not answer, a feed that is behind its key, lapsed decisions, and the
- * revocation of this node's operator or of a named hub. */
+ * disk, name servers that do not answer, a feed that is behind its key, lapsed decisions, new nodes
+ * in the operator's name, and the revocation of this node's operator or of a named hub. */
 #ifndef FC_NODE_DAEMON_TASKS_ALERTS_H
 #define FC_NODE_DAEMON_TASKS_ALERTS_H
 
@@ -8,14 +8,17 @@
 #include "node/state/config/log.h"
 
 struct fc_alerts {
-    struct fc_service *service; /* this module updates its `store_fault` */
+    struct fc_service *service; /* this module updates `store_fault` and `new_nodes` */
     const struct fc_log *log;
     uint64_t free_bytes; /* on the store's disk, when it was full */
     uint64_t next_us, behind_next_us;
-    uint64_t lapsed; /* as last logged */
+    uint64_t lapsed;      /* as last logged */
+    struct fc_buf nodes;  /* the keys of all members' nodes at the last look, ascending */
+    uint64_t nodes_index; /* the last arrival then */
     uint32_t revoked_hubs;
     bool nameless, behind, revoked;
 };
+void fc_alerts_finish(struct fc_alerts *alerts);
 /* Reports a failed store write. */
 void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err);
 /* Reports that writes succeed again. */

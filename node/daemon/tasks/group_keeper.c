@@ -134,12 +134,9 @@ static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
     if (err == FC_OK && code == FC_OK) {
         fc_log_say(keeper->log, FC_LOG_INFO, "made a reading key for participant %.12s", id);
     } else if (err == FC_OK) {
-        char *path =
-            is_saved ? fc_reading_key_path(home, participant, &audience.reading_key) : NULL;
-        if (path) {
-            unlink(path);
+        if (is_saved) {
+            (void)!fc_reading_key_remove(home, participant, &audience.reading_key);
         }
-        free(path);
         fc_log_say(keeper->log, FC_LOG_DEBUG, "no reading key for participant %.12s: %s", id,
                    fc_err_text(code));
     }

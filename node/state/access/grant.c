@@ -65,7 +65,7 @@ enum fc_err fc_grant_revoke(const struct fc_home *home, const struct fc_grant *g
     char *file = fc_hash_folder_path(home, &folder, &grant->participant);
     if (!file)
         return FC_E_NOMEM;
-    enum fc_err err = unlink(file) == 0 ? fc_file_sync_directory(file) : fc_file_error(errno);
+    enum fc_err err = fc_file_remove(file);
     free(file);
     return err;
 }

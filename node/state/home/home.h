@@ -6,6 +6,7 @@
  *     views/           restricted offers, opened for each reading key; never backed up
  *     keys/            node.key, feed-NAME.key, recovery-NAME.key, governor-NAME.key, and beside
  *                      each feed key its signing counter
+ *     marks/           which keys were exported, and what a recovery has left to do
  *     tokens/          NAME.token: who may write over HTTP
  *     applications/    requests for admission that came over HTTP
  *     application.fcr  what its operator applied with

@@ -8,6 +8,7 @@
 
 #include "node/state/home/keyfile.h"
 #include "store/os/entropy.h"
+#include "store/os/file.h"
 
 #define PREFIX "reading-"
 #define SUFFIX ".key"
@@ -153,6 +154,15 @@ uint64_t fc_reading_keys_stamp(const struct fc_home *home)
     free(path);
     return known ? (uint64_t)about.st_mtim.tv_sec * 1000000000 + (uint64_t)about.st_mtim.tv_nsec
                  : 0;
+}
+
+enum fc_err fc_reading_key_remove(const struct fc_home *home, const struct fc_hash *participant,
+                                  const struct fc_key *public_key)
+{
+    char *path = fc_reading_key_path(home, participant, public_key);
+    enum fc_err err = path ? fc_file_remove(path) : FC_E_NOMEM;
+    free(path);
+    return err;
 }
 
 enum fc_err fc_reading_key_create(const struct fc_home *home, const struct fc_hash *participant,

@@ -41,6 +41,10 @@ FC_MUST_USE enum fc_err fc_reading_key_load(const struct fc_home *home,
                                             const struct fc_hash *participant,
                                             const struct fc_key *public_key,
                                             struct fc_reading_key *out);
+/* Errors of fc_file_remove. */
+FC_MUST_USE enum fc_err fc_reading_key_remove(const struct fc_home *home,
+                                              const struct fc_hash *participant,
+                                              const struct fc_key *public_key);
 /* Generates a key and saves it. Errors of fc_keyfile_create. */
 FC_MUST_USE enum fc_err fc_reading_key_create(const struct fc_home *home,
                                               const struct fc_hash *participant,

@@ -1,0 +1,30 @@
+/* SURVEY: starts or continues a survey of other nodes (net/core/survey.h), and reports on it. */
+#include "net/core/survey.h"
+#include "node/control/rpc/call.h"
+
+enum fc_err fc_service_survey(struct fc_call *call)
+{
+    struct fc_survey_node nodes[FC_SURVEY_NODES_MAX];
+    bool afresh = fc_unpack_uint(&call->in, 1) == 1;
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK || !call->service->core)
+        return err == FC_OK ? FC_E_CLOSED : err;
+    uint32_t count = fc_core_survey(call->service->core, afresh, nodes);
+    fc_pack_array(&call->body, count);
+    for (uint32_t i = 0; i < count; i++) {
+        static const struct fc_certificate none;
+        struct fc_participant owner;
+        err =
+            fc_ledger_participant(fc_replica_ledger(call->replica), &nodes[i].participant, &owner);
+        const struct fc_certificate *certificate =
+            err == FC_OK ? &owner.certificate->certificate : &none;
+        fc_pack_array(&call->body, 6);
+        fc_pack_bin(&call->body, fc_span(nodes[i].key.b, sizeof nodes[i].key.b));
+        fc_message_put_hash(&call->body, &nodes[i].participant);
+        fc_pack_uint(&call->body, nodes[i].state);
+        fc_pack_uint(&call->body, nodes[i].own);
+        fc_pack_bin(&call->body, fc_span(certificate->recovery_key.b, sizeof(struct fc_key)));
+        fc_pack_str(&call->body, certificate->name);
+    }
+    return FC_OK;
+}

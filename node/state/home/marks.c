@@ -1,0 +1,48 @@
+#include "node/state/home/marks.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "store/os/file.h"
+
+static char *path_of(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
+{
+    static const char *const names[] = {"exported", "stolen", "unlisted", "unconfirmed"};
+    char hex[65], *path = NULL;
+    fc_hex(id, 32, hex);
+    return asprintf(&path, "%s/marks/%s-%s", home->path, names[mark], hex) < 0 ? NULL : path;
+}
+
+enum fc_err fc_mark_set(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
+{
+    char *folder = fc_home_path(home, "marks"), *path = path_of(home, mark, id);
+    enum fc_err err = folder && path ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK && mkdir(folder, 0700) == 0) {
+        fc_home_give_back(home); /* a running node looks into it */
+        err = fc_file_sync_directory(folder);
+    }
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_span_str(""), 0600, false);
+    free(folder);
+    free(path);
+    return err;
+}
+
+enum fc_err fc_mark_clear(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
+{
+    char *path = path_of(home, mark, id);
+    enum fc_err err = path ? fc_file_remove(path) : FC_E_NOMEM;
+    free(path);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_mark_find(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
+{
+    char *path = path_of(home, mark, id);
+    enum fc_err err = !path ? FC_E_NOMEM : access(path, F_OK) == 0 ? FC_OK : fc_file_error(errno);
+    free(path);
+    return err;
+}
