@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/membership/descriptor.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
-#include "node/os/clock.h"
 #include "node/state/config/config.h"
 #include "node/state/config/public_address.h"
 #include "node/state/home/node_operator.h"
@@ -151,53 +151,24 @@ static enum fc_exit show(struct fc_cli *cli, const struct fc_ledger *ledger,
 /* -- adding and dropping ----------------------------------------------------------------------- */
 
 static enum fc_exit sign(struct fc_cli *cli, struct fc_client *client, const char *path,
+                         const struct fc_ledger *ledger, const struct fc_participant *owner,
                          const struct fc_descriptor *descriptor)
 {
     struct fc_keyfile key = {0};
-    struct fc_buf body = {0}, record = {0};
+    struct fc_buf record = {0};
     struct fc_hash hash;
     enum fc_exit status = FC_EXIT_OK;
     if (fc_passphrase_open_key(cli, path, &key, &status) != FC_OK)
         return status;
-    enum fc_err err = fc_descriptor_body(descriptor, &body);
-    if (err == FC_OK)
-        err = fc_record_sign(FC_RECORD_DESCRIPTOR, fc_buf_span(&body), &key.sign, &record);
+    enum fc_err err = fc_descriptor_sign(ledger, &owner->certificate->certificate, descriptor,
+                                         &key.sign, &record);
     if (err == FC_OK)
         err = fc_client_submit_record(client, fc_buf_span(&record), &hash);
     if (err != FC_OK)
         status = fc_client_fail(cli, client, err, "cannot submit the node's descriptor");
     fc_keyfile_wipe(&key);
-    fc_buf_finish(&body);
     fc_buf_finish(&record);
     return status;
-}
-
-struct looking {
-    const struct fc_descriptor *next;
-    uint64_t seq;
-};
-
-static enum fc_err look(void *ctx, uint64_t index, const struct fc_record *record)
-{
-    struct looking *looking = ctx;
-    struct fc_descriptor held;
-    (void)index;
-    if (record->type == FC_RECORD_DESCRIPTOR && fc_descriptor_parse(record, &held) == FC_OK &&
-        fc_key_eq(&held.node_key, &looking->next->node_key) &&
-        fc_hash_eq(&held.participant, &looking->next->participant) && held.seq > looking->seq)
-        looking->seq = held.seq;
-    return FC_OK;
-}
-
-/* The new sequence number must exceed those of all stored descriptors, even for a dropped node. */
-static enum fc_exit number(struct fc_cli *cli, struct fc_client *client,
-                           struct fc_descriptor *descriptor)
-{
-    struct looking looking = {.next = descriptor};
-    enum fc_err err = fc_client_records(client, look, &looking);
-    descriptor->seq = looking.seq + 1;
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_client_fail(cli, client, err, "cannot read this node's records");
 }
 
 /* A node beyond the certificate's quota would displace another. */
@@ -235,10 +206,7 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
 {
     struct fc_node node = {0};
     struct fc_descriptor descriptor = {
-        .federation = owner->certificate->record.federation,
-        .participant = owner->id,
         .region = fc_span_str(input->region ? input->region : ""),
-        .time_ms = fc_clock_wall_ms(),
         .retired = strcmp(input->verb, "drop") == 0,
         .endpoint_count = input->endpoint_count,
     };
@@ -263,9 +231,7 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
     }
     enum fc_exit status = known ? FC_EXIT_OK : check_room(cli, ledger, owner);
     if (status == FC_EXIT_OK)
-        status = number(cli, client, &descriptor);
-    if (status == FC_EXIT_OK)
-        status = sign(cli, client, path, &descriptor);
+        status = sign(cli, client, path, ledger, owner, &descriptor);
     if (status == FC_EXIT_OK && !known)
         status = check_other(cli, ledger, &descriptor.node_key);
     if (status == FC_EXIT_OK)

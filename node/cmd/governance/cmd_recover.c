@@ -1,6 +1,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/groups/after_recovery.h"
+#include "node/cmd/groups/gap_report.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/member_client.h"
 #include "node/cmd/recovery/feed_recovery.h"
@@ -8,6 +10,7 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/output.h"
+#include "node/control/cli/passphrase.h"
 #include "node/state/home/restored.h"
 #include "store/os/file.h"
 
@@ -19,7 +22,7 @@ struct input {
     const char *via[VIA_OPTIONS];
     uint32_t via_count;
     uint64_t wait_ms;
-    bool seal;
+    bool seal, stolen;
 };
 
 static const struct fc_option options[] = {
@@ -28,6 +31,8 @@ static const struct fc_option options[] = {
      "Name of the new feed key in keys/ (default: that of the key it replaces)", FC_TEXT(name)},
     {"feed", 0, "FILE", "Use this feed key instead of creating one", FC_TEXT(feed)},
     {"seal", 's', NULL, "Protect the new feed key with a passphrase", FC_FLAG(seal)},
+    {"stolen", 0, NULL, "The old key was stolen: also withdraw the reading key, and replace it",
+     FC_FLAG(stolen)},
     {"out", 'o', "FILE", "Also write the certificate to this file", FC_TEXT(out)},
     {"via", 0, "URL", "Also submit the recovery at this member's page (may be repeated)",
      FC_TEXTS(via, via_count)},
@@ -159,6 +164,7 @@ static enum fc_exit hand_over(struct fc_cli *cli, const struct input *input,
                                          .record = record,
                                          .key_path = input->feed ? input->feed : path,
                                          .key_is_here = !input->feed,
+                                         .withdrew = input->stolen,
                                          .via = input->via,
                                          .via_count = input->via_count,
                                          .wait_ms = waits ? input->wait_ms : WAIT_MS,
@@ -180,12 +186,53 @@ static enum fc_exit check_current(struct fc_cli *cli, const struct fc_ledger *le
     return FC_EXIT_REFUSED;
 }
 
+/* Whether this node is known to hold every version: it signed them, is in sync, or is alone. */
+static bool holds_all(struct fc_cli *cli, struct fc_client *client, const struct fc_ledger *ledger,
+                      const struct fc_key *replaced)
+{
+    struct fc_message_status status;
+    char *name = name_of(cli, replaced);
+    bool signed_here = name != NULL;
+    free(name);
+    return !fc_restored_pending(&cli->home) && !fc_restored_accepted(&cli->home) &&
+           (signed_here || fc_ledger_node_count(ledger) <= 1 ||
+            (fc_client_status(client, &status) == FC_OK && status.core.in_sync_with > 0));
+}
+
+static enum fc_exit hold_groups(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                const struct fc_certificate *draft)
+{
+    struct fc_client *client = NULL;
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    enum fc_exit status = fc_groups_before_recovery(
+        cli, client, &draft->participant, holds_all(cli, client, ledger, &draft->feed_key));
+    fc_client_close(client);
+    return status;
+}
+
+static enum fc_exit settle_groups(struct fc_cli *cli, const struct input *input,
+                                  const struct fc_hash *id)
+{
+    const struct fc_publisher_options key = {.as = input->name, .key_file = input->feed};
+    struct fc_client *client = NULL;
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    enum fc_exit status =
+        input->stolen ? fc_groups_withdraw_key(cli, client, id, &key) : FC_EXIT_OK;
+    if (status == FC_EXIT_OK)
+        status = fc_groups_resume(cli, client, id, &key);
+    fc_gap_report_warn(cli, client, FC_GAP_READING_KEY_MISSING, FC_GAP_GROUPS_UNCONFIRMED);
+    fc_client_close(client);
+    return status;
+}
+
 static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struct fc_ledger *ledger,
                             const struct fc_hash *id, fc_version held)
 {
     struct fc_certificate next = {0};
     struct fc_keyfile recovery = {0};
-    struct fc_buf record = {0};
+    struct fc_buf record = {0}, passphrase = {0};
     char *name = NULL;
     enum fc_exit status = check_current(cli, ledger);
     if (status == FC_EXIT_OK)
@@ -199,6 +246,9 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
     if (status == FC_EXIT_OK)
         status = choose_name(cli, input, &next.feed_key, &name);
     if (status == FC_EXIT_OK)
+        status = hold_groups(cli, ledger, &next);
+    fc_passphrase_keep(cli, &passphrase); /* of the new key, which signs several times */
+    if (status == FC_EXIT_OK)
         status = input->feed ? given_feed_key(cli, input->feed, &next.feed_key)
                              : fc_recovery_key_create(cli, input->name, next.incarnation,
                                                       input->seal, &next.feed_key);
@@ -207,8 +257,12 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
     if (status == FC_EXIT_OK && !input->feed)
         status = fc_recovery_key_install(cli, input->name, next.incarnation);
     fc_keyfile_wipe(&recovery);
-    if (status == FC_EXIT_OK)
+    if (status == FC_EXIT_OK) {
+        bool settled = settle_groups(cli, input, id) == FC_EXIT_OK;
         status = hand_over(cli, input, ledger, &next, fc_buf_span(&record));
+        status = status == FC_EXIT_OK && !settled ? FC_EXIT_PARTLY : status;
+    }
+    fc_passphrase_forget(cli);
     fc_buf_finish(&record);
     free(name);
     return status;
@@ -245,7 +299,7 @@ const struct fc_command fc_command_recover = {
     .summary = "Open a new incarnation of a feed with the recovery key",
     .help = "Use this when a feed key was lost, stolen or restored without its counter, or has "
             "signed two heads with the same version. The new key replaces the old one in keys/. "
-            "Entries are kept, and the next publish signs them with the new key. Unless another "
+            "Entries and nodes are kept, and the old key can add no more. Unless another "
             "node confirms that it has the recovery, the exit status is 3, and a file is written "
             "for you to pass on.",
     .example = "fedcat recover \"Nimbus Cloud SAS\" --recovery operator",

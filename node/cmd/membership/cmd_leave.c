@@ -163,8 +163,8 @@ static enum fc_exit retire(struct leaving *at, bool this_node)
         fc_ledger_participant_node_at(at->ledger, &at->member.id, i, &node);
         if (fc_key_eq(&node.key, &at->this_node) != this_node)
             continue;
-        status = fc_withdraw_node(&at->publisher, &feed,
-                                  &at->member.certificate->certificate.federation, &node);
+        status = fc_withdraw_node(&at->publisher, &feed, at->ledger,
+                                  &at->member.certificate->certificate, &node);
         at->retired += status == FC_EXIT_OK;
     }
     fc_keyfile_wipe(&feed);

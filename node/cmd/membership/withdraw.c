@@ -6,7 +6,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "node/os/clock.h"
+#include "node/cmd/membership/descriptor.h"
 #include "node/state/sources/source.h"
 #include "store/rules/section.h"
 
@@ -146,26 +146,16 @@ enum fc_exit fc_withdraw_entries(struct fc_publisher *publisher, uint64_t *delet
 }
 
 enum fc_exit fc_withdraw_node(const struct fc_publisher *publisher, const struct fc_keyfile *feed,
-                              const struct fc_hash *federation, const struct fc_node *node)
+                              const struct fc_ledger *ledger,
+                              const struct fc_certificate *certificate, const struct fc_node *node)
 {
-    /* A running node signs its descriptor again with sequence number 1, which must lose. */
     const struct fc_descriptor descriptor = {
-        .federation = *federation,
-        .participant = publisher->participant,
-        .node_key = node->key,
-        .region = fc_span_str(""),
-        .seq = (node->descriptor ? node->descriptor->descriptor.seq : 1) + 1,
-        .time_ms = fc_clock_wall_ms(),
-        .retired = true,
-    };
-    struct fc_buf body = {0}, record = {0};
+        .node_key = node->key, .region = fc_span_str(""), .retired = true};
+    struct fc_buf record = {0};
     struct fc_hash hash;
-    enum fc_err err = fc_descriptor_body(&descriptor, &body);
-    if (err == FC_OK)
-        err = fc_record_sign(FC_RECORD_DESCRIPTOR, fc_buf_span(&body), &feed->sign, &record);
+    enum fc_err err = fc_descriptor_sign(ledger, certificate, &descriptor, &feed->sign, &record);
     if (err == FC_OK)
         err = fc_client_submit_record(publisher->client, fc_buf_span(&record), &hash);
-    fc_buf_finish(&body);
     fc_buf_finish(&record);
     return err == FC_OK
                ? FC_EXIT_OK

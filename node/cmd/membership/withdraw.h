@@ -14,6 +14,7 @@ FC_MUST_USE enum fc_err fc_withdraw_count(const struct fc_publisher *publisher, 
 enum fc_exit fc_withdraw_entries(struct fc_publisher *publisher, uint64_t *deleted);
 /* Retires a node of the participant; `feed` is its open feed key. */
 enum fc_exit fc_withdraw_node(const struct fc_publisher *publisher, const struct fc_keyfile *feed,
-                              const struct fc_hash *federation, const struct fc_node *node);
+                              const struct fc_ledger *ledger,
+                              const struct fc_certificate *certificate, const struct fc_node *node);
 
 #endif

@@ -2,9 +2,9 @@
 
 #include <string.h>
 
+#include "node/cmd/membership/descriptor.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/recovery/feed_recovery.h"
-#include "node/os/clock.h"
 #include "node/state/config/config.h"
 #include "store/base/append.h"
 
@@ -24,14 +24,10 @@ struct plan {
 
 static const struct fc_owner *owner_of(const struct plan *plan, const struct fc_key *node_key)
 {
-    const struct fc_owners *owners = plan->announcement->owners;
     struct fc_node node;
-    if (fc_ledger_node(plan->ledger, node_key, &node) != FC_OK)
-        return NULL;
-    for (size_t i = 0; i < owners->count; i++)
-        if (fc_hash_eq(&owners->list[i].id, &node.participant))
-            return &owners->list[i];
-    return NULL;
+    return fc_ledger_node(plan->ledger, node_key, &node) == FC_OK
+               ? fc_owners_find(plan->announcement->owners, &node.participant)
+               : NULL;
 }
 
 static void list_nodes(const struct plan *plan)
@@ -55,7 +51,7 @@ static const struct fc_owner *former_operator(const struct plan *plan)
     for (size_t i = 0; i < owners->count; i++) {
         for (size_t j = 0; j < fc_ledger_record_count(plan->ledger); j++) {
             const struct fc_held *held = fc_ledger_record_at(plan->ledger, j);
-            if (held->record.type == FC_RECORD_DESCRIPTOR &&
+            if (held->record.type == FC_RECORD_DESCRIPTOR && !fc_cut_off_is(&held->descriptor) &&
                 fc_hash_eq(&held->descriptor.participant, &owners->list[i].id))
                 return &owners->list[i];
         }
@@ -116,31 +112,7 @@ static struct fc_key derive_key(const struct fc_owner *owner, uint16_t incarnati
     return public_key;
 }
 
-/* `descriptor` has what is particular to its node. */
-static enum fc_err sign_descriptor(const struct fc_ledger *ledger,
-                                   const struct fc_hash *operator_id,
-                                   struct fc_descriptor *descriptor, const struct fc_sign_key *key,
-                                   struct fc_buf *records)
-{
-    struct fc_buf body = {0};
-    descriptor->participant = *operator_id;
-    descriptor->time_ms = fc_clock_wall_ms();
-    descriptor->seq = 1;
-    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
-        const struct fc_held *held = fc_ledger_record_at(ledger, i);
-        if (held->record.type == FC_RECORD_DESCRIPTOR &&
-            fc_hash_eq(&held->descriptor.participant, &descriptor->participant) &&
-            held->descriptor.seq >= descriptor->seq)
-            descriptor->seq = held->descriptor.seq + 1;
-    }
-    enum fc_err err = fc_descriptor_body(descriptor, &body);
-    if (err == FC_OK)
-        err = fc_record_sign(FC_RECORD_DESCRIPTOR, fc_buf_span(&body), key, records);
-    fc_buf_finish(&body);
-    return err;
-}
-
-static void describe_self(const struct fc_config *config, struct fc_descriptor *descriptor)
+void fc_announce_describe(const struct fc_config *config, struct fc_descriptor *descriptor)
 {
     bool announced = config->announce_count > 0;
     char *const *list = announced ? config->announce : config->listen;
@@ -158,29 +130,26 @@ static enum fc_exit sign_records(const struct plan *plan, const struct fc_certif
     struct fc_certificate provisional = *standing;
     struct fc_sign_key key;
     enum fc_exit status = FC_EXIT_OK;
-    if (standing->floor != FC_RECOVERY_OPEN_FLOOR)
+    if (standing->floor != FC_PROVISIONAL_FLOOR)
         status =
             fc_recovery_draft(plan->cli, plan->ledger, &plan->host->id, 0,
                               plan->announcement->current ? 0 : UNKNOWN_RECOVERIES, &provisional);
     if (status != FC_EXIT_OK)
         return status;
-    provisional.floor = FC_RECOVERY_OPEN_FLOOR;
+    provisional.floor = FC_PROVISIONAL_FLOOR;
     provisional.feed_key = derive_key(plan->host, provisional.incarnation, &key);
     if (!fc_key_eq(&provisional.feed_key, &standing->feed_key))
         status = fc_recovery_sign(plan->cli, &provisional, &plan->host->recovery, records);
-    struct fc_descriptor self = {.federation = standing->federation,
-                                 .node_key = plan->announcement->node_key};
-    struct fc_descriptor dead = {.federation = standing->federation,
-                                 .node_key = plan->dead,
-                                 .region = fc_span_str(""),
-                                 .retired = true};
-    describe_self(plan->config, &self);
+    struct fc_descriptor self = {.node_key = plan->announcement->node_key};
+    struct fc_descriptor dead = {
+        .node_key = plan->dead, .region = fc_span_str(""), .retired = true};
+    fc_announce_describe(plan->config, &self);
     /* The retirement comes first: a run that finds its own node takes it as done. */
     enum fc_err err = plan->retires
-                          ? sign_descriptor(plan->ledger, &plan->host->id, &dead, &key, records)
+                          ? fc_descriptor_sign(plan->ledger, &provisional, &dead, &key, records)
                           : FC_OK;
     if (err == FC_OK)
-        err = sign_descriptor(plan->ledger, &plan->host->id, &self, &key, records);
+        err = fc_descriptor_sign(plan->ledger, &provisional, &self, &key, records);
     fc_wipe(&key, sizeof key);
     return err == FC_OK ? status : fc_cli_fail(plan->cli, err, "cannot sign the descriptors");
 }
@@ -200,7 +169,7 @@ static enum fc_exit add_records(struct plan *plan)
         fc_ledger_participant(plan->ledger, &plan->host->id, &found) != FC_OK)
         return status;
     const struct fc_certificate *standing = &found.certificate->certificate;
-    if (known && standing->floor != FC_RECOVERY_OPEN_FLOOR)
+    if (known && standing->floor != FC_PROVISIONAL_FLOOR)
         return FC_EXIT_OK;
     if (!known && fc_ledger_participant_node_count(plan->ledger, &found.id) - plan->retires >=
                       standing->quota_nodes) {
@@ -271,19 +240,4 @@ enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *
     fc_ledger_destroy(ledger);
     err = fc_buf_check(records);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot collect the records");
-}
-
-enum fc_err fc_announce_again(const struct fc_ledger *ledger, const struct fc_config *config,
-                              const struct fc_certificate *recovery, const struct fc_key *node_key,
-                              const struct fc_sign_key *key, struct fc_buf *records)
-{
-    struct fc_descriptor self = {.federation = recovery->federation, .node_key = *node_key};
-    struct fc_node known;
-    describe_self(config, &self);
-    if (self.endpoint_count == 0 && config->listen_count > 0 &&
-        fc_ledger_node(ledger, node_key, &known) == FC_OK) {
-        self.endpoint_count = known.endpoint_count;
-        memcpy(self.endpoints, known.endpoints, sizeof self.endpoints);
-    }
-    return sign_descriptor(ledger, &recovery->participant, &self, key, records);
 }

@@ -26,12 +26,7 @@ struct fc_announcement {
 enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *announcement,
                               struct fc_buf *records);
 
-/* Appends this node's descriptor, signed with `key`, the feed key of a completed recovery. It
- * outranks all that earlier keys have signed or will sign about the node. */
-FC_MUST_USE enum fc_err fc_announce_again(const struct fc_ledger *ledger,
-                                          const struct fc_config *config,
-                                          const struct fc_certificate *recovery,
-                                          const struct fc_key *node_key,
-                                          const struct fc_sign_key *key, struct fc_buf *records);
+/* Sets the endpoints and the region, which borrow from `config`. */
+void fc_announce_describe(const struct fc_config *config, struct fc_descriptor *descriptor);
 
 #endif

@@ -26,13 +26,13 @@ struct input {
     const char *recovery[FC_OWNERS_OPTIONS], *via[VIA_OPTIONS + 1];
     uint32_t recovery_count, via_count;
     uint64_t wait_ms;
-    bool force, caught_up;
+    bool force, caught_up, stolen;
 };
 
 static const struct fc_option options[] = {
     {"recovery", 0, "KEY",
      "Replace a dead machine, with the recovery keys of its operator and hosted participants: a "
-     "file or a folder of them (may be repeated)",
+     "file, or a folder such as fedcat key export writes (may be repeated)",
      FC_TEXTS(recovery, recovery_count)},
     {"via", 0, "URL", "Announce the new node at this member's page (may be repeated)",
      FC_TEXTS(via, via_count)},
@@ -45,10 +45,7 @@ static const struct fc_option options[] = {
      FC_TEXT(listen)},
     {"replaces", 0, "NODE-KEY", "The dead node, or none, if the command cannot tell",
      FC_TEXT(replaces)},
-    {"wait", 0, "DURATION", "Give up after this long without progress (default: 2m)",
-     FC_DURATION(wait_ms)},
-    {"caught-up", 0, NULL, "Do not wait for peers: no other node has newer data",
-     FC_FLAG(caught_up)},
+    FC_TAKEOVER_OPTIONS,
     {"force", 'f', NULL, "Move an existing store aside", FC_FLAG(force)},
     FC_ARGUMENT(path, NULL),
     {0}};
@@ -63,7 +60,7 @@ static void check(struct argp_state *state)
         input->via[input->via_count++] = input->path;
         input->path = NULL;
     }
-    if (input->recovery_count == 0 && (input->via_count > 0 || input->replaces))
+    if (input->recovery_count == 0 && (input->via_count > 0 || input->replaces || input->stolen))
         argp_error(state, "missing option: --recovery KEY, the operator's recovery key");
     if (!input->path && input->recovery_count == 0 && !input->caught_up)
         argp_error(state, "missing argument: the backup directory");
@@ -176,19 +173,6 @@ static enum fc_exit identify(struct fc_cli *cli, struct fc_owners *owners)
     return status;
 }
 
-/* An old backup may not know the node that died last. */
-static void report_other_nodes(struct fc_cli *cli, const struct fc_key *node_key)
-{
-    struct fc_ledger *ledger = NULL;
-    struct fc_node self;
-    fc_governance_try(cli, NULL, &ledger);
-    if (ledger && fc_ledger_node(ledger, node_key, &self) == FC_OK &&
-        fc_ledger_participant_node_count(ledger, &self.participant) > 1)
-        fc_cli_warn(cli, "the operator has other nodes (see fedcat node); retire any that is dead "
-                         "with fedcat node drop");
-    fc_ledger_destroy(ledger);
-}
-
 static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *input,
                                     struct fc_owners *owners, struct fc_members *members)
 {
@@ -200,6 +184,7 @@ static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *inpu
     struct fc_takeover takeover = {.owners = owners,
                                    .wait_ms = input->wait_ms,
                                    .caught_up = input->caught_up,
+                                   .stolen = input->stolen,
                                    .inventory = inventory};
     bool delivered = false;
     enum fc_exit status = fc_new_node_key(cli, FC_KEY_NODE, "", false, &announcement.node_key);
@@ -213,15 +198,16 @@ static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *inpu
         explain_file(cli);
     if (status == FC_EXIT_OK)
         status = fc_takeover_run(cli, &takeover);
-    if (status == FC_EXIT_OK)
-        report_other_nodes(cli, &announcement.node_key);
     if (takeover.no_peer)
         fc_cli_warn(
             cli,
             "the restore is not finished: no current peer has accepted this node yet. %s, then run "
-            "this command again. If the federation has no other node, add --caught-up",
+            "this command again. If the federation has no other node, add --caught-up; that also "
+            "goes on regardless of silent nodes, and loses what only they hold",
             delivered ? "Check the addresses and firewalls (see catch-up.log in the home)"
                       : "Pass the file on");
+    else if (takeover.too_few)
+        fc_cli_warn(cli, "the restore is not finished: " FC_TAKEOVER_TOO_FEW);
     fc_json_free(inventory);
     return status;
 }
@@ -275,8 +261,9 @@ const struct fc_command fc_command_restore = {
     .args = "[DIR | URL]",
     .summary = "Restore the store from a backup, or replace a dead machine",
     .help = "With --recovery, it creates a node key, announces the node, retires the dead one, "
-            "catches up, and replaces the feed keys. It succeeds only once a peer has accepted the "
-            "node, and can be interrupted and repeated. Without a backup, name a member's URL. "
+            "asks the other nodes for newer versions, and replaces the feed keys. It goes on only "
+            "if more than half of them answer, and can be interrupted and repeated. Without a "
+            "backup, name a member's URL. "
             "Without --recovery, only the store is restored, for a node that still has its keys. A "
             "restored node is not ready and serves no entries until it has caught up.",
     .example = "fedcat restore /srv/backup/monday --recovery safe/ --via https://hub.example",

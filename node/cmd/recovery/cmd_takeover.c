@@ -7,17 +7,14 @@ struct input {
     const char *recovery[FC_OWNERS_OPTIONS];
     uint32_t recovery_count;
     uint64_t wait_ms;
-    bool caught_up;
+    bool caught_up, stolen;
 };
 
 static const struct fc_option options[] = {
     {"recovery", 0, "KEY",
      "A participant's recovery key: a file, a folder of them, or a name in keys/ (may be repeated)",
      FC_TEXTS(recovery, recovery_count)},
-    {"wait", 0, "DURATION", "Give up after this long without progress (default: 2m)",
-     FC_DURATION(wait_ms)},
-    {"caught-up", 0, NULL, "Do not wait for peers: no other node has newer data",
-     FC_FLAG(caught_up)},
+    FC_TAKEOVER_OPTIONS,
     {0}};
 
 static void check(struct argp_state *state)
@@ -38,8 +35,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
                     cli->home.path);
         return FC_EXIT_MISSING;
     }
-    struct fc_takeover takeover = {
-        .owners = &owners, .wait_ms = input.wait_ms, .caught_up = input.caught_up};
+    struct fc_takeover takeover = {.owners = &owners,
+                                   .wait_ms = input.wait_ms,
+                                   .caught_up = input.caught_up,
+                                   .stolen = input.stolen};
     status = fc_owners_open(cli, input.recovery, input.recovery_count, &owners);
     enum fc_err err =
         status == FC_EXIT_OK && input.caught_up ? fc_restored_accept(&cli->home) : FC_OK;
@@ -51,6 +50,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         fc_cli_warn(cli, "nothing was taken over: this node is not in sync with any peer (see "
                          "fedcat status). If no other node is left, add --caught-up; versions "
                          "that this node lacks are then lost");
+    else if (takeover.too_few)
+        fc_cli_warn(cli, "nothing was taken over: " FC_TAKEOVER_TOO_FEW);
     fc_owners_finish(&owners);
     return status;
 }
@@ -59,7 +60,8 @@ const struct fc_command fc_command_takeover = {
     .name = "takeover",
     .family = "life",
     .summary = "Take over publishing from another node, with the recovery keys",
-    .help = "Catches up with the peers, gives each participant a new feed key on this node, and "
+    .help = "Asks the other nodes for newer versions, gives each participant a new feed key on "
+            "this node, and "
             "reports the last version that is kept. The old node stops signing when it learns of "
             "this. Never copy a feed key or its counter instead. The command can be repeated.",
     .example = "fedcat takeover --recovery /media/safe/recovery-operator.key",

@@ -46,7 +46,7 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
     const struct fc_certificate *standing = &owner.certificate->certificate;
     *out = *newest_line(ledger, standing);
     out->feed_key = standing->feed_key;
-    out->floor = standing->floor == FC_RECOVERY_OPEN_FLOOR ? 0 : standing->floor;
+    out->floor = standing->floor == FC_PROVISIONAL_FLOOR ? 0 : standing->floor;
     if (fc_certificate_recover(ledger, held, out) != FC_OK || out->r > RECOVERIES_PER_CERTIFICATE) {
         fc_cli_warn(cli,
                     "%.*s has used up its recoveries (%d per certificate): ask the governors to "
@@ -54,6 +54,7 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
                     (int)out->name.len, (const char *)out->name.data, RECOVERIES_PER_CERTIFICATE);
         return FC_EXIT_REFUSED;
     }
+    out->floor += out->floor == FC_PROVISIONAL_FLOOR; /* a thief chooses the last version */
     if (out->r + skip < RECOVERIES_PER_CERTIFICATE && out->incarnation + skip < UINT16_MAX) {
         out->r += skip;
         out->incarnation = (uint16_t)(out->incarnation + skip);

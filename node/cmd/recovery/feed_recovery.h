@@ -5,11 +5,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/state/home/keyfile.h"
-#include "store/ledger/ledger.h"
-
-/* The floor of a provisional recovery (node/cmd/recovery/announce.h): above any real version, so
- * that it rolls nothing back. */
-#define FC_RECOVERY_OPEN_FLOOR (UINT64_C(1) << 40)
+#include "store/ledger/cut_off.h"
 
 /* Drafts the participant's next recovery, which keeps the versions up to `held` and skips `skip`
  * incarnations. Its feed key is still the one in force, and its spans borrow from the ledger. */

@@ -4,9 +4,9 @@
 
 #include "node/cmd/membership/peer_wait.h"
 #include "node/cmd/quorum/governance.h"
-#include "node/cmd/recovery/announce.h"
+#include "node/cmd/recovery/kept_nodes.h"
 #include "node/cmd/recovery/members.h"
-#include "node/control/cli/passphrase.h"
+#include "node/state/config/config.h"
 #include "node/state/home/node_operator.h"
 #include "store/base/append.h"
 #include "store/os/file.h"
@@ -20,7 +20,7 @@ struct situation {
     size_t foreign;  /* other participants' nodes, except this one */
 };
 
-static enum fc_exit survey(struct fc_cli *cli, const struct fc_handover *handover,
+static enum fc_exit assess(struct fc_cli *cli, const struct fc_handover *handover,
                            struct situation *out)
 {
     const struct fc_ledger *ledger = handover->ledger;
@@ -46,24 +46,24 @@ static enum fc_exit survey(struct fc_cli *cli, const struct fc_handover *handove
     return FC_EXIT_OK;
 }
 
+/* A key that was made elsewhere may not open here, which matters only if this node needs it. */
 static enum fc_exit announce(struct fc_cli *cli, const struct fc_handover *handover,
-                             const struct fc_config *config, const struct fc_key *node_key,
+                             const struct fc_config *config, const struct situation *now,
                              struct fc_buf *records)
 {
-    struct fc_keyfile key = {0};
-    struct fc_buf descriptor = {0};
-    enum fc_exit status = FC_EXIT_OK;
-    if (fc_passphrase_open_key(cli, handover->key_path, &key, &status) != FC_OK)
-        return status;
-    enum fc_err err = fc_announce_again(handover->ledger, config, handover->recovery, node_key,
-                                        &key.sign, &descriptor);
-    fc_keyfile_wipe(&key);
-    status = err == FC_OK ? fc_governance_submit(cli, fc_buf_span(&descriptor), NULL)
-                          : fc_cli_fail(cli, err, "cannot sign this node's descriptor");
+    struct fc_kept_nodes kept = {.config = config,
+                                 .participant = handover->recovery->participant,
+                                 .key_path = handover->key_path,
+                                 .self = now->own ? &now->node_key : NULL};
+    if (fc_client_open(cli, &kept.client) != FC_OK)
+        return cli->status;
+    struct fc_ledger *ledger = NULL;
+    enum fc_exit status = fc_governance_from(cli, kept.client, &ledger);
     if (status == FC_EXIT_OK)
-        fc_buf_put(records, fc_buf_span(&descriptor));
-    fc_buf_finish(&descriptor);
-    return status;
+        status = fc_kept_nodes_sign(cli, ledger, &kept, records);
+    fc_ledger_destroy(ledger);
+    fc_client_close(kept.client);
+    return handover->key_is_here || (now->own && !now->member) ? status : FC_EXIT_OK;
 }
 
 /* One page at a time, so that a bad one does not keep the records from the others. */
@@ -153,24 +153,22 @@ enum fc_exit fc_handover_run(struct fc_cli *cli, const struct fc_handover *hando
     struct fc_config *config = NULL;
     struct fc_buf records = {0};
     char fault[300] = "";
-    enum fc_exit status = survey(cli, handover, &now);
+    enum fc_exit status = assess(cli, handover, &now);
     if (status != FC_EXIT_OK)
         return status;
     enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault);
     fc_buf_put(&records, handover->record);
-    if (now.own && (handover->key_is_here || !now.member))
-        status = announce(cli, handover, config, &now.node_key, &records);
+    status = announce(cli, handover, config, &now, &records);
     if (status == FC_EXIT_OK && now.own && !now.member)
         status = check_place(cli, &now.node_key);
     /* The recovery goes out even if the announcement failed. */
     err = fc_buf_check(&records);
     enum fc_exit sent = err == FC_OK ? deliver(cli, handover, config, &now, fc_buf_span(&records))
                                      : fc_cli_fail(cli, err, "cannot collect the records");
-    if (now.own && now.siblings > 0)
-        fc_cli_note(cli, "the operator has other nodes (see fedcat node). If the old key was "
-                         "stolen, drop those that are not yours, and add your own again");
+    if (handover->withdrew && !now.running)
+        fc_cli_warn(cli, "start the node now: until then, providers encrypt to the stolen key");
     fc_buf_finish(&records);
     fc_config_free(config);
     return status == FC_EXIT_OK ? sent : FC_EXIT_PARTLY;

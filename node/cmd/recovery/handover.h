@@ -1,6 +1,6 @@
 /* Handover, the end of `recover`. A recovery has no effect until another node has it, and peers
- * refuse this node if a thief has retired it with the old key. So the node is announced with the
- * new key, and both records go to a peer, to a member's page, or into a file. */
+ * refuse this node if a thief has retired it with the old key. So the new key signs for the
+ * nodes that stay, and all these records go to a peer, to a member's page, or into a file. */
 #ifndef FC_NODE_CMD_RECOVERY_HANDOVER_H
 #define FC_NODE_CMD_RECOVERY_HANDOVER_H
 
@@ -12,7 +12,8 @@ struct fc_handover {
     const struct fc_certificate *recovery;
     struct fc_span record; /* the signed recovery, which this node has stored */
     const char *key_path;  /* of the new feed key */
-    bool key_is_here;      /* in keys/; any other is opened only if the node was retired */
+    bool key_is_here;      /* in keys/ */
+    bool withdrew;         /* the reading key, in a version that only a running node passes on */
     const char *const *via;
     uint32_t via_count;
     uint64_t wait_ms; /* for a peer's confirmation */

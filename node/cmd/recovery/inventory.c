@@ -191,21 +191,32 @@ static void report_sources(const struct fc_cli *cli, bool listed)
     free(sources);
 }
 
-static void report_reading_keys(const struct fc_cli *cli, const struct fc_json_value *names)
+/* Other participants may have lent their keys to the old node. */
+static void report_lent_keys(const struct fc_cli *cli, const struct fc_json_value *names,
+                             const struct fc_owners *owners, bool stolen)
 {
     for (size_t i = 0; i < fc_json_count(names); i++) {
         const char *name = fc_json_as_text(fc_json_at(names, i));
-        if (name && strspn(name, "0123456789abcdef-") == strlen(name) && strchr(name, '-') &&
-            !has_file(&cli->home, "keys/reading-", name, ".key"))
-            fc_cli_warn(
-                cli,
-                "the reading key %s of participant %.12s is not restored; add your copy with "
-                "fedcat reading-key import",
-                strchr(name, '-') + 1, name);
+        char id[65], key[17];
+        struct fc_hash participant;
+        if (!name || sscanf(name, "%64[0-9a-f]-%16[0-9a-f]", id, key) != 2 ||
+            fc_cli_hash(id, &participant) != FC_OK || fc_owners_find(owners, &participant))
+            continue;
+        if (stolen)
+            fc_cli_warn(cli,
+                        "the thief also has the reading key %s of participant %.12s; tell that "
+                        "participant to replace it",
+                        key, id);
+        else if (!has_file(&cli->home, "keys/reading-", name, ".key"))
+            fc_cli_warn(cli,
+                        "the reading key %s of participant %.12s is not restored; add your copy "
+                        "with fedcat reading-key import",
+                        key, id);
     }
 }
 
-void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory)
+void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory,
+                         const struct fc_owners *owners, bool stolen)
 {
     const struct fc_json_value *tokens = fc_json_get(inventory, "tokens"), *value = NULL;
     const struct fc_json_value *keys = fc_json_get(inventory, "feed_keys");
@@ -217,7 +228,7 @@ void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *i
     if (!tokens)
         fc_cli_warn(cli, "programs that publish over HTTP need new tokens: fedcat token new");
     report_sources(cli, tokens != NULL);
-    report_reading_keys(cli, fc_json_get(inventory, "reading_keys"));
+    report_lent_keys(cli, fc_json_get(inventory, "reading_keys"), owners, stolen);
     for (void *cursor = NULL; keys && fc_json_next(keys, &cursor, &value);) {
         const char *name = fc_json_as_text(value);
         if (name && fc_home_name_fits(name) && !has_file(&cli->home, "keys/feed-", name, ".key"))

@@ -7,7 +7,7 @@
 #ifndef FC_NODE_CMD_RECOVERY_INVENTORY_H
 #define FC_NODE_CMD_RECOVERY_INVENTORY_H
 
-#include "node/control/cli/cli.h"
+#include "node/cmd/recovery/owners.h"
 
 /* Prints its errors. */
 enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup);
@@ -18,6 +18,7 @@ struct fc_json_value *fc_inventory_load(const struct fc_home *home);
 /* The name that a feed key had, or NULL. `inventory` may be NULL. */
 const char *fc_inventory_key_name(const struct fc_json_value *inventory, const struct fc_key *key);
 /* Lists what the operator must still replace: tokens, sources and keys of other participants. */
-void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory);
+void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory,
+                         const struct fc_owners *owners, bool stolen);
 
 #endif

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/cmd/groups/key_transfer.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/recovery/inventory.h"
 #include "node/control/cli/passphrase.h"
@@ -22,7 +23,20 @@ void fc_owners_finish(struct fc_owners *owners)
         free(owners->list[i].path);
     }
     free(owners->list);
+    fc_home_names_free(owners->reading, owners->reading_count);
     *owners = (struct fc_owners){0};
+}
+
+enum fc_exit fc_owners_import_reading_keys(struct fc_cli *cli, const struct fc_owners *owners)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < owners->reading_count; i++) {
+        struct fc_hash id;
+        if (fc_reading_key_identify(owners->reading[i], &id) && fc_owners_find(owners, &id) &&
+            fc_reading_key_install(cli, owners->reading[i]) != FC_EXIT_OK)
+            status = FC_EXIT_PARTLY;
+    }
+    return status;
 }
 
 /* `paths` are collected first, so that growing the list leaves no secret in freed memory. */
@@ -53,9 +67,13 @@ static enum fc_exit add_folder(struct fc_cli *cli, const char *folder, struct fc
         return fc_cli_fail(cli, fc_file_error(errno), "%s", folder);
     for (int i = 0; i < count; i++) {
         struct fc_keyfile key;
+        struct fc_hash reader;
         char *path = fc_path_join(folder, entries[i]->d_name);
-        if (status != FC_EXIT_OK ||
-            (path && fc_keyfile_read(path, &key) == FC_OK && key.kind != FC_KEY_RECOVERY))
+        if (path && fc_reading_key_identify(path, &reader) &&
+            fc_list_room_of(owners->reading, owners->reading_count))
+            owners->reading[owners->reading_count++] = path;
+        else if (status != FC_EXIT_OK ||
+                 (path && fc_keyfile_read(path, &key) == FC_OK && key.kind != FC_KEY_RECOVERY))
             free(path);
         else
             status = add_path(cli, path, owners);

@@ -18,6 +18,8 @@ struct fc_owner {
 struct fc_owners {
     struct fc_owner *list;
     size_t count, cap;
+    char **reading; /* exported reading keys that lie beside the recovery keys */
+    size_t reading_count;
 };
 
 /* Opens each key file, name in keys/, or folder of recovery keys. Finish `owners` either way. */
@@ -31,6 +33,17 @@ enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledg
 enum fc_exit fc_owners_name(struct fc_cli *cli, const struct fc_ledger *ledger,
                             const struct fc_hash *operator_id,
                             const struct fc_json_value *inventory, struct fc_owners *owners);
+/* NULL if the participant is not one of them. */
+static inline const struct fc_owner *fc_owners_find(const struct fc_owners *owners,
+                                                    const struct fc_hash *id)
+{
+    for (size_t i = 0; i < owners->count; i++)
+        if (fc_hash_eq(&owners->list[i].id, id))
+            return &owners->list[i];
+    return NULL;
+}
+/* Imports those of the reading keys that are the owners'. */
+enum fc_exit fc_owners_import_reading_keys(struct fc_cli *cli, const struct fc_owners *owners);
 void fc_owners_finish(struct fc_owners *owners);
 
 #endif

@@ -68,7 +68,7 @@ enum fc_err fc_restoring_end(const struct fc_home *home)
     char *path = fc_home_path(home, file_name);
     if (!path)
         return FC_E_NOMEM;
-    enum fc_err err = unlink(path) == 0 ? fc_file_sync_directory(path) : fc_file_error(errno);
+    enum fc_err err = fc_file_remove(path);
     free(path);
     return err == FC_E_MISSING ? FC_OK : err;
 }

@@ -4,13 +4,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/groups/after_recovery.h"
+#include "node/cmd/groups/gap_report.h"
+#include "node/cmd/membership/peer_wait.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/recovery/catch_up.h"
 #include "node/cmd/recovery/feed_recovery.h"
 #include "node/cmd/recovery/inventory.h"
+#include "node/cmd/recovery/kept_nodes.h"
 #include "node/cmd/recovery/progress.h"
 #include "node/control/cli/client.h"
 #include "node/os/terminal.h"
+#include "node/state/home/restored.h"
 #include "store/base/append.h"
 #include "store/base/date.h"
 #include "store/os/file.h"
@@ -18,12 +23,15 @@
 /* HOME/taken-over has a line "NODE-KEY FEED-KEY" for each key that a takeover created here. It
  * tells them from keys that were copied from another machine, which must never sign. */
 enum { LINE_BYTES = 2 * 65, LIST_BYTES = 64 * 1024 * 1024 };
+enum { HAND_OVER_MS = 30 * 1000 }; /* beyond --wait, which may be too short for two comparisons */
 
 struct session {
     struct fc_cli *cli;
+    const struct fc_takeover *takeover;
     struct fc_client *client;
     struct fc_ledger *ledger;
     struct fc_key node_key;
+    struct fc_hash operator_id;
     char *list_path;
     struct fc_buf list;
     struct fc_json *json;
@@ -75,6 +83,9 @@ static enum fc_exit recover(struct session *session, const struct fc_owner *owne
     struct fc_buf record = {0};
     enum fc_exit status = fc_recovery_draft(cli, session->ledger, &owner->id, held, 0, &next);
     if (status == FC_EXIT_OK)
+        status = fc_groups_before_recovery(cli, session->client, &owner->id,
+                                           !session->takeover->caught_up);
+    if (status == FC_EXIT_OK)
         status = fc_recovery_key_create(cli, owner->name, next.incarnation, false, &next.feed_key);
     if (status == FC_EXIT_OK)
         status = add_to_list(session, &next.feed_key);
@@ -112,12 +123,10 @@ static void report(const struct session *session, const struct fc_owner *owner, 
     if (!kept)
         puts(": already publishes from this node");
     else if (!any)
-        puts(": now publishes from this node. No version was found: any that the old node signed "
-             "is lost");
+        puts(": now publishes from this node. No earlier version was found");
     else
-        printf(": now publishes from this node. Kept up to version %s of %s; any later version "
-               "that the old node signed is lost, so publish those changes again\n",
-               version, fc_date_text(kept->time_ms, date));
+        printf(": now publishes from this node. Kept up to version %s of %s\n", version,
+               fc_date_text(kept->time_ms, date));
     if (any && kept->missing > 0)
         printf("  %" PRIu64 " of its documents have not arrived from any peer yet\n",
                kept->missing);
@@ -147,8 +156,9 @@ static enum fc_exit take_feed(struct session *session, const struct fc_owner *ow
     return status;
 }
 
-static enum fc_exit open_session(struct session *session, const struct fc_takeover *takeover)
+static enum fc_exit open_session(struct session *session)
 {
+    const struct fc_takeover *takeover = session->takeover;
     struct fc_cli *cli = session->cli;
     struct fc_keyfile key;
     struct fc_node self = {0};
@@ -174,75 +184,169 @@ static enum fc_exit open_session(struct session *session, const struct fc_takeov
                          "node add, or run fedcat restore --recovery KEY");
         return FC_EXIT_REFUSED;
     }
+    session->operator_id = self.participant;
     return fc_owners_name(cli, session->ledger, &self.participant, takeover->inventory,
                           takeover->owners);
 }
 
-static enum fc_exit take_feeds(struct fc_cli *cli, const struct fc_takeover *takeover,
-                               struct fc_json *json)
+static bool was_taken(const struct session *session, const struct fc_owner *owner)
 {
-    struct session session = {.cli = cli, .json = json};
-    enum fc_exit status = open_session(&session, takeover);
-    size_t count = status == FC_EXIT_OK ? takeover->owners->count : 0, taken = 0;
-    fc_json_array(json, "participants");
-    for (size_t i = 0; i < count; i++) {
-        enum fc_exit one = take_feed(&session, &takeover->owners->list[i]);
-        taken += one == FC_EXIT_OK;
-        status = status == FC_EXIT_OK ? one : status;
-    }
-    fc_json_end(json);
-    fc_ledger_destroy(session.ledger);
-    fc_client_close(session.client);
-    fc_buf_finish(&session.list);
-    free(session.list_path);
-    return taken > 0 && taken < count ? FC_EXIT_PARTLY : status;
+    struct fc_participant standing;
+    return fc_ledger_participant(session->ledger, &owner->id, &standing) == FC_OK &&
+           is_listed(session, &standing.certificate->certificate.feed_key);
 }
 
-/* Keeps the node up while peers receive the recoveries. */
-static enum fc_exit hand_over(struct fc_cli *cli, struct fc_catch_up *run, uint64_t wait_ms)
+static enum fc_exit keep_nodes(const struct session *session, const struct fc_config *config,
+                               const struct fc_owner *owner)
 {
-    enum fc_exit status = fc_catch_up_wait(cli, run, wait_ms);
-    if (status != FC_EXIT_OK || run->peers > 0)
+    struct fc_buf records = {0};
+    char *path = NULL;
+    enum fc_exit status = fc_cli_key_path(session->cli, "feed", owner->name, &path);
+    const struct fc_kept_nodes kept = {
+        .client = session->client,
+        .config = config,
+        .participant = owner->id,
+        .key_path = path,
+        .self = fc_hash_eq(&owner->id, &session->operator_id) ? &session->node_key : NULL};
+    if (status == FC_EXIT_OK)
+        status = fc_kept_nodes_sign(session->cli, session->ledger, &kept, &records);
+    fc_buf_finish(&records);
+    free(path);
+    return status;
+}
+
+/* Ends what power the old keys have left. Reading keys come only now that stolen ones are
+ * withdrawn.
+ */
+static enum fc_exit finish_feeds(struct session *session)
+{
+    struct fc_cli *cli = session->cli;
+    const struct fc_owners *owners = session->takeover->owners;
+    struct fc_config *config = NULL;
+    char fault[300] = "";
+    fc_ledger_destroy(session->ledger);
+    enum fc_exit status = fc_governance_from(cli, session->client, &session->ledger);
+    if (status != FC_EXIT_OK)
         return status;
-    fc_cli_warn(cli, "the peers went away before they received the new keys; run this command "
-                     "again when one is back");
+    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault);
+    status = fc_owners_import_reading_keys(cli, owners);
+    for (size_t i = 0; i < owners->count; i++) {
+        const struct fc_owner *owner = &owners->list[i];
+        const struct fc_publisher_options key = {.as = owner->name};
+        if (was_taken(session, owner) &&
+            (keep_nodes(session, config, owner) != FC_EXIT_OK ||
+             fc_groups_resume(cli, session->client, &owner->id, &key) != FC_EXIT_OK))
+            status = FC_EXIT_PARTLY;
+    }
+    fc_config_free(config);
+    fc_gap_report_warn(cli, session->client, FC_GAP_READING_KEY_MISSING, FC_GAP_GROUPS_UNCONFIRMED);
+    return status;
+}
+
+static enum fc_exit take_feeds(struct session *session)
+{
+    const struct fc_takeover *takeover = session->takeover;
+    enum fc_exit status = FC_EXIT_OK;
+    size_t taken = 0;
+    fc_json_array(session->json, "participants");
+    for (size_t i = 0; i < takeover->owners->count; i++) {
+        const struct fc_owner *owner = &takeover->owners->list[i];
+        const struct fc_publisher_options key = {.as = owner->name};
+        enum fc_exit one = take_feed(session, owner);
+        taken += one == FC_EXIT_OK;
+        if (one == FC_EXIT_OK && takeover->stolen)
+            one = fc_groups_withdraw_key(session->cli, session->client, &owner->id, &key);
+        status = status == FC_EXIT_OK ? one : status;
+    }
+    fc_json_end(session->json);
+    (void)fflush(stdout);
+    if (taken == 0)
+        return status;
+    return finish_feeds(session) == FC_EXIT_OK && status == FC_EXIT_OK ? status : FC_EXIT_PARTLY;
+}
+
+/* Keeps the node up until a peer has the new keys. The operator's other nodes may be a thief's. */
+static enum fc_exit hand_over(const struct session *session, const struct fc_catch_up *run)
+{
+    struct fc_peer_wait wait = {.client = session->client,
+                                .timeout_ms = session->takeover->wait_ms + HAND_OVER_MS};
+    for (uint32_t i = 0; i < run->count; i++)
+        if (!run->nodes[i].own && run->nodes[i].state == FC_SURVEY_CURRENT)
+            wait.except = session->operator_id;
+    if (fc_peer_wait_replicated(&wait) == FC_OK)
+        return FC_EXIT_OK;
+    fc_cli_warn(session->cli, "no peer has confirmed that it has the new keys; run this command "
+                              "again when one is back");
     return FC_EXIT_PARTLY;
+}
+
+static enum fc_exit hear_peers(struct fc_cli *cli, struct fc_takeover *takeover,
+                               struct fc_catch_up *run)
+{
+    fc_cli_note(cli, "asking the other nodes for newer versions");
+    enum fc_exit status = fc_catch_up_start(cli, run);
+    if (status == FC_EXIT_OK)
+        status = fc_catch_up_wait(cli, run, takeover->owners, takeover->wait_ms);
+    if (status != FC_EXIT_OK)
+        return status;
+    takeover->no_peer = run->result == FC_SURVEY_NOTHING;
+    takeover->too_few = run->result == FC_SURVEY_TOO_FEW;
+    if (run->result < FC_SURVEY_MAJORITY) {
+        fc_catch_up_name_unheard(cli, run, "stopping, because these nodes do not count");
+        return FC_EXIT_FAILED;
+    }
+    enum fc_err err = fc_restored_clear(&cli->home);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/restored", cli->home.path);
+}
+
+static void report_losses(const struct session *session, const struct fc_catch_up *run)
+{
+    const struct fc_cli *cli = session->cli;
+    if (!session->takeover->caught_up)
+        fc_cli_note(cli, "changes that never left the old machine are lost");
+    else
+        fc_cli_warn(cli, "no other node was asked, so all changes after these versions are lost");
+    fc_catch_up_name_unheard(cli, run,
+                             "warning: any newer version that only these nodes hold is lost");
 }
 
 enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
 {
     struct fc_catch_up run = {0};
-    enum fc_exit status = FC_EXIT_OK;
-    if (!takeover->caught_up) {
-        fc_cli_note(cli, "waiting for the node to catch up with its peers");
-        status = fc_catch_up_start(cli, &run);
-        if (status == FC_EXIT_OK)
-            status = fc_catch_up_wait(cli, &run, takeover->wait_ms);
-        takeover->no_peer = status == FC_EXIT_OK && run.peers == 0;
-        status = takeover->no_peer ? FC_EXIT_FAILED : status;
-    }
-    struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    fc_json_uint(json, "peers", run.peers);
+    struct session session = {.cli = cli, .takeover = takeover, .json = fc_json_create()};
+    enum fc_exit status = takeover->caught_up ? FC_EXIT_OK : hear_peers(cli, takeover, &run);
+    fc_json_object(session.json, NULL);
+    fc_json_uint(session.json, "peers", run.peers);
+    fc_catch_up_json(&run, session.json);
     if (status == FC_EXIT_OK)
-        status = take_feeds(cli, takeover, json);
-    fc_json_end(json);
+        status = open_session(&session);
+    if (status == FC_EXIT_OK)
+        status = take_feeds(&session);
+    fc_json_end(session.json);
     bool taken = status == FC_EXIT_OK || status == FC_EXIT_PARTLY;
-    if (taken && run.peers > 0 && hand_over(cli, &run, takeover->wait_ms) != FC_EXIT_OK)
+    if (taken && run.peers > 0 && hand_over(&session, &run) != FC_EXIT_OK)
         status = FC_EXIT_PARTLY;
+    fc_ledger_destroy(session.ledger);
+    fc_client_close(session.client);
+    fc_buf_finish(&session.list);
+    free(session.list_path);
     fc_catch_up_stop(&run);
     enum fc_err err = status == FC_EXIT_OK ? fc_restoring_end(&cli->home) : FC_OK;
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
-    if (taken)
-        fc_inventory_report(cli, takeover->inventory);
+    if (taken) {
+        fc_inventory_report(cli, takeover->inventory, takeover->owners, takeover->stolen);
+        report_losses(&session, &run);
+    }
     if (status == FC_EXIT_OK)
         fc_cli_note(cli, "%s. %s the recovery keys off this machine again",
                     run.peers > 0 ? "the node is in sync, and peers accept it"
                                   : "no peer has confirmed this",
                     fc_client_node_runs(cli) ? "Take" : "Start the node now, and take");
     if (taken && cli->json)
-        return fc_cli_print_json(cli, json) == FC_EXIT_OK ? status : FC_EXIT_FAILED;
-    fc_json_destroy(json);
+        return fc_cli_print_json(cli, session.json) == FC_EXIT_OK ? status : FC_EXIT_FAILED;
+    fc_json_destroy(session.json);
     return status;
 }
