@@ -26,6 +26,22 @@ run 0 one admit shop.app "${both[@]}" --submit -o decision.fcr
 offer docs bad
 run 0 one publish docs
 
+# Whoever signs or shows a decision reads whom it concerns, what it does and the whole reason.
+reason="$(printf 'long %.0s' {1..20})story"
+run 0 one revoke Shop --remove --reason "$reason" -k alice.key -o words.fcr
+said "remove all entries of Shop"
+for command in "show" "cosign -k bruno.key"; do
+    read -ra words <<<"$command"
+    run 0 one "${words[@]}" words.fcr
+    said "remove all entries of Shop"
+    said "reason: $reason"
+    ! grep -q "remove all" out || fail "$command explains on standard output"
+done
+take 0 -k alice.key -o words.fcr
+said "block the key, of one entry of Operator of one"
+run 0 one rules private on -k alice.key -o words.fcr
+said "make the federation private"
+
 # Output files.
 run 0 one token new ci --any
 ln -s alice.key link.fcr
@@ -74,13 +90,17 @@ never_said accepted
 # A removal cancels the renewal that waits on its node.
 run 0 one review shop.app --yes -k alice.key
 cp one/to-sign.fcr renewal.fcr
-run 0 one revoke Shop --remove "${both[@]}" --submit -o decision.fcr
+run 0 one revoke Shop --remove "${both[@]}" -o decision.fcr
+run 0 one submit decision.fcr
+said "remove all entries of Shop"
 pending_is 0
 run 0 one cosign renewal.fcr -k carla.key
 run 5 one submit renewal.fcr
 state_is revoked
 
 # A readmission needs an explicit choice of each governor.
+run 0 one admit shop.app -k alice.key -o words.fcr
+said "signing lifts the revocation"
 run 3 one review shop.app --yes -k alice.key
 said "readmit until"
 run 0 one review shop.app --only "$(first_id shop.app)" -k alice.key

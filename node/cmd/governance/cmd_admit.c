@@ -1,7 +1,6 @@
 #include "node/cmd/checks/duplicates.h"
 #include "node/cmd/quorum/admission.h"
 #include "node/cmd/quorum/governance.h"
-#include "node/cmd/quorum/summary.h"
 #include "node/control/cli/cli.h"
 
 /* `admit`: a governor turns applications into certificates. */
@@ -43,17 +42,6 @@ static void check(struct argp_state *state)
                    input->spent);
 }
 
-/* The application as it is where there is one, else a few lines of each. */
-static void show(const struct fc_cli *cli, const struct fc_record_file *file, size_t count)
-{
-    for (size_t i = 0; i < file->count && !cli->json && !cli->quiet; i++) {
-        if (file->records[i].type == FC_RECORD_APPLICATION && count == 1)
-            fc_record_print(&file->records[i], NULL, stderr);
-        else if (file->records[i].type == FC_RECORD_APPLICATION)
-            fc_summary_print(&file->records[i], NULL, stderr);
-    }
-}
-
 /* All of them, or none: who admits a file can hand on a file. */
 static enum fc_exit admit_all(struct fc_cli *cli, const struct input *input,
                               const struct fc_record_file *file, const struct fc_ledger *ledger)
@@ -91,7 +79,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         fc_cli_warn(cli, "%s contains no application; create one with fedcat apply", input.path);
         status = FC_EXIT_USAGE;
     } else {
-        show(cli, &file, count);
+        if (count == 1 && !cli->json && !cli->quiet)
+            fc_record_print(fc_record_file_last(&file, FC_RECORD_APPLICATION), NULL, stderr);
         status = fc_governance_open(cli, input.common.records, &ledger);
     }
     if (status == FC_EXIT_OK)

@@ -3,7 +3,6 @@
 
 #include "node/cmd/privacy/privacy_report.h"
 #include "node/cmd/quorum/governance.h"
-#include "node/cmd/rules/ruleset_proposal.h"
 #include "node/cmd/rules/takedowns.h"
 #include "node/cmd/ruleset/ruleset_list.h"
 #include "node/cmd/ruleset/ruleset_trial.h"
@@ -289,7 +288,7 @@ static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, 
 }
 
 /* Returns false if the draft is the rule set in force. */
-static bool show_change(const struct fc_cli *cli, const struct fc_ruleset_draft *draft)
+static bool changes_rules(const struct fc_cli *cli, const struct fc_ruleset_draft *draft)
 {
     if (draft->in_force) {
         const struct fc_hash old = fc_ruleset_hash(draft->in_force);
@@ -299,9 +298,6 @@ static bool show_change(const struct fc_cli *cli, const struct fc_ruleset_draft 
             return false;
         }
     }
-    fc_cli_note(cli, "the new rule set:");
-    if (!cli->quiet && !cli->json)
-        fc_proposal_print_change(draft->in_force, draft->rules, stderr);
     return true;
 }
 
@@ -331,7 +327,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status == FC_EXIT_OK && action == TRY)
         status = fc_ruleset_try(cli, client, &draft);
     if (status == FC_EXIT_OK && (action == SET || action == PRIVATE || action == RESTRICTED ||
-                                 (action <= REMOVE && show_change(cli, &draft))))
+                                 (action <= REMOVE && changes_rules(cli, &draft))))
         status = propose(cli, client, &input, fc_buf_span(&draft.data));
     else
         fc_client_close(client);

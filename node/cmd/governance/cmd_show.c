@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/quorum/summary.h"
 #include "node/cmd/rules/entry_preview.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
@@ -50,12 +51,16 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct fc_json *json = cli->json ? fc_json_create() : NULL;
     fc_json_array(json, NULL);
     for (size_t i = 0; i < file.count; i++) {
-        if (cli->json)
-            fc_record_json(json, NULL, &file.records[i], ledger);
-        else
-            fc_record_print(&file.records[i], ledger, stdout);
-        if (!cli->json)
-            fc_entry_preview_record(cli, &file.records[i], stdout);
+        const struct fc_record *record = &file.records[i];
+        if (cli->json) {
+            fc_record_json(json, NULL, record, ledger);
+            continue;
+        }
+        fc_record_print(record, ledger, stdout);
+        fflush(stdout);
+        if (!cli->quiet && fc_record_is_governed(record->type))
+            fc_summary_print(record, ledger, stderr);
+        fc_entry_preview_record(cli, record, stdout);
     }
     fc_json_end(json);
     if (cli->json)

@@ -1,6 +1,7 @@
 #include <stdlib.h>
 
 #include "node/cmd/quorum/rotation_guard.h"
+#include "node/cmd/quorum/summary.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -87,15 +88,25 @@ static enum fc_exit submit_all(struct fc_cli *cli, const char *path,
 {
     enum fc_submitted *became = calloc(file->count, sizeof *became);
     char line[FC_RECORD_LINE_BYTES];
+    struct fc_ledger *ledger = NULL;
     size_t held = 0;
     if (!became)
         return fc_cli_fail(cli, FC_E_NOMEM, "%s", path);
     enum fc_exit status = fc_rotation_submit(cli, fc_buf_span(&file->bytes), allow_rival, became);
     for (size_t i = 0; i < file->count; i++) {
+        const struct fc_record *record = &file->records[i];
         held += became[i] != FC_SUBMITTED_NOT;
-        if (became[i] == FC_SUBMITTED_NEW)
-            fc_cli_note(cli, "%s: accepted", fc_record_line(&file->records[i], line));
+        if (became[i] != FC_SUBMITTED_NEW || cli->json || cli->quiet)
+            continue;
+        fc_cli_note(cli, "%s: accepted", fc_record_line(record, line));
+        if (record->type != FC_RECORD_REVOCATION && record->type != FC_RECORD_TAKEDOWN)
+            continue;
+        if (!ledger)
+            fc_governance_try(cli, NULL, &ledger);
+        fputs("    ", stderr);
+        fc_summary_print(record, ledger, stderr);
     }
+    fc_ledger_destroy(ledger);
     if (cli->json && held > 0) {
         enum fc_exit printed = print_taken(cli, path, "records", file, became);
         status = status == FC_EXIT_OK ? printed : status;

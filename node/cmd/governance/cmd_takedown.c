@@ -1,7 +1,6 @@
 #include <string.h>
 
 #include "node/cmd/quorum/governance.h"
-#include "node/cmd/rules/entry_preview.h"
 #include "node/cmd/rules/takedowns.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -124,13 +123,6 @@ static enum fc_exit write_records(struct fc_cli *cli, struct fc_client *client,
         err = fc_takedowns_write(ledger, &takedown, records);
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "cannot create the takedown");
-    if (status == FC_EXIT_OK && !cli->json && !cli->quiet) {
-        fputs(input->lift           ? "lift the block on\n"
-              : input->this_version ? "take down this version of\n"
-                                    : "take down and block every version of\n",
-              stderr);
-        fc_entry_preview(client, &takedown, stderr);
-    }
     fc_buf_finish(&reason);
     return status;
 }

@@ -47,6 +47,22 @@ static bool is_signable(const struct fc_record *record, enum fc_record_type type
 
 /* -- what is said of it ------------------------------------------------------------------------ */
 
+/* Says what signing will do. The fields of a single record from someone else's file are listed
+ * too. Of a new takedown only the last record is shown, because the others are for its parts. */
+static void show_chosen(const struct fc_cli *cli, const struct batch *batch,
+                        const struct fc_ledger *ledger, bool is_new)
+{
+    for (size_t i = 0; i < batch->file.count && !cli->json && !cli->quiet; i++) {
+        const struct fc_record *record = &batch->file.records[i];
+        if (!batch->chosen[i] || (is_new && record->type == FC_RECORD_TAKEDOWN && i != batch->last))
+            continue;
+        if (!is_new && batch->chosen_count == 1)
+            fc_record_print(record, ledger, stderr);
+        fc_summary_print(record, ledger, stderr);
+        fc_entry_preview_record(cli, record, stderr);
+    }
+}
+
 static void tally_json(struct fc_json *json, const struct fc_tally *tally)
 {
     fc_json_uint(json, "signatures", tally->have);
@@ -284,6 +300,8 @@ enum fc_exit fc_governance_issue_all(struct fc_cli *cli, const struct fc_governa
     for (size_t i = 0; batch.chosen && i < batch.file.count; i++)
         if (is_signable(&batch.file.records[i], 0))
             choose(&batch, i);
+    if (err == FC_OK && !fc_record_file_last(&batch.file, FC_RECORD_CHARTER))
+        show_chosen(cli, &batch, ledger, true);
     enum fc_exit status = err == FC_OK ? sign_and_write(cli, input, ledger, &batch,
                                                         input->out ? input->out : fallback)
                                        : fc_cli_fail(cli, err, "cannot create the record");
@@ -400,21 +418,6 @@ static bool check_effects(const struct fc_cli *cli, const char *path, struct bat
     return skip;
 }
 
-static void show_chosen(const struct fc_cli *cli, const struct batch *batch,
-                        const struct fc_ledger *ledger)
-{
-    if (cli->json || cli->quiet)
-        return;
-    for (size_t i = 0; i < batch->file.count; i++) {
-        if (batch->chosen[i] && batch->chosen_count == 1)
-            fc_record_print(&batch->file.records[i], ledger, stderr);
-        else if (batch->chosen[i])
-            fc_summary_print(&batch->file.records[i], ledger, stderr);
-        if (batch->chosen[i])
-            fc_entry_preview_record(cli, &batch->file.records[i], stderr);
-    }
-}
-
 enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance_input *input,
                                   const char *path, enum fc_record_type type)
 {
@@ -444,7 +447,7 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
             status = check_current(cli, path, &batch, ledger);
         bool skipped = status == FC_EXIT_OK && check_effects(cli, path, &batch, ledger);
         if (status == FC_EXIT_OK) {
-            show_chosen(cli, &batch, ledger);
+            show_chosen(cli, &batch, ledger, false);
             if (input->records && ledger && found->type != FC_RECORD_CHARTER)
                 fc_records_warn_behind(cli, input->records, ledger, found);
             status = fc_duplicates_confirm(cli, ledger, &batch.file);

@@ -9,11 +9,11 @@
 #include "store/record/rule.h"
 #include "store/rules/privacy.h"
 
-enum { COLUMNS = 80, KEY_DIGITS = 16 };
+enum { KEY_DIGITS = 16 };
 
 static void put(FILE *out, struct fc_span text)
 {
-    fc_terminal_put(out, text, COLUMNS, false);
+    fc_terminal_put(out, text, FC_TEXT_BYTES_MAX, false);
 }
 
 static void put_key(FILE *out, const char *what, const struct fc_key *key)
@@ -121,7 +121,7 @@ static void put_takedown(FILE *out, const struct fc_takedown *takedown,
     }
     if (rule.kind == FC_RULE_SECTION || rule.kind == FC_RULE_UNKNOWN) {
         fputs("change the federation's rules: ", out);
-        fc_terminal_put(out, takedown->reason, FC_TEXT_BYTES_MAX, false);
+        put(out, takedown->reason);
         fputc('\n', out);
         return;
     }

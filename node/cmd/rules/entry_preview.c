@@ -50,7 +50,7 @@ static void print_document(struct fc_client *client, const struct fc_takedown *t
     fc_buf_finish(&content);
 }
 
-void fc_entry_preview(struct fc_client *client, const struct fc_takedown *takedown, FILE *out)
+static void print_preview(struct fc_client *client, const struct fc_takedown *takedown, FILE *out)
 {
     struct preview preview = {.out = out};
     struct fc_rule rule;
@@ -104,7 +104,7 @@ void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *r
     if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
         return;
     struct fc_client *client = open_client(&own);
-    fc_entry_preview(client, &takedown, out);
+    print_preview(client, &takedown, out);
     fc_client_close(client);
 }
 

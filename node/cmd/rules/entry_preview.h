@@ -4,10 +4,8 @@
 
 #include "node/control/cli/client.h"
 
-/* Prints the key and the start of the document, or why they are not available. `client` is NULL
- * for a governor without a node. */
-void fc_entry_preview(struct fc_client *client, const struct fc_takedown *takedown, FILE *out);
-/* The same for a record, with this home's node if there is one. Prints nothing for other types. */
+/* Prints the key and the start of the document from this home's node, or why they are not
+ * available. Prints nothing for a record that is not a takedown. */
 void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *record, FILE *out);
 /* The same as the member "preview" of an open object, without what is not available. */
 void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *record,

@@ -163,7 +163,7 @@ static void each_record_of_a_file_is_handled_and_told(void **state)
     static const struct command_case admitted[] = {
         {"admit both.fcr --key alice.key --out both.cert", 0,
          "certificate of Alpha (FR)\n  signatures    1 of 2\ncertificate of Beta (FR)\n",
-         "admit Alpha (FR), https://h.example"},
+         ": Alpha (FR), https://h.example"},
         {"cosign both.cert --key bruno.key --json", 0, "\"complete\":true", "may be a duplicate"},
         {"submit both.cert", 0, NULL, "Alpha (FR): accepted"},
         {"submit both.cert", 0, NULL, "Beta (FR): accepted"},
