@@ -55,7 +55,11 @@ fc shop status >"$SCRATCH/said"
 said "^blocked .*$o/a.*court order"
 [ "$(fc hub status --json | jq '.blocked | length')" = 0 ]
 eventually 60 same_digest hub shop old
-for node in hub shop; do withheld $node $o/a || fail "$node shows a blocked entry"; done
+for node in hub shop; do
+    refused 4 "taken down by the federation's governors: court order$" fc $node get $o/a
+done
+refused 4 "governors: no reason given" fc hub get $o/b
+fc hub get $o/a --json | jq -e '.takedown | endswith(": court order")' >/dev/null
 ! shows old $o/a "second text" || fail "a blocked text was sent"
 [ "$(fc hub review "${alice[@]}" "${bruno[@]}" --yes --json | jq -c '[.items[].what]')" = \
     '["takedown"]' ]
@@ -63,8 +67,9 @@ eventually 60 withheld old $o/a
 [ "$(fc hub review "${alice[@]}" --json | jq '.items | length')" = 0 ]
 
 # One version only.
-governed takedown "$provider" $o/c --this-version
+governed takedown "$provider" $o/c --this-version --reason "$(printf 'é%.0s' {1..250}) typo"
 eventually 60 withheld shop $o/c
+refused 4 "governors: é.* typo$" fc shop get $o/c
 put c "second text"
 eventually 60 shows hub $o/c "second text"
 refused 2 "not blocked" fc hub takedown "$provider" $o/c --lift
@@ -96,7 +101,8 @@ fc shop import --quiet "$SCRATCH/tiles.ttl" >/dev/null 2>&1
 part=$(fc shop get $o/tiles | grep -o 'https://[^"]*fedcat-part-[01]*' | sed -n 1p)
 eventually 60 shows hub "$part"
 eventually 60 shows hub $o/tiles
-fc hub takedown "$provider" $o/tiles --local --quiet
+fc hub takedown "$provider" $o/tiles --local --reason $'our\xe2\x80\xae lawyer' --quiet
+refused 4 "taken down by this node: our lawyer$" fc hub get $o/tiles
 withheld hub "$part" || fail "a local takedown left a part"
 fc hub takedown "$provider" $o/tiles --local --lift --quiet
 governed takedown "$provider" $o/tiles

@@ -128,8 +128,9 @@ static enum fc_exit print_text(struct found *found, const struct input *input,
 }
 
 static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client, struct found *found,
-                               const char *key, struct fc_span content, bool has_content)
+                               const char *key, struct fc_span content, enum fc_err held)
 {
+    const bool has_content = held == FC_OK;
     struct fc_message_participant message;
     struct fc_credential credential;
     struct fc_json *json = fc_json_create();
@@ -137,6 +138,9 @@ static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client, str
     found->entry.entry.media_type = fc_span_str(found->media_type);
     fc_json_object(json, NULL);
     fc_show_entry_json(json, &found->entry);
+    if (held == FC_E_WITHHELD) {
+        fc_json_text(json, "takedown", fc_client_explain(client, held));
+    }
     if (fc_client_participant(client, &found->entry.participant, &message) == FC_OK) {
         struct fc_show_participant participant;
         fc_show_participant_read(&message, &participant);
@@ -174,7 +178,7 @@ static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct f
                                         &found->entry.entry.key_hash, &content);
     enum fc_exit status = FC_EXIT_OK;
     if (cli->json && !input->out && (err == FC_OK || err == FC_E_MISSING || err == FC_E_WITHHELD)) {
-        status = print_json(cli, client, found, input->key, fc_buf_span(&content), err == FC_OK);
+        status = print_json(cli, client, found, input->key, fc_buf_span(&content), err);
     } else if (err == FC_E_MISSING) {
         fc_cli_warn(cli, "%s: the entry exists, but its content has not been received yet",
                     input->key);

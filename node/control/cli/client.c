@@ -9,6 +9,7 @@
 #include "node/control/encryption/checks.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
+#include "node/os/terminal.h"
 #include "node/state/config/config.h"
 #include "node/state/config/thesaurus_files.h"
 #include "node/state/home/keyfile.h"
@@ -531,10 +532,13 @@ enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, 
     errno = 0; /* the fault was at the other end, or is in the text */
     if (client && client->timed_out)
         return report_timeout(cli);
-    /* The general text of FC_E_DENIED blames the certificate, and that of FC_E_STALE a version, but
-     * the node knows the cause. */
-    if (client && client->text[0] && (err == FC_E_DENIED || err == FC_E_STALE)) {
-        fc_cli_warn(cli, "%s: %s", what, client->text);
+    /* The node knows the cause. The general text of FC_E_DENIED blames the certificate, that of
+     * FC_E_STALE a version, and that of FC_E_WITHHELD adds nothing. */
+    if (client && client->text[0] &&
+        (err == FC_E_DENIED || err == FC_E_STALE || err == FC_E_WITHHELD)) {
+        fprintf(stderr, "fedcat %s: %s: ", cli->command->name, what);
+        fc_terminal_put_unwrapped(stderr, fc_span_str(client->text));
+        fputc('\n', stderr);
         return cli->status = fc_cli_exit(err);
     }
     if (client && client->text[0]) {

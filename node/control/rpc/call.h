@@ -15,7 +15,7 @@ struct fc_call {
     struct fc_unpack in; /* the arguments, past their array header */
     uint32_t arguments;  /* how many */
     struct fc_buf body;
-    char text[240]; /* what to say beside the code */
+    char text[640]; /* what to say beside the code */
 };
 
 /* A pointer to the call's fc_group_context, valid until the end of the block. */

@@ -1,7 +1,10 @@
 /* Reading the catalogue. */
 
+#include <ctype.h>
+
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/precedence.h"
+#include "node/control/rpc/withheld.h"
 #include "store/proof/proof.h"
 
 struct listing {
@@ -114,6 +117,13 @@ enum fc_err fc_service_content(struct fc_call *call)
     if (err == FC_OK) {
         fc_pack_array(&call->body, 1);
         fc_pack_bin(&call->body, fc_buf_span(&content));
+    }
+    struct fc_entry entry;
+    _Static_assert(sizeof call->text >= FC_WITHHELD_BYTES, "the reason must fit");
+    if (err == FC_E_WITHHELD &&
+        fc_replica_entry(call->replica, &participant, &key_hash, &content, &entry) == FC_OK) {
+        fc_withheld_text(call->replica, &participant, &entry, call->text, NULL);
+        call->text[0] = (char)tolower(call->text[0]);
     }
     fc_buf_finish(&content);
     return err;

@@ -28,7 +28,7 @@ char *fc_withheld_text(struct fc_replica *replica, const struct fc_hash *partici
     if (withheld.known) {
         snprintf(out, FC_WITHHELD_BYTES, "Taken down by %s: %s",
                  fc_hash_is_zero(&withheld.record) ? "this node" : "the federation's governors",
-                 withheld.reason);
+                 withheld.reason[0] ? withheld.reason : "no reason given");
     } else {
         snprintf(out, FC_WITHHELD_BYTES, "This content was taken down.");
     }
