@@ -106,6 +106,14 @@ said "readmit until"
 run 0 one review shop.app --only "$(first_id shop.app)" -k alice.key
 run 3 one review --yes -k bruno.key
 state_is revoked
+# The id that review shows also discards the item. Certificates with other terms do not share it.
+stable_ids() { fc one review --json "$@" 2>/dev/null | jq -r '.items[].stable_id'; }
+run 0 one admit shop.app --days 9 -k carla.key -o short.fcr
+[ "$(stable_ids short.fcr | sort -u | wc -l)" = 2 ] || fail "two certificates have one id"
+shop=$(stable_ids)
+run 0 one applications drop "$shop"
+pending_is 0
+run 0 one review shop.app --only "$shop" -k alice.key
 run 0 one review --only "$(first_id)" -k bruno.key
 state_is ok
 

@@ -6,6 +6,7 @@
 page_of() { sed -n 's/.*answers at //p' "$SCRATCH/$1.log" | tail -n 1; }
 admitted() { fc one participants | grep -q "$1"; }
 waits() { fc "$1" review --json | jq -r '.items | map("\(.what) \(.signatures)") | join(", ")'; }
+shown_id() { fc "$1" review </dev/null 2>/dev/null | awk '$1 == 1 && $2 != "to" { print $2 }'; }
 drained() { [ -z "$(waits "$1")$(fc "$1" applications)" ]; }
 
 found one two
@@ -19,12 +20,19 @@ apply() { # NAME: applies at node one
 
 # Alice at her node, Bruno at his
 apply Dora
+dora=$(shown_id one)
+[ "$dora" = "$(fc one applications | cut -c 1-8)" ] || fail "review shows the application as $dora"
 fc one review --yes --key "$SCRATCH/alice.key" --send "$(page_of two)/" >"$SCRATCH/out" 2>"$SCRATCH/err"
 grep -q "1 sent to .*its governors can continue with fedcat review" "$SCRATCH/err"
 [ "$(waits two)" = "signature 1" ] || fail "at the other node waits: $(waits two)"
 fc two applications | grep -q "certificate of Dora SARL"
-fc two review </dev/null 2>/dev/null | grep "signed by 1 of 2" >/dev/null
-fc two review --yes --key "$SCRATCH/bruno.key" >"$SCRATCH/out" 2>&1 || fail "$(cat "$SCRATCH/out")"
+for node in one two; do
+    [ "$(shown_id $node)" = "$dora" ] || fail "$dora has become $(shown_id $node) on node $node"
+done
+fc two review </dev/null 2>/dev/null | grep "signed by 1 of 2: Alice$" >/dev/null
+fc two review --json | jq -e --arg id "$dora" \
+    '.items[0] | .signers == ["Alice"] and .id == .record.hash and .stable_id[:8] == $id' >/dev/null
+fc two review --only "$dora" --key "$SCRATCH/bruno.key" >"$SCRATCH/out" 2>&1 || fail "$(cat "$SCRATCH/out")"
 grep -q "1 complete and submitted" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
 drained two || fail "what is complete still waits: $(waits two)"
 eventually 60 admitted "Dora SARL"

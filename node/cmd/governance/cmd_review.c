@@ -20,6 +20,7 @@
 #include "node/cmd/rules/entry_preview.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/cli/prompt.h"
+#include "node/os/terminal.h"
 #include "node/state/pending/outbox.h"
 #include "store/ledger/lapse.h"
 #include "store/proof/proof.h"
@@ -100,6 +101,21 @@ static void check(struct argp_state *state)
 
 /* -- choosing ---------------------------------------------------------------------------------- */
 
+static void show_signers(const struct fc_review_item *item, const struct fc_ledger *ledger)
+{
+    struct fc_span names[FC_TALLY_SIGNERS_MAX];
+    uint32_t count = fc_tally_signers(&item->parsed, ledger, names);
+    if (count == 0)
+        return;
+    printf("    signed by %u of %u%s", item->tally.have, item->tally.need,
+           item->signed_here ? ", including you" : "");
+    for (uint32_t i = 0; i < count; i++) {
+        fputs(i == 0 ? ": " : ", ", stdout);
+        fc_terminal_put(stdout, names[i], FC_TEXT_BYTES_MAX, false);
+    }
+    putchar('\n');
+}
+
 static void show(const struct fc_cli *cli, const struct fc_review *review,
                  const struct fc_ledger *ledger)
 {
@@ -107,7 +123,7 @@ static void show(const struct fc_cli *cli, const struct fc_review *review,
     printf("%zu to review\n", review->count);
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
-        fc_hex(item->id.b, 32, hex);
+        fc_hex(item->stable_id.b, 32, hex);
         printf("\n%zu  %.*s  ", i + 1, ID_DIGITS, hex);
         fc_summary_print(&item->parsed, ledger, stdout);
         fc_entry_preview_record(cli, &item->parsed, stdout);
@@ -119,9 +135,7 @@ static void show(const struct fc_cli *cli, const struct fc_review *review,
         fc_review_lapsed_print(item, ledger);
         fc_review_duplicates_print(item);
         fc_review_declines_print(cli, ledger, item);
-        if (item->tally.have > 0)
-            printf("    signed by %u of %u%s\n", item->tally.have, item->tally.need,
-                   item->signed_here ? ", including you" : "");
+        show_signers(item, ledger);
     }
     fflush(stdout);
 }
@@ -130,11 +144,9 @@ static enum fc_exit choose_ids(struct fc_cli *cli, const struct input *input,
                                struct fc_review *review)
 {
     for (uint32_t i = 0; i < input->only_count; i++) {
-        size_t found = 0, len = strlen(input->only[i]);
+        size_t found = 0;
         for (size_t j = 0; j < review->count; j++) {
-            char hex[65];
-            fc_hex(review->items[j].id.b, 32, hex);
-            if (len >= 4 && len <= 64 && strncmp(hex, input->only[i], len) == 0) {
+            if (fc_review_has_id(&review->items[j], input->only[i])) {
                 review->items[j].chosen = true;
                 found++;
             }
@@ -446,6 +458,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     enum fc_exit status = gather(cli, input, path, ledger, &review);
     if (status == FC_EXIT_OK)
         status = fc_review_lapsed(cli, ledger, !input->records, &review);
+    fc_review_assign_ids(&review);
     if (status == FC_EXIT_OK)
         status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
     fc_review_find_readmissions(&review, ledger);
@@ -455,6 +468,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
         status = fc_review_find_duplicates(cli, ledger, input->records, &review);
     fc_review_count(&review, ledger, own->keys, own->count);
     fc_review_keep_one_certificate(&review);
+    fc_review_assign_ids(&review); /* fewer items may share an id now */
     fc_review_find_declined(cli, own, ledger, &review);
     if (status == FC_EXIT_OK && !cli->json)
         show(cli, &review, ledger);

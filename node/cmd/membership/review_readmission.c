@@ -38,7 +38,7 @@ void fc_review_skip_readmissions(const struct fc_cli *cli, struct fc_review *rev
             continue;
         item->chosen = false;
         review->skipped = true;
-        fc_hex(item->id.b, 32, hex);
+        fc_hex(item->stable_id.b, 32, hex);
         fc_cli_warn(cli,
                     "%.8s was skipped: it is a readmission, which lifts a revocation. To readmit, "
                     "use --only %.8s; otherwise run fedcat applications drop %.8s",

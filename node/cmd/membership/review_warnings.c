@@ -70,7 +70,7 @@ void fc_review_skip_duplicates(const struct fc_cli *cli, struct fc_review *revie
             continue;
         item->chosen = false;
         review->skipped = true;
-        fc_hex(item->id.b, 32, hex);
+        fc_hex(item->stable_id.b, 32, hex);
         fc_cli_warn(cli,
                     "%.8s was not signed: its name, URL or key is already another "
                     "participant's. If it is no duplicate, sign it with --only %.8s",

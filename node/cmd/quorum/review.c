@@ -12,7 +12,7 @@
 #include "node/state/home/applications.h"
 #include "node/state/home/cosigned.h"
 #include "node/state/home/expiry.h"
-#include "node/state/pending/receipt.h"
+#include "node/state/pending/work.h"
 #include "store/base/list.h"
 
 static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
@@ -39,6 +39,31 @@ void fc_review_finish(struct fc_review *review)
         item_finish(&review->items[i]);
     free(review->items);
     *review = (struct fc_review){0};
+}
+
+void fc_review_assign_ids(struct fc_review *review)
+{
+    struct fc_review_item *items = review->items;
+    for (size_t i = 0; i < review->count; i++)
+        items[i].stable_id = fc_work_stable_id(&items[i].parsed);
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_hash shared = items[i].stable_id;
+        for (size_t j = i + 1; j < review->count; j++) {
+            if (fc_hash_eq(&items[j].stable_id, &shared)) {
+                items[i].stable_id = items[i].id;
+                items[j].stable_id = items[j].id;
+            }
+        }
+    }
+}
+
+bool fc_review_has_id(const struct fc_review_item *item, const char *prefix)
+{
+    char id[65], stable_id[65];
+    size_t len = strlen(prefix);
+    fc_hex(item->id.b, 32, id);
+    fc_hex(item->stable_id.b, 32, stable_id);
+    return len >= 4 && (strncmp(id, prefix, len) == 0 || strncmp(stable_id, prefix, len) == 0);
 }
 
 /* The participant that the record certifies; returns false if it is not a certificate. */

@@ -8,7 +8,8 @@
 struct fc_review_item {
     bool certifies; /* it is a certificate for `participant` */
     struct fc_hash participant;
-    struct fc_hash id;            /* selects it in --only */
+    struct fc_hash id;            /* of what it was made from; changes with the first signature */
+    struct fc_hash stable_id;     /* the one that is shown; either selects it in --only */
     const char *what;             /* "application", "signature", "renewal" or "lapsed" */
     struct fc_buf before, record; /* accompanying records; the record to sign */
     struct fc_record parsed;      /* `record`, parsed */
@@ -52,6 +53,12 @@ enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger
 /* Ordinary takedowns of new versions of blocked keys, for nodes that ignore blocks. */
 enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
                                struct fc_review *review);
+
+/* Sets each stable_id. Items that would share one, such as certificates with different terms for
+ * one applicant, keep their `id` instead. */
+void fc_review_assign_ids(struct fc_review *review);
+/* Whether one of the item's ids starts with these four or more digits. */
+bool fc_review_has_id(const struct fc_review_item *item, const char *prefix);
 
 /* A readmission that nobody chose here is not submitted, even if its copies add up to enough
  * signatures: they may date from before the revocation. */

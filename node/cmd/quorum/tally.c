@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "store/proof/proof.h"
+
 static uint32_t valid_signatures(const struct fc_record *record, const struct fc_charter *charter)
 {
     uint32_t count = 0;
@@ -88,4 +90,22 @@ uint32_t fc_tally_missing(const struct fc_tally *tally)
     uint32_t before =
         tally->have_before < tally->need_before ? tally->need_before - tally->have_before : 0;
     return more > before ? more : before;
+}
+
+uint32_t fc_tally_signers(const struct fc_record *record, const struct fc_ledger *ledger,
+                          struct fc_span names[FC_TALLY_SIGNERS_MAX])
+{
+    const struct fc_charter *current = &fc_ledger_charter(ledger, NULL)->charter;
+    struct fc_charter next;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < current->governor_count; i++)
+        if (fc_record_signed_by(record, &current->governors[i].key))
+            names[count++] = current->governors[i].name;
+    if (record->type != FC_RECORD_CHARTER || fc_charter_parse(record, &next) != FC_OK)
+        return count;
+    for (uint32_t i = 0; i < next.governor_count; i++)
+        if (!fc_proof_governs(current, &next.governors[i].key) &&
+            fc_record_signed_by(record, &next.governors[i].key))
+            names[count++] = next.governors[i].name;
+    return count;
 }

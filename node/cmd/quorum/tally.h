@@ -20,5 +20,10 @@ struct fc_tally fc_tally_of(const struct fc_record *record, const struct fc_ledg
 bool fc_tally_complete(const struct fc_tally *tally);
 /* How many more signatures are known to be needed. */
 uint32_t fc_tally_missing(const struct fc_tally *tally);
+/* The names of the governors who have signed: those in office, and for a charter also the new
+ * ones. Returns their number. The names borrow from `ledger` and `record`. */
+enum { FC_TALLY_SIGNERS_MAX = 2 * FC_GOVERNORS_MAX };
+uint32_t fc_tally_signers(const struct fc_record *record, const struct fc_ledger *ledger,
+                          struct fc_span names[FC_TALLY_SIGNERS_MAX]);
 
 #endif

@@ -73,7 +73,7 @@ void fc_review_skip_declined(const struct fc_cli *cli, struct fc_review *review)
         if (!item->declined_here || !item->chosen)
             continue;
         item->chosen = false;
-        fc_hex(item->id.b, sizeof item->id.b, hex);
+        fc_hex(item->stable_id.b, 32, hex);
         fc_cli_note(cli, "%.8s was not signed, because you declined it; use --only %.8s", hex, hex);
     }
 }

@@ -72,6 +72,12 @@ static void put_item(const struct fc_cli *cli, struct fc_json *json, const struc
     fc_review_duplicates_json(json, item);
     fc_record_json(json, "record", &item->parsed, ledger);
     fc_json_uint(json, "missing", fc_tally_missing(&item->tally));
+    fc_json_hash(json, "stable_id", &item->stable_id);
+    struct fc_span names[FC_TALLY_SIGNERS_MAX];
+    fc_json_array(json, "signers");
+    for (uint32_t i = 0, count = fc_tally_signers(&item->parsed, ledger, names); i < count; i++)
+        fc_json_span(json, NULL, names[i]);
+    fc_json_end(json);
     put_action(json, ledger, item);
     fc_review_declines_json(cli, ledger, item, json);
     fc_entry_preview_json(cli, &item->parsed, json);

@@ -185,12 +185,8 @@ void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_l
 
 static bool is_named(const struct fc_review_item *item, const char *id)
 {
-    char hex[65];
-    size_t len = strlen(id);
-    fc_hex(item->id.b, 32, hex);
     return item->lapsed.len > 0 &&
-           (strcmp(id, "unverified") == 0 ? item->unverified
-                                          : len >= 4 && strncmp(hex, id, len) == 0);
+           (strcmp(id, "unverified") == 0 ? item->unverified : fc_review_has_id(item, id));
 }
 
 static enum fc_exit check_id(struct fc_cli *cli, const struct fc_review *review, const char *id)

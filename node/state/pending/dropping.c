@@ -6,13 +6,14 @@
 
 #include "node/state/home/record_file.h"
 #include "node/state/pending/hash_folder.h"
+#include "node/state/pending/work.h"
 #include "store/base/append.h"
 #include "store/base/list.h"
 #include "store/os/file.h"
 
 /* One pending record; a record may be listed more than once. */
 struct entry {
-    struct fc_hash id;
+    struct fc_hash id, stable_id;
     const struct fc_hash_folder *folder; /* NULL: it is in to-sign.fcr */
     struct fc_hash_file file;
 };
@@ -37,12 +38,14 @@ static enum fc_err list_folder(const struct fc_home *home, const struct fc_hash_
     struct fc_hash_files list;
     enum fc_err err = fc_hash_folder_list(home, folder, &list);
     for (size_t i = 0; i < list.count && err == FC_OK; i++) {
-        struct entry entry = {list.files[i].name, folder, list.files[i]};
+        struct entry entry = {list.files[i].name, list.files[i].name, folder, list.files[i]};
         struct fc_record_file file = {0};
-        if (folder == &fc_folder_drafts &&
-            fc_hash_folder_read(home, folder, &entry.file.name, &file.bytes) == FC_OK &&
-            fc_record_file_split(&file) == FC_OK)
-            entry.id = file.records[file.count - 1].hash;
+        if (fc_hash_folder_read(home, folder, &entry.file.name, &file.bytes) == FC_OK &&
+            fc_record_file_split(&file) == FC_OK) {
+            entry.stable_id = fc_work_stable_id(&file.records[file.count - 1]);
+            if (folder == &fc_folder_drafts)
+                entry.id = file.records[file.count - 1].hash;
+        }
         fc_record_file_finish(&file);
         err = add(all, entry);
     }
@@ -62,7 +65,9 @@ static enum fc_err list_all(const struct fc_home *home, struct entries *all)
         err = list_folder(home, &fc_folder_drafts, all);
     for (size_t i = 0; i < all->to_sign.count && err == FC_OK; i++)
         if (all->to_sign.records[i].type != FC_RECORD_CARRY)
-            err = add(all, (struct entry){.id = all->to_sign.records[i].hash});
+            err =
+                add(all, (struct entry){.id = all->to_sign.records[i].hash,
+                                        .stable_id = fc_work_stable_id(&all->to_sign.records[i])});
     return err;
 }
 
@@ -102,7 +107,8 @@ static enum fc_err prune_to_sign(const struct fc_home *home, const struct entrie
     return err;
 }
 
-static enum fc_err find(const struct entries *all, const char *prefix, struct fc_hash *id)
+static enum fc_err find_by(const struct entries *all, bool stable, const char *prefix,
+                           struct fc_hash *id)
 {
     size_t len = strlen(prefix);
     bool found = false;
@@ -110,7 +116,7 @@ static enum fc_err find(const struct entries *all, const char *prefix, struct fc
         return FC_E_ARG;
     for (size_t i = 0; i < all->count; i++) {
         char digits[65];
-        fc_hex(all->items[i].id.b, sizeof all->items[i].id.b, digits);
+        fc_hex(stable ? all->items[i].stable_id.b : all->items[i].id.b, 32, digits);
         if (strncmp(digits, prefix, len) != 0)
             continue;
         if (found && !fc_hash_eq(id, &all->items[i].id))
@@ -119,6 +125,12 @@ static enum fc_err find(const struct entries *all, const char *prefix, struct fc
         *id = all->items[i].id;
     }
     return found ? FC_OK : FC_E_MISSING;
+}
+
+static enum fc_err find(const struct entries *all, const char *prefix, struct fc_hash *id)
+{
+    enum fc_err err = find_by(all, false, prefix, id);
+    return err == FC_E_MISSING ? find_by(all, true, prefix, id) : err;
 }
 
 enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *prefixes, size_t count,

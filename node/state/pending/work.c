@@ -1,6 +1,7 @@
 #include "node/state/pending/work.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 
 #include "node/state/home/applications.h"
@@ -28,6 +29,32 @@ void fc_pending_work_finish(struct fc_work *work)
         fc_buf_finish(&work->items[i].bytes);
     free(work->items);
     *work = (struct fc_work){0};
+}
+
+struct fc_hash fc_work_stable_id(const struct fc_record *record)
+{
+    struct fc_certificate granted;
+    if (record->type != FC_RECORD_CERTIFICATE || fc_certificate_parse(record, &granted) != FC_OK)
+        return record->hash;
+    struct fc_hash first = fc_participant_id(&granted.feed_key, &granted.recovery_key);
+    struct fc_application application = {
+        .wanted = {.federation = granted.federation,
+                   .participant = granted.participant,
+                   .name = granted.name,
+                   .country = granted.country,
+                   .url = granted.url,
+                   .feed_key = granted.feed_key,
+                   .recovery_key = granted.recovery_key,
+                   .incarnation = fc_hash_eq(&first, &granted.participant) ? 1 : 2,
+                   .node_key = granted.node_key,
+                   .endpoint_count = granted.endpoint_count}};
+    memcpy(application.wanted.endpoints, granted.endpoints, sizeof granted.endpoints);
+    struct fc_buf body = {0};
+    struct fc_hash id = fc_application_body(&application, &body) == FC_OK
+                            ? fc_record_hash(FC_RECORD_APPLICATION, fc_buf_span(&body))
+                            : record->hash;
+    fc_buf_finish(&body);
+    return id;
 }
 
 static void note(struct scan *scan, enum fc_err err)

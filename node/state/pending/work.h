@@ -31,6 +31,10 @@ struct fc_work {
 FC_MUST_USE enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *ledger,
                                         uint64_t now_ms, struct fc_work *out);
 void fc_pending_work_finish(struct fc_work *work);
+/* The id under which governors know a pending record. It is the same on every node, before and
+ * after the first signature: a certificate has the hash of the application that asks for it, and
+ * any other record its own hash. */
+struct fc_hash fc_work_stable_id(const struct fc_record *record);
 /* Whether the item counts as one decision that waits for governors. */
 bool fc_work_is_decision(const struct fc_work_item *item);
 /* Whether a partly signed record has collected enough valid signatures. */
