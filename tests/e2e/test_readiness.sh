@@ -67,9 +67,12 @@ revoked_at_spare() { fc spare participants --json | jq -se 'map(select(.revoked)
 eventually 60 revoked_at_spare
 start removed
 start frozen
-excluded() { fc "$1" status --json | jq -e '.peers_open == 1 and .sync == "not a member"'; }
+excluded() { # NODE PEERS SYNC
+    fc "$1" status --json | jq -e ".peers_open == $2 and .sync == \"$3\"" &&
+        fc "$1" status | grep "^refused "
+}
 for node in removed frozen; do
-    eventually 90 excluded $node
+    eventually 90 excluded $node 1 "catching up"
     eventually 60 readyz $node "refused by peers" 503
     eventually 60 metric $node fedcat_refused_by_peers 1
 done
@@ -78,6 +81,7 @@ fc removed submit "$SCRATCH/1.fcr" --quiet >/dev/null
 fc frozen submit "$SCRATCH/2.fcr" --quiet >/dev/null
 for node in removed frozen; do
     unready $node revoked
+    [ "$(fc $node status --json | field sync)" = "not a member" ] || fail "$node is a member"
     metric $node fedcat_operator_revoked 1 >/dev/null || fail "$node is not reported as revoked"
     stop $node
 done
@@ -101,8 +105,11 @@ fc one charter rotate --name Next --key "$SCRATCH/alice.key" --key "$SCRATCH/bru
 fc lapsed init --listen "tcp://127.0.0.1:*" --quiet >/dev/null
 fc lapsed join "$SCRATCH/bootstrap.json" --quiet >/dev/null
 admit lapsed 2>/dev/null
-fc one submit "$SCRATCH/lapsed.cert" --quiet >/dev/null
+fc lapsed submit "$SCRATCH/one.cert" --quiet >/dev/null
 start lapsed
+# A hub that has not heard of the admission refuses the node, which is a member all the same.
+eventually 60 excluded lapsed 0 "no peers"
+fc one submit "$SCRATCH/lapsed.cert" --quiet >/dev/null
 ready lapsed "in sync"
 fc lapsed submit "$SCRATCH/next.fcr" --quiet >/dev/null 2>&1
 unready lapsed "not admitted"

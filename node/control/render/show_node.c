@@ -15,14 +15,16 @@ const char *fc_show_sync(const struct fc_message_status *status)
         return "not running";
     }
     if (status->health.membership == FC_MEMBERSHIP_REVOKED || status->health.left ||
-        fc_show_refused(status) ||
         (status->health.membership == FC_MEMBERSHIP_NONE && status->core.open > 0)) {
         return "not a member";
     }
     if (status->core.open == 0) {
         return "no peers";
     }
-    if (status->core.loading > 0 || status->core.in_sync_with == 0 || status->health.restored) {
+    /* A refusal may come from a peer that has not heard of the admission yet. It does not disprove
+     * membership, but the node may be missing what that peer has. */
+    if (status->core.loading > 0 || status->core.in_sync_with == 0 || status->health.restored ||
+        fc_show_refused(status)) {
         return "catching up";
     }
     return "in sync";

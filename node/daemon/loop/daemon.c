@@ -227,8 +227,10 @@ static void notify(struct fc_daemon *d, uint64_t now_us)
         struct fc_message_status all = {.core = status, .health = fc_health_of(&d->service)};
         if (d->service.store_fault != FC_OK) {
             fc_notify("STATUS=cannot write to the store: %s", fc_err_text(d->service.store_fault));
-        } else if (all.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&all)) {
+        } else if (all.health.membership != FC_MEMBERSHIP_MEMBER) {
             fc_notify("STATUS=not a member of the federation: see fedcat status");
+        } else if (fc_show_refused(&all)) {
+            fc_notify("STATUS=refused by peers: see fedcat status");
         } else {
             fc_notify("STATUS=in sync with %u of %u peers, fetching %u feeds", status.in_sync_with,
                       status.open, status.loading);
