@@ -34,6 +34,17 @@ expect 5 "${join[@]}" --federation "${id//[0-4]/5}" 2>/dev/null
 closed=127.0.0.1:$(new_port)
 refused 1 "$closed: " fc provider join "http://$closed"
 
+# A first join prints no error, also if the address has no charter or a file is the only argument.
+fc hub bootstrap -o "$SCRATCH/join.json"
+endpoint=$(jq -r '"\(.nodes[0].endpoint)#\(.nodes[0].key)@\(.federation)"' "$SCRATCH/join.json")
+says "admit Beta" fc beta join "$endpoint" --name Beta --country DE --url https://beta.example \
+    2>"$SCRATCH/err"
+! grep "fedcat join:\|without" "$SCRATCH/err" || fail "a join by endpoint complains"
+printf '%s\n' Gamma DE https://gamma.example none no |
+    says "admit Gamma" python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' \
+        "$FEDCAT" join "$SCRATCH/join.json" --home "$SCRATCH/gamma"
+! grep "fedcat join:" "$SCRATCH/out" || fail "a join by file complains"
+
 # the next provider: one command, and it runs
 says "Submitted to" "${join[@]}" --federation "$id" --quiet
 fc provider join "$page" --federation "$id" --json | jq -e '.nodes == 1 and .charter' >/dev/null

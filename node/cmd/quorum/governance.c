@@ -126,12 +126,17 @@ enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,
     return status;
 }
 
-static enum fc_exit from_node(struct fc_cli *cli, struct fc_ledger **ledger)
+/* A node that joined by an endpoint or a DNS seed has no charter until its first sync. If the
+ * records are `optional`, that leaves *ledger NULL and is not an error. */
+static enum fc_exit from_node(struct fc_cli *cli, bool optional, struct fc_ledger **ledger)
 {
     struct fc_client *client = NULL;
+    struct fc_buf charter = {0};
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
-    enum fc_exit status = fc_governance_from(cli, client, ledger);
+    bool none = optional && fc_client_charter(client, 1, &charter, NULL) == FC_E_MISSING;
+    enum fc_exit status = none ? FC_EXIT_OK : fc_governance_from(cli, client, ledger);
+    fc_buf_finish(&charter);
     fc_client_close(client);
     return status;
 }
@@ -206,7 +211,7 @@ enum fc_exit fc_governance_open(struct fc_cli *cli, const char *records, struct 
 {
     *ledger = NULL;
     if (!records)
-        return from_node(cli, ledger);
+        return from_node(cli, false, ledger);
     enum fc_err err = open_file(cli, records, ledger);
     if (err == FC_OK)
         return FC_EXIT_OK;
@@ -251,7 +256,7 @@ void fc_governance_try(struct fc_cli *cli, const char *records, struct fc_ledger
     *ledger = NULL;
     if (!records) {
         char *store = fc_home_path(&cli->home, "store/data.mdb");
-        if (store && access(store, F_OK) == 0 && from_node(cli, ledger) != FC_EXIT_OK)
+        if (store && access(store, F_OK) == 0 && from_node(cli, true, ledger) != FC_EXIT_OK)
             fc_cli_note(cli, "continuing without this node's records");
         free(store);
         return;

@@ -102,6 +102,7 @@ static enum fc_exit report(const struct fc_join *join, const char *path, const s
         fc_next_start(cli, fc_client_node_runs(cli));
         puts("      The node fetches its certificate automatically once they have signed;\n      "
              "until then fedcat status shows \"not admitted yet\".");
+        fflush(stdout);
         fc_cli_note(cli, "\nOnce you are admitted, store the recovery key off this machine: you "
                          "need it to replace a lost or stolen feed key.");
     }

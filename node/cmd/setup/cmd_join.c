@@ -66,13 +66,17 @@ static enum fc_exit run_join(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
-    bool apply = applies(cli, &input);
-    if (!apply && !fc_home_exists(&cli->home)) {
-        fc_cli_warn(cli, "%s: no node found; create one with fedcat init", cli->home.path);
+    fc_ask_begin(&ask, cli);
+    bool is_new = !fc_home_exists(&cli->home);
+    bool apply = applies(cli, &input) || (is_new && ask.terminal);
+    if (!apply && is_new) {
+        fc_cli_warn(cli,
+                    "%s: no node found; to create one and apply, add --name, --country and --url, "
+                    "or run fedcat init first",
+                    cli->home.path);
         return FC_EXIT_MISSING;
     }
     status = fc_join_open(&join, cli, input.addresses, (size_t)input.count, input.federation);
-    fc_ask_begin(&ask, cli);
     if (status == FC_EXIT_OK)
         status = fc_join_confirm(&join, &ask);
     if (status == FC_EXIT_OK)
@@ -93,12 +97,13 @@ const struct fc_command fc_command_join = {
         "An ADDRESS is a member's URL, a bootstrap file (see fedcat bootstrap), a DNS seed "
         "(dns:NAME or dns://SERVER-IP:PORT/NAME), the federation's first charter, or "
         "tcp://HOST:PORT#NODE-KEY@FEDERATION-ID. All must belong to one federation. Their peers "
-        "are merged, and those that fail are reported and skipped. With a URL or --name, the "
-        "command prompts for missing options, creates the keys and configuration, writes the "
-        "application to a file and submits it to each URL. Running it again resubmits the "
-        "application, which is how a certificate is renewed; if a new one must be signed and the "
-        "recovery key is not in keys/, specify it with --recovery. Otherwise it only sets the "
-        "federation of an existing node or adds peers to dial, even while the node runs.",
+        "are merged, and those that fail are reported and skipped. With a URL or --name, or on a "
+        "terminal when there is no node yet, the command prompts for missing options, creates the "
+        "keys and configuration, writes the application to a file and submits it to each URL. "
+        "Running it again resubmits the application, which is how a certificate is renewed; if a "
+        "new one must be signed and the recovery key is not in keys/, specify it with --recovery. "
+        "Otherwise it only sets the federation of an existing node or adds peers to dial, even "
+        "while the node runs.",
     .example = "fedcat join https://catalogue.nimbus.example dns:seed.nimbus.example",
     .options = join_options,
     .home = FC_HOME_NEW_NODE,
