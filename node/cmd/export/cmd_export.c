@@ -5,6 +5,7 @@
 
 #include "node/cmd/export/export_dcat.h"
 #include "node/cmd/export/export_line.h"
+#include "node/cmd/export/export_restricted.h"
 #include "node/cmd/export/export_sheet.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -14,9 +15,9 @@
 #include "store/os/file.h"
 
 struct input {
-    const char *participant, *out, *directory, *base, *format;
+    const char *participant, *out, *directory, *base, *format, *as;
     enum fc_dcat_syntax dcat; /* 0: NDJSON */
-    bool profile, is_sheet;
+    bool profile, is_sheet, restricted;
     enum fc_sheet_format sheet;
     const char *language;
 };
@@ -37,6 +38,13 @@ static const struct fc_option options[] = {
     {"language", 0, "TAG", "With a spreadsheet: language of the headings (default: en)",
      FC_TEXT(language)},
     {"dir", 'd', "DIR", "Write each document to its own file, byte for byte", FC_TEXT(directory)},
+    {"restricted", 0, NULL,
+     "Export a participant's own restricted offers instead, decrypted, for fedcat publish --for",
+     FC_FLAG(restricted)},
+    {"as", 0, "NAME",
+     "With --restricted: this participant, or that of keys/feed-NAME.key (default: the node's "
+     "operator)",
+     FC_TEXT(as)},
     {0}};
 
 static void check(struct argp_state *state)
@@ -59,6 +67,12 @@ static void check(struct argp_state *state)
     }
     if ((input->dcat || input->is_sheet) && input->directory) {
         argp_error(state, "--dir writes documents unchanged and cannot be combined with --format");
+    }
+    if (input->restricted && (input->dcat || input->is_sheet || input->directory)) {
+        argp_error(state, "--restricted writes only NDJSON, to one file or to standard output");
+    }
+    if (input->as && (!input->restricted || input->participant)) {
+        argp_error(state, "--as requires --restricted and cannot be combined with --participant");
     }
     if (input->language && !input->is_sheet) {
         argp_error(state, "--language requires --format csv or xlsx");
@@ -259,11 +273,14 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (err == FC_OK) {
         export.out = draft.stream;
         (void)setvbuf(export.out, room, _IOFBF, sizeof room);
-        status = input.is_sheet ? fc_export_sheet(cli, export.client, input.participant,
-                                                  input.sheet, input.language, export.out)
-                 : input.dcat   ? export_dcat(&export)
-                                : export_all(&export);
-        err = fc_file_draft_close(&draft, 0644, status == FC_EXIT_OK);
+        const char *as = input.as ? input.as : input.participant;
+        status = input.restricted ? fc_export_restricted(cli, export.client, as, export.out)
+                 : input.is_sheet ? fc_export_sheet(cli, export.client, input.participant,
+                                                    input.sheet, input.language, export.out)
+                 : input.dcat     ? export_dcat(&export)
+                                  : export_all(&export);
+        bool whole = status == FC_EXIT_OK || (input.restricted && status == FC_EXIT_PARTLY);
+        err = fc_file_draft_close(&draft, input.restricted ? 0600 : 0644, whole);
     }
     if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", path);
@@ -282,7 +299,9 @@ const struct fc_command fc_command_export = {
             "Entries keep all their statements unless --profile omits those that DCAT-AP 3.0.1 "
             "does not allow. NDJSON contains each entry's metadata and document; a credential in "
             "compact form (JWT) appears as a string. A spreadsheet has the offers of one "
-            "participant (default: the node's operator), for editing and importing again.",
+            "participant (default: the node's operator), for editing and importing again. "
+            "Restricted offers are exported only with --restricted, which needs the participant's "
+            "reading key.",
     .example = "fedcat export --out catalogue.ndjson",
     .options = options,
     .check = check,

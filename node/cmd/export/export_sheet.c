@@ -99,7 +99,7 @@ enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const
     if (err == FC_OK && work.others > 0)
         fc_cli_note(cli, "%" PRIu64 " entries are not offers and were left out", work.others);
     if (err == FC_OK && fc_client_own_offers(client, &id, stop_at_first, NULL) == FC_E_KNOWN)
-        fc_cli_note(cli, "restricted offers were left out: fedcat group show lists them");
+        fc_cli_note(cli, "restricted offers were left out: use fedcat export --restricted");
     fc_sheet_export_destroy(work.sheet);
     fc_buf_finish(&bytes);
     return err == FC_OK ? FC_EXIT_OK : fail(cli, err, language);

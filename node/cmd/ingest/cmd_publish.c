@@ -5,12 +5,14 @@
 #include "node/control/cli/faults.h"
 #include "node/control/render/record_text.h"
 #include "node/formats/input/documents.h"
+#include "node/formats/restricted/exported.h"
 #include "node/ingest/publish/audience_options.h"
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/conformity.h"
 #include "node/ingest/publish/held.h"
 #include "node/ingest/publish/named_contexts.h"
 #include "node/os/clock.h"
+#include "store/record/part.h"
 
 struct input {
     struct fc_publisher_options key;
@@ -46,6 +48,7 @@ struct work {
     struct fc_conformity conformity;
     uint64_t read;
     uint64_t skipped;
+    uint64_t of_other_groups; /* exported offers that --for leaves out */
     uint64_t started_us;
     bool lacks_audience; /* the input has a restricted offer, and neither --for nor --public */
 };
@@ -56,13 +59,15 @@ static void keep_fault(void *ctx, const char *place, const char *text)
     fc_faults_keep(&work->faults, work->cli, place, text);
 }
 
-static enum fc_err add(void *ctx, const char *place, struct fc_span bytes)
+static enum fc_err add_document(struct work *work, const char *place, struct fc_span bytes,
+                                const struct fc_restricted_offer *as)
 {
-    struct work *work = ctx;
-    fc_progress_show(&work->progress, ++work->read, 0);
-    bool refused;
-    enum fc_err err = fc_conformity_check(&work->conformity, place,
-                                          &(struct fc_judge_input){.content = bytes}, &refused);
+    bool refused = false;
+    enum fc_err err =
+        as && fc_part_is(as->key)
+            ? FC_OK
+            : fc_conformity_check(&work->conformity, place,
+                                  &(struct fc_judge_input){.content = bytes}, &refused);
     if (err != FC_OK) {
         return err;
     }
@@ -71,7 +76,47 @@ static enum fc_err add(void *ctx, const char *place, struct fc_span bytes)
         return FC_OK;
     }
     fc_named_contexts_note(&work->contexts, bytes);
-    return fc_batch_add(work->batch, place, bytes);
+    return fc_batch_add_as(work->batch, place, bytes, as);
+}
+
+/* An exported offer goes only to the group that it came from, or with --public to everyone. */
+static enum fc_err add_exported(struct work *work, const char *place,
+                                const struct fc_exported_offer *exported)
+{
+    const struct fc_audience *audience = &work->publisher.audience;
+    if (!fc_audience_is_set(audience)) {
+        fc_progress_end(&work->progress);
+        fc_cli_warn(work->cli,
+                    "%s is an exported restricted offer: add --for GROUP to publish that group's "
+                    "offers, or --public to publish all of this input to everyone",
+                    place);
+        work->lacks_audience = true;
+        return FC_E_DENIED;
+    }
+    if (exported->error) {
+        fc_batch_fault(work->batch, place, exported->error);
+    } else if (audience->group && strcmp(audience->group, exported->group) != 0) {
+        work->of_other_groups++;
+    } else {
+        return add_document(work, place, exported->offer.document, &exported->offer);
+    }
+    return FC_OK;
+}
+
+static enum fc_err add(void *ctx, const char *place, struct fc_span bytes)
+{
+    struct work *work = ctx;
+    struct fc_exported_offer exported;
+    struct fc_json_value *hold;
+    fc_progress_show(&work->progress, ++work->read, 0);
+    enum fc_err err = fc_exported_offer_read(bytes, &hold, &exported);
+    if (err == FC_OK) {
+        err = add_exported(work, place, &exported);
+    } else if (err == FC_E_MISSING) {
+        err = add_document(work, place, bytes, NULL);
+    }
+    fc_json_free(hold);
+    return err;
 }
 
 static void file_fault(void *ctx, const char *place, const char *text)
@@ -131,6 +176,13 @@ static enum fc_exit report(struct work *work, enum fc_err err)
         fc_cli_note(cli,
                     "%" PRIu64 " files in directories were skipped because of their file names",
                     work->skipped);
+    }
+    if (work->of_other_groups > 0) {
+        fc_cli_warn(cli,
+                    "skipped the exported offers of other groups (%" PRIu64 "): publish the file "
+                    "once for each group",
+                    work->of_other_groups);
+        status = work->of_other_groups == work->read ? FC_EXIT_USAGE : status;
     }
     if (err == FC_E_CLOSED) {
         fc_cli_warn(cli,
@@ -252,7 +304,8 @@ const struct fc_command fc_command_publish = {
             "listed at the end; the others are published. With --for, only the members of a group "
             "can read them, but everyone sees that they exist, their rough size and when they "
             "change. A former member keeps what it could read, and a stolen reading key opens "
-            "everything that was ever encrypted to it.",
+            "everything that was ever encrypted to it. From a file of fedcat export --restricted, "
+            "--for publishes the offers of that group.",
     .example = "fedcat publish offers/ extra.ndjson",
     .options = options,
     .check = check,

@@ -4,6 +4,7 @@
 #include "node/control/groups/audience.h"
 #include "node/control/groups/own_offer.h"
 #include "node/control/rpc/call.h"
+#include "node/formats/restricted/exported.h"
 #include "store/base/list.h"
 
 static enum fc_err begin(struct fc_call *call, const struct fc_hash *participant,
@@ -50,7 +51,59 @@ struct listing {
     struct fc_entry *entries; /* without spans */
     size_t count;
     bool has_more;
+    /* Appends an offer to the page and counts it, or skips it. */
+    enum fc_err (*add)(struct listing *listing, const struct fc_entry *stored);
+    uint32_t failed;     /* in an export: offers that could not be opened */
+    const char *problem; /* why the last of them could not */
 };
+
+static enum fc_err add_listed(struct listing *listing, const struct fc_entry *stored)
+{
+    enum fc_err err = put_offer(&listing->owner, stored, false, &listing->page.items);
+    listing->page.count += err == FC_OK;
+    return fc_group_error_is_fatal(err) || err == FC_E_AGAIN ? err : FC_OK;
+}
+
+static const char *explain_unopened(enum fc_err err)
+{
+    if (err == FC_E_AGAIN) {
+        return "the offer or its group has not arrived from peers yet: export again later";
+    }
+    if (err == FC_E_WITHHELD) {
+        return "the offer was taken down or hidden: ask the governors to lift that";
+    }
+    return err == FC_E_DENIED ? "no key on this node opens the offer: add an earlier reading key "
+                                "with fedcat reading-key import, or delete the offer"
+                              : "the offer is damaged: publish it again, or delete it";
+}
+
+static enum fc_err add_exported(struct listing *listing, const struct fc_entry *stored)
+{
+    struct fc_group_owner *owner = &listing->owner;
+    struct fc_replica *replica = owner->context.replica;
+    struct fc_restricted_opened opened = {0};
+    struct fc_exported_offer line = {0};
+    struct fc_buf hold = {0};
+    enum fc_err err =
+        fc_replica_hidden(replica, &owner->participant, stored->version)
+            ? FC_E_WITHHELD
+            : fc_group_owner_open_offer(owner, &stored->key_hash, &opened, &line.group);
+    line.offer = opened.offer;
+    if (err != FC_OK && !fc_group_error_is_fatal(err)) {
+        struct fc_entry entry = {0};
+        line.error = listing->problem = explain_unopened(err);
+        listing->failed++;
+        err = fc_replica_entry(replica, &owner->participant, &stored->key_hash, &hold, &entry);
+        line.offer.key = entry.key;
+    }
+    if (err == FC_OK) {
+        listing->page.count++;
+        err = fc_exported_offer_write(&line, &listing->page.items);
+    }
+    fc_buf_finish(&hold);
+    fc_restricted_opened_finish(&opened);
+    return err;
+}
 
 static enum fc_err collect_offer(void *ctx, const struct fc_entry *entry)
 {
@@ -85,9 +138,7 @@ static enum fc_err list_some(struct listing *listing, struct fc_hash *after, boo
             break;
         }
         *after = listing->entries[i].key_hash;
-        err = put_offer(owner, &listing->entries[i], false, &listing->page.items);
-        listing->page.count += err == FC_OK;
-        err = fc_group_error_is_fatal(err) || err == FC_E_AGAIN ? err : FC_OK;
+        err = listing->add(listing, &listing->entries[i]);
     }
     free(listing->entries);
     listing->entries = NULL;
@@ -96,7 +147,7 @@ static enum fc_err list_some(struct listing *listing, struct fc_hash *after, boo
 
 enum fc_err fc_service_own_offers(struct fc_call *call)
 {
-    struct listing listing = {.page = {.call = call}};
+    struct listing listing = {.page = {.call = call}, .add = add_listed};
     struct fc_hash after, participant = fc_message_get_hash(&call->in);
     bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
     listing.page.max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX);
@@ -111,6 +162,28 @@ enum fc_err fc_service_own_offers(struct fc_call *call)
         return err;
     }
     return fc_page_end(&listing.page, err);
+}
+
+/* Unlike the list, this also reports offers whose group index is gone. */
+enum fc_err fc_service_own_export(struct fc_call *call)
+{
+    enum { PAGE_OFFERS = 256 };
+    struct listing listing = {.page = {.call = call, .max = PAGE_OFFERS}, .add = add_exported};
+    struct fc_hash after, participant = fc_message_get_hash(&call->in);
+    bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
+    enum fc_err err = begin(call, &participant, &listing.owner);
+    for (listing.has_more = true; listing.has_more && err == FC_OK; has_after = true) {
+        err = list_some(&listing, &after, has_after);
+    }
+    fc_pack_array(&call->body, 5);
+    fc_pack_bin(&call->body, fc_buf_span(&listing.page.items));
+    fc_pack_uint(&call->body, listing.page.count);
+    fc_pack_uint(&call->body, listing.failed);
+    fc_pack_str(&call->body, fc_span_str(listing.problem ? listing.problem : ""));
+    fc_message_put_hash_or_nil(&call->body, listing.page.more ? &after : NULL);
+    fc_buf_finish(&listing.page.items);
+    fc_group_owner_finish(&listing.owner);
+    return err == FC_E_MISSING && listing.page.count == 0 ? FC_OK : err; /* the feed is empty */
 }
 
 enum fc_err fc_service_own_offer(struct fc_call *call)

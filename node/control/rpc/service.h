@@ -112,6 +112,8 @@ enum {
     X(GROUP, group, 85, false)                  /* [participant, name] -> [keys, [MEMBER...]]      */\
     X(STALE_GROUPS, stale_groups, 86, false)    /* [] -> [[participant, why, stale]...] */         \
     X(KEY_GAPS, key_gaps, 88, false)            /* [] -> [[gap, id, name]...] */                   \
+    X(OWN_EXPORT, own_export, 89, false)        /* [participant, after or nil] -> [NDJSON, count,  \
+                                                   failed, a problem, last or nil at the end] */   \
     X(AS_READER, as_reader, 90, false)          /* [participant, verb, arguments] -> as ASK, LIST, \
                                                    FIND, CONTENT or VERDICT, with the offers that  \
                                                    its reading keys open */                        \

@@ -205,14 +205,15 @@ enum fc_err fc_batch_flush(struct fc_batch *batch)
 }
 
 static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_span bytes,
-                          const struct fc_document *document)
+                          const struct fc_document *document, enum fc_status status)
 {
     const struct fc_spooled item = {.number = batch->added,
                                     .key_hash = fc_key_hash(fc_span_str(document->key)),
                                     .place = place,
                                     .key = document->key,
                                     .media_type = document->media_type,
-                                    .bytes = bytes};
+                                    .bytes = bytes,
+                                    .status = status};
     enum fc_err err = fc_spool_add(batch->gathering, &item);
     if (err != FC_OK) {
         return err;
@@ -272,15 +273,21 @@ void fc_batch_warn(struct fc_batch *batch, const char *place, const struct fc_do
     fc_warnings_add(&batch->warnings, place, document->about.warnings);
 }
 
-enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place, struct fc_span bytes,
-                              const struct fc_document *document)
+static enum fc_err add_read(struct fc_batch *batch, const char *place, struct fc_span bytes,
+                            const struct fc_document *document, enum fc_status status)
 {
     bool good = false;
     enum fc_err err = check_key(batch, place, document, &good);
     if (good) {
         fc_batch_warn(batch, place, document);
     }
-    return err == FC_OK && good ? append(batch, place, bytes, document) : err;
+    return err == FC_OK && good ? append(batch, place, bytes, document, status) : err;
+}
+
+enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place, struct fc_span bytes,
+                              const struct fc_document *document)
+{
+    return add_read(batch, place, bytes, document, FC_STATUS_ACTIVE);
 }
 
 /* A document is described only for the sake of its warnings, which are notes. */
@@ -291,6 +298,12 @@ static bool shows_warnings(const struct fc_batch *batch)
 }
 
 enum fc_err fc_batch_add(struct fc_batch *batch, const char *place, struct fc_span bytes)
+{
+    return fc_batch_add_as(batch, place, bytes, NULL);
+}
+
+enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *place, struct fc_span bytes,
+                            const struct fc_restricted_offer *as)
 {
     struct fc_document document = {0};
     struct fc_document_fault fault = {0};
@@ -304,7 +317,17 @@ enum fc_err fc_batch_add(struct fc_batch *batch, const char *place, struct fc_sp
         document_fault(batch, place, err, &fault);
         return FC_OK;
     }
-    err = fc_batch_add_read(batch, place, bytes, &document);
+    if (as) {
+        struct fc_document named = document;
+        named.key = (char *)fc_span_dup(as->key);
+        named.media_type = (char *)fc_span_dup(as->media_type);
+        err = named.key && named.media_type ? add_read(batch, place, bytes, &named, as->status)
+                                            : FC_E_NOMEM;
+        free(named.key);
+        free(named.media_type);
+    } else {
+        err = fc_batch_add_read(batch, place, bytes, &document);
+    }
     fc_document_finish(&document);
     return err;
 }

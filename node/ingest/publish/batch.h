@@ -2,6 +2,7 @@
 #ifndef FC_NODE_INGEST_PUBLISH_BATCH_H
 #define FC_NODE_INGEST_PUBLISH_BATCH_H
 
+#include "node/formats/restricted/offer.h"
 #include "node/ingest/publish/publisher.h"
 #include "store/description/document.h"
 
@@ -39,6 +40,9 @@ void fc_batch_destroy(struct fc_batch *batch); /* NULL is fine */
  * an error of `send` that is not the documents' fault. */
 FC_MUST_USE enum fc_err fc_batch_add(struct fc_batch *batch, const char *place,
                                      struct fc_span bytes);
+/* The same with the key, media type and status of `as`, if not NULL. */
+FC_MUST_USE enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *place,
+                                        struct fc_span bytes, const struct fc_restricted_offer *as);
 /* The same of one that was read already. */
 FC_MUST_USE enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place,
                                           struct fc_span bytes, const struct fc_document *document);

@@ -20,6 +20,7 @@ struct head {
     uint64_t number;
     struct fc_hash key_hash;
     size_t len;
+    enum fc_status status;
 };
 
 struct block {
@@ -90,7 +91,8 @@ static void add(struct block *block, const void *bytes, size_t len)
 enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *document)
 {
     const char *const texts[] = {document->place, document->key, document->media_type};
-    const struct head head = {document->number, document->key_hash, document->bytes.len};
+    const struct head head = {document->number, document->key_hash, document->bytes.len,
+                              document->status};
     size_t lens[3], len = sizeof head + document->bytes.len;
     assert(spool->next == 0);
     for (size_t i = 0; i < 3; i++) {
@@ -155,6 +157,7 @@ bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out)
     at += sizeof head;
     out->number = head.number;
     out->key_hash = head.key_hash;
+    out->status = head.status;
     out->place = take_text(&at);
     out->key = take_text(&at);
     out->media_type = take_text(&at);

@@ -12,6 +12,7 @@ struct fc_spooled {
     struct fc_hash key_hash;
     const char *place, *key, *media_type;
     struct fc_span bytes;
+    enum fc_status status; /* for a new entry */
 };
 
 FC_MUST_USE enum fc_err fc_spool_create(struct fc_spool **spool);

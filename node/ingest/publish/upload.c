@@ -189,7 +189,7 @@ static void make_ops(struct fc_shipment *shipment, uint32_t from, uint32_t to)
             .key_hash = item->key_hash,
             .media_type = fc_span_str(item->media_type),
             .size = item->bytes.len,
-            .status = FC_STATUS_ACTIVE,
+            .status = item->status,
         };
         shipment->contents[i] =
             (struct fc_content){.key_hash = item->key_hash, .bytes = item->bytes};

@@ -22,6 +22,12 @@ def catalogue(*names):
         f'<urn:set:{it}> a dcat:Dataset ; dct:title "{it}" .\n' for it in names)
 
 
+def large(name):
+    """Distributions that make a dataset too large for one restricted offer."""
+    return "".join(f'<urn:set:{name}> dcat:distribution [ dct:title "{n} {"word " * 120}" ] .\n'
+                   for n in range(1100))
+
+
 def document(name, title="Prices"):
     """One dataset as JSON-LD."""
     return {"@context": {"dct": "http://purl.org/dc/terms/"}, "@id": f"urn:set:{name}",
@@ -84,14 +90,44 @@ class Groups(unittest.TestCase):
         self.assertIn("1 deleted", self.run_as("delete", "urn:set:one"))
         self.assertIn("1 not found", fedcat("delete", "urn:set:one", "--as", self.firm).stdout)
 
+    def export(self):
+        """Exports the restricted offers; returns the file and its lines by key."""
+        path = SCRATCH / "restricted.ndjson"
+        self.run_as("export", "--restricted", "--out", path)
+        self.assertEqual(path.stat().st_mode & 0o777, 0o600)
+        return path, {it["key"]: it for it in map(json.loads, path.read_text().splitlines())}
+
+    def test_export(self):
+        """Publishing an export restores each offer exactly, and only to its own group."""
+        self.run_as("group", "new", "resellers")
+        path = write("big.ttl", catalogue("big") + large("big"))
+        self.run_as("import", "--for", "resellers", path)
+        entries = f"/v1/participants/{self.firm}/entries"
+        href = json.loads(
+            request("POST", f"{entries}?for=partners", document("typed"), self.editor)[1])["href"]
+        text = json.dumps(document("renamed", SECRET), indent=2)  # the entry keeps its key
+        request("PUT", href, text, self.editor)
+        self.run_as("set-status", "deprecated", "urn:set:typed")
+        path, before = self.export()
+        self.assertEqual([before["urn:set:typed"][it] for it in ("group", "status", "document")],
+                         ["partners", "deprecated", text])
+        self.assertTrue(any("urn:set:big#fedcat-part-" in key for key in before))
+
+        self.run_as("delete", "urn:set:big", "urn:set:typed")
+        self.assertIn("add --for GROUP", self.run_as("publish", path, status=5))
+        self.run_as("import", path, status=2)
+        self.assertIn("other groups", self.run_as("publish", "--for", "resellers", path))
+        self.assertNotIn("urn:set:typed", self.export()[1])
+        path = write("kept.ndjson", "".join(json.dumps(it) + "\n" for it in before.values()))
+        self.run_as("publish", "--for", "partners", path)
+        self.assertEqual(self.export()[1], before)
+        self.assertFalse(self.is_public("big"))
+
     def test_import(self):
         """Each audience is compared by itself, and a large dataset is split to fit."""
         self.run_as("group", "new", "buyers")
-        large = "".join(
-            f'<urn:set:{SECRET}1> dcat:distribution [ dct:title "{n} {"word " * 120}" ] .\n'
-            for n in range(1100))
         names = [f"{SECRET}{n}" for n in range(3)]
-        path = write("set.ttl", catalogue(*names) + large)
+        path = write("set.ttl", catalogue(*names) + large(names[1]))
         self.assertIn("3 new", self.run_as("import", "--for", "buyers", path))
         again = self.run_as("import", "--for", "buyers", path)
         self.assertIn("3 unchanged, 0 deleted, 0 failed\n", again)

@@ -1,0 +1,60 @@
+#include "node/formats/restricted/exported.h"
+
+#include <string.h>
+
+static const char marker[] = "fedcat_restricted_export";
+enum { FORMAT = 1 };
+
+enum fc_err fc_exported_offer_write(const struct fc_exported_offer *exported, struct fc_buf *out)
+{
+    const struct fc_restricted_offer *offer = &exported->offer;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_uint(json, marker, FORMAT);
+    fc_json_span(json, "key", offer->key);
+    if (exported->error) {
+        fc_json_text(json, "error", exported->error);
+    } else {
+        fc_json_text(json, "group", exported->group);
+        fc_json_text(json, "status", fc_status_name(offer->status));
+        fc_json_span(json, "media_type", offer->media_type);
+        fc_json_span(json, "document", offer->document);
+    }
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, out);
+    fc_json_destroy(json);
+    fc_buf_append(out, "\n", 1);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
+static struct fc_span member(const struct fc_json_value *line, const char *name)
+{
+    const char *text = fc_json_get_text(line, name);
+    return fc_span_str(text ? text : "");
+}
+
+enum fc_err fc_exported_offer_read(struct fc_span line, struct fc_json_value **hold,
+                                   struct fc_exported_offer *out)
+{
+    *hold = NULL;
+    if (line.len == 0 || !memmem(line.data, line.len, marker, sizeof marker - 1))
+        return FC_E_MISSING;
+    if (fc_json_parse(line, hold, NULL) == FC_E_NOMEM)
+        return FC_E_NOMEM;
+    const struct fc_json_value *format = fc_json_get(*hold, marker);
+    if (!format)
+        return FC_E_MISSING;
+    *out = (struct fc_exported_offer){
+        .offer = {member(*hold, "key"), member(*hold, "media_type"),
+                  fc_status_of(member(*hold, "status")), member(*hold, "document")},
+        .group = fc_json_get_text(*hold, "group"),
+    };
+    if (fc_json_get(*hold, "error"))
+        out->error = "the export could not decrypt this offer: see the line's \"error\"";
+    else if (fc_json_as_int(format) != FORMAT)
+        out->error = "the export is in an unknown format: upgrade fedcat";
+    else if (!out->group || !out->offer.status || out->offer.media_type.len == 0 ||
+             out->offer.key.len == 0 || fc_restricted_is(out->offer.key))
+        out->error = "an exported offer needs a valid key, group, status and media_type";
+    return FC_OK;
+}

@@ -1,0 +1,25 @@
+/* An export of restricted offers: NDJSON with one decrypted offer per line.
+ *
+ * A line has no identifier of its own and holds the document as a string. That preserves the
+ * document's bytes, and software that does not know the format cannot publish it by mistake. */
+#ifndef FC_NODE_FORMATS_RESTRICTED_EXPORTED_H
+#define FC_NODE_FORMATS_RESTRICTED_EXPORTED_H
+
+#include "node/formats/restricted/offer.h"
+#include "store/json/json.h"
+
+struct fc_exported_offer {
+    struct fc_restricted_offer offer;
+    const char *group;
+    const char *error; /* why the offer is missing; it then has only the encrypted entry's key */
+};
+
+/* Appends one line. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_exported_offer_write(const struct fc_exported_offer *exported,
+                                                struct fc_buf *out);
+/* `out` borrows from `*hold`, which the caller frees in any case. A malformed
+ * line has an `error`. FC_E_MISSING: this is not a line of an export; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_exported_offer_read(struct fc_span line, struct fc_json_value **hold,
+                                               struct fc_exported_offer *out);
+
+#endif
