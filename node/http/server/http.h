@@ -243,6 +243,11 @@ void fc_http_held(struct fc_http_call *call);
  * send, or calls fc_http_stream_wait when that is nothing, or fc_http_stream_end. */
 void fc_http_stream(struct fc_http_call *call, const char *media_type,
                     void (*produce)(struct fc_http_call *call, struct fc_buf *out));
+/* A stream that has an end. If it stops before fc_http_stream_end, because `produce` appends
+ * nothing or the server stops, the connection is aborted so that the client sees a failed download.
+ */
+void fc_http_stream_download(struct fc_http_call *call, const char *media_type,
+                             void (*produce)(struct fc_http_call *call, struct fc_buf *out));
 void fc_http_stream_wait(struct fc_http_call *call, struct fc_arrival_mark after, uint64_t wait_ms);
 void fc_http_stream_end(struct fc_http_call *call);
 

@@ -144,6 +144,7 @@ struct fc_http_call {
     struct fc_buf chunk; /* of a stream, not sent yet */
     size_t chunk_sent;
     bool stream_waits, stream_ended;
+    bool stream_unfinished; /* a download that has not reached its end */
 };
 
 /* node/http/server/connection.c: what the library knows of a call's connection */

@@ -321,7 +321,8 @@ static ssize_t read_stream(void *cls, uint64_t pos, char *out, size_t max)
     size_t left = call->chunk.len - call->chunk_sent;
     if (left == 0) {
         if (!call->stream_waits) {
-            return MHD_CONTENT_READER_END_OF_STREAM;
+            return call->stream_unfinished ? MHD_CONTENT_READER_END_WITH_ERROR
+                                           : MHD_CONTENT_READER_END_OF_STREAM;
         }
         if (sleep_until_news(call) != FC_OK) {
             call->stream_ended = true;
@@ -397,6 +398,9 @@ static enum MHD_Result advance(struct fc_http_call *call)
         put_job(call);
         return MHD_YES;
     case FC_HTTP_STREAMING:
+        if (fc_http_is_head(call)) { /* the library would send a final chunk after the headers */
+            return queue(call, of_unknown_length());
+        }
         return queue(call, MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, STREAM_CHUNK_BYTES,
                                                              read_stream, call, NULL));
     case FC_HTTP_NOTHING:

@@ -443,6 +443,13 @@ void fc_http_stream(struct fc_http_call *call, const char *media_type,
     call->outcome = FC_HTTP_STREAMING;
 }
 
+void fc_http_stream_download(struct fc_http_call *call, const char *media_type,
+                             void (*produce)(struct fc_http_call *call, struct fc_buf *out))
+{
+    fc_http_stream(call, media_type, produce);
+    call->stream_unfinished = true;
+}
+
 void fc_http_stream_wait(struct fc_http_call *call, struct fc_arrival_mark after, uint64_t wait_ms)
 {
     call->after = after;
@@ -453,4 +460,5 @@ void fc_http_stream_wait(struct fc_http_call *call, struct fc_arrival_mark after
 void fc_http_stream_end(struct fc_http_call *call)
 {
     call->stream_ended = true;
+    call->stream_unfinished = false;
 }
