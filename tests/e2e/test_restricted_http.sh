@@ -17,6 +17,9 @@ service() { # NAME [WORD]: an offer that is a dataset of the Dataspace Protocol,
 services() { for n in 1 2 3; do service "$1$n" "${2:-}"; done; }
 
 found hub other
+stop hub
+sed -i 's/^http:.*/&\n  sign_in: {offers: true}/' "$SCRATCH/hub/fedcat.yaml"
+start hub
 start other
 for node in hub other; do fc $node group new own >/dev/null; done
 services open | fc hub publish --ndjson - >/dev/null
@@ -139,6 +142,26 @@ is "$(policy a4)" https://policies.example/single
 # A reader who also publishes needs the ETag of a public entry.
 ask a "$(ask a '/v1/entries?key=https://offers.example/open1&list=1' | jq -r '.entries[0].href')" >/dev/null
 [ -n "$(header ETag)" ] || fail "a public entry has no ETag"
+
+# The download has the provider's own offers, on more than one page, and is for its editors only.
+fc hub group new shared "Operator of other" >/dev/null
+printf '{"id": "urn:bulk:%d", "type": "Thing"}\n' {1..300} | fc hub publish -q --for shared -n - >/dev/null
+token[editor]=$(fc hub token new editor --participant "Operator of hub" --read)
+token[member]=$(fc hub token new member --participant "Operator of other" --read)
+download=/v1/account/participants/$participant/restricted
+ask editor "$download" >"$SCRATCH/download"
+is "$(status)|$(header Cache-Control)|$(header Content-Encoding)" "200|private, no-store|"
+is "$(jq -r .key "$SCRATCH/download" | sort -u | wc -l)" 304
+fc hub export -q --restricted | cmp - "$SCRATCH/download"
+ask editor "$download" --head >/dev/null
+is "$(status)|$(header Transfer-Encoding)" "200|"
+for refusal in nobody:401 publisher:404 a:403 b:403 member:403; do
+    ask "${refusal%:*}" "$download" | jq -e '.code and (.key | not)' >/dev/null
+    is "${refusal%:*}:$(status)" "$refusal"
+done
+eventually 60 same_digest hub other
+is "$(fc other export -q --restricted | jq -r .key | names)" "b1 b2 b3"
+refused 5 'reading key' fc other export --restricted --as "Operator of hub"
 
 # Access ends with the next request.
 fc hub token revoke a >/dev/null

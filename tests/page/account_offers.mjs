@@ -300,6 +300,7 @@ async function restrictOffers() {
   await row("Quotes").getByRole("button", { name: /^Delete/ }).click();
   await page.locator("dialog button.main").click();
   await page.locator(".offers .notice.good", { hasText: "Quotes" }).waitFor();
+  assert.equal(await page.locator("a[download]").count(), 0, "no restricted offer is left to download");
   assert.equal((await api("POST", `${own}/sheet/preview`, csv)).added, 1);
 
   assert.equal((await api("POST", `${own}/sources?for=partnres`, JSON.stringify({ url: node.url }))).code, "SOURCE_GROUP");

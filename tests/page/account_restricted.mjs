@@ -1,7 +1,7 @@
 /* A restricted offer in a signed-in reader's browser, and for a connector with a reader's JWT. */
 import assert from "node:assert/strict";
 import { generateKeyPairSync, sign } from "node:crypto";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { after, test } from "node:test";
 import { fixture, phone } from "./account_fixture.mjs";
@@ -69,6 +69,23 @@ test("a reader finds, reads and checks a restricted offer until the token is rev
   await page.goto(address);
   await page.locator("main [role=alert]").waitFor();
   assert.doesNotMatch(await page.content(), /zebrafish/i);
+});
+
+test("a provider downloads its restricted offers, if it may read them", async () => {
+  const link = async (...rights) => {
+    const page = await f.signIn(node, node.token("--participant", node.name, ...rights));
+    await page.goto(`${node.url}/account/offers`);
+    await page.locator("tbody tr", { hasText: "Open cluster" }).waitFor();
+    return page.getByRole("link", { name: "Download restricted offers" });
+  };
+  assert.equal(await (await link()).count(), 0);
+  const shown = await link("--read"), page = shown.page();
+  const [download] = await Promise.all([page.waitForEvent("download"), shown.click()]);
+  assert.equal(download.suggestedFilename(), "restricted-offers.ndjson");
+  assert.equal(readFileSync(await download.path(), "utf8"), node.run("export", "--restricted"));
+  await f.axe(page, "restricted-download");
+  await page.setViewportSize(phone);
+  await f.axe(page, "restricted-download-phone");
 });
 
 test("a connector's first request with a reader's JWT waits for the provider's keys", async () => {

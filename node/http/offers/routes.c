@@ -17,6 +17,8 @@ static const struct fc_http_route routes[] = {
      PROVIDER},
     {FC_HTTP_POST, "/v1/account/participants/{participant}/preview", fc_offers_post_preview,
      FC_CONTENT_BYTES_MAX, PREVIEW},
+    {FC_HTTP_GET, "/v1/account/participants/{participant}/restricted", fc_offers_get_restricted, 0,
+     PROVIDER},
     {FC_HTTP_GET, "/v1/account/participants/{participant}/sheet", fc_offers_get_sheet, 0, PROVIDER},
     {FC_HTTP_POST, "/v1/account/participants/{participant}/sheet/preview", fc_offers_preview_sheet,
      FC_OFFERS_SHEET_BYTES_MAX, PREVIEW},

@@ -157,6 +157,16 @@ enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed, const struct fc_h
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+enum fc_err fc_own_feed_export(const struct fc_own_feed *feed, struct fc_own_export *export,
+                               struct fc_buf *hold)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    fc_own_export_ask(export, &arguments);
+    enum fc_err err = look(feed, FC_VERB_OWN_EXPORT, &arguments, hold, &in);
+    return err == FC_OK ? fc_own_export_take(export, &in) : err;
+}
+
 enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
                                void (*each)(void *ctx, struct fc_span name), void *ctx)
 {

@@ -43,6 +43,10 @@ FC_MUST_USE enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed,
 FC_MUST_USE enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed,
                                            const struct fc_hash *after, fc_own_offer_visit *each,
                                            void *ctx);
+/* Reads the next page; `export` borrows from `hold`. FC_E_MISSING: the node lacks the reading key.
+ */
+FC_MUST_USE enum fc_err fc_own_feed_export(const struct fc_own_feed *feed,
+                                           struct fc_own_export *export, struct fc_buf *hold);
 /* Visits the names of the groups, the built-in one first. */
 FC_MUST_USE enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
                                            void (*each)(void *ctx, struct fc_span name), void *ctx);

@@ -1,6 +1,6 @@
 /* The list of a participant's offers, and the actions on them. */
 import { entryLink, entryPath, get, Problem } from "../../js/api.js";
-import { h, replace } from "../../js/dom.js";
+import { h, icon, replace } from "../../js/dom.js";
 import { t } from "../../js/i18n.js";
 import { calledBy, fault, kindBadge, restrictedBadge, stateBadges } from "../../js/states.js";
 import { table } from "../../js/table.js";
@@ -51,12 +51,22 @@ function tableOf(page, hits, act) {
   return table(t("account.offers"), columns.filter(Boolean), hits);
 }
 
+/**
+ * The link to the restricted offers, if there are any and the user may read them.
+ * @type {(page: Page) => Promise<HTMLElement | undefined>}
+ */
+function downloadLink(page) {
+  const href = accountPath(page, "restricted");
+  return send("HEAD", href, { signal: page.signal })
+    .then(() => h("p", {}, h("a", { class: "button", href, download: true }, icon("down"), t("offers.download_restricted"))), () => undefined);
+}
+
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openList(page) {
   const { signal } = page, id = page.participant.participant;
   const outcome = h("div"), count = h("p", { class: "muted", role: "status" }), results = h("div", { class: "stack" });
   const getViolations = () => get(`/v1/participants/${id}/violations`, { signal }).catch(() => undefined), problems = h("div");
-  let violations = await getViolations();
+  let [violations, download] = await Promise.all([getViolations(), downloadLink(page)]);
   const words = h("input", { type: "search", name: "q" });
   const states = h("select", { name: "state" }, optionsOf([["", t("offers.all")], ...["active", "deprecated", "ended", "revoked"].map((it) => [it, t(`state.${it}`)])], ""));
   const verdicts = h("select", { name: "conforms" }, optionsOf([["", t("offers.all")], ...["yes", "no"].map((it) => [it, verdictBadge(it)?.textContent ?? it])], ""));
@@ -73,7 +83,7 @@ export async function openList(page) {
       hits = [...cursor ? hits : [], ...found.hits];
       count.textContent = hits.length > 0 ? t("search.found", { n: Math.max(found.total, hits.length) }) : t(filters.length > 0 ? "search.none" : "offers.none");
       replace(results, hits.length > 0 && tableOf(page, hits, act),
-        found.next && h("p", {}, h("button", { class: "button", type: "button", on: { click: () => load(found.next) } }, t("participant.more"))));
+        found.next && h("p", {}, h("button", { class: "button", type: "button", on: { click: () => load(found.next) } }, t("participant.more"))), download);
       const named = (/** @type {string} */ keyHash) => hits.find((it) => it.key_hash === keyHash)?.name?.text;
       replace(problems, violations?.violations?.length > 0 && reportView(labelledReport(violations), named));
       results.querySelectorAll("tbody th a")[shown]?.focus();
@@ -87,7 +97,7 @@ export async function openList(page) {
       throw problem;
     });
     if (!done) return;
-    violations = await getViolations();
+    [violations, download] = await Promise.all([getViolations(), downloadLink(page)]);
     await load();
     report(outcome, "good", h("p", {}, `${nameOf(hit)}: ${t(status ? `state.${status}` : "source.deleted")}`));
   });

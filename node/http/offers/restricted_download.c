@@ -1,0 +1,69 @@
+/* Downloading a participant's own restricted offers, one page at a time. */
+#include <stdlib.h>
+
+#include "node/http/offers/offers.h"
+#include "node/http/v1/own_offers.h"
+
+struct download {
+    struct fc_own_export export; /* its lines have not been sent yet */
+    struct fc_buf hold;
+};
+
+static void destroy(void *kept)
+{
+    struct download *download = kept;
+    fc_buf_finish(&download->hold);
+    free(download);
+}
+
+static void produce(struct fc_http_call *call, struct fc_buf *out)
+{
+    struct download *download = fc_http_kept(call);
+    struct fc_own_export *export = &download->export;
+    struct fc_own_feed feed;
+    if (export->lines.len == 0 && (!fc_own_feed_open(call, &export->participant, &feed) ||
+                                   fc_own_feed_export(&feed, export, &download->hold) != FC_OK)) {
+        return;
+    }
+    fc_buf_append(out, export->lines.data, export->lines.len);
+    export->lines.len = 0;
+    if (export->is_done) {
+        fc_http_stream_end(call);
+    }
+}
+
+void fc_offers_get_restricted(struct fc_http_call *call)
+{
+    struct fc_own_feed feed;
+    const struct fc_certificate *certificate = fc_offers_certificate(call);
+    if (!certificate || !fc_own_feed_open(call, &certificate->participant, &feed)) {
+        return;
+    }
+    if (!feed.readable) { /* as in the editor, they do not exist for this caller */
+        fc_http_fail(call, 404, "MISSING",
+                     "You need the right to read this participant's restricted offers. Ask the "
+                     "node's operator for it.");
+        return;
+    }
+    struct download *download = calloc(1, sizeof *download);
+    if (!download) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return;
+    }
+    fc_http_keep(call, download, destroy);
+    download->export.participant = feed.participant;
+    enum fc_err err = fc_own_feed_export(&feed, &download->export, &download->hold);
+    if (err == FC_E_MISSING) {
+        fc_http_fail(call, 404, "MISSING",
+                     "This node lacks the participant's reading key. Its operator can add it with "
+                     "fedcat reading-key import.");
+    } else if (err != FC_OK) {
+        fc_http_fail_err(call, err, "the restricted offers cannot be read");
+    } else if (download->export.count == 0) {
+        fc_http_fail(call, 404, "MISSING", "This participant has no restricted offers.");
+    } else {
+        fc_http_set(call, "Content-Disposition",
+                    "attachment; filename=\"restricted-offers.ndjson\"");
+        fc_http_stream_download(call, "application/x-ndjson", produce);
+    }
+}
