@@ -62,8 +62,10 @@ void fc_log_say(const struct fc_log *log, enum fc_log_level level, const char *f
     va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
+    flockfile(stderr); /* several threads log, and a line takes several calls */
     if (__atomic_load_n(&log->format, __ATOMIC_RELAXED) == FC_LOG_JSON) {
         say_json(level, text);
+        funlockfile(stderr);
         return;
     }
     if (log->journal) {
@@ -75,4 +77,5 @@ void fc_log_say(const struct fc_log *log, enum fc_log_level level, const char *f
     /* Texts hold names from records: nothing in them may move the cursor. */
     fc_terminal_put(stderr, fc_span_str(text), sizeof text, false);
     fputc('\n', stderr);
+    funlockfile(stderr);
 }
