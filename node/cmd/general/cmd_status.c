@@ -226,6 +226,11 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
         printf("refused     peers do not accept this node: its operator was revoked, the node was "
                "dropped, or\n"
                "            they lack its certificate; ask the governors\n");
+    else if (status->core.refusing > 0 && status->health.membership == FC_MEMBERSHIP_MEMBER)
+        printf(
+            "refused     by %u of the nodes that this one has reached, which may not have heard of "
+            "it yet\n",
+            status->core.refusing);
     clock_text(status);
     troubles_text(status);
     const char *no_operator = membership_text(status, bootstrap);
@@ -298,6 +303,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_show_status_members(json, &status);
+        fc_json_uint(json, "peers_refusing", status.core.refusing);
         fc_status_bootstrap_json(json, bootstrap);
         fc_status_hubs_json(json, &hubs);
         fc_status_privacy_json(json, &cli->home);
