@@ -190,3 +190,17 @@ groups:
           summary: "{{ $labels.instance }} was restored and has not caught up"
           description: "It may hold entries that were deleted since the backup, and is not ready: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatrestoreincomplete
+      - alert: FedcatFeedRolledBack
+        expr: increase(fedcat_feed_rollbacks_total[1h]) > 0 or (fedcat_feed_rollbacks_total > 0 and time() - process_start_time_seconds < 3600)
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} gave up versions of a feed"
+          description: "A key replacement or a freeze discarded changes that this node held: journalctl --unit fedcat"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatfeedrolledback
+      - alert: FedcatNewOwnNode
+        expr: increase(fedcat_new_own_nodes_total[1h]) > 0 or (fedcat_new_own_nodes_total > 0 and time() - process_start_time_seconds < 3600)
+        labels: {severity: warning}
+        annotations:
+          summary: "A node was added in the name of a participant on {{ $labels.instance }}"
+          description: "If its owner did not add it, the feed key was stolen: fedcat node"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatnewownnode
