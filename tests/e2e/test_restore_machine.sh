@@ -14,6 +14,8 @@ fc a key seal "$SCRATCH/safe-a/recovery-operator.key" --passphrase-file "$SCRATC
 export FEDCAT_PASSPHRASE_FILE=$SCRATCH/pass
 put a erased
 fc a token new shop --any >/dev/null
+fc a grant add "$(printf '%064d' 1)" --participant Tenant --read
+grants=$(fc a grant list --json | jq -c '[.user, .participant, .role]')
 fc a backup "$SCRATCH/backup"
 put a later
 put a hosted --as tenant.example
@@ -35,6 +37,10 @@ restore=(fc a restore "$SCRATCH/backup" --recovery "$SCRATCH/safe-a" --via "$(pa
     --address "$address" --listen "tcp://$address")
 "${restore[@]}" >"$SCRATCH/out" 2>"$SCRATCH/said" || fail "$(cat "$SCRATCH/said")"
 grep -q "token shop is not restored" "$SCRATCH/said"
+grep -q "grants are not restored" "$SCRATCH/said"
+jq -r '.grants[] | "\(.user) --participant \(.participant) --role \(.role)"' \
+    "$SCRATCH/a/restored-from.json" | xargs -L 1 "$FEDCAT" grant add --home "$SCRATCH/a"
+[ "$(fc a grant list --json | jq -c '[.user, .participant, .role]')" = "$grants" ]
 [ "$(grep -c "now publishes from this node. Kept up to version 1\." "$SCRATCH/out")" = 2 ]
 refused 1 "add --force" "${restore[@]}"
 fc a restore --recovery "$SCRATCH/safe-a" --json | jq -e '.peers == 1 and all(.participants[]; .recovered | not)'

@@ -8,7 +8,7 @@
 #include "node/cmd/recovery/feed_recovery.h"
 #include "node/cmd/recovery/handover.h"
 #include "node/control/cli/cli.h"
-#include "node/control/cli/client.h"
+#include "node/control/cli/key_report.h"
 #include "node/control/cli/output.h"
 #include "node/control/cli/passphrase.h"
 #include "node/state/home/restored.h"
@@ -205,8 +205,12 @@ static enum fc_exit hold_groups(struct fc_cli *cli, const struct fc_ledger *ledg
     struct fc_client *client = NULL;
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
+    struct fc_buf keys = {0};
+    fc_key_report_fetch(client, &keys);
     enum fc_exit status = fc_groups_before_recovery(
-        cli, client, &draft->participant, holds_all(cli, client, ledger, &draft->feed_key));
+        cli, client, &draft->participant, holds_all(cli, client, ledger, &draft->feed_key),
+        fc_buf_span(&keys));
+    fc_buf_finish(&keys);
     fc_client_close(client);
     return status;
 }

@@ -29,14 +29,15 @@ static enum fc_exit mark(struct fc_cli *cli, enum fc_mark which, const struct fc
 }
 
 enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
-                                       const struct fc_hash *participant, bool heard)
+                                       const struct fc_hash *participant, bool heard,
+                                       struct fc_span keys)
 {
     const struct fc_restricted_id index = fc_group_index_id();
     if (!has_entry(client, participant, index.text))
         return FC_EXIT_OK;
     enum fc_exit status = mark(cli, FC_MARK_UNLISTED, participant, true);
     if (status == FC_EXIT_OK &&
-        (!heard || fc_key_report_has(client, participant, FC_KEY_REASON_FEED_BEHIND)))
+        (!heard || fc_key_report_has(keys, participant, FC_KEY_REASON_FEED_BEHIND)))
         status = mark(cli, FC_MARK_UNCONFIRMED, participant, true);
     return status;
 }

@@ -7,9 +7,11 @@
 #include "node/ingest/publish/publisher.h"
 
 /* Call it before the new key can sign. Stops restricted publishing if versions may be lost: if the
- * peers were not `heard`, or the old key has signed more than this node holds. */
+ * peers were not `heard`, or the old key has signed more than this node holds. `keys` is from
+ * fc_key_report_fetch. */
 FC_MUST_USE enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
-                                                   const struct fc_hash *participant, bool heard);
+                                                   const struct fc_hash *participant, bool heard,
+                                                   struct fc_span keys);
 /* Withdraws a stolen reading key, so that nobody encrypts to it. `key` is the new feed key. */
 FC_MUST_USE enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client,
                                                 const struct fc_hash *participant,

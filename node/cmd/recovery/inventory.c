@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "node/state/access/grant.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/token.h"
 #include "node/state/reading/reading_keys.h"
@@ -40,6 +41,25 @@ static enum fc_err describe_reading_keys(const struct fc_home *home, struct fc_j
     return err;
 }
 
+static enum fc_err describe_grants(const struct fc_home *home, struct fc_json *json)
+{
+    struct fc_grant *grants = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_grant_list(home, &grants, &count);
+    fc_json_array(json, "grants");
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        fc_json_object(json, NULL);
+        fc_json_hash(json, "user", &grants[i].user);
+        fc_json_text(json, "name", grants[i].name);
+        fc_json_hash(json, "participant", &grants[i].participant);
+        fc_json_text(json, "role", grants[i].role == FC_GRANT_READER ? "reader" : "publisher");
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    free(grants);
+    return err;
+}
+
 static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
 {
     struct fc_token *tokens = NULL;
@@ -58,6 +78,8 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
     fc_json_end(json);
     if (err == FC_OK)
         err = describe_reading_keys(home, json);
+    if (err == FC_OK)
+        err = describe_grants(home, json);
     fc_json_array(json, "tokens");
     for (size_t i = 0; i < token_count; i++)
         fc_json_text(json, NULL, tokens[i].name);
@@ -227,6 +249,12 @@ void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *i
     }
     if (!tokens)
         fc_cli_warn(cli, "programs that publish over HTTP need new tokens: fedcat token new");
+    if (fc_json_count(fc_json_get(inventory, "grants")) > 0 &&
+        !has_file(&cli->home, "grants", "", ""))
+        fc_cli_warn(cli,
+                    "users' grants are not restored, because some may have been revoked since the "
+                    "backup; %s/%s lists them for fedcat grant add",
+                    cli->home.path, in_home);
     report_sources(cli, tokens != NULL);
     report_lent_keys(cli, fc_json_get(inventory, "reading_keys"), owners, stolen);
     for (void *cursor = NULL; keys && fc_json_next(keys, &cursor, &value);) {

@@ -13,7 +13,7 @@
 #include "node/cmd/recovery/inventory.h"
 #include "node/cmd/recovery/kept_nodes.h"
 #include "node/cmd/recovery/progress.h"
-#include "node/control/cli/client.h"
+#include "node/control/cli/key_report.h"
 #include "node/os/terminal.h"
 #include "node/state/home/restored.h"
 #include "store/base/append.h"
@@ -33,7 +33,7 @@ struct session {
     struct fc_key node_key;
     struct fc_hash operator_id;
     char *list_path;
-    struct fc_buf list;
+    struct fc_buf list, key_report;
     struct fc_json *json;
 };
 
@@ -84,7 +84,8 @@ static enum fc_exit recover(struct session *session, const struct fc_owner *owne
     enum fc_exit status = fc_recovery_draft(cli, session->ledger, &owner->id, held, 0, &next);
     if (status == FC_EXIT_OK)
         status = fc_groups_before_recovery(cli, session->client, &owner->id,
-                                           !session->takeover->caught_up);
+                                           !session->takeover->caught_up,
+                                           fc_buf_span(&session->key_report));
     if (status == FC_EXIT_OK)
         status = fc_recovery_key_create(cli, owner->name, next.incarnation, false, &next.feed_key);
     if (status == FC_EXIT_OK)
@@ -184,6 +185,7 @@ static enum fc_exit open_session(struct session *session)
                          "node add, or run fedcat restore --recovery KEY");
         return FC_EXIT_REFUSED;
     }
+    fc_key_report_fetch(session->client, &session->key_report);
     session->operator_id = self.participant;
     return fc_owners_name(cli, session->ledger, &self.participant, takeover->inventory,
                           takeover->owners);
@@ -331,6 +333,7 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
     fc_ledger_destroy(session.ledger);
     fc_client_close(session.client);
     fc_buf_finish(&session.list);
+    fc_buf_finish(&session.key_report);
     free(session.list_path);
     fc_catch_up_stop(&run);
     enum fc_err err = status == FC_EXIT_OK ? fc_restoring_end(&cli->home) : FC_OK;

@@ -38,18 +38,15 @@ static bool read_row(struct fc_unpack *in, struct row *row)
     return true;
 }
 
-bool fc_key_report_has(struct fc_client *client, const struct fc_hash *participant,
+bool fc_key_report_has(struct fc_span report, const struct fc_hash *participant,
                        enum fc_key_reason reason)
 {
-    struct fc_buf report = {0};
     struct fc_unpack in;
     struct row row;
-    bool has = false;
-    fc_key_report_fetch(client, &report);
-    for (uint32_t left = open_report(&in, fc_buf_span(&report)); left-- && read_row(&in, &row);)
-        has = has || (row.reason == reason && fc_hash_eq(&row.participant, participant));
-    fc_buf_finish(&report);
-    return has;
+    for (uint32_t left = open_report(&in, report); left-- && read_row(&in, &row);)
+        if (row.reason == reason && fc_hash_eq(&row.participant, participant))
+            return true;
+    return false;
 }
 
 void fc_key_report_print(struct fc_span report)
