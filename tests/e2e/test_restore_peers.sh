@@ -70,3 +70,6 @@ start stale
 eventually 60 rollbacks stale 1
 grep -q "(Operator of a) rolled back from version $held to" "$SCRATCH/stale.log"
 lacks stale doomed
+eventually 60 same_digest hub stale
+[ "$(fc stale search offer --json | jq .total)" = 2 ] || fail "the feed is not searched again"
+fc stale verify
