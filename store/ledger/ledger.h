@@ -136,6 +136,11 @@ struct fc_node {
 size_t fc_ledger_participant_node_count(const struct fc_ledger *ledger, const struct fc_hash *id);
 void fc_ledger_participant_node_at(const struct fc_ledger *ledger, const struct fc_hash *id,
                                    size_t index, struct fc_node *out);
+/* Calls back for the nodes that it names within its quota, also while it is revoked. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_ledger_claimed_nodes(const struct fc_ledger *ledger,
+                                                const struct fc_hash *id,
+                                                void (*each)(void *ctx, const struct fc_node *node),
+                                                void *ctx);
 size_t fc_ledger_node_count(const struct fc_ledger *ledger);
 void fc_ledger_node_at(const struct fc_ledger *ledger, size_t index, struct fc_node *out);
 /* FC_E_MISSING when `key` is no member's node, or its operator is revoked. */

@@ -354,6 +354,21 @@ void fc_ledger_participant_node_at(const struct fc_ledger *ledger, const struct 
     describe_node(party->claims.list[at], out);
 }
 
+enum fc_err fc_ledger_claimed_nodes(const struct fc_ledger *ledger, const struct fc_hash *id,
+                                    void (*each)(void *ctx, const struct fc_node *node), void *ctx)
+{
+    struct party *party = fc_ledger_party(ledger->roll, id);
+    struct claims claims = {0};
+    enum fc_err err = party && party->certificate ? list_claims(party, &claims) : FC_OK;
+    for (size_t i = 0; i < claims.count && err == FC_OK; i++) {
+        struct fc_node node;
+        describe_node(claims.list[i], &node);
+        each(ctx, &node);
+    }
+    fc_claims_finish(&claims);
+    return err;
+}
+
 size_t fc_ledger_node_count(const struct fc_ledger *ledger)
 {
     const struct roll *roll = ledger->roll;

@@ -113,3 +113,19 @@ put a safe --for buyers --as tenant.example
 fc repaired restore "$SCRATCH/backup" --force --caught-up
 fc repaired recover "Operator of a" --recovery "$SCRATCH/safe/recovery-operator.key" >/dev/null
 refused 5 "fedcat group confirm" put repaired leak --for partners
+
+# A frozen participant does not keep the others from being restored, and keeps its nodes.
+governors=(--key "$SCRATCH/alice.key" --key "$SCRATCH/bruno.key" --submit -q)
+tenant_node=$(printf 'ef%.0s' {1..32})
+fc a node add "$tenant_node" --as tenant.example
+fc a revoke Tenant --freeze --reason stolen "${governors[@]}" -o "$SCRATCH/freeze" >/dev/null
+fc a backup "$SCRATCH/frozen"
+expect 3 fc last restore "$SCRATCH/frozen" --recovery "$SCRATCH/safe" --caught-up 2>"$SCRATCH/said"
+said "recovery-tenant.example.key was left out"
+put last restored
+fc a recover Tenant --recovery "$SCRATCH/safe/recovery-tenant.example.key" >/dev/null 2>"$SCRATCH/said"
+said "fedcat node drop NODE-KEY --as tenant.example"
+fc a apply --keys tenant.example --recovery "$SCRATCH/safe/recovery-tenant.example.key" --name Tenant \
+    --country NL --url https://tenant.example --node-key none -o "$SCRATCH/again.app" >/dev/null
+fc a admit "$SCRATCH/again.app" "${governors[@]}" -o "$SCRATCH/again.cert" >/dev/null
+fc a node --as tenant.example | grep "$tenant_node"

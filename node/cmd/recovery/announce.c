@@ -56,7 +56,10 @@ static const struct fc_owner *former_operator(const struct plan *plan)
                 return &owners->list[i];
         }
     }
-    return &owners->list[0];
+    size_t first = 0;
+    while (fc_hash_is_zero(&owners->list[first].id))
+        first++;
+    return &owners->list[first];
 }
 
 /* The dead node is the one that --replaces or the backup names, or else the owners' only node. */

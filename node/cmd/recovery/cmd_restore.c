@@ -168,7 +168,7 @@ static enum fc_exit identify(struct fc_cli *cli, struct fc_owners *owners)
     struct fc_ledger *ledger = NULL;
     enum fc_exit status = fc_governance_open(cli, NULL, &ledger);
     if (status == FC_EXIT_OK)
-        status = fc_owners_identify(cli, ledger, owners);
+        status = fc_owners_identify(cli, ledger, false, owners);
     fc_ledger_destroy(ledger);
     return status;
 }

@@ -15,7 +15,8 @@ struct situation {
     struct fc_key node_key;
     bool running;
     bool member;     /* the ledger listed this node */
-    bool own;        /* the participant is its operator */
+    bool operates;   /* the participant is its operator */
+    bool own;        /* and is not revoked */
     size_t siblings; /* the participant's nodes, except this one */
     size_t foreign;  /* other participants' nodes, except this one */
 };
@@ -39,8 +40,8 @@ static enum fc_exit assess(struct fc_cli *cli, const struct fc_handover *handove
     out->node_key = status.node_key;
     out->running = status.running;
     out->member = fc_ledger_node(ledger, &out->node_key, &node) == FC_OK;
-    out->own = fc_node_operator(ledger, &out->node_key, &owner) && fc_hash_eq(&owner.id, id) &&
-               !owner.revocation;
+    out->operates = fc_node_operator(ledger, &out->node_key, &owner) && fc_hash_eq(&owner.id, id);
+    out->own = out->operates && !owner.revocation;
     out->siblings = fc_ledger_participant_node_count(ledger, id) - (out->member && out->own);
     out->foreign = fc_ledger_node_count(ledger) - out->member - out->siblings;
     return FC_EXIT_OK;
@@ -54,7 +55,8 @@ static enum fc_exit announce(struct fc_cli *cli, const struct fc_handover *hando
     struct fc_kept_nodes kept = {.config = config,
                                  .participant = handover->recovery->participant,
                                  .key_path = handover->key_path,
-                                 .self = now->own ? &now->node_key : NULL};
+                                 .key_name = handover->key_name,
+                                 .self = now->operates ? &now->node_key : NULL};
     if (fc_client_open(cli, &kept.client) != FC_OK)
         return cli->status;
     struct fc_ledger *ledger = NULL;
@@ -63,7 +65,7 @@ static enum fc_exit announce(struct fc_cli *cli, const struct fc_handover *hando
         status = fc_kept_nodes_sign(cli, ledger, &kept, records);
     fc_ledger_destroy(ledger);
     fc_client_close(kept.client);
-    return handover->key_is_here || (now->own && !now->member) ? status : FC_EXIT_OK;
+    return handover->key_name || (now->own && !now->member) ? status : FC_EXIT_OK;
 }
 
 /* One page at a time, so that a bad one does not keep the records from the others. */

@@ -12,7 +12,7 @@ struct fc_handover {
     const struct fc_certificate *recovery;
     struct fc_span record; /* the signed recovery, which this node has stored */
     const char *key_path;  /* of the new feed key */
-    bool key_is_here;      /* in keys/ */
+    const char *key_name;  /* in keys/; NULL: it is elsewhere */
     bool withdrew;         /* the reading key, in a version that only a running node passes on */
     const char *const *via;
     uint32_t via_count;

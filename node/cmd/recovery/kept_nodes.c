@@ -9,6 +9,7 @@
 #include "store/ledger/cut_off.h"
 
 struct signing {
+    const struct fc_cli *cli;
     const struct fc_ledger *ledger;
     const struct fc_kept_nodes *kept;
     const struct fc_certificate *certificate;
@@ -16,6 +17,7 @@ struct signing {
     struct fc_buf nodes; /* the keys that it has signed for */
     struct fc_buf *records;
     uint64_t time_ms; /* of all of them */
+    size_t listed;
     enum fc_err err;
 };
 
@@ -66,18 +68,20 @@ static void sign_self(struct signing *signing)
     sign(signing, &self);
 }
 
+static void sign_kept(void *ctx, const struct fc_node *node)
+{
+    const struct fc_descriptor descriptor = as_it_is(node);
+    sign(ctx, &descriptor);
+}
+
 static void sign_all(struct signing *signing)
 {
     const struct fc_ledger *ledger = signing->ledger;
     const struct fc_hash *id = &signing->kept->participant;
     if (signing->kept->self)
         sign_self(signing);
-    for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, id); i++) {
-        struct fc_node node;
-        fc_ledger_participant_node_at(ledger, id, i, &node);
-        const struct fc_descriptor descriptor = as_it_is(&node);
-        sign(signing, &descriptor);
-    }
+    enum fc_err err = fc_ledger_claimed_nodes(ledger, id, sign_kept, signing);
+    signing->err = signing->err == FC_OK ? err : signing->err;
     /* A node that a certificate names would be back once its retirement is void. */
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
@@ -94,38 +98,37 @@ static void sign_all(struct signing *signing)
     sign(signing, &cut_off);
 }
 
-static void list_nodes(const struct fc_cli *cli, const struct signing *signing)
+static void list_node(void *ctx, const struct fc_node *node)
 {
+    struct signing *signing = ctx;
     const struct fc_kept_nodes *kept = signing->kept;
     const struct fc_span name = signing->certificate->name;
+    const char *as = kept->self ? NULL : kept->key_name;
     char hex[65];
-    for (size_t i = 0, listed = 0;
-         i < fc_ledger_participant_node_count(signing->ledger, &kept->participant); i++) {
-        struct fc_node node;
-        fc_ledger_participant_node_at(signing->ledger, &kept->participant, i, &node);
-        if (kept->self && fc_key_eq(&node.key, kept->self))
-            continue;
-        if (listed++ == 0)
-            fc_cli_warn(
-                cli,
-                "%.*s keeps these %snodes, which receive the whole catalogue. Drop any that "
-                "is dead, stolen or not yours: fedcat node drop NODE-KEY%s",
-                (int)name.len, (const char *)name.data, kept->self ? "other " : "",
-                kept->self ? "" : " --as NAME");
-        fc_hex(node.key.b, sizeof node.key.b, hex);
-        (void)fprintf(stderr, "  %s  ", hex);
-        fc_terminal_put(stderr,
-                        node.endpoint_count ? node.endpoints[0] : fc_span_str("outgoing only"),
-                        FC_TEXT_BYTES_MAX, false);
-        (void)fputc('\n', stderr);
-    }
+    if (kept->self && fc_key_eq(&node->key, kept->self))
+        return;
+    if (signing->listed++ == 0)
+        fc_cli_warn(signing->cli,
+                    "%.*s keeps these %snodes, which receive the whole catalogue. Drop any that "
+                    "is dead, stolen or not yours: fedcat node drop NODE-KEY%s%s",
+                    (int)name.len, (const char *)name.data, kept->self ? "other " : "",
+                    as ? " --as " : "", as ? as : "");
+    fc_hex(node->key.b, sizeof node->key.b, hex);
+    (void)fprintf(stderr, "  %s  ", hex);
+    fc_terminal_put(stderr,
+                    node->endpoint_count ? node->endpoints[0] : fc_span_str("outgoing only"),
+                    FC_TEXT_BYTES_MAX, false);
+    (void)fputc('\n', stderr);
 }
 
 enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledger,
                                 const struct fc_kept_nodes *kept, struct fc_buf *records)
 {
-    struct signing signing = {
-        .ledger = ledger, .kept = kept, .records = records, .time_ms = fc_clock_wall_ms()};
+    struct signing signing = {.cli = cli,
+                              .ledger = ledger,
+                              .kept = kept,
+                              .records = records,
+                              .time_ms = fc_clock_wall_ms()};
     struct fc_participant owner;
     enum fc_exit status = FC_EXIT_OK;
     enum fc_err err = fc_ledger_participant(ledger, &kept->participant, &owner);
@@ -141,7 +144,6 @@ enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledg
         status = fc_client_fail(cli, kept->client, signing.err, "cannot sign for the nodes");
     if (status != FC_EXIT_OK)
         fc_cli_warn(cli, "the old key can still add nodes, until a recovery succeeds in this step");
-    if (!cli->quiet)
-        list_nodes(cli, &signing);
-    return status;
+    err = cli->quiet ? FC_OK : fc_ledger_claimed_nodes(ledger, &owner.id, list_node, &signing);
+    return err == FC_OK ? status : fc_cli_fail(cli, err, "cannot list the nodes");
 }

@@ -11,6 +11,7 @@ struct fc_kept_nodes {
     const struct fc_config *config;
     struct fc_hash participant;
     const char *key_path;      /* of its new feed key */
+    const char *key_name;      /* in keys/, or NULL */
     const struct fc_key *self; /* if it runs this node, which stays even if a thief retired it */
 };
 /* Stores the records and appends them to `records`, unless the key has signed a cut-off already.

@@ -105,9 +105,10 @@ enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint3
     return status;
 }
 
-static enum fc_exit identify(struct fc_cli *cli, const struct fc_ledger *ledger,
-                             struct fc_owner *owner)
+/* Returns why a recovery cannot help it, or NULL. */
+static const char *identify(const struct fc_ledger *ledger, struct fc_owner *owner)
 {
+    owner->id = (struct fc_hash){{0}};
     const char *problem = "no participant that this node knows has this recovery key";
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant found;
@@ -122,34 +123,36 @@ static enum fc_exit identify(struct fc_cli *cli, const struct fc_ledger *ledger,
             problem = "its certificate depends on a disputed charter: see fedcat charter pin";
         } else {
             owner->id = found.id;
-            return FC_EXIT_OK;
+            return NULL;
         }
     }
-    fc_cli_warn(cli, "%s: %s", owner->path, problem);
-    return FC_EXIT_REFUSED;
+    return problem;
 }
 
-enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger,
+enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger, bool is_final,
                                 struct fc_owners *owners)
 {
-    enum fc_exit status = FC_EXIT_OK;
-    size_t kept = 0;
+    size_t usable = 0, kept = 0;
+    for (size_t i = 0; i < owners->count; i++)
+        usable += !identify(ledger, &owners->list[i]);
     for (size_t i = 0; i < owners->count; i++) {
         struct fc_owner *owner = &owners->list[i];
-        bool repeated = false;
-        for (size_t j = 0; j < kept && !repeated; j++)
-            repeated = fc_key_eq(&owners->list[j].recovery.public_key, &owner->recovery.public_key);
-        if (repeated) {
+        bool dropped = fc_hash_is_zero(&owner->id) && (is_final || usable == 0);
+        if (dropped)
+            fc_cli_warn(cli, "%s%s: %s", owner->path, usable ? " was left out" : "",
+                        identify(ledger, owner));
+        owners->left_out += dropped;
+        for (size_t j = 0; j < kept && !dropped; j++)
+            dropped = fc_key_eq(&owners->list[j].recovery.public_key, &owner->recovery.public_key);
+        if (dropped)
             free(owner->path);
-        } else {
-            status = identify(cli, ledger, owner) == FC_EXIT_OK ? status : FC_EXIT_REFUSED;
+        else
             owners->list[kept++] = *owner;
-        }
         if (kept <= i)
             fc_keyfile_wipe(&owner->recovery);
     }
     owners->count = kept;
-    return status;
+    return usable > 0 ? FC_EXIT_OK : FC_EXIT_REFUSED;
 }
 
 /* The participant whose certificates, old or new, name this feed key; NULL if there is none. */

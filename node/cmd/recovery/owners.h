@@ -17,7 +17,7 @@ struct fc_owner {
 };
 struct fc_owners {
     struct fc_owner *list;
-    size_t count, cap;
+    size_t count, cap, left_out;
     char **reading; /* exported reading keys that lie beside the recovery keys */
     size_t reading_count;
 };
@@ -25,8 +25,9 @@ struct fc_owners {
 /* Opens each key file, name in keys/, or folder of recovery keys. Finish `owners` either way. */
 enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint32_t count,
                             struct fc_owners *owners);
-/* Finds each key's participant, and refuses those that a recovery cannot help. */
-enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger,
+/* Finds each key's participant. Those that a recovery cannot help are left out if the ledger
+ * `is_final`, and otherwise get a zero id. Fails if it can help none. */
+enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger, bool is_final,
                                 struct fc_owners *owners);
 /* Chooses the names of their new feed keys, keeping those of the old node where they are known.
  * `operator_id` runs this node; `inventory` may be NULL. */

@@ -177,7 +177,7 @@ static enum fc_exit open_session(struct session *session)
         return cli->status;
     enum fc_exit status = fc_governance_from(cli, session->client, &session->ledger);
     if (status == FC_EXIT_OK)
-        status = fc_owners_identify(cli, session->ledger, takeover->owners);
+        status = fc_owners_identify(cli, session->ledger, true, takeover->owners);
     if (status != FC_EXIT_OK)
         return status;
     if (fc_ledger_node(session->ledger, &session->node_key, &self) != FC_OK) {
@@ -209,6 +209,7 @@ static enum fc_exit keep_nodes(const struct session *session, const struct fc_co
         .config = config,
         .participant = owner->id,
         .key_path = path,
+        .key_name = owner->name,
         .self = fc_hash_eq(&owner->id, &session->operator_id) ? &session->node_key : NULL};
     if (status == FC_EXIT_OK)
         status = fc_kept_nodes_sign(session->cli, session->ledger, &kept, &records);
@@ -296,7 +297,7 @@ static enum fc_exit hear_peers(struct fc_cli *cli, struct fc_takeover *takeover,
     takeover->no_peer = run->result == FC_SURVEY_NOTHING;
     takeover->too_few = run->result == FC_SURVEY_TOO_FEW;
     if (run->result < FC_SURVEY_MAJORITY) {
-        fc_catch_up_name_unheard(cli, run, "stopping, because these nodes do not count");
+        fc_catch_up_name_unheard(cli, run, "cannot go on safely without these nodes");
         return FC_EXIT_FAILED;
     }
     enum fc_err err = fc_restored_clear(&cli->home);
@@ -306,6 +307,9 @@ static enum fc_exit hear_peers(struct fc_cli *cli, struct fc_takeover *takeover,
 static void report_losses(const struct session *session, const struct fc_catch_up *run)
 {
     const struct fc_cli *cli = session->cli;
+    if (session->takeover->stolen)
+        fc_cli_warn(cli, "whatever the thief has published or deleted stays so until you undo it: "
+                         "see fedcat list and fedcat group show");
     if (!session->takeover->caught_up)
         fc_cli_note(cli, "changes that never left the old machine are lost");
     else
@@ -348,6 +352,11 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
                     run.peers > 0 ? "the node is in sync, and peers accept it"
                                   : "no peer has confirmed this",
                     fc_client_node_runs(cli) ? "Take" : "Start the node now, and take");
+    if (status == FC_EXIT_OK && takeover->owners->left_out > 0) {
+        fc_cli_warn(cli,
+                    "run fedcat takeover for the keys that were left out, once they can be used");
+        status = FC_EXIT_PARTLY;
+    }
     if (taken && cli->json)
         return fc_cli_print_json(cli, session.json) == FC_EXIT_OK ? status : FC_EXIT_FAILED;
     fc_json_destroy(session.json);
