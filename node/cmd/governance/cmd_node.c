@@ -7,6 +7,7 @@
 #include "node/cmd/quorum/governance.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
+#include "node/control/render/show.h"
 #include "node/state/config/config.h"
 #include "node/state/config/public_address.h"
 #include "node/state/home/node_operator.h"
@@ -221,7 +222,8 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
         descriptor.endpoints[i] = fc_span_str(input->endpoints[i]);
     bool known = fc_ledger_node(ledger, &descriptor.node_key, &node) == FC_OK;
     if (known && !fc_hash_eq(&node.participant, &owner->id)) {
-        fc_cli_warn(cli, "another participant runs that node");
+        fc_cli_warn(cli, "another participant runs that node; if it is hosted here, name its key "
+                         "with --as (see fedcat key list)");
         return FC_EXIT_REFUSED;
     }
     if (!known && descriptor.retired) {
@@ -234,7 +236,12 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
         status = sign(cli, client, path, ledger, owner, &descriptor);
     if (status == FC_EXIT_OK && !known)
         status = check_other(cli, ledger, &descriptor.node_key);
-    if (status == FC_EXIT_OK)
+    struct fc_message_status now;
+    if (status == FC_EXIT_OK && fc_client_status(client, &now) == FC_OK &&
+        (now.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&now)))
+        fc_cli_warn(cli, "the change is stored, but peers refuse this node, so it does not reach "
+                         "them: see fedcat status");
+    else if (status == FC_EXIT_OK)
         fc_cli_note(cli,
                     descriptor.retired
                         ? "%.16s... is no longer a node of %.*s"
