@@ -22,7 +22,7 @@ enum fc_exit fc_export_restricted(struct fc_cli *cli, struct fc_client *client, 
         if (err == FC_OK)
             err = fc_own_export_take(&export, &in);
         if (err != FC_OK)
-            return fc_client_fail(cli, client, err, "export");
+            return fc_client_fail(cli, client, err, "cannot read the restricted offers");
         if (fwrite(export.lines.data, 1, export.lines.len, out) != export.lines.len)
             return fc_cli_fail(cli, FC_E_IO, "cannot write the export");
         if (export.problem.len > 0)

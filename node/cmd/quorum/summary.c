@@ -101,8 +101,11 @@ static void put_revocation(FILE *out, const struct fc_revocation *revocation,
     bool remove = revocation->mode == FC_REVOKE_REMOVE;
     fputs(remove ? "remove all entries of " : "freeze the entries of ", out);
     put_participant(out, ledger, &revocation->participant);
-    if (!remove)
-        fprintf(out, " at version %s", fc_version_text(revocation->last_valid, version));
+    if (remove)
+        fputs(", and end its membership", out);
+    else
+        fprintf(out, " at version %s, drop later versions, and shut out its nodes",
+                fc_version_text(revocation->last_valid, version));
     put_reason(out, revocation->reason);
 }
 

@@ -9,6 +9,7 @@
 #include "node/os/terminal.h"
 #include "store/base/date.h"
 #include "store/base/text.h"
+#include "store/ledger/cut_off.h"
 #include "store/record/body.h"
 #include "store/record/node_tag.h"
 #include "store/record/rule.h"
@@ -232,7 +233,7 @@ static void show_descriptor(const struct shown *at, const struct fc_descriptor *
     show_hash(at, "participant", descriptor->participant.b);
     show_hash(at, "node_key", descriptor->node_key.b);
     const struct fc_node_tag tag = fc_node_tag_read(descriptor->region);
-    show_text(at, "region", tag.region);
+    show_text(at, "region", fc_cut_off_is(descriptor) ? fc_span_str("") : tag.region);
     show_uint(at, "seq", descriptor->seq);
     show_time(at, "time", descriptor->time_ms);
     if (descriptor->retired)
@@ -492,6 +493,10 @@ static void body_line(char out[FC_RECORD_LINE_BYTES], enum fc_record_type type,
     case FC_RECORD_DESCRIPTOR:
         what = "descriptor of node";
         id = body->descriptor.node_key.b;
+        if (fc_cut_off_is(&body->descriptor)) {
+            what = "cut-off for the older feed keys of";
+            id = body->descriptor.participant.b;
+        }
         break;
     case FC_RECORD_CHECKPOINT:
         what = "checkpoint of node";

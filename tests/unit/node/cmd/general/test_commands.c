@@ -70,7 +70,7 @@ static void keys_are_made_shown_and_kept(void **state)
 {
     static const struct command_case cases[] = {
         {"key list", 0, NULL, NULL},
-        {"key", FC_EXIT_USAGE, NULL, "missing subcommand: new, show, seal or list"},
+        {"key", FC_EXIT_USAGE, NULL, "missing subcommand: new, show, seal, list or export"},
         {"key new", FC_EXIT_USAGE, NULL, "new requires a key kind"},
         {"key new boss alice", FC_EXIT_USAGE, NULL, "governor, feed, recovery or node"},
         {"key new governor", FC_EXIT_USAGE, NULL, "a governor key needs a name"},
