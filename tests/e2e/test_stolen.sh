@@ -12,7 +12,7 @@ is_reader() { fc hub group show sellers | grep "Operator of a: $1"; }
 # take_all FROM TO: what a thief gets from any member, and can send to any member
 take_all() { fc "$1" records -o "$SCRATCH/all.fcr" && fc "$2" submit -q "$SCRATCH/all.fcr"; }
 
-# shellcheck disable=SC2034 # lib.sh reads it
+# shellcheck disable=SC2034,SC2154 # lib.sh declares and reads it
 LEGAL[hub]=Hub
 found hub a
 start a
