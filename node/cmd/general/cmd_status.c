@@ -194,6 +194,18 @@ static const char *membership_text(const struct fc_message_status *status,
                        : "not admitted yet";
 }
 
+static void refusals_text(const struct fc_message_status *status)
+{
+    if (fc_show_refused(status))
+        printf("refused     peers do not accept this node: its operator was revoked, the node was "
+               "dropped, or\n"
+               "            they lack its certificate; ask the governors\n");
+    else if (status->core.refusing > 0 && status->health.membership == FC_MEMBERSHIP_MEMBER)
+        printf("refused     by %u of the nodes that this one has reached, which may not have heard "
+               "of it yet\n",
+               status->core.refusing);
+}
+
 static void status_text(struct fc_cli *cli, const struct fc_message_status *status,
                         const struct fc_status_bootstrap *bootstrap)
 {
@@ -222,15 +234,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     printf("\n");
     if (status->health.restored)
         puts("restore     this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
-    if (fc_show_refused(status))
-        printf("refused     peers do not accept this node: its operator was revoked, the node was "
-               "dropped, or\n"
-               "            they lack its certificate; ask the governors\n");
-    else if (status->core.refusing > 0 && status->health.membership == FC_MEMBERSHIP_MEMBER)
-        printf(
-            "refused     by %u of the nodes that this one has reached, which may not have heard of "
-            "it yet\n",
-            status->core.refusing);
+    refusals_text(status);
     clock_text(status);
     troubles_text(status);
     const char *no_operator = membership_text(status, bootstrap);

@@ -219,8 +219,7 @@ const struct fc_command fc_command_group = {
         "member that is removed, revoked or expired keeps what it could read, and reads nothing "
         "that is published afterwards. refresh applies such changes now; a running node does "
         "that by itself if it can sign. confirm lists the members and lets restricted publishing "
-        "go on, "
-        "after a recovery that may have lost a removal. A group has at most 4,096 members.",
+        "go on after a recovery that may have lost a removal. A group has at most 4,096 members.",
     .example = "fedcat group new partners \"Nimbus Cloud\" 3fa85f64",
     .options = options,
     .check = check,

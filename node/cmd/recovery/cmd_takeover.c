@@ -61,9 +61,9 @@ const struct fc_command fc_command_takeover = {
     .family = "life",
     .summary = "Take over publishing from another node, with the recovery keys",
     .help = "Asks the other nodes for newer versions, gives each participant a new feed key on "
-            "this node, and "
-            "reports the last version that is kept. The old node stops signing when it learns of "
-            "this. Never copy a feed key or its counter instead. The command can be repeated.",
+            "this node, and reports the last version that is kept. The old node stops signing when "
+            "it learns of this. Never copy a feed key or its counter instead. The command can be "
+            "repeated.",
     .example = "fedcat takeover --recovery /media/safe/recovery-operator.key",
     .options = options,
     .check = check,

@@ -218,9 +218,8 @@ static enum fc_exit keep_nodes(const struct session *session, const struct fc_co
     return status;
 }
 
-/* Ends what power the old keys have left. Reading keys come only now that stolen ones are
- * withdrawn.
- */
+/* Ends the old keys' remaining power. Reading keys are imported only now, so that a stolen one has
+ * been withdrawn first. */
 static enum fc_exit finish_feeds(struct session *session)
 {
     struct fc_cli *cli = session->cli;

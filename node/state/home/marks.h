@@ -6,13 +6,11 @@
 #include "node/state/home/home.h"
 
 enum fc_mark {
-    FC_MARK_EXPORTED, /* of a public key: a copy of its secret was written, or came from elsewhere
-                       */
+    FC_MARK_EXPORTED, /* of a public key: its secret was exported or imported */
     /* Of a participant, after a recovery: */
     FC_MARK_STOLEN,      /* its reading key was withdrawn, and is to be replaced */
     FC_MARK_UNLISTED,    /* its groups' members have not been shown yet */
-    FC_MARK_UNCONFIRMED, /* its groups may have been rolled back, so nothing is encrypted for them
-                          */
+    FC_MARK_UNCONFIRMED, /* its groups may be rolled back, so restricted publishing waits */
 };
 
 /* Both are durable when they return. Errors of writing files. */
