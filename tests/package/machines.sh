@@ -5,6 +5,7 @@
 declare -A LEADER=() MACHINE=() # of each name: the first process in it, and systemd-nspawn around it
 NETWORK="" IN_NETWORK=()         # a process in the test's own network, and how a command gets there
 LOGS=$(mktemp -d)
+NSPAWN=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../tools/nspawn")
 
 # ends the script with 77: no machine can be had here, for this reason
 not_here() {
@@ -32,9 +33,6 @@ machines_of() {
     done
     unshare --mount --pid --fork --net --uts --ipc mount -t tmpfs none /mnt 2>/dev/null ||
         not_here 'the kernel gives this user no namespaces of its own'
-    # A scope of its own where systemd runs the host, so that the limits of the service are in force.
-    SCOPE=()
-    [ -d /run/systemd/system ] || SCOPE=(--keep-unit)
 
     suite=$(. /etc/os-release && echo "${VERSION_CODENAME:-bookworm}")
     depends=$(dpkg-deb --field "$1" Depends)
@@ -83,8 +81,8 @@ own_network() {
 # boot NAME [OPTION...]: begins to boot one; the options are systemd-nspawn's, for its network and files
 boot() {
     local name=$1
-    setpriv --pdeathsig KILL "${IN_NETWORK[@]}" systemd-nspawn --quiet --directory="$ROOT" --volatile=overlay --register=no \
-        "${SCOPE[@]}" --machine="fedcat-$$-$name" --hostname="$name" "${@:2}" --boot \
+    setpriv --pdeathsig KILL "${IN_NETWORK[@]}" "$NSPAWN" --directory="$ROOT" --volatile=overlay \
+        --machine="fedcat-$$-$name" --hostname="$name" "${@:2}" --boot \
         </dev/null >"$LOGS/$name" 2>&1 &
     MACHINE[$name]=$!
 }
