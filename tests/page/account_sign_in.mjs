@@ -112,6 +112,9 @@ test("bearer JWTs", async () => {
   for (const alg of ["RS256", "PS256", "ES256", "EdDSA"]) assert.equal(await post({}, { alg }), 200, alg);
   for (const claims of [{ iss: `${issuer}/` }, { aud: "fedcat" }, { exp: 1 }, { exp: undefined }, { nbf: good.exp }, { sub: "" }]) assert.equal(await post(claims), 401, JSON.stringify(claims));
   for (const header of [{ alg: "none" }, { alg: "HS256" }, { typ: "logout+jwt" }, { crit: ["x"] }]) assert.equal(await post({}, header), 401, JSON.stringify(header));
+  const [keycloak, entra] = [{ typ: "Bearer", nonce: "n", azp: "shop" }, { scp: "publish", azp: "shop", ver: "2.0" }];
+  for (const claims of [keycloak, entra, { roles: ["app"], appid: "shop" }, { nonce: "n", scope: "openid" }]) assert.equal(await post(claims, { typ: "JWT" }), 200, JSON.stringify(claims));
+  for (const idToken of [{ typ: "ID" }, { token_use: "id" }, { nonce: "n" }, { at_hash: "h" }, { c_hash: "h" }]) assert.equal(await post(idToken, { typ: "JWT" }), 401, JSON.stringify(idToken));
   assert.equal(await post({ "https://id.example/feeds": "0".repeat(64) }), 403);
   assert.equal(await post({ "https://id.example/feeds": undefined, realm_access: { roles: ["board"] } }), 403);
   const stranger = newKey("other", "ES256"), before = provider.keyFetches, began = Date.now();

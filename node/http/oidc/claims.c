@@ -3,6 +3,7 @@
 #include <strings.h>
 
 #include "node/http/oidc/jws.h"
+#include "store/base/ascii.h"
 
 enum { CLOCK_SKEW_S = 60 };
 
@@ -69,6 +70,21 @@ const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc
     if (read_time(claims, "nbf", &time_s) && time_s - CLOCK_SKEW_S > now_s)
         return "it is not valid yet (nbf)";
     return NULL;
+}
+
+/* Keycloak and Cognito state the type, and only ID tokens have hashes of other tokens. Some
+ * providers copy the nonce into access tokens, but those have a scope. */
+bool fc_claims_are_id_token(const struct fc_json_view *header, const struct fc_json_view *claims)
+{
+    const struct fc_span type = fc_jws_text(header, "typ");
+    if (text_is(claims, "typ", "ID") || text_is(claims, "token_use", "id"))
+        return true;
+    if (fc_ascii_eq(type, "at+jwt") || fc_ascii_eq(type, "application/at+jwt") ||
+        text_is(claims, "typ", "Bearer") || text_is(claims, "token_use", "access"))
+        return false;
+    return fc_json_view_get(claims, "at_hash") || fc_json_view_get(claims, "c_hash") ||
+           (fc_json_view_get(claims, "nonce") && !fc_json_view_get(claims, "scope") &&
+            !fc_json_view_get(claims, "scp"));
 }
 
 void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_json_view *claims,

@@ -11,6 +11,9 @@
  * an ID token, or NULL for a bearer token. */
 const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc_json_view *claims,
                             const char *nonce, uint64_t now_ms);
+/* Whether a JWT is plainly an ID token. That only tells a client who signed in, and is handled with
+ * less care than an access token. */
+bool fc_claims_are_id_token(const struct fc_json_view *header, const struct fc_json_view *claims);
 /* Makes `caller` the user whom checked claims name, without roles. */
 void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_json_view *claims,
                         struct fc_caller *caller);

@@ -304,6 +304,8 @@ enum fc_err fc_oidc_bearer(struct fc_oidc *oidc, struct fc_span jwt, struct fc_c
     enum fc_err err = fc_jws_open(jwt, &jws);
     *reason = err == FC_OK ? fc_claims_check(oidc->config, jws.claims, NULL, fc_clock_wall_ms())
                            : "it is not a signed access token";
+    if (!*reason && fc_claims_are_id_token(jws.header, jws.claims))
+        *reason = "it is an ID token; send the access token instead";
     if (!*reason)
         err = fc_oidc_is_due(oidc) ? FC_E_AGAIN : verify(oidc, &jws);
     if (err == FC_E_SIGNATURE)
