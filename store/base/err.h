@@ -38,7 +38,8 @@
     X(PASSPHRASE, 32, "wrong or missing passphrase")                                               \
     X(PERMISSION, 33, "file permissions are too open")                                             \
     X(NO_KEY, 34, "this node does not hold the participant's feed key")                            \
-    X(FROZEN, 35, "beyond the last valid version of a frozen feed")
+    X(FROZEN, 35, "beyond the last valid version of a frozen feed")                                \
+    X(PROTECTED, 36, "the entry holds a group's keys or a reading key")
 
 enum fc_err {
     FC_OK = 0,

@@ -181,6 +181,7 @@ static enum fc_exit publish(struct fc_cli *cli, struct fc_client *client, struct
     } else if (fc_publisher_open(cli, client, &operator_key, &publisher) != FC_OK) {
         status = cli->status;
     } else {
+        publisher.audience.is_public = true;
         *manifest_hash = fc_piece_hash(fc_buf_span(&manifest));
         err = carry(&publisher, fc_buf_span(&manifest));
         for (uint32_t i = 0; err == FC_OK && (size_t)i * FC_SECTION_PIECE_BYTES < data.len; i++)

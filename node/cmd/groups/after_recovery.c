@@ -59,6 +59,7 @@ enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client
         return status;
     if (fc_publisher_open(cli, client, key, &publisher) != FC_OK)
         return cli->status;
+    publisher.forces = true;
     enum fc_err err = fc_publisher_send(&publisher, &op, 1, NULL, 0, &changed);
     if (err != FC_OK)
         status = fc_client_fail(cli, client, err, "cannot withdraw the reading key");

@@ -177,16 +177,10 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, void *f
 {
     const struct input *input = from;
     struct work work = {.cli = cli};
-    for (int i = 0; i < input->key_count && !input->force; i++) {
-        const char *reason = fc_show_protected(fc_span_str(input->keys[i]));
-        if (reason) {
-            fc_cli_warn(cli, "%s: %s", input->keys[i], reason);
-            return FC_EXIT_USAGE;
-        }
-    }
     if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK) {
         return cli->status;
     }
+    work.publisher.forces = input->force;
     enum fc_exit status = work_on(&work, input);
     fc_publisher_close(&work.publisher);
     return status;

@@ -87,6 +87,7 @@ static enum fc_err open_batch(struct work *work)
     enum fc_err err = fc_client_open(work->cli, &work->client);
     if (err == FC_OK) {
         err = fc_publisher_open(work->cli, work->client, &work->input->key, &work->publisher);
+        work->publisher.audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
         if (err != FC_OK) {
             fc_client_close(work->client);
             work->client = NULL;

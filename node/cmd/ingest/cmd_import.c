@@ -289,6 +289,7 @@ static enum fc_exit set_audience(struct work *work, const struct input *input)
     struct fc_cli *cli = work->report.cli;
     if (input->audience.group || input->audience.is_public || work->sheets)
         return fc_audience_apply(&work->publisher, &input->audience);
+    work->publisher.audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
     enum fc_err err = fc_held_for_others(&work->publisher, refuse_if_listed, work);
     if (err == FC_E_KNOWN)
         return cli->status;

@@ -16,7 +16,7 @@ struct input {
     const char *participant, *out, *file;
     const char *deletes[256];
     uint32_t delete_count;
-    bool ndjson;
+    bool ndjson, is_public;
     char **paths;
     int path_count;
     struct fc_publisher_options key;
@@ -28,6 +28,8 @@ static const struct fc_option prepare_options[] = {
     {"out", 'o', "FILE", "Write the prepared delta to this file", FC_TEXT(out)},
     {"delete", 'd', "KEY", "Delete this entry (may be repeated)", FC_TEXTS(deletes, delete_count)},
     {"ndjson", 'n', NULL, "Read every file as one document per line", FC_FLAG(ndjson)},
+    {"public", 0, NULL, "Publish to everyone, even offers that may be restricted now",
+     FC_FLAG(is_public)},
     FC_ARGUMENTS(paths, path_count, NULL),
     {0}};
 
@@ -39,12 +41,6 @@ static void check_prepare(struct argp_state *state)
     }
     if (input->path_count == 0 && input->delete_count == 0) {
         argp_error(state, "missing argument: documents to publish, or entries to --delete");
-    }
-    for (size_t i = 0; i < (size_t)input->delete_count; i++) {
-        const char *reason = fc_show_protected(fc_span_str(input->deletes[i]));
-        if (reason) {
-            argp_error(state, "%s: %s", input->deletes[i], reason);
-        }
     }
 }
 
@@ -115,18 +111,28 @@ static enum fc_err prepare(void *ctx, const struct fc_op *ops, uint32_t op_count
     if (work->prepared || op_count + input->delete_count > FC_OPS_MAX) {
         return FC_E_BOUND;
     }
-    fc_pack_array(&arguments, 3);
-    fc_message_put_hash(&arguments, &work->participant);
-    fc_pack_array(&arguments, op_count + input->delete_count);
+    struct fc_op *all = calloc(op_count + input->delete_count + 1, sizeof *all);
+    if (!all) {
+        return FC_E_NOMEM;
+    }
+    struct fc_write write = {
+        .asker = FC_ASKER_OWNER,
+        .participant = work->participant,
+        .audience = {.is_public = input->is_public, .otherwise = FC_AUDIENCE_PUBLIC_IF_NEW},
+        .ops = all,
+        .contents = contents,
+        .content_count = content_count,
+        .prepares = true};
     for (uint32_t i = 0; i < op_count; i++) {
-        fc_message_put_op(&arguments, &ops[i]);
+        all[write.op_count++] = ops[i];
     }
     for (uint32_t i = 0; i < input->delete_count; i++) {
-        struct fc_op op = {.kind = FC_OP_DELETE, .key = fc_span_str(input->deletes[i])};
-        fc_message_put_op(&arguments, &op);
+        all[write.op_count++] =
+            (struct fc_op){.kind = FC_OP_DELETE, .key = fc_span_str(input->deletes[i])};
     }
-    fc_message_put_contents(&arguments, contents, content_count);
-    enum fc_err err = fc_client_call(work->client, FC_VERB_PREPARE, &arguments, &in);
+    const enum fc_verb verb = fc_write_pack(&write, &arguments);
+    free(all);
+    enum fc_err err = fc_client_call(work->client, verb, &arguments, &in);
     if (err == FC_OK) {
         err = save(work, &in);
     }

@@ -135,6 +135,7 @@ static enum fc_err delete_keys(struct fc_publisher *publisher, const struct keys
 enum fc_exit fc_withdraw_entries(struct fc_publisher *publisher, uint64_t *deleted)
 {
     struct keys keys = {0};
+    publisher->forces = true;
     enum fc_err err =
         fc_client_entries_all(publisher->client, &publisher->participant, collect, &keys);
     if (err == FC_OK)

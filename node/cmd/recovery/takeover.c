@@ -1,4 +1,5 @@
 #include "node/cmd/recovery/takeover.h"
+#include "node/control/rpc/write_request.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -69,11 +70,9 @@ static enum fc_exit add_to_list(struct session *session, const struct fc_key *ke
 static enum fc_err sign_heartbeat(const struct session *session, const struct fc_hash *id)
 {
     struct fc_buf arguments = {0};
-    fc_pack_array(&arguments, 3);
-    fc_message_put_hash(&arguments, id);
-    fc_pack_array(&arguments, 0);
-    fc_pack_array(&arguments, 0);
-    return fc_client_call(session->client, FC_VERB_AUTHOR, &arguments, NULL);
+    const struct fc_write write = {.asker = FC_ASKER_OWNER, .participant = *id};
+    const enum fc_verb verb = fc_write_pack(&write, &arguments);
+    return fc_client_call(session->client, verb, &arguments, NULL);
 }
 
 static enum fc_exit recover(struct session *session, const struct fc_owner *owner, fc_version held)

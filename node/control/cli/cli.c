@@ -272,6 +272,7 @@ enum fc_exit fc_cli_exit(enum fc_err err)
     case FC_E_FORMAT:
     case FC_E_JSON:
     case FC_E_SUBJECT:
+    case FC_E_PROTECTED:
         return FC_EXIT_USAGE;
     case FC_E_MISSING:
     case FC_E_UNKNOWN:

@@ -24,7 +24,7 @@ void fc_audience_put(struct fc_buf *out, const struct fc_audience *audience)
 void fc_audience_get(struct fc_unpack *in, char name[FC_TEXT_BYTES_MAX + 1],
                      struct fc_audience *out)
 {
-    *out = (struct fc_audience){0};
+    *out = (struct fc_audience){.otherwise = out->otherwise};
     fc_unpack_array(in, FIELDS, FIELDS);
     if (!fc_unpack_nil(in)) {
         struct fc_span text = fc_unpack_str(in, FC_TEXT_BYTES_MAX);

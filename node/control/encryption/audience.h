@@ -1,4 +1,5 @@
-/* Who may read the documents of a publish request, and what else it does with groups. */
+/* Who asks for a change of a feed, who may read its documents, and what else it does with groups.
+ */
 #ifndef FC_NODE_CONTROL_ENCRYPTION_AUDIENCE_H
 #define FC_NODE_CONTROL_ENCRYPTION_AUDIENCE_H
 
@@ -21,11 +22,25 @@ enum fc_group_action {
     FC_GROUP_DISCARD = 7,     /* deletes groups and restricted offers, as many as fit a delta */
 };
 
-/* All zero: the caller does not say. Documents are then public, but never replace a restricted
- * offer. */
+/* Each may do all that the one before may. The numbers are part of the request format. */
+enum fc_asker {
+    FC_ASKER_STRANGER = 0,  /* nothing */
+    FC_ASKER_PUBLISHER = 1, /* may change public entries, and send documents to a group */
+    FC_ASKER_OWNER = 2,     /* may read too, and so edit, move and delete restricted offers */
+    FC_ASKER_FORCING = 3,   /* an operator who means to delete groups or the reading key */
+};
+
+/* What becomes of a document for which the user named neither a group nor "public". */
+enum fc_audience_otherwise {
+    FC_AUDIENCE_NOT_STATED,    /* it is refused */
+    FC_AUDIENCE_PUBLIC_IF_NEW, /* it is public, but never replaces a restricted offer */
+    FC_AUDIENCE_UNCHANGED,     /* it replaces an existing entry, and keeps that entry's audience */
+};
+
 struct fc_audience {
     const char *group; /* a group's name, or NULL */
     bool is_public;    /* documents may replace restricted offers; refused together with `group` */
+    enum fc_audience_otherwise otherwise;
     enum fc_group_action action;
     const struct fc_hash *members; /* to add or remove */
     uint32_t member_count;
@@ -36,7 +51,7 @@ struct fc_audience {
 bool fc_audience_is_set(const struct fc_audience *audience);
 /* Appends [group or nil, is public, action, members, reading key]. */
 void fc_audience_put(struct fc_buf *out, const struct fc_audience *audience);
-/* `out` borrows from the request and from `name`. A fault sticks to `in`. */
+/* `out` borrows from the request and from `name`, and keeps `otherwise`. A fault sticks to `in`. */
 void fc_audience_get(struct fc_unpack *in, char name[FC_TEXT_BYTES_MAX + 1],
                      struct fc_audience *out);
 

@@ -8,6 +8,15 @@ void fc_group_checks_finish(struct fc_group_checks *checks)
     *checks = (struct fc_group_checks){0};
 }
 
+struct fc_group_check fc_group_check_unrestricted(struct fc_replica *replica,
+                                                  const struct fc_hash *participant)
+{
+    struct fc_feed feed;
+    const bool has_feed = fc_replica_feed_kept(replica, participant, &feed) == FC_OK;
+    return (struct fc_group_check){.participant = *participant,
+                                   .version = has_feed ? feed.version : 0};
+}
+
 /* The participant's place in the list; its length if there is none. */
 static size_t find(const struct fc_group_checks *checks, const struct fc_hash *participant)
 {

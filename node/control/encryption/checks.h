@@ -3,7 +3,7 @@
 #ifndef FC_NODE_CONTROL_ENCRYPTION_CHECKS_H
 #define FC_NODE_CONTROL_ENCRYPTION_CHECKS_H
 
-#include "store/record/record.h"
+#include "store/replica/replica.h"
 
 struct fc_group_check {
     struct fc_hash participant;
@@ -15,6 +15,10 @@ struct fc_group_checks { /* all zero is empty */
     size_t count;
 };
 void fc_group_checks_finish(struct fc_group_checks *checks);
+
+/* The check of a feed without a group index: as it is now, it has no restricted offers. */
+struct fc_group_check fc_group_check_unrestricted(struct fc_replica *replica,
+                                                  const struct fc_hash *participant);
 
 /* `checks` may be NULL in both. */
 bool fc_group_checks_has(const struct fc_group_checks *checks, const struct fc_group_check *check);

@@ -108,6 +108,7 @@ static enum fc_err add_to_index(struct fc_rewrite *rewrite, const char *name)
         err = fc_entropy_fill(index->naming_secret.b, sizeof index->naming_secret.b);
         err = err == FC_OK ? add_key(index) : err;
         owner->has_index = true;
+        rewrite->out->is_checked = false;
     }
     struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
     if (err != FC_OK || fc_roster_member(index, &key_hash)) {

@@ -23,26 +23,85 @@ void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const st
     }
 }
 
-/* Only the node writes encrypted entries and reading keys. A participant that leaves deletes them.
- */
-static enum fc_err check_reserved(const struct fc_rewrite *rewrite, bool *deletes_reserved)
+/* Only the node writes encrypted entries and reading keys. */
+static enum fc_err check_reserved(const struct fc_rewrite *rewrite, const struct fc_op *op)
 {
-    const struct fc_author *author = rewrite->request->author;
-    *deletes_reserved = false;
-    for (uint32_t i = 0; i < author->op_count; i++) {
-        const struct fc_op *op = &author->ops[i];
-        if (!fc_restricted_is(op->key)) {
-            continue;
-        }
-        if (op->kind != FC_OP_DELETE) {
-            return fc_group_owner_fail(&rewrite->owner, FC_E_ARG,
-                                       "the key %.*s is reserved for restricted offers, groups and "
-                                       "reading keys",
-                                       (int)op->key.len, (const char *)op->key.data);
-        }
-        *deletes_reserved = true;
+    static const char *const protections[] = {
+        [FC_RESTRICTED_GROUP] =
+            "holds the keys of a group's restricted offers: change it with fedcat group",
+        [FC_RESTRICTED_READING_KEY] =
+            "is the participant's reading key: change it with fedcat reading-key"};
+    const struct fc_publish_request *request = rewrite->request;
+    const enum fc_restricted_kind kind = fc_restricted_kind(op->key);
+    const bool deletes = op->kind == FC_OP_DELETE;
+    const bool creates =
+        op->kind == FC_OP_PUT && request->audience.otherwise != FC_AUDIENCE_UNCHANGED;
+    if (kind == FC_RESTRICTED_NONE || (deletes && request->asker == FC_ASKER_FORCING)) {
+        return FC_OK;
     }
-    return FC_OK;
+    if (protections[kind] && !creates) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_PROTECTED, "the entry %.*s %s",
+                                   (int)op->key.len, (const char *)op->key.data, protections[kind]);
+    }
+    if (!deletes) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_ARG,
+                                   "the key %.*s is reserved for restricted offers, groups and "
+                                   "reading keys",
+                                   (int)op->key.len, (const char *)op->key.data);
+    }
+    return request->asker >= FC_ASKER_OWNER
+               ? FC_OK
+               : fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
+                                     "deleting a restricted offer needs the right to read");
+}
+
+static enum fc_err check_request(struct fc_rewrite *rewrite)
+{
+    const struct fc_publish_request *request = rewrite->request;
+    const struct fc_audience *audience = &request->audience;
+    if (request->asker <
+        (audience->action == FC_GROUP_PUBLISH ? FC_ASKER_PUBLISHER : FC_ASKER_OWNER)) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
+                                   "you may not publish for this participant");
+    }
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < request->author->op_count && err == FC_OK; i++) {
+        const struct fc_op *op = &request->author->ops[i];
+        rewrite->puts = rewrite->puts || op->kind == FC_OP_PUT;
+        rewrite->forces =
+            rewrite->forces || (request->asker == FC_ASKER_FORCING && fc_restricted_is(op->key));
+        err = check_reserved(rewrite, op);
+    }
+    if (err == FC_OK && rewrite->puts && !fc_audience_is_set(audience) &&
+        audience->otherwise == FC_AUDIENCE_NOT_STATED) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_ARG, "the request names no audience");
+    }
+    return err;
+}
+
+static enum fc_err stop_at_offer(void *ctx, const struct fc_entry *entry)
+{
+    (void)ctx;
+    return fc_restricted_kind(entry->key) == FC_RESTRICTED_OFFER ? FC_E_KNOWN : FC_OK;
+}
+
+/* Without the index nothing tells which keys a feed's restricted offers have, and a new index would
+ * hide that. Finding out takes a pass over the feed, so the result is remembered. */
+static enum fc_err lock_if_index_is_lost(struct fc_rewrite *rewrite)
+{
+    struct fc_group_owner *owner = &rewrite->owner;
+    const struct fc_audience *audience = &rewrite->request->audience;
+    struct fc_encrypted_batch *out = rewrite->out;
+    out->check = fc_group_check_unrestricted(owner->context.replica, &owner->participant);
+    out->is_checked = fc_group_checks_has(owner->context.checks, &out->check);
+    if (out->is_checked || !(audience->group || (rewrite->puts && !audience->is_public))) {
+        return FC_OK;
+    }
+    enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant, NULL,
+                                             stop_at_offer, NULL);
+    out->is_checked = err == FC_OK;
+    owner->locked = err == FC_E_KNOWN ? FC_E_MISSING : FC_OK;
+    return err == FC_E_KNOWN || err == FC_E_MISSING ? FC_OK : err;
 }
 
 static uint32_t ops_max_of(struct fc_replica *replica, const struct fc_hash *participant)
@@ -54,7 +113,7 @@ static uint32_t ops_max_of(struct fc_replica *replica, const struct fc_hash *par
     return quota > 0 && quota < FC_OPS_MAX ? quota : FC_OPS_MAX;
 }
 
-static enum fc_err rewrite_request(struct fc_rewrite *rewrite, bool deletes_reserved)
+static enum fc_err rewrite_request(struct fc_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     enum fc_group_action action = audience->action;
@@ -67,7 +126,7 @@ static enum fc_err rewrite_request(struct fc_rewrite *rewrite, bool deletes_rese
     }
     /* A change of one group writes that group alone. */
     bool changes_one = action >= FC_GROUP_NEW && action <= FC_GROUP_DELETE;
-    if (!deletes_reserved && !changes_one) {
+    if (!rewrite->forces && !changes_one) {
         err = fc_rewrite_refresh(rewrite);
     }
     if (err == FC_OK) {
@@ -82,9 +141,9 @@ static enum fc_err rewrite_request(struct fc_rewrite *rewrite, bool deletes_rese
     return err;
 }
 
-enum fc_err fc_encrypt_batch(const struct fc_group_context *context,
-                             const struct fc_publish_request *request,
-                             struct fc_encrypted_batch *out)
+enum fc_err fc_write_decide(const struct fc_group_context *context,
+                            const struct fc_publish_request *request,
+                            struct fc_encrypted_batch *out)
 {
     const struct fc_hash *participant = &request->author->participant;
     struct fc_rewrite rewrite = {
@@ -93,15 +152,19 @@ enum fc_err fc_encrypt_batch(const struct fc_group_context *context,
         .roster = {.replica = context->replica, .now_ms = context->now_ms},
         .ops_max = ops_max_of(context->replica, participant),
     };
-    bool deletes_reserved = false;
     *out = (struct fc_encrypted_batch){0};
     enum fc_err err = fc_group_owner_open(context, participant, &rewrite.owner);
     if (err == FC_OK) {
-        err = check_reserved(&rewrite, &deletes_reserved);
+        err = check_request(&rewrite);
     }
-    if (err == FC_OK && (rewrite.owner.has_index || fc_audience_is_set(&request->audience))) {
-        out->is_rewritten = true;
-        err = rewrite_request(&rewrite, deletes_reserved);
+    if (err == FC_OK && !rewrite.owner.has_index) {
+        err = lock_if_index_is_lost(&rewrite);
+    }
+    out->is_rewritten = rewrite.owner.has_index || rewrite.owner.locked != FC_OK ||
+                        fc_audience_is_set(&request->audience) ||
+                        request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
+    if (err == FC_OK && out->is_rewritten) {
+        err = rewrite_request(&rewrite);
     }
     while (rewrite.drafts) {
         struct fc_group_draft *draft = rewrite.drafts;

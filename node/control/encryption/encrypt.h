@@ -1,6 +1,6 @@
-/* The step of the publishing path that handles restricted offers. Every request to sign or prepare
- * a delta passes through it. It encrypts documents, maps real keys to the keys of encrypted
- * entries, and adds the groups that need a new key or have new readers. */
+/* Decides on every request to sign or prepare a delta: whether the asker may make the change, which
+ * entries are protected, and who can read the result. It encrypts documents, maps real keys to the
+ * keys of encrypted entries, and adds the groups that need a new key or have new readers. */
 #ifndef FC_NODE_CONTROL_ENCRYPTION_ENCRYPT_H
 #define FC_NODE_CONTROL_ENCRYPTION_ENCRYPT_H
 
@@ -10,6 +10,7 @@
 
 struct fc_publish_request {
     const struct fc_author *author; /* with real keys and plain documents */
+    enum fc_asker asker;
     struct fc_audience audience;
 };
 
@@ -24,7 +25,7 @@ struct fc_encrypted_batch {
     void **owned;
     size_t owned_count;
     struct fc_key made_key; /* of a reading key that was generated for this delta; else zero */
-    bool is_checked;        /* once this delta is stored, all groups are up to date */
+    bool is_checked;        /* `check` holds once this delta is stored */
     struct fc_group_check check;
 };
 void fc_encrypted_batch_finish(struct fc_encrypted_batch *batch);
@@ -33,11 +34,11 @@ void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const st
                                 const struct fc_hash *participant);
 
 /* Writes nothing to the replica, but may create a reading key in the home. Errors come with a text
- * in `context`: FC_E_ARG, FC_E_DENIED, FC_E_BOUND, and FC_E_AGAIN while the feed's
+ * in `context`: FC_E_ARG, FC_E_DENIED, FC_E_PROTECTED, FC_E_BOUND, and FC_E_AGAIN while the feed's
  * documents are still arriving. Errors of the store. Finish `out` in any case. */
-FC_MUST_USE enum fc_err fc_encrypt_batch(const struct fc_group_context *context,
-                                         const struct fc_publish_request *request,
-                                         struct fc_encrypted_batch *out);
+FC_MUST_USE enum fc_err fc_write_decide(const struct fc_group_context *context,
+                                        const struct fc_publish_request *request,
+                                        struct fc_encrypted_batch *out);
 /* The encrypted entry of the restricted offer with this H(real key), with the offer's own status
  * and without spans. FC_E_MISSING. */
 FC_MUST_USE enum fc_err fc_encrypted_entry(const struct fc_group_context *context,

@@ -31,14 +31,19 @@ static enum fc_err look_up(struct fc_rewrite *rewrite, struct target *target)
     if ((err != FC_OK && err != FC_E_MISSING) || !owner->has_index || owner->locked != FC_OK) {
         return err == FC_E_MISSING ? FC_OK : err;
     }
-    target->id = fc_group_owner_offer_id(owner, &target->op->key_hash);
+    if (fc_restricted_kind(target->op->key) == FC_RESTRICTED_OFFER && !rewrite->forces) {
+        target->is_public = false; /* it is named by the key of its encrypted entry */
+        memcpy(target->id.text, target->op->key.data, target->op->key.len);
+    } else {
+        target->id = fc_group_owner_offer_id(owner, &target->op->key_hash);
+    }
     struct fc_hash stored = fc_key_hash(fc_span_str(target->id.text));
     err = fc_group_owner_open_offer(owner, &stored, &target->opened, &target->group);
     target->is_restricted = err != FC_E_MISSING;
     if (err == FC_OK) {
         target->status = target->opened.offer.status;
     }
-    if (err == FC_E_AGAIN) {
+    if (err == FC_E_AGAIN && !fc_restricted_is(target->op->key)) {
         return refuse(rewrite, err, "the restricted offer has not arrived from peers yet");
     }
     return fc_group_error_is_fatal(err) ? err : FC_OK;
@@ -91,7 +96,8 @@ static enum fc_err delete_part(void *ctx, struct fc_span key)
     struct fc_entry entry;
     bool skips = rewrite->out->op_count + author->op_count >= rewrite->ops_max;
     for (uint32_t i = 0; i < author->op_count && !skips; i++) {
-        skips = fc_hash_eq(&author->ops[i].key_hash, &real);
+        skips = fc_hash_eq(&author->ops[i].key_hash, &real) ||
+                fc_hash_eq(&author->ops[i].key_hash, &stored);
     }
     for (uint32_t i = 0; i < rewrite->out->op_count && !skips; i++) {
         skips = fc_hash_eq(&rewrite->out->ops[i].key_hash, &stored);
@@ -107,8 +113,9 @@ static enum fc_err delete_part(void *ctx, struct fc_span key)
 static enum fc_err delete_restricted(struct fc_rewrite *rewrite, const struct target *target)
 {
     enum fc_err err = fc_rewrite_delete(rewrite, fc_span_str(target->id.text));
-    if (err == FC_OK && target->group && !fc_part_is(target->op->key)) {
-        err = fc_part_named(target->op->key, target->opened.offer.document, delete_part, rewrite);
+    const struct fc_restricted_offer *offer = &target->opened.offer;
+    if (err == FC_OK && target->group && !fc_part_is(offer->key)) {
+        err = fc_part_named(offer->key, offer->document, delete_part, rewrite);
     }
     return err;
 }
@@ -144,13 +151,14 @@ static enum fc_err put_public(struct fc_rewrite *rewrite, const struct target *t
 {
     struct fc_op op = *target->op;
     bool is_meant = rewrite->request->audience.is_public;
-    /* The node's own entries, such as the governors' rules, are never restricted. */
-    bool is_internal = fc_span_begins(op.key, fc_span_str("urn:fedcat:rules"));
-    if (rewrite->owner.locked != FC_OK && !target->is_public && !is_meant && !is_internal) {
-        return refuse(rewrite, rewrite->owner.locked == FC_E_AGAIN ? FC_E_AGAIN : FC_E_DENIED,
-                      "this node cannot open the participant's groups, so it cannot tell whether "
-                      "the offer is restricted: run fedcat reading-key import, or say --public "
-                      "(over HTTP, public=true) to show it to everybody");
+    const struct fc_group_owner *owner = &rewrite->owner;
+    if (owner->locked != FC_OK && !target->is_public && !is_meant) {
+        return fc_group_owner_fail(
+            owner, owner->locked == FC_E_AGAIN ? FC_E_AGAIN : FC_E_DENIED,
+            "this node cannot open the participant's groups, so it cannot tell whether the offer "
+            "is restricted: run fedcat reading-key %s, or say --public (over HTTP, public=true) to "
+            "show it to everybody",
+            owner->has_index ? "import" : "new --replace --discard-groups");
     }
     if (!target->is_restricted) {
         return fc_rewrite_keep(rewrite, &op, target->content);
@@ -186,14 +194,7 @@ static enum fc_err set_status(struct fc_rewrite *rewrite, const struct target *t
 static enum fc_err delete_or_set_status(struct fc_rewrite *rewrite, const struct target *target)
 {
     const struct fc_op *op = target->op;
-    enum fc_err err = FC_OK;
-    if (!target->is_public && !target->is_restricted) {
-        err = fc_group_owner_require(&rewrite->owner);
-        return err == FC_OK ? FC_E_MISSING : err;
-    }
-    if (target->is_public) {
-        err = fc_rewrite_keep(rewrite, op, NULL);
-    }
+    enum fc_err err = target->is_public ? fc_rewrite_keep(rewrite, op, NULL) : FC_OK;
     if (err != FC_OK || !target->is_restricted) {
         return err;
     }
@@ -230,20 +231,48 @@ static enum fc_err check_group(struct fc_rewrite *rewrite, const char *name)
 static enum fc_err open_group(struct fc_rewrite *rewrite, const char *name,
                               struct fc_group_draft **draft)
 {
-    const struct fc_author *author = rewrite->request->author;
-    bool puts = false;
-    for (uint32_t i = 0; i < author->op_count; i++) {
-        puts = puts || author->ops[i].kind == FC_OP_PUT;
-    }
     enum fc_err err = FC_OK;
-    if (puts || author->op_count == 0) {
+    if (rewrite->puts || rewrite->request->author->op_count == 0) {
         err = fc_restricted_check_allowed(&rewrite->owner.context);
         err = err == FC_OK ? check_confirmed(rewrite) : err;
     }
     if (err != FC_OK) {
         return err;
     }
-    return puts ? fc_rewrite_use_group(rewrite, name, draft) : check_group(rewrite, name);
+    return rewrite->puts ? fc_rewrite_use_group(rewrite, name, draft) : check_group(rewrite, name);
+}
+
+/* `draft` is the group that the request names, or NULL. */
+static enum fc_err change(struct fc_rewrite *rewrite, struct target *target,
+                          struct fc_group_draft *draft)
+{
+    const struct fc_publish_request *request = rewrite->request;
+    const bool is_put = target->op->kind == FC_OP_PUT;
+    const bool needs_entry = !is_put || request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
+    const bool may_read = request->asker >= FC_ASKER_OWNER;
+    if (!may_read && !is_put) {
+        target->is_restricted = false;
+    }
+    if (needs_entry && !target->is_public && !(target->is_restricted && may_read)) {
+        enum fc_err err = fc_group_owner_require(&rewrite->owner);
+        return err == FC_OK ? FC_E_MISSING : err;
+    }
+    if (!is_put) {
+        return delete_or_set_status(rewrite, target);
+    }
+    const bool stays = draft && target->group && strcmp(target->group, draft->group.name) == 0;
+    if (target->is_restricted && !may_read && fc_audience_is_set(&request->audience) && !stays) {
+        return refuse(rewrite, FC_E_DENIED,
+                      "the offer is restricted, and changing its audience needs the right to read");
+    }
+    if (needs_entry && !fc_audience_is_set(&request->audience) && !target->is_public &&
+        target->group) {
+        enum fc_err err = open_group(rewrite, target->group, &draft);
+        if (err != FC_OK) {
+            return err;
+        }
+    }
+    return draft ? put_restricted(rewrite, target, draft) : put_public(rewrite, target);
 }
 
 enum fc_err fc_rewrite_offers(struct fc_rewrite *rewrite)
@@ -256,13 +285,7 @@ enum fc_err fc_rewrite_offers(struct fc_rewrite *rewrite)
         const struct fc_op *op = &author->ops[i];
         struct target target = {.op = op, .content = find_content(author, op, &next)};
         err = look_up(rewrite, &target);
-        if (err == FC_OK && op->kind != FC_OP_PUT) {
-            err = delete_or_set_status(rewrite, &target);
-        } else if (err == FC_OK && group) {
-            err = draft ? put_restricted(rewrite, &target, draft) : FC_E_ARG;
-        } else if (err == FC_OK) {
-            err = put_public(rewrite, &target);
-        }
+        err = err == FC_OK ? change(rewrite, &target, draft) : err;
         fc_restricted_opened_finish(&target.opened);
     }
     return err;

@@ -61,6 +61,12 @@ enum fc_err fc_group_owner_require(const struct fc_group_owner *owner)
         return fc_group_owner_fail(owner, FC_E_AGAIN,
                                    "the participant's groups have not arrived from peers yet");
     }
+    if (!owner->has_index) {
+        return fc_group_owner_fail(owner, FC_E_DENIED,
+                                   "the participant has restricted offers, but the list of its "
+                                   "groups was deleted: remove them with fedcat reading-key new "
+                                   "--replace --discard-groups, and publish them again");
+    }
     return fc_group_owner_fail(owner, FC_E_DENIED,
                                "this node cannot open the participant's groups: add its reading "
                                "key with fedcat reading-key import, or replace a lost one with "

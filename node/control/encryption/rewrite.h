@@ -25,6 +25,7 @@ struct fc_rewrite {
     struct fc_encrypted_batch *out;
     struct fc_group_owner owner;
     struct fc_roster roster;
+    bool puts, forces; /* the request has a put; it deletes encrypted entries as they are */
     uint32_t ops_max;
     size_t bytes; /* of the documents in `out` */
     struct fc_group_draft *drafts;

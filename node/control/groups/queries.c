@@ -1,9 +1,9 @@
 /* Handlers of the verbs that read a participant's own groups and restricted offers. */
 #include "node/control/encryption/owner.h"
 #include "node/control/encryption/roster.h"
-#include "node/control/groups/audience.h"
 #include "node/control/groups/own_offer.h"
 #include "node/control/rpc/call.h"
+#include "node/control/rpc/write_request.h"
 #include "node/formats/restricted/exported.h"
 #include "store/base/list.h"
 

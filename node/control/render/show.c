@@ -34,16 +34,6 @@ const char *fc_show_restricted_label(struct fc_span key)
     return labels[fc_restricted_kind(key)];
 }
 
-const char *fc_show_protected(struct fc_span key)
-{
-    static const char *const reasons[] = {
-        [FC_RESTRICTED_GROUP] =
-            "the entry holds the keys of a group's restricted offers: change it with fedcat group",
-        [FC_RESTRICTED_READING_KEY] =
-            "the entry is the participant's reading key: change it with fedcat reading-key"};
-    return reasons[fc_restricted_kind(key)];
-}
-
 char *fc_show_entry_state(const struct fc_message_entry *entry, char out[FC_SHOW_STATE_BYTES])
 {
     const char *status = fc_status_name(entry->entry.status);

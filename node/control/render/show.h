@@ -12,9 +12,6 @@
 void fc_show_restricted_json(struct fc_json *json, struct fc_span key);
 /* What to call such an entry, which has no name; NULL for other keys. */
 const char *fc_show_restricted_label(struct fc_span key);
-/* Why the ordinary commands and routes must not change or delete the entry with this key, and what
- * to use instead; NULL unless it is a group or a reading key. */
-const char *fc_show_protected(struct fc_span key);
 
 /* Fields of an entry into an open JSON object; its participant's id among them. */
 void fc_show_entry_json(struct fc_json *json, const struct fc_message_entry *entry);

@@ -8,10 +8,12 @@
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/held_back.h"
 #include "node/control/rpc/parts.h"
+#include "node/control/rpc/write_request.h"
 #include "node/state/home/author.h"
 #include "node/state/home/expiry.h"
 #include "node/state/pending/outbox.h"
 #include "store/base/date.h"
+#include "store/record/restricted.h"
 
 static void say(struct fc_call *call, const char *text)
 {
@@ -66,6 +68,26 @@ static enum fc_err submit_opening(struct fc_call *call, const struct fc_delta *d
     return err;
 }
 
+/* Applies a delta, and spares the next one the search for restricted offers if it adds none. */
+static enum fc_err apply(struct fc_call *call, const struct fc_delta *delta,
+                         const struct fc_content *contents, uint32_t count, uint32_t *bad)
+{
+    struct fc_group_checks *checks = call->service->group_checks;
+    struct fc_group_check check =
+        fc_group_check_unrestricted(call->replica, &delta->head.participant);
+    bool holds = fc_group_checks_has(checks, &check);
+    struct fc_ops ops = delta->list;
+    for (struct fc_op op; holds && fc_ops_next(&ops, &op);) {
+        holds = !fc_restricted_is(op.key);
+    }
+    enum fc_err err = fc_replica_apply(call->replica, delta, contents, count, call->now_ms, bad);
+    if (err == FC_OK && holds) {
+        check.version = delta->head.version;
+        fc_group_checks_add(checks, &check);
+    }
+    return err;
+}
+
 static enum fc_err submit_head(struct fc_call *call, const struct fc_delta *delta,
                                const struct fc_content *contents, uint32_t count)
 {
@@ -92,7 +114,7 @@ static enum fc_err submit_head(struct fc_call *call, const struct fc_delta *delt
         return FC_OK; /* handed in before: the answer may have been lost */
     }
     if (err == FC_OK) {
-        err = fc_replica_apply(call->replica, delta, contents, count, call->now_ms, &bad);
+        err = apply(call, delta, contents, count, &bad);
     } else if (err == FC_E_GAP) {
         err = submit_opening(call, delta, contents, count, &bad);
     }
@@ -168,7 +190,7 @@ struct batch {
     bool conditional;
     struct fc_service_parts ops;
     struct fc_content *contents;
-    struct fc_audience audience;
+    struct fc_write write; /* only its asker, audience and options */
     char group[FC_TEXT_BYTES_MAX + 1];
     struct fc_encrypted_batch encrypted;
 };
@@ -232,8 +254,8 @@ static enum fc_err complete_batch(struct fc_call *call, struct batch *batch)
     }
     batch->author.ops = batch->ops.ops;
     batch->author.op_count = batch->ops.count;
-    struct fc_publish_request request = {&batch->author, batch->audience};
-    enum fc_err err = fc_encrypt_batch(FC_CALL_GROUP_CONTEXT(call), &request, encrypted);
+    struct fc_publish_request request = {&batch->author, batch->write.asker, batch->write.audience};
+    enum fc_err err = fc_write_decide(FC_CALL_GROUP_CONTEXT(call), &request, encrypted);
     if (err != FC_OK) {
         fc_encrypted_batch_abandon(encrypted, call->service->home, &batch->author.participant);
         return err;
@@ -273,11 +295,10 @@ static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct ba
         batch->conditional = true;
         fc_message_get_condition(&call->in, &batch->condition);
     }
-    if (err == FC_OK && call->arguments > 4) {
-        batch->author.puts_set_status = fc_unpack_uint(&call->in, 1) == 1;
-    }
+    fc_write_get_options(err == FC_OK && call->arguments > 4 ? &call->in : NULL, &batch->write);
+    batch->author.puts_set_status = batch->write.puts_set_status;
     if (err == FC_OK && has_audience) {
-        fc_audience_get(&call->in, batch->group, &batch->audience);
+        fc_audience_get(&call->in, batch->group, &batch->write.audience);
     }
     batch->author.contents = batch->contents;
     batch->author.heartbeat = batch->ops.count == 0 && !has_audience;
@@ -403,6 +424,9 @@ static enum fc_err prepare(struct fc_call *call, bool has_audience)
     enum fc_err err = read_batch(call, has_audience, &batch);
     if (err == FC_OK) {
         err = complete_batch(call, &batch);
+    }
+    if (err == FC_OK && batch.encrypted.is_checked && !batch.encrypted.is_rewritten) {
+        fc_group_checks_add(call->service->group_checks, &batch.encrypted.check);
     }
     if (err == FC_OK) {
         struct capturing capturing = {&call->body, batch.encrypted.extra_count};

@@ -5,8 +5,8 @@
 
 #include "node/control/encryption/owner.h"
 #include "node/control/encryption/roster.h"
-#include "node/control/groups/audience.h"
 #include "node/control/rpc/message.h"
+#include "node/control/rpc/write_request.h"
 #include "node/state/access/grant.h"
 
 enum {
@@ -27,27 +27,9 @@ static enum fc_err send_request(const struct fc_group_keeper *keeper,
                                 const struct fc_audience *audience, uint64_t now_ms,
                                 enum fc_err *code)
 {
-    struct fc_buf arguments = {0}, request = {0}, response = {0};
-    struct fc_span text, body;
-    fc_pack_array(&arguments, 6);
-    fc_message_put_hash(&arguments, participant);
-    fc_pack_array(&arguments, 0);
-    fc_pack_array(&arguments, 0);
-    fc_pack_nil(&arguments);
-    fc_pack_uint(&arguments, 0);
-    fc_audience_put(&arguments, audience);
-    fc_service_request(FC_VERB_AUTHOR_FOR, fc_buf_span(&arguments), &request);
-    enum fc_err err = arguments.failed ? FC_E_NOMEM : fc_buf_check(&request);
-    if (err == FC_OK) {
-        err = fc_service_run(keeper->service, fc_buf_span(&request), now_ms, &response);
-    }
-    if (err == FC_OK) {
-        err = fc_service_read(fc_buf_span(&response), code, &text, &body);
-    }
-    fc_buf_finish(&arguments);
-    fc_buf_finish(&request);
-    fc_buf_finish(&response);
-    return err;
+    const struct fc_write write = {
+        .asker = FC_ASKER_OWNER, .participant = *participant, .audience = *audience};
+    return fc_write_run(keeper->service, &write, now_ms, code);
 }
 
 static fc_version version_of(struct fc_replica *replica, const struct fc_hash *participant)

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "node/control/rpc/message.h"
+#include "node/control/rpc/write_request.h"
 #include "node/state/home/keyfile.h"
 
 struct open_key {
@@ -22,27 +22,12 @@ void fc_heartbeats_finish(struct fc_heartbeats *beating)
 static enum fc_err beat(const struct fc_heartbeats *beating, const struct fc_hash *participant,
                         const char *name, uint64_t now_ms)
 {
-    struct fc_buf arguments = {0}, request = {0}, response = {0};
-    struct fc_span text, body;
-    fc_pack_array(&arguments, 3);
-    fc_message_put_hash(&arguments, participant);
-    fc_pack_array(&arguments, 0);
-    fc_pack_array(&arguments, 0);
-    fc_service_request(FC_VERB_AUTHOR, fc_buf_span(&arguments), &request);
-    enum fc_err code = FC_OK, err = arguments.failed ? FC_E_NOMEM : fc_buf_check(&request);
-    if (err == FC_OK) {
-        err = fc_service_run(beating->service, fc_buf_span(&request), now_ms, &response);
-    }
-    if (err == FC_OK) {
-        err = fc_service_read(fc_buf_span(&response), &code, &text, &body);
-    }
+    const struct fc_write write = {.asker = FC_ASKER_OWNER, .participant = *participant};
+    enum fc_err code, err = fc_write_run(beating->service, &write, now_ms, &code);
     if (err == FC_OK && code != FC_OK) {
         fc_log_say(beating->log, code == FC_E_COUNTER ? FC_LOG_WARNING : FC_LOG_DEBUG,
                    "no heartbeat for the feed of key %s: %s", name, fc_err_text(code));
     }
-    fc_buf_finish(&arguments);
-    fc_buf_finish(&request);
-    fc_buf_finish(&response);
     return err;
 }
 

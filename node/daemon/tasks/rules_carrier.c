@@ -1,6 +1,6 @@
 #include "node/daemon/tasks/rules_carrier.h"
 
-#include "node/control/rpc/message.h"
+#include "node/control/rpc/write_request.h"
 #include "store/rules/pieces.h"
 
 enum { PIECES_PER_RUN = 8, RUNS_PER_TURN = 2, TURNS = 60 };
@@ -13,31 +13,20 @@ struct run {
     uint64_t now_ms;
 };
 
-/* Returns a store error; `*code` is the node's answer. Frees the arguments. */
-static enum fc_err request(const struct run *run, enum fc_verb verb, struct fc_buf *arguments,
-                           enum fc_err *code)
+/* Returns a store error. */
+static enum fc_err keep(const struct run *run, struct fc_span piece)
 {
-    struct fc_buf request = {0}, response = {0};
-    struct fc_span text, body;
-    fc_service_request(verb, fc_buf_span(arguments), &request);
-    enum fc_err err = arguments->failed ? FC_E_NOMEM : fc_buf_check(&request);
+    struct fc_buf arguments = {0}, request = {0}, response = {0};
+    fc_pack_array(&arguments, 1);
+    fc_pack_bin(&arguments, piece);
+    fc_service_request(FC_VERB_KEEP_PIECE, fc_buf_span(&arguments), &request);
+    enum fc_err err = arguments.failed ? FC_E_NOMEM : fc_buf_check(&request);
     if (err == FC_OK)
         err = fc_service_run(run->service, fc_buf_span(&request), run->now_ms, &response);
-    if (err == FC_OK)
-        err = fc_service_read(fc_buf_span(&response), code, &text, &body);
-    fc_buf_finish(arguments);
+    fc_buf_finish(&arguments);
     fc_buf_finish(&request);
     fc_buf_finish(&response);
     return err;
-}
-
-static enum fc_err keep(const struct run *run, struct fc_span piece)
-{
-    struct fc_buf arguments = {0};
-    enum fc_err code = FC_OK;
-    fc_pack_array(&arguments, 1);
-    fc_pack_bin(&arguments, piece);
-    return request(run, FC_VERB_KEEP_PIECE, &arguments, &code);
 }
 
 static enum fc_err publish(const struct run *run, const struct fc_hash *hash, struct fc_span piece)
@@ -48,14 +37,14 @@ static enum fc_err publish(const struct run *run, const struct fc_hash *hash, st
                        .media_type = fc_span_str(FC_CARRIER_MEDIA_TYPE),
                        .status = FC_STATUS_ACTIVE};
     struct fc_content content = {.key_hash = fc_key_hash(op.key), .bytes = piece};
-    struct fc_buf arguments = {0};
-    enum fc_err code = FC_OK;
-    fc_pack_array(&arguments, 3);
-    fc_message_put_hash(&arguments, &run->service->operator_id);
-    fc_pack_array(&arguments, 1);
-    fc_message_put_op(&arguments, &op);
-    fc_message_put_contents(&arguments, &content, 1);
-    enum fc_err err = request(run, FC_VERB_AUTHOR, &arguments, &code);
+    const struct fc_write write = {.asker = FC_ASKER_OWNER,
+                                   .participant = run->service->operator_id,
+                                   .audience.is_public = true,
+                                   .ops = &op,
+                                   .op_count = 1,
+                                   .contents = &content,
+                                   .content_count = 1};
+    enum fc_err code, err = fc_write_run(run->service, &write, run->now_ms, &code);
     if (err == FC_OK && code != FC_OK && !run->carrier->warned)
         fc_log_say(run->log, FC_LOG_WARNING,
                    "no feed carries a part of the federation's rules, and this node cannot: %s",

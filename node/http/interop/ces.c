@@ -323,7 +323,7 @@ static void posted(struct fc_http_call *call, enum fc_err code, struct fc_span t
     if (!replica) {
         return;
     }
-    if (fc_interop_authored(body) == 0) {
+    if (fc_write_changed(body) == 0) {
         refuse_known(call);
         return;
     }
@@ -365,10 +365,14 @@ static void publish(struct fc_http_call *call, struct fc_replica *replica, struc
                            .size = content.len,
                            .status = FC_STATUS_ACTIVE};
         posting->key_hash = fc_key_hash(op.key);
-        if (fc_interop_holds(replica, &posting->participant, &posting->key_hash, content)) {
+        if (fc_interop_holds(call, replica, &posting->participant, &posting->key_hash, content)) {
             refuse_known(call);
         } else if (fc_http_conforms_if_strict(call, content)) {
-            fc_interop_author(call, &posting->participant, &op, 1, content, false, posted);
+            const struct fc_write write = {.participant = posting->participant,
+                                           .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
+                                           .ops = &op,
+                                           .op_count = 1};
+            fc_interop_put(call, write, content, posted);
         }
     }
     fc_document_finish(&document);

@@ -55,50 +55,30 @@ enum fc_err fc_interop_caller(struct fc_http_call *call, struct fc_replica *repl
     return FC_OK;
 }
 
-void fc_interop_author(struct fc_http_call *call, const struct fc_hash *participant,
-                       const struct fc_op *ops, uint32_t op_count, struct fc_span content,
-                       bool sets_status, fc_http_then *then)
+void fc_interop_put(struct fc_http_call *call, struct fc_write write, struct fc_span content,
+                    fc_http_then *then)
 {
-    struct fc_buf arguments = {0};
-    struct fc_content plain = {.bytes = content};
-    uint32_t puts = 0;
-    fc_http_audit(call, participant, op_count > 0 ? ops[0].key : fc_span(NULL, 0));
-    fc_pack_array(&arguments, 5);
-    fc_message_put_hash(&arguments, participant);
-    fc_pack_array(&arguments, op_count);
-    for (uint32_t i = 0; i < op_count; i++) {
-        fc_message_put_op(&arguments, &ops[i]);
-        if (ops[i].kind == FC_OP_PUT) {
-            plain.key_hash = fc_key_hash(ops[i].key);
-            puts = 1;
-        }
-    }
-    fc_message_put_contents(&arguments, &plain, puts);
-    fc_pack_nil(&arguments);
-    fc_pack_uint(&arguments, sets_status);
-    if (arguments.failed) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
-    } else {
-        fc_http_ask(call, FC_VERB_AUTHOR, fc_buf_span(&arguments), then);
-    }
-    fc_buf_finish(&arguments);
+    const struct fc_content plain = {.key_hash = fc_key_hash(write.ops[0].key), .bytes = content};
+    write.contents = &plain;
+    write.content_count = 1;
+    fc_http_write(call, write, then);
 }
 
-bool fc_interop_holds(struct fc_replica *replica, const struct fc_hash *participant,
-                      const struct fc_hash *key_hash, struct fc_span content)
+void fc_interop_change(struct fc_http_call *call, const struct fc_hash *participant,
+                       const struct fc_op *ops, uint32_t op_count, fc_http_then *then)
+{
+    const struct fc_write write = {.participant = *participant, .ops = ops, .op_count = op_count};
+    fc_http_write(call, write, then);
+}
+
+bool fc_interop_holds(struct fc_http_call *call, struct fc_replica *replica,
+                      const struct fc_hash *participant, const struct fc_hash *key_hash,
+                      struct fc_span content)
 {
     struct fc_buf held = {0};
-    bool same = fc_replica_content(replica, participant, key_hash, &held) == FC_OK &&
+    bool same = !fc_http_audience(call)->group[0] &&
+                fc_replica_content(replica, participant, key_hash, &held) == FC_OK &&
                 fc_span_eq(fc_buf_span(&held), content);
     fc_buf_finish(&held);
     return same;
-}
-
-uint32_t fc_interop_authored(struct fc_span body)
-{
-    struct fc_unpack in;
-    fc_unpack_init(&in, body);
-    fc_unpack_array(&in, 2, 2);
-    (void)fc_unpack_uint(&in, UINT64_MAX); /* the feed's version */
-    return (uint32_t)fc_unpack_uint(&in, FC_OPS_MAX);
 }

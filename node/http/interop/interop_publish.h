@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_INTEROP_INTEROP_PUBLISH_H
 #define FC_NODE_HTTP_INTEROP_INTEROP_PUBLISH_H
 
-#include "node/http/server/http.h"
+#include "node/http/server/write.h"
 #include "store/description/document.h"
 
 /* The participant whose feed is meant: the one that "participant" names in the query, else the
@@ -12,16 +12,15 @@
 FC_MUST_USE enum fc_err fc_interop_caller(struct fc_http_call *call, struct fc_replica *replica,
                                           struct fc_hash *participant);
 
-/* Asks the daemon to sign these operations as one delta, `content` being that of the one that puts;
- * `then` as in fc_http_ask. `sets_status`: a put gives the status it names also to an entry that is
- * there, where it changes it. */
-void fc_interop_author(struct fc_http_call *call, const struct fc_hash *participant,
-                       const struct fc_op *ops, uint32_t op_count, struct fc_span content,
-                       bool sets_status, fc_http_then *then);
-/* Whether the feed holds these very bytes under that key. */
-bool fc_interop_holds(struct fc_replica *replica, const struct fc_hash *participant,
-                      const struct fc_hash *key_hash, struct fc_span content);
-/* From the answer's body, how many operations changed something. */
-uint32_t fc_interop_authored(struct fc_span body);
+/* fc_http_write for a change whose first operation puts `content`. */
+void fc_interop_put(struct fc_http_call *call, struct fc_write write, struct fc_span content,
+                    fc_http_then *then);
+/* fc_http_write for deletions and changes of status. */
+void fc_interop_change(struct fc_http_call *call, const struct fc_hash *participant,
+                       const struct fc_op *ops, uint32_t op_count, fc_http_then *then);
+/* Whether these very bytes are public under that key, and the request does not restrict them. */
+bool fc_interop_holds(struct fc_http_call *call, struct fc_replica *replica,
+                      const struct fc_hash *participant, const struct fc_hash *key_hash,
+                      struct fc_span content);
 
 #endif

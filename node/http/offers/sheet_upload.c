@@ -64,8 +64,8 @@ static bool has_succeeded(struct fc_http_call *call, enum fc_err err)
     return err == FC_OK;
 }
 
-/* Packs the arguments of FC_VERB_AUTHOR for the next offers; returns how many. */
-static size_t pack_batch(struct upload *upload, struct fc_buf *arguments)
+/* Sends the next offers; returns how many. */
+static size_t send_batch(struct fc_http_call *call, struct upload *upload, fc_http_then *then)
 {
     struct fc_op ops[BATCH_OFFERS];
     struct fc_content contents[BATCH_OFFERS];
@@ -90,14 +90,15 @@ static size_t pack_batch(struct upload *upload, struct fc_buf *arguments)
         bytes += offer->document.len;
         count++;
     }
-    fc_pack_array(arguments, fc_api_author_arguments(audience, false));
-    fc_message_put_hash(arguments, &upload->participant);
-    fc_pack_array(arguments, count);
-    for (uint32_t i = 0; i < count; i++) {
-        fc_message_put_op(arguments, &ops[i]);
+    const struct fc_write write = {.participant = upload->participant,
+                                   .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
+                                   .ops = ops,
+                                   .op_count = count,
+                                   .contents = contents,
+                                   .content_count = count};
+    if (count > 0) {
+        fc_http_write(call, write, then);
     }
-    fc_message_put_contents(arguments, count > 0 ? contents : NULL, count);
-    fc_api_put_audience(arguments, audience, NULL);
     return count;
 }
 
@@ -142,27 +143,20 @@ static void after_batch(struct fc_http_call *call, enum fc_err code, struct fc_s
                         struct fc_span body)
 {
     struct upload *upload = fc_http_kept(call);
-    struct fc_buf arguments = {0};
     (void)body;
     if (code != FC_OK) {
         reply_stopped(call, code, text);
         return;
     }
     upload->published += upload->sent;
-    upload->sent = pack_batch(upload, &arguments);
-    if (fc_buf_check(&arguments) != FC_OK) {
-        reply_stopped(call, FC_E_NOMEM, fc_span_str(""));
-    } else if (upload->sent > 0) {
-        fc_http_ask(call, fc_api_author_verb(&upload->plan.audience), fc_buf_span(&arguments),
-                    after_batch);
-    } else {
+    upload->sent = send_batch(call, upload, after_batch);
+    if (upload->sent == 0) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_json_uint(json, "published", upload->published);
         fc_json_end(json);
         fc_http_reply_json(call, 200, json);
     }
-    fc_buf_finish(&arguments);
 }
 
 static void publish(struct fc_http_call *call, const struct upload *upload)
@@ -311,8 +305,8 @@ static bool query_either(struct fc_http_call *call, const char *name, const char
 static bool read_options(struct fc_http_call *call, struct upload *upload)
 {
     int dates = 0, decimal = 0;
-    if (!fc_api_read_audience(call, &upload->plan.audience) ||
-        !fc_offers_query(call, "language", upload->language, sizeof upload->language) ||
+    upload->plan.audience = *fc_http_audience(call);
+    if (!fc_offers_query(call, "language", upload->language, sizeof upload->language) ||
         !fc_offers_query(call, "plan", upload->confirmed, sizeof upload->confirmed) ||
         !query_either(call, "dates", "day-first", "month-first", &dates) ||
         !query_either(call, "decimal", "point", "comma", &decimal)) {

@@ -46,6 +46,7 @@ struct job {
     const struct fc_home *home;
     struct fc_key feed_key;
     uint64_t now_ms;
+    bool may_read; /* the participant's restricted offers */
     struct fc_span name, body;
     struct fc_feed_sources sources;
     struct fc_source added;
@@ -76,11 +77,26 @@ static struct fc_source *find(struct job *job)
     return NULL;
 }
 
+/* The address of a restricted source, and its errors, which quote it, say what it offers. */
+static bool is_secret(const struct job *job, const struct fc_source *source)
+{
+    return source->access == FC_SOURCE_RESTRICTED && !job->may_read;
+}
+
+static void write_source(const struct job *job, const char *key, const struct fc_source *source)
+{
+    struct fc_source shown = *source;
+    if (is_secret(job, source)) {
+        shown.url[0] = shown.catalogue[0] = shown.text[0] = '\0';
+    }
+    fc_source_json_own(job->json, key, &shown);
+}
+
 static void list(struct job *job)
 {
     fc_json_array(job->json, "sources");
     for (size_t i = 0; i < job->sources.count; i++) {
-        fc_source_json_own(job->json, NULL, &job->sources.list[i]);
+        write_source(job, NULL, &job->sources.list[i]);
     }
     fc_json_end(job->json);
 }
@@ -92,8 +108,8 @@ static void show(struct job *job)
     if (!source) {
         return;
     }
-    fc_source_json_own(job->json, "source", source);
-    if (fc_source_report(job->home, source->name, &report) == FC_OK) {
+    write_source(job, "source", source);
+    if (!is_secret(job, source) && fc_source_report(job->home, source->name, &report) == FC_OK) {
         fc_json_embed(job->json, "report", fc_buf_span(&report));
     } else {
         fc_json_null(job->json, "report");
@@ -181,7 +197,7 @@ static void add(struct job *job)
     if (job->err == FC_OK) {
         job->err = fc_source_write(job->home, source, true);
     }
-    fc_source_json_own(job->json, "source", source);
+    write_source(job, "source", source);
 }
 
 static void run(struct job *job)
@@ -199,7 +215,7 @@ static void run(struct job *job)
         source->next_ms = 0;
         job->err = fc_source_write_state(job->home, source);
     }
-    fc_source_json_own(job->json, "source", source);
+    write_source(job, "source", source);
 }
 
 static void remove_source(struct job *job)
@@ -292,16 +308,25 @@ static void match_group(void *ctx, struct fc_span name)
 static bool read_group(struct fc_http_call *call, const struct fc_hash *participant,
                        struct job *job)
 {
-    struct fc_api_audience audience;
+    const struct fc_api_audience *audience = fc_http_audience(call);
     struct fc_own_feed feed;
     struct fc_json_value *body = NULL;
-    if (!fc_api_read_audience(call, &audience) || !fc_own_feed_open(call, participant, &feed)) {
+    if (!fc_own_feed_open(call, participant, &feed)) {
         return false;
     }
     job->err = fc_json_parse(job->body, &body, NULL) == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
     const struct fc_json_value *named = fc_json_get(body, "for");
-    struct group_search search = {named ? fc_json_as_text(named) : audience.group, &job->added};
-    if (job->err == FC_OK && (named || audience.group[0])) {
+    const struct fc_json_value *value;
+    const char *name;
+    for (void *at = NULL;
+         !named && !audience->group[0] && (name = fc_json_next(body, &at, &value));) {
+        if (fc_http_refuse_mistake_for_group(call, fc_span_str(name))) {
+            fc_json_free(body);
+            return false;
+        }
+    }
+    struct group_search search = {named ? fc_json_as_text(named) : audience->group, &job->added};
+    if (job->err == FC_OK && (named || audience->group[0])) {
         job->err = search.wanted ? fc_own_feed_groups(&feed, match_group, &search) : FC_OK;
         job->refusal = job->err == FC_OK && !job->added.group[0] ? &no_group : NULL;
     }
@@ -328,6 +353,7 @@ static void start(struct fc_http_call *call, void (*act)(struct job *job), bool 
     job->home = fc_http_home(call);
     job->feed_key = certificate->feed_key;
     job->now_ms = fc_http_now_ms(call);
+    job->may_read = fc_caller_reads(fc_http_caller(call), &certificate->participant);
     job->name = named ? fc_http_param(call, "name") : fc_span_str("");
     job->body = fc_http_body(call);
     job->json = fc_json_create();

@@ -280,6 +280,7 @@ static void check_again(struct fc_http_call *call)
     call->identity = (struct fc_identity){0};
     fc_http_check_access(call);
     identify_for_views(call);
+    fc_http_check_write_query(call);
     if (call->outcome == FC_HTTP_NOTHING)
         call->route->handle(call);
 }
@@ -291,6 +292,7 @@ void fc_http_enter(struct fc_http_call *call)
             call->identity = (struct fc_identity){0}; /* it may have been revoked meanwhile */
         check_reader(call, false); /* in the handler's snapshot: the body may have been slow */
         identify_for_views(call);
+        fc_http_check_write_query(call);
     }
     if (call->outcome != FC_HTTP_NOTHING)
         return;

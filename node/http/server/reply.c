@@ -8,7 +8,9 @@
 
 #include "node/http/server/inside.h"
 #include "node/os/gzip.h"
+#include "store/base/append.h"
 #include "store/base/pack.h"
+#include "store/base/percent.h"
 
 enum { WORTH_PACKING_BYTES = 1024 }; /* below, it is one packet either way */
 
@@ -97,6 +99,7 @@ unsigned fc_http_status_of(enum fc_err err)
     case FC_E_COUNTER:
     case FC_E_PERMISSION:
     case FC_E_NO_KEY:
+    case FC_E_PROTECTED:
         return 403;
     case FC_E_FULL:
         return 507;
@@ -399,11 +402,38 @@ bool fc_http_spared(struct fc_http_call *call)
     return true;
 }
 
+/* Names the parameters that had no effect on a change. */
+static void note_ignored(struct fc_http_call *call)
+{
+    struct fc_buf note = {0};
+    if (!call->is_read || call->status >= 300)
+        return;
+    for (size_t i = 0; i < call->field_count; i++) {
+        const struct fc_span name = call->fields[i].name;
+        if (!call->is_read[i] && name.len > 0) {
+            fc_buf_text(&note, note.len > 0 ? ", " : "ignored parameters: ");
+            fc_percent_encode(fc_span(name.data, fc_utf8_fit(name, FC_HTTP_QUOTED_NAME_BYTES)),
+                              &note);
+        }
+    }
+    for (size_t i = 0; i < call->header_count && note.len > 0; i++) {
+        if (strcmp(call->headers[i].name, "Fedcat-Note") == 0) {
+            fc_buf_text(&note, "; ");
+            fc_buf_text(&note, call->headers[i].value);
+        }
+    }
+    fc_buf_append(&note, "", 1);
+    if (note.len > 1 && !note.failed)
+        fc_http_set(call, "Fedcat-Note", (const char *)note.data);
+    fc_buf_finish(&note);
+}
+
 void fc_http_reply_finish(struct fc_http_call *call)
 {
     enum fc_coding coding = FC_CODING_NONE;
     char text[sizeof call->tag + 8] = "";
     bool reading = call->method == FC_HTTP_GET && call->status == 200;
+    note_ignored(call);
     if (call->route && (call->route->flags & FC_HTTP_VIEWS)) {
         /* Also of a public answer, which no cache may give to a reader. */
         vary_by(call, "Authorization, Cookie");

@@ -39,6 +39,9 @@ bool fc_http_query_at(const struct fc_http_call *call, const char *name, size_t 
 {
     for (size_t i = 0; i < call->field_count; i++) {
         if (fc_span_eq(call->fields[i].name, fc_span_str(name)) && index-- == 0) {
+            if (call->is_read) {
+                call->is_read[i] = true;
+            }
             *value = call->fields[i].value;
             return true;
         }

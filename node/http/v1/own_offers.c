@@ -6,70 +6,6 @@
 
 enum { PAGE_OFFERS = 64 };
 
-bool fc_api_read_audience(struct fc_http_call *call, struct fc_api_audience *out)
-{
-    struct fc_span group = fc_http_param(call, "group"), other;
-    const bool in_path = group.len > 0;
-    const bool has_group = in_path || fc_http_query(call, "for", &group);
-    const char *problem = NULL;
-    *out = (struct fc_api_audience){.is_public = false};
-    if (!fc_http_query_bool(call, "public", &out->is_public)) {
-        return false;
-    }
-    if (has_group &&
-        (group.len == 0 || group.len >= sizeof out->group || memchr(group.data, 0, group.len) ||
-         fc_http_query_at(call, "for", in_path ? 0 : 1, &other))) {
-        problem = in_path ? "The path must name one group, without \"for\"."
-                          : "\"for\" must be the name of one group.";
-    } else if (out->is_public && has_group) {
-        problem = "\"public\" cannot be combined with a group.";
-    } else if (!has_group && fc_http_query(call, "group", &other)) {
-        problem = "To publish to a group, use \"for\".";
-    } else if (has_group) {
-        memcpy(out->group, group.data, group.len);
-    }
-    if (problem) {
-        fc_http_fail(call, 400, "QUERY", "%s", problem);
-    }
-    return !problem;
-}
-
-struct fc_audience fc_api_audience_of(const struct fc_api_audience *audience)
-{
-    return (struct fc_audience){.group = audience->group[0] ? audience->group : NULL,
-                                .is_public = audience->is_public};
-}
-
-static bool is_set(const struct fc_api_audience *audience)
-{
-    return audience->group[0] || audience->is_public;
-}
-
-uint32_t fc_api_author_arguments(const struct fc_api_audience *audience, bool conditional)
-{
-    return is_set(audience) ? 6 : conditional ? 4 : 3;
-}
-
-enum fc_verb fc_api_author_verb(const struct fc_api_audience *audience)
-{
-    return is_set(audience) ? FC_VERB_AUTHOR_FOR : FC_VERB_AUTHOR;
-}
-
-void fc_api_put_audience(struct fc_buf *arguments, const struct fc_api_audience *audience,
-                         const struct fc_message_condition *condition)
-{
-    const struct fc_audience plain = fc_api_audience_of(audience);
-    if (condition) {
-        fc_message_put_condition(arguments, condition);
-    } else if (is_set(audience)) {
-        fc_pack_nil(arguments);
-    }
-    if (is_set(audience)) {
-        fc_pack_uint(arguments, 0); /* a put keeps the entry's status */
-        fc_audience_put(arguments, &plain);
-    }
-}
-
 bool fc_own_feed_open(struct fc_http_call *call, const struct fc_hash *participant,
                       struct fc_own_feed *feed)
 {
@@ -126,6 +62,16 @@ enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed, const struct fc_ha
         err = fc_unpack_end(&in);
     }
     return err;
+}
+
+enum fc_err fc_own_feed_entry(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
+                              struct fc_buf *hold, struct fc_own_offer *found)
+{
+    *found = (struct fc_own_offer){.stored = *key_hash};
+    enum fc_err err =
+        fc_replica_entry(feed->replica, &feed->participant, key_hash, hold, &found->entry.entry);
+    return err == FC_E_MISSING && feed->readable ? fc_own_feed_offer(feed, key_hash, hold, found)
+                                                 : err;
 }
 
 enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed, const struct fc_hash *after,

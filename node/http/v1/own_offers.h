@@ -3,25 +3,8 @@
 #ifndef FC_NODE_HTTP_V1_OWN_OFFERS_H
 #define FC_NODE_HTTP_V1_OWN_OFFERS_H
 
-#include "node/control/groups/audience.h"
 #include "node/control/groups/own_offer.h"
-#include "node/formats/restricted/restricted.h"
-#include "node/http/server/http.h"
-
-struct fc_api_audience { /* all zero: not specified */
-    char group[FC_RESTRICTED_NAME_BYTES_MAX + 1];
-    bool is_public;
-};
-/* Reads the path's {group}, and the query's "for" and "public". False: answered. */
-bool fc_api_read_audience(struct fc_http_call *call, struct fc_api_audience *out);
-/* Borrows from `audience`. */
-struct fc_audience fc_api_audience_of(const struct fc_api_audience *audience);
-/* Appends the arguments that follow the contents of a publish request; `condition` may be NULL. The
- * request's array has fc_api_author_arguments elements. */
-void fc_api_put_audience(struct fc_buf *arguments, const struct fc_api_audience *audience,
-                         const struct fc_message_condition *condition);
-uint32_t fc_api_author_arguments(const struct fc_api_audience *audience, bool conditional);
-enum fc_verb fc_api_author_verb(const struct fc_api_audience *audience);
+#include "node/http/server/write.h"
 
 struct fc_own_feed { /* valid during one handler */
     struct fc_replica *replica;
@@ -38,6 +21,12 @@ bool fc_own_feed_open(struct fc_http_call *call, const struct fc_hash *participa
 FC_MUST_USE enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed,
                                           const struct fc_hash *key_hash, struct fc_buf *hold,
                                           struct fc_own_offer *offer);
+/* A public entry, or else a restricted offer if the caller may read it. Only the latter has a
+ * group.
+ */
+FC_MUST_USE enum fc_err fc_own_feed_entry(const struct fc_own_feed *feed,
+                                          const struct fc_hash *key_hash, struct fc_buf *hold,
+                                          struct fc_own_offer *found);
 /* Visits the offers that are stored after `after` (NULL: all), without their documents. An error of
  * `each` stops it and is returned. */
 FC_MUST_USE enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed,

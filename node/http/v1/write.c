@@ -21,7 +21,7 @@
 /* What was asked to be written, and how the entry had to be. */
 struct writing {
     struct fc_hash participant, key_hash;
-    struct fc_api_audience audience;
+    char group[FC_RESTRICTED_NAME_BYTES_MAX + 1]; /* for the response */
     bool conditional;
     struct fc_message_condition condition;
 };
@@ -33,17 +33,6 @@ static void refuse_condition(struct fc_http_call *call)
                  "nothing was changed.");
 }
 
-/* An entry of the feed, or else the restricted offer with this real key. Only the latter has a
- * group. */
-static enum fc_err find_entry(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
-                              struct fc_buf *hold, struct fc_own_offer *found)
-{
-    *found = (struct fc_own_offer){.stored = *key_hash};
-    enum fc_err err =
-        fc_replica_entry(feed->replica, &feed->participant, key_hash, hold, &found->entry.entry);
-    return err == FC_E_MISSING ? fc_own_feed_offer(feed, key_hash, hold, found) : err;
-}
-
 /* If-Match and If-None-Match (RFC 9110, 13.1), looked at here and, since others write meanwhile,
  * once more by the daemon, which is asked for the entry that was seen. False: answered. */
 static bool meets_condition(struct fc_http_call *call, struct writing *writing)
@@ -51,7 +40,7 @@ static bool meets_condition(struct fc_http_call *call, struct writing *writing)
     const char *match = fc_http_header(call, "If-Match");
     const char *none = fc_http_header(call, "If-None-Match");
     struct fc_message_condition *condition = &writing->condition;
-    char tag[FC_API_TAG_BYTES];
+    char tag[FC_API_TAG_BYTES] = "?"; /* of a restricted offer that the caller may not read */
     struct fc_buf hold = {0};
     struct fc_own_offer found;
     struct fc_own_feed feed;
@@ -61,7 +50,11 @@ static bool meets_condition(struct fc_http_call *call, struct writing *writing)
     if (!fc_own_feed_open(call, &writing->participant, &feed)) {
         return false;
     }
-    enum fc_err err = find_entry(&feed, &writing->key_hash, &hold, &found);
+    enum fc_err err = fc_own_feed_entry(&feed, &writing->key_hash, &hold, &found);
+    const bool is_shown = err == FC_OK;
+    if (err == FC_E_MISSING && !feed.readable) {
+        err = fc_own_feed_offer(&feed, &writing->key_hash, &hold, &found);
+    }
     const struct fc_entry entry = found.entry.entry;
     condition->there = err == FC_OK;
     condition->key_hash = writing->key_hash;
@@ -70,7 +63,9 @@ static bool meets_condition(struct fc_http_call *call, struct writing *writing)
     if (condition->there) {
         condition->commitment = entry.commitment;
         condition->status = entry.status;
-        fc_api_entry_tag(&entry, tag);
+        if (is_shown) {
+            fc_api_entry_tag(&entry, tag);
+        }
         met = (!match || fc_etag_listed_strongly(match, tag)) && !fc_etag_listed(none, tag);
     }
     fc_buf_finish(&hold);
@@ -108,8 +103,8 @@ static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc
     fc_json_bool(json, "changed", count > 0);
     fc_json_hash(json, "key_hash", &writing->key_hash);
     fc_api_href_json(json, call, path);
-    if (writing->audience.group[0]) {
-        fc_json_text(json, "group", writing->audience.group);
+    if (writing->group[0]) {
+        fc_json_text(json, "group", writing->group);
     }
     if (text.len > 0) {
         fc_json_span(json, "note", text);
@@ -119,47 +114,37 @@ static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc
     fc_http_reply_json(call, 200, json);
 }
 
-/* Where a request writes, and for whom. */
+/* Where a request writes. */
 struct target {
     struct fc_hash participant;
-    struct fc_api_audience audience;
-    bool restricted; /* it addresses a restricted offer */
+    enum fc_audience_otherwise otherwise;
+    struct fc_span group; /* of the restricted offer that the path names */
 };
 
 static void author(struct fc_http_call *call, const struct target *target, const struct fc_op *op,
                    const struct fc_content *content)
 {
-    struct fc_buf arguments = {0};
-    const struct fc_hash *participant = &target->participant;
     struct writing *writing = calloc(1, sizeof *writing);
     if (!writing) {
         fc_http_fail_err(call, FC_E_NOMEM, NULL);
         return;
     }
-    *writing = (struct writing){
-        .participant = *participant, .key_hash = op->key_hash, .audience = target->audience};
+    *writing = (struct writing){.participant = target->participant, .key_hash = op->key_hash};
     fc_http_keep(call, writing, free);
-    /* The hash of a real key would confirm a guess. */
-    if (!target->restricted && !target->audience.group[0]) {
-        fc_http_audit_hash(call, participant, &op->key_hash);
+    if (content) {
+        fc_http_resulting_group(call, target->group, writing->group);
     }
-    if (!meets_condition(call, writing)) {
-        return;
+    if (meets_condition(call, writing)) {
+        const struct fc_write write = {.participant = target->participant,
+                                       .audience.otherwise = target->otherwise,
+                                       .ops = op,
+                                       .op_count = 1,
+                                       .contents = content,
+                                       .content_count = content ? 1 : 0,
+                                       .condition =
+                                           writing->conditional ? &writing->condition : NULL};
+        fc_http_write(call, write, then_authored);
     }
-    fc_pack_array(&arguments, fc_api_author_arguments(&writing->audience, writing->conditional));
-    fc_message_put_hash(&arguments, participant);
-    fc_pack_array(&arguments, 1);
-    fc_message_put_op(&arguments, op);
-    fc_message_put_contents(&arguments, content, content ? 1 : 0);
-    fc_api_put_audience(&arguments, &writing->audience,
-                        writing->conditional ? &writing->condition : NULL);
-    if (fc_buf_check(&arguments) == FC_OK) {
-        fc_http_ask(call, fc_api_author_verb(&writing->audience), fc_buf_span(&arguments),
-                    then_authored);
-    } else {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
-    }
-    fc_buf_finish(&arguments);
 }
 
 /* Types that say nothing of what is in a body, as clients send them by themselves (curl's forms,
@@ -257,9 +242,8 @@ static void put_document(struct fc_http_call *call, const struct target *target,
 
 static void post_entry(struct fc_http_call *call)
 {
-    struct target target = {.restricted = false};
-    if (fc_http_param_hash(call, "participant", &target.participant) &&
-        fc_api_read_audience(call, &target.audience)) {
+    struct target target = {.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW};
+    if (fc_http_param_hash(call, "participant", &target.participant)) {
         put_document(call, &target, fc_span_str(""));
     }
 }
@@ -274,36 +258,24 @@ static bool find_key(struct fc_http_call *call, struct target *target, struct fc
         !fc_own_feed_open(call, &target->participant, &feed)) {
         return false;
     }
-    enum fc_err err = find_entry(&feed, &op->key_hash, hold, &found);
-    const struct fc_entry entry = found.entry.entry;
-    target->restricted = err == FC_OK && found.group.len > 0;
-    if (target->restricted && !feed.readable) {
-        err = FC_E_MISSING;
-    } else if (target->restricted && op->kind == FC_OP_PUT && !target->audience.is_public &&
-               !target->audience.group[0]) { /* an edit keeps the group */
-        (void)snprintf(target->audience.group, sizeof target->audience.group, "%.*s",
-                       (int)found.group.len, (const char *)found.group.data);
-    }
+    enum fc_err err = fc_own_feed_entry(&feed, &op->key_hash, hold, &found);
     if (err == FC_E_MISSING) {
         fc_http_fail(call, 404, "MISSING", "This feed has no such entry.");
     } else if (err != FC_OK) {
         fc_http_fail_err(call, err, "the entry cannot be read");
     }
-    const char *reason = err == FC_OK ? fc_show_protected(entry.key) : NULL;
-    if (reason) {
-        fc_http_fail(call, 403, "PROTECTED", "Nothing was changed, because %s.", reason);
-    }
-    op->key = entry.key;
-    return err == FC_OK && !reason;
+    op->key = found.entry.entry.key;
+    target->group = found.group;
+    return err == FC_OK;
 }
 
 static void replace_entry(struct fc_http_call *call)
 {
-    struct target target = {.restricted = false};
+    struct target target = {.otherwise = FC_AUDIENCE_UNCHANGED};
     struct fc_buf hold = {0};
     struct fc_op found = {.kind = FC_OP_PUT};
     if (fc_http_param_hash(call, "participant", &target.participant) &&
-        fc_api_read_audience(call, &target.audience) && find_key(call, &target, &hold, &found)) {
+        find_key(call, &target, &hold, &found)) {
         put_document(call, &target, found.key);
     }
     fc_buf_finish(&hold);
@@ -311,7 +283,7 @@ static void replace_entry(struct fc_http_call *call)
 
 static void delete_entry(struct fc_http_call *call)
 {
-    struct target target = {.restricted = false};
+    struct target target = {.otherwise = FC_AUDIENCE_UNCHANGED};
     struct fc_buf hold = {0};
     struct fc_op op = {.kind = FC_OP_DELETE};
     if (fc_http_param_hash(call, "participant", &target.participant) &&
@@ -323,7 +295,7 @@ static void delete_entry(struct fc_http_call *call)
 
 static void put_status(struct fc_http_call *call)
 {
-    struct target target = {.restricted = false};
+    struct target target = {.otherwise = FC_AUDIENCE_UNCHANGED};
     struct fc_buf hold = {0};
     struct fc_op op = {.kind = FC_OP_STATUS};
     struct fc_json_value *value = NULL;

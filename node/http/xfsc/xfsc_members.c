@@ -337,8 +337,12 @@ static void renew(struct fc_http_call *call, struct fc_replica *replica,
                                 .size = content.len,
                                 .status = FC_STATUS_ACTIVE},
                                {.kind = FC_OP_DELETE, .key = old}};
-        fc_interop_author(call, &participant->id, ops, old.len > 0 && !fc_span_eq(old, new) ? 2 : 1,
-                          content, true, renewed);
+        const struct fc_write write = {.participant = participant->id,
+                                       .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
+                                       .ops = ops,
+                                       .op_count = old.len > 0 && !fc_span_eq(old, new) ? 2 : 1,
+                                       .puts_set_status = true};
+        fc_interop_put(call, write, content, renewed);
     }
     self_finish(&self);
 }
@@ -406,7 +410,7 @@ void fc_xfsc_member_withdraw(struct fc_http_call *call)
     } else {
         const struct fc_op op = {.kind = FC_OP_DELETE, .key = fc_buf_span(&self.key)};
         fc_http_keep(call, answer, destroy_answer);
-        fc_interop_author(call, &participant.id, &op, 1, fc_span(NULL, 0), false, withdrawn);
+        fc_interop_change(call, &participant.id, &op, 1, withdrawn);
     }
     fc_json_destroy(json);
     self_finish(&self);

@@ -318,7 +318,7 @@ static void revoke(struct fc_http_call *call, const struct meant *meant,
     } else if (meant->asset.entry.status != FC_STATUS_ACTIVE) {
         fc_xfsc_refuse(call, 409, "conflict_error", "Only an active asset can be revoked.");
     } else {
-        fc_interop_author(call, caller, &op, 1, fc_span(NULL, 0), false, revoked);
+        fc_interop_change(call, caller, &op, 1, revoked);
     }
 }
 

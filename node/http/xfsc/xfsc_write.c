@@ -5,6 +5,8 @@
 #include "node/http/interop/interop.h"
 #include "node/http/interop/interop_publish.h"
 #include "node/http/server/text.h"
+#include "node/http/v1/own_offers.h"
+#include "node/http/views/views.h"
 #include "node/http/xfsc/xfsc_schemas.h"
 #include "store/base/pack.h"
 #include "store/base/percent.h"
@@ -17,12 +19,16 @@ struct writing {
     bool found, elsewhere; /* what was looked for: in the caller's feed, in another's */
     struct fc_buf others;  /* packed: own ids of the caller's entries that go with this change */
     uint32_t other_count;
+    enum fc_audience_otherwise otherwise;
+    char group[FC_RESTRICTED_NAME_BYTES_MAX + 1]; /* that the document goes to */
+    struct fc_buf sent;                           /* packed: its key, media type and text */
 };
 
 static void writing_destroy(void *kept)
 {
     struct writing *writing = kept;
     fc_buf_finish(&writing->others);
+    fc_buf_finish(&writing->sent);
     free(writing);
 }
 
@@ -40,6 +46,7 @@ static struct writing *begin(struct fc_http_call *call, enum what what, struct f
         return NULL;
     }
     writing->what = what;
+    writing->otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
     fc_http_keep(call, writing, writing_destroy);
     return fc_xfsc_authorize(call, *replica, &writing->participant) ? writing : NULL;
 }
@@ -60,7 +67,8 @@ static void set_location(struct fc_http_call *call, struct fc_span id)
 }
 
 static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
-                        const struct writing *writing, const struct fc_entry *entry)
+                        const struct writing *writing, const struct fc_entry *entry,
+                        struct fc_span restricted)
 {
     struct fc_buf hold = {0};
     struct fc_xfsc_asset asset;
@@ -68,6 +76,10 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
     struct fc_participant participant;
     struct fc_json *json = fc_json_create();
     enum fc_err err = fc_xfsc_asset_load(replica, &writing->participant, entry, &hold, &asset);
+    if (restricted.len > 0) {
+        asset.content = restricted;
+        strcpy(asset.lack, "The asset is restricted, so this interface does not list or serve it.");
+    }
     if (err == FC_OK && writing->what == JOIN) {
         err =
             fc_ledger_participant(fc_replica_ledger(replica), &writing->participant, &participant);
@@ -94,6 +106,21 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
     fc_buf_finish(&hold);
 }
 
+/* A restricted asset is described from the request, since the caller may not be able to read it. */
+static void reply_restricted(struct fc_http_call *call, struct fc_replica *replica,
+                             const struct writing *writing)
+{
+    struct fc_entry entry = {.key_hash = writing->key_hash, .status = FC_STATUS_ACTIVE};
+    struct fc_unpack in;
+    fc_unpack_init(&in, fc_buf_span(&writing->sent));
+    entry.key = fc_unpack_str(&in, FC_KEY_BYTES_MAX);
+    entry.media_type = fc_unpack_str(&in, FC_MEDIA_TYPE_BYTES_MAX);
+    const struct fc_span content = fc_unpack_bin(&in, FC_CONTENT_BYTES_MAX);
+    entry.size = content.len;
+    fc_http_mark_decrypted(call);
+    reply_asset(call, replica, writing, &entry, content);
+}
+
 static void refuse_held(struct fc_http_call *call)
 {
     fc_xfsc_refuse(call, 409, "conflict_error", "The feed already contains this exact document.");
@@ -118,7 +145,7 @@ static void written(struct fc_http_call *call, enum fc_err code, struct fc_span 
     struct fc_replica *replica = NULL;
     struct fc_buf hold = {0}, none = {0};
     struct fc_entry entry;
-    bool nothing = code == FC_OK && fc_interop_authored(body) == 0;
+    bool nothing = code == FC_OK && fc_write_changed(body) == 0;
     if (writing->what == DELETE_ID && code == FC_E_MISSING) {
         fc_buf_clear(&writing->others); /* one went meanwhile, and so none was deleted */
         writing->other_count = 0;
@@ -133,11 +160,13 @@ static void written(struct fc_http_call *call, enum fc_err code, struct fc_span 
         fc_xfsc_refuse_answer(call, code, text);
     } else if (writing->what == DELETE_HASH) {
         fc_http_reply(call, 200, "application/json", &none);
-    } else if ((replica = fc_http_replica(call))) {
+    } else if ((replica = fc_http_replica(call)) && writing->group[0]) {
+        reply_restricted(call, replica, writing);
+    } else if (replica) {
         enum fc_err err =
             fc_replica_entry(replica, &writing->participant, &writing->key_hash, &hold, &entry);
         if (err == FC_OK) {
-            reply_asset(call, replica, writing, &entry);
+            reply_asset(call, replica, writing, &entry, fc_span(NULL, 0));
         } else {
             fc_xfsc_refuse_err(call, err, "The change was made, but cannot be read back");
         }
@@ -198,7 +227,13 @@ static void author(struct fc_http_call *call, struct writing *writing, const str
     struct fc_op *ops = calloc(writing->other_count + 1, sizeof *ops);
     struct fc_unpack in;
     uint32_t count = 0;
-    if (!ops) {
+    if (put && writing->group[0]) {
+        fc_pack_str(&writing->sent, put->key);
+        fc_pack_str(&writing->sent, put->media_type);
+        fc_pack_bin(&writing->sent, content);
+    }
+    if (!ops || writing->sent.failed) {
+        free(ops);
         fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
         return;
     }
@@ -211,7 +246,16 @@ static void author(struct fc_http_call *call, struct writing *writing, const str
             (struct fc_op){.kind = FC_OP_DELETE, .key = fc_unpack_str(&in, FC_KEY_BYTES_MAX)};
     }
     /* A status is of one version there: the next begins as active. */
-    fc_interop_author(call, &writing->participant, ops, count, content, put != NULL, written);
+    const struct fc_write write = {.participant = writing->participant,
+                                   .audience.otherwise = writing->otherwise,
+                                   .ops = ops,
+                                   .op_count = count,
+                                   .puts_set_status = true};
+    if (put) {
+        fc_interop_put(call, write, content, written);
+    } else {
+        fc_interop_change(call, &writing->participant, ops, count, written);
+    }
     free(ops);
 }
 
@@ -221,17 +265,22 @@ static bool check_update(struct fc_http_call *call, struct fc_replica *replica,
 {
     struct fc_span id = fc_http_param(call, "id");
     struct fc_buf hold = {0};
-    struct fc_entry entry;
+    struct fc_own_offer own;
+    struct fc_own_feed feed;
     if (!fc_span_eq(id, fc_span_str(document->key)) &&
         !(document->subject && fc_span_eq(id, fc_span_str(document->subject)))) {
         fc_xfsc_refuse(call, 400, "client_error", "The document's own id is \"%.200s\".",
                        document->key);
         return false;
     }
-    enum fc_err err =
-        fc_replica_entry(replica, &writing->participant, &writing->key_hash, &hold, &entry);
+    if (!fc_own_feed_open(call, &writing->participant, &feed)) {
+        return false;
+    }
+    enum fc_err err = fc_own_feed_entry(&feed, &writing->key_hash, &hold, &own);
+    fc_http_resulting_group(call, own.group, writing->group);
     fc_buf_finish(&hold);
     if (err == FC_OK) {
+        writing->otherwise = FC_AUDIENCE_UNCHANGED;
         return true; /* it is that one, whatever else there is about the same */
     }
     if (err != FC_E_MISSING) {
@@ -272,11 +321,12 @@ static bool check_document(struct fc_http_call *call, struct fc_replica *replica
     if (writing->what == UPDATE) {
         return check_update(call, replica, writing, document);
     }
+    fc_http_resulting_group(call, fc_span(NULL, 0), writing->group);
     if (writing->what == JOIN && !may_describe_participant(document)) {
         fc_xfsc_refuse(call, 400, "client_error", "The document is not a participant credential.");
         return false;
     }
-    if (fc_interop_holds(replica, &writing->participant, &writing->key_hash, content)) {
+    if (fc_interop_holds(call, replica, &writing->participant, &writing->key_hash, content)) {
         refuse_held(call);
         return false;
     }
@@ -347,7 +397,7 @@ static void change(struct fc_http_call *call, struct writing *writing, const str
     struct fc_op op = {.kind = writing->what == REVOKE ? FC_OP_STATUS : FC_OP_DELETE,
                        .key = entry->key,
                        .status = writing->what == REVOKE ? FC_STATUS_REVOKED : 0};
-    fc_interop_author(call, &writing->participant, &op, 1, fc_span(NULL, 0), false, written);
+    fc_interop_change(call, &writing->participant, &op, 1, written);
 }
 
 static enum fc_err found(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry)
@@ -433,14 +483,14 @@ static void delete_by_id(struct fc_http_call *call)
     struct writing *writing = fc_http_kept(call);
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_buf hold = {0};
-    struct fc_entry entry;
-    if (!replica) {
+    struct fc_own_offer own;
+    struct fc_own_feed feed;
+    if (!replica || !fc_own_feed_open(call, &writing->participant, &feed)) {
         return;
     }
-    enum fc_err err =
-        fc_replica_entry(replica, &writing->participant, &writing->key_hash, &hold, &entry);
+    enum fc_err err = fc_own_feed_entry(&feed, &writing->key_hash, &hold, &own);
     if (err == FC_OK) {
-        change(call, writing, &entry);
+        change(call, writing, &own.entry.entry);
     } else if (err != FC_E_MISSING) {
         fc_xfsc_refuse_err(call, err, "The asset cannot be read");
     } else if (look_up(call, replica, writing, fc_http_param(call, "id"), delete_by_id)) {

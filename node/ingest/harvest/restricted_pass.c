@@ -69,7 +69,8 @@ enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
         pass->unusable = true;
         pass->crawled = false;
     }
-    publisher->audience = (struct fc_audience){.is_public = pass->mine.count > 0};
+    publisher->audience = (struct fc_audience){.is_public = pass->mine.count > 0,
+                                               .otherwise = FC_AUDIENCE_PUBLIC_IF_NEW};
     err = fc_held_for_others(publisher, note_foreign, &selection);
     fc_harvest_keys_sort(others);
     return err;

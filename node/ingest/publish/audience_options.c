@@ -16,6 +16,7 @@ void fc_audience_check_options(struct argp_state *state, const struct fc_audienc
 enum fc_err fc_audience_choose(struct fc_publisher *publisher, const struct fc_audience *audience)
 {
     publisher->audience = *audience;
+    publisher->audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
     if (!audience->group)
         return FC_OK;
     /* A request without operations only checks the group. */

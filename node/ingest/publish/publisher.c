@@ -344,25 +344,6 @@ void fc_publisher_close(struct fc_publisher *publisher)
     }
 }
 
-static void pack_batch(const struct fc_publisher *publisher, const struct fc_op *ops,
-                       uint32_t op_count, const struct fc_content *contents, uint32_t content_count,
-                       struct fc_buf *out)
-{
-    bool has_audience = fc_audience_is_set(&publisher->audience);
-    fc_pack_array(out, has_audience ? 6 : 3);
-    fc_message_put_hash(out, &publisher->participant);
-    fc_pack_array(out, op_count);
-    for (uint32_t i = 0; i < op_count; i++) {
-        fc_message_put_op(out, &ops[i]);
-    }
-    fc_message_put_contents(out, contents, content_count);
-    if (has_audience) {
-        fc_pack_nil(out);
-        fc_pack_uint(out, 0);
-        fc_audience_put(out, &publisher->audience);
-    }
-}
-
 static enum fc_err submit(struct fc_publisher *publisher, struct fc_span head_record,
                           struct fc_span ops, const struct fc_content *contents, uint32_t count)
 {
@@ -435,13 +416,13 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
     return err;
 }
 
-static enum fc_err send_own(struct fc_publisher *publisher, struct fc_buf *batch, uint32_t *changed)
+static enum fc_err send_own(struct fc_publisher *publisher, enum fc_verb verb, struct fc_buf *batch,
+                            uint32_t *changed)
 {
     struct fc_unpack in;
     struct fc_buf prepared = {0};
     enum fc_err err = resume(publisher);
     if (err == FC_OK) {
-        enum fc_verb verb = fc_audience_verb(&publisher->audience, FC_VERB_PREPARE);
         err = fc_client_call(publisher->client, verb, batch, &in);
     }
     if (err == FC_E_KNOWN) {
@@ -476,11 +457,10 @@ static void look_at_made(struct fc_publisher *publisher)
     }
 }
 
-static enum fc_err send_by_node(struct fc_publisher *publisher, struct fc_buf *batch,
-                                uint32_t *changed)
+static enum fc_err send_by_node(struct fc_publisher *publisher, enum fc_verb verb,
+                                struct fc_buf *batch, uint32_t *changed)
 {
     struct fc_unpack in;
-    enum fc_verb verb = fc_audience_verb(&publisher->audience, FC_VERB_AUTHOR);
     enum fc_err err = fc_client_call(publisher->client, verb, batch, &in);
     if (err == FC_OK) {
         fc_unpack_array(&in, 2, 2);
@@ -541,9 +521,17 @@ enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op
     publisher->sent_puts = publisher->sent_puts || content_count > 0;
     struct fc_buf batch = {0};
     *changed = 0;
-    pack_batch(publisher, ops, op_count, contents, content_count, &batch);
-    enum fc_err err = publisher->own ? send_own(publisher, &batch, changed)
-                                     : send_by_node(publisher, &batch, changed);
+    const struct fc_write write = {.asker = publisher->forces ? FC_ASKER_FORCING : FC_ASKER_OWNER,
+                                   .participant = publisher->participant,
+                                   .audience = publisher->audience,
+                                   .ops = ops,
+                                   .op_count = op_count,
+                                   .contents = contents,
+                                   .content_count = content_count,
+                                   .prepares = publisher->own};
+    const enum fc_verb verb = fc_write_pack(&write, &batch);
+    enum fc_err err = publisher->own ? send_own(publisher, verb, &batch, changed)
+                                     : send_by_node(publisher, verb, &batch, changed);
     publisher->arrivals += err == FC_OK && *changed > 0;
     if (err == FC_OK && !publisher->own && *changed > 0 && content_count > 0) {
         look_at_made(publisher);

@@ -5,7 +5,7 @@
 #define FC_NODE_INGEST_PUBLISH_PUBLISHER_H
 
 #include "node/control/cli/client.h"
-#include "node/control/groups/audience.h"
+#include "node/control/rpc/write_request.h"
 #include "node/state/home/author.h"
 
 struct fc_publisher {
@@ -24,6 +24,7 @@ struct fc_publisher {
     bool sent_puts;           /* documents were sent in this run */
     bool refused;             /* peers did not accept this node when it was opened */
     struct fc_audience audience; /* who may read what is sent; set it after opening */
+    bool forces;                 /* may delete groups and the reading key */
     char full[200];              /* which quota an entry did not fit into, and what helps; "" */
 };
 

@@ -49,7 +49,7 @@ async function openAll(page) {
   const url = h("input", { type: "text", inputmode: "url", placeholder: "https://", "aria-describedby": "source-error" });
   /** @type {{ title: string, number?: boolean, show: (source: Source) => unknown }[]} */
   const columns = [
-    { title: t("field.endpoint"), show: (it) => h("a", { href: `${HOME}/sources/${it.name}` }, it.url) },
+    { title: t("field.endpoint"), show: (it) => h("a", { href: `${HOME}/sources/${it.name}` }, it.url || it.name) },
     { title: t("facet.name.state"), show: badge },
     { title: t("source.last"), show: (it) => it.last ? time(it.last) : t("never") },
     { title: t("participant.entries"), number: true, show: (it) => number(it.entries) },

@@ -12,8 +12,8 @@
 
 #include "node/control/encryption/owner.h"
 #include "node/control/encryption/roster.h"
-#include "node/control/groups/audience.h"
 #include "node/control/groups/own_offer.h"
+#include "node/control/rpc/write_request.h"
 #include "node/state/home/keyfile.h"
 #include "tests/support/home.h"
 
@@ -23,10 +23,11 @@ struct world {
     struct fc_test_home home;
     struct fc_test_party readers[READERS];
     struct fc_group_checks checks;
+    enum fc_asker asker;
     uint32_t changed; /* as the last response says */
 };
-static const struct fc_audience unsaid, partners = {.group = "partners"},
-                                        everybody = {.is_public = true};
+static const struct fc_audience unsaid = {.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW},
+                                partners = {.group = "partners"}, everybody = {.is_public = true};
 
 static void add_record(struct world *world, const struct fc_buf *record)
 {
@@ -40,6 +41,7 @@ static int setup(void **state)
 {
     struct world *world = *state = calloc(1, sizeof *world);
     fc_test_home_init(&world->home, false);
+    world->asker = FC_ASKER_OWNER;
     world->home.service.group_checks = &world->checks;
     for (int i = 0; i < READERS; i++) {
         struct fc_test_party *party = &world->readers[i];
@@ -76,23 +78,20 @@ static enum fc_err send_as(struct world *world, const struct fc_hash *participan
     struct fc_content *contents = calloc(count + 1, sizeof *contents);
     struct fc_buf arguments = {0};
     struct fc_unpack body;
-    fc_pack_array(&arguments, fc_audience_is_set(audience) ? 6 : 5);
-    fc_message_put_hash(&arguments, participant);
-    fc_pack_array(&arguments, count);
     for (uint32_t i = 0; i < count; i++) {
-        fc_message_put_op(&arguments, &ops[i]);
         contents[i].key_hash = fc_key_hash(ops[i].key);
         contents[i].bytes = fc_span_str(document ? document : "");
     }
-    fc_message_put_contents(&arguments, contents, document ? count : 0);
-    fc_pack_nil(&arguments);
-    fc_pack_uint(&arguments, 0);
-    if (fc_audience_is_set(audience)) {
-        fc_audience_put(&arguments, audience);
-    }
+    const struct fc_write write = {.asker = world->asker,
+                                   .participant = *participant,
+                                   .audience = *audience,
+                                   .ops = ops,
+                                   .op_count = count,
+                                   .contents = contents,
+                                   .content_count = document ? count : 0};
+    const enum fc_verb verb = fc_write_pack(&write, &arguments);
     free(contents);
-    enum fc_err err = fc_test_home_call(&world->home, fc_audience_verb(audience, FC_VERB_AUTHOR),
-                                        &arguments, &body);
+    enum fc_err err = fc_test_home_call(&world->home, verb, &arguments, &body);
     fc_unpack_array(&body, 2, 2);
     fc_unpack_uint(&body, UINT64_MAX);
     world->changed = (uint32_t)fc_unpack_uint(&body, FC_OPS_MAX);
@@ -424,6 +423,26 @@ static void the_provider_replaces_and_loses_its_key(void **state)
     assert_int_equal(feed_of(world).entries, 2);
 }
 
+/* What no route lets through, or only in a race. */
+static void a_request_states_its_asker_and_audience(void **state)
+{
+    struct world *world = *state;
+    const struct fc_audience edit = {.otherwise = FC_AUDIENCE_UNCHANGED};
+    assert_int_equal(put(world, &(struct fc_audience){0}, "urn:a", "{}"), FC_E_ARG);
+    assert_int_equal(put(world, &edit, "urn:a", "{}"), FC_E_MISSING); /* it was just deleted */
+    assert_int_equal(act(world, FC_GROUP_NEW, "partners", -1), FC_OK);
+    assert_int_equal(put(world, &partners, "urn:a", "{}"), FC_OK);
+    const fc_version version = feed_of(world).version;
+    world->asker = FC_ASKER_STRANGER;
+    assert_int_equal(put(world, &everybody, "urn:b", "{}"), FC_E_DENIED);
+    world->asker = FC_ASKER_PUBLISHER;
+    assert_int_equal(act(world, FC_GROUP_ADD, "partners", BOB), FC_E_DENIED);
+    assert_int_equal(put(world, &edit, "urn:a", "[]"), FC_E_MISSING);
+    assert_int_equal(set_status(world, "urn:a", FC_STATUS_ENDED), FC_E_MISSING);
+    assert_int_equal(set_status(world, "urn:a", 0), FC_E_MISSING);
+    assert_int_equal(feed_of(world).version, version);
+}
+
 static void limits_are_named(void **state)
 {
     struct world *world = *state;
@@ -461,6 +480,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(changing_a_large_group_writes_one_entry, setup, teardown),
         cmocka_unit_test_setup_teardown(one_revocation_rekeys_many_groups, setup, teardown),
         cmocka_unit_test_setup_teardown(the_provider_replaces_and_loses_its_key, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_request_states_its_asker_and_audience, setup, teardown),
         cmocka_unit_test_setup_teardown(limits_are_named, setup, teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,82 @@
+#include "node/control/rpc/write_request.h"
+
+/* The options are one number. It is 0 for an operator's ordinary request, as in earlier releases,
+ * so that a new command still works with a node that has not been restarted. */
+enum { SETS_STATUS = 1, UNCHANGED = 2, NOT_STATED = 4, ASKER_SHIFT = 3, OPTIONS_MAX = 31 };
+
+static unsigned options_of(const struct fc_write *write)
+{
+    const struct fc_audience *audience = &write->audience;
+    const bool is_missing = write->content_count > 0 && !fc_audience_is_set(audience) &&
+                            audience->otherwise == FC_AUDIENCE_NOT_STATED;
+    return (write->puts_set_status ? SETS_STATUS : 0U) |
+           (audience->otherwise == FC_AUDIENCE_UNCHANGED ? UNCHANGED : 0U) |
+           (is_missing ? NOT_STATED : 0U) | (write->asker ^ FC_ASKER_OWNER) << ASKER_SHIFT;
+}
+
+void fc_write_get_options(struct fc_unpack *in, struct fc_write *write)
+{
+    const unsigned options = in ? (unsigned)fc_unpack_uint(in, OPTIONS_MAX) : 0;
+    write->puts_set_status = options & SETS_STATUS;
+    write->audience.otherwise = options & NOT_STATED  ? FC_AUDIENCE_NOT_STATED
+                                : options & UNCHANGED ? FC_AUDIENCE_UNCHANGED
+                                                      : FC_AUDIENCE_PUBLIC_IF_NEW;
+    write->asker = (enum fc_asker)((options >> ASKER_SHIFT) ^ FC_ASKER_OWNER);
+}
+
+enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *arguments)
+{
+    const unsigned options = options_of(write);
+    const bool has_audience = fc_audience_is_set(&write->audience);
+    const bool is_long = has_audience || options != 0 || write->condition;
+    fc_pack_array(arguments, has_audience ? 6 : is_long ? 5 : 3);
+    fc_message_put_hash(arguments, &write->participant);
+    fc_pack_array(arguments, write->op_count);
+    for (uint32_t i = 0; i < write->op_count; i++) {
+        fc_message_put_op(arguments, &write->ops[i]);
+    }
+    fc_message_put_contents(arguments, write->contents, write->content_count);
+    if (write->condition) {
+        fc_message_put_condition(arguments, write->condition);
+    } else if (is_long) {
+        fc_pack_nil(arguments);
+    }
+    if (is_long) {
+        fc_pack_uint(arguments, options);
+    }
+    if (!has_audience) {
+        return write->prepares ? FC_VERB_PREPARE : FC_VERB_AUTHOR;
+    }
+    fc_audience_put(arguments, &write->audience);
+    return write->prepares ? FC_VERB_PREPARE_FOR : FC_VERB_AUTHOR_FOR;
+}
+
+enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *write, uint64_t now_ms,
+                         enum fc_err *code)
+{
+    struct fc_buf arguments = {0}, request = {0}, response = {0};
+    struct fc_span text, body;
+    const enum fc_verb verb = fc_write_pack(write, &arguments);
+    fc_service_request(verb, fc_buf_span(&arguments), &request);
+    enum fc_err err = arguments.failed ? FC_E_NOMEM : fc_buf_check(&request);
+    *code = FC_OK;
+    if (err == FC_OK) {
+        err = fc_service_run(service, fc_buf_span(&request), now_ms, &response);
+    }
+    if (err == FC_OK) {
+        err = fc_service_read(fc_buf_span(&response), code, &text, &body);
+    }
+    fc_buf_finish(&arguments);
+    fc_buf_finish(&request);
+    fc_buf_finish(&response);
+    return err;
+}
+
+uint32_t fc_write_changed(struct fc_span body)
+{
+    struct fc_unpack in;
+    fc_unpack_init(&in, body);
+    fc_unpack_array(&in, 2, 2);
+    (void)fc_unpack_uint(&in, UINT64_MAX); /* the feed's version */
+    return (uint32_t)fc_unpack_uint(&in, FC_OPS_MAX);
+}

@@ -1,0 +1,35 @@
+/* The one way to ask for a change of a feed. The node decides on each request with fc_write_decide,
+ * and tests/check-source keeps other code from building such requests. */
+#ifndef FC_NODE_CONTROL_RPC_WRITE_REQUEST_H
+#define FC_NODE_CONTROL_RPC_WRITE_REQUEST_H
+
+#include "node/control/encryption/audience.h"
+#include "node/control/rpc/message.h"
+#include "node/control/rpc/service.h"
+
+struct fc_write { /* all borrowed */
+    enum fc_asker asker;
+    struct fc_hash participant;
+    struct fc_audience audience;
+    const struct fc_op *ops; /* none, and no audience: a heartbeat */
+    uint32_t op_count;
+    const struct fc_content *contents;
+    uint32_t content_count;
+    const struct fc_message_condition *condition; /* or NULL */
+    bool puts_set_status;                         /* as in struct fc_author */
+    bool prepares; /* the delta is returned, to be signed elsewhere */
+};
+
+/* Appends the request's arguments, and returns its verb. A group or "public" has verbs of its own,
+ * so that a release without groups refuses the request instead of publishing it to everyone. */
+enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *arguments);
+/* Reads the argument after the condition. */
+void fc_write_get_options(struct fc_unpack *in, struct fc_write *write);
+/* Runs a task's request on the daemon's thread. Returns an error of the store; `*code` is the
+ * request's own result. */
+FC_MUST_USE enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *write,
+                                     uint64_t now_ms, enum fc_err *code);
+/* From the body of the response: how many entries changed. */
+uint32_t fc_write_changed(struct fc_span body);
+
+#endif

@@ -1,0 +1,135 @@
+#include "node/http/server/write.h"
+
+#include <stdio.h>
+
+#include "node/http/server/inside.h"
+#include "store/base/ascii.h"
+#include "store/text/words.h"
+
+static bool has_access(const struct fc_http_call *call, enum fc_http_access access)
+{
+    return call->method != FC_HTTP_GET && (call->route->flags & FC_HTTP_ACCESS_MASK) == access;
+}
+
+/* Letters alone count, so that "for[]" and an "&amp;for" from HTML are recognised too. */
+static bool resembles_for(struct fc_span name)
+{
+    static const char *const words[] = {"audience", "group",      "groups",
+                                        "private",  "restricted", "ampfor"};
+    char letters[FC_HTTP_QUOTED_NAME_BYTES] = "";
+    size_t len = 0;
+    for (size_t i = 0; i < name.len && len + 1 < sizeof letters; i++) {
+        if (fc_ascii_letter(name.data[i]))
+            letters[len++] = (char)(name.data[i] | ('a' - 'A'));
+    }
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        if (strcmp(letters, words[i]) == 0)
+            return true;
+    }
+    return fc_word_edits(fc_span(letters, len), fc_span_str("for"), 1) <= 1;
+}
+
+bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span name)
+{
+    if (fc_span_eq(name, fc_span_str("for")) || !resembles_for(name))
+        return false;
+    fc_http_fail(call, 400, "QUERY",
+                 "Unknown parameter \"%.*s\"; nothing was changed. To publish to a group, use "
+                 "\"for\".",
+                 (int)fc_utf8_fit(name, FC_HTTP_QUOTED_NAME_BYTES), (const char *)name.data);
+    return true;
+}
+
+/* Returns what is wrong, or NULL. */
+static const char *read_group(struct fc_http_call *call, struct fc_api_audience *out)
+{
+    struct fc_span group = fc_http_param(call, "group"), other;
+    const bool in_path = group.len > 0;
+    if (!in_path && !fc_http_query(call, "for", &group))
+        return NULL;
+    if (has_access(call, FC_HTTP_SIGNED_BODY))
+        return "\"for\" cannot restrict what is already signed; nothing was changed.";
+    if (group.len == 0 || group.len >= sizeof out->group || memchr(group.data, 0, group.len) ||
+        fc_http_query_at(call, "for", in_path ? 0 : 1, &other))
+        return in_path ? "The path must name one group, without \"for\"."
+                       : "\"for\" must be the name of one group.";
+    memcpy(out->group, group.data, group.len);
+    return out->is_public ? "\"public\" cannot be combined with a group." : NULL;
+}
+
+void fc_http_check_write_query(struct fc_http_call *call)
+{
+    struct fc_api_audience *audience = &call->audience;
+    if ((!has_access(call, FC_HTTP_PUBLISHER) && !has_access(call, FC_HTTP_SIGNED_BODY)) ||
+        call->outcome != FC_HTTP_NOTHING ||
+        !fc_http_query_bool(call, "public", &audience->is_public))
+        return;
+    const char *problem = read_group(call, audience);
+    if (problem) {
+        fc_http_fail(call, 400, "QUERY", "%s", problem);
+        return;
+    }
+    for (size_t i = 0; i < call->field_count && !audience->group[0]; i++) {
+        if (fc_http_refuse_mistake_for_group(call, call->fields[i].name))
+            return;
+    }
+    call->is_read = call->field_marks; /* "for" has an effect only if the handler asks for it */
+}
+
+const struct fc_api_audience *fc_http_audience(struct fc_http_call *call)
+{
+    struct fc_span value;
+    (void)fc_http_query(call, "for", &value);
+    (void)fc_http_query(call, "public", &value);
+    return &call->audience;
+}
+
+void fc_http_resulting_group(struct fc_http_call *call, struct fc_span former,
+                             char out[FC_RESTRICTED_NAME_BYTES_MAX + 1])
+{
+    const struct fc_api_audience *named = fc_http_audience(call);
+    const bool keeps = former.len > 0 && !named->group[0] && !named->is_public;
+    const struct fc_span group = keeps ? former : fc_span_str(named->group);
+    (void)snprintf(out, sizeof named->group, "%.*s", (int)group.len, (const char *)group.data);
+}
+
+/* The hash of a restricted offer's real key would confirm a guess, so only public entries are
+ * named. */
+static void audit(struct fc_http_call *call, const struct fc_write *write)
+{
+    fc_http_audit(call, &write->participant, fc_span(NULL, 0));
+    if (write->op_count == 0 || write->content_count > 1 || write->audience.group)
+        return;
+    const struct fc_hash key_hash = fc_key_hash(write->ops[0].key);
+    struct fc_replica *replica = fc_http_replica_if_readable(call);
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    if ((write->content_count > 0 &&
+         (write->audience.is_public || write->audience.otherwise != FC_AUDIENCE_UNCHANGED)) ||
+        (replica &&
+         fc_replica_entry(replica, &write->participant, &key_hash, &hold, &entry) == FC_OK))
+        fc_http_audit_hash(call, &write->participant, &key_hash);
+    fc_buf_finish(&hold);
+}
+
+void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_then *then)
+{
+    const struct fc_caller *caller = fc_http_caller(call);
+    struct fc_buf arguments = {0};
+    write.asker = !fc_caller_publishes(caller, &write.participant) ? FC_ASKER_STRANGER
+                  : fc_caller_reads(caller, &write.participant)    ? FC_ASKER_OWNER
+                                                                   : FC_ASKER_PUBLISHER;
+    write.audience = (struct fc_audience){.otherwise = write.audience.otherwise};
+    if (write.content_count > 0) {
+        const struct fc_api_audience *named = fc_http_audience(call);
+        write.audience.group = named->group[0] ? named->group : NULL;
+        write.audience.is_public = named->is_public;
+    }
+    audit(call, &write);
+    const enum fc_verb verb = fc_write_pack(&write, &arguments);
+    if (fc_buf_check(&arguments) == FC_OK)
+        fc_http_ask(call, verb, fc_buf_span(&arguments), then);
+    else
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    fc_buf_finish(&arguments);
+}
