@@ -1,0 +1,251 @@
+"""Every route that writes, crossed with every kind of caller, entry and audience."""
+
+import hashlib
+import itertools
+import json
+import unittest
+import urllib.request
+from typing import NamedTuple
+from urllib.parse import quote
+
+from support import CONTEXT, NODE, fedcat, firms, get, request, serve, token_of
+
+(FIRM, URL), (OTHER, _) = firms()
+KEY = "https://offers.example/it"
+FEED, ACCOUNT = f"/v1/participants/{FIRM}", f"/v1/account/participants/{FIRM}"
+PROTECTED = ("group", "reading-key")
+MISTAKES = ("For", "FOR", "fro", "fo", "forr", "four", "for[]", "amp;for", "audience", "group",
+            "Group", "restricted", "private")
+
+
+def new_token(name, *options):
+    """A token for the participant."""
+    made = fedcat("token", "new", name, "--participant", FIRM, *options, "--json", "--quiet")
+    return json.loads(made.stdout)["token"]
+
+
+OWNER, PUBLISHER = new_token("owner", "--read"), token_of(FIRM)
+CALLERS = {"owner": OWNER, "publisher": PUBLISHER, "any": token_of(), "anonymous": None,
+           "stranger": token_of(OTHER), "reader": new_token("reader", "--role", "reader")}
+
+
+class Entry(NamedTuple):
+    """The ways to name an entry, and the document that a request sends for it."""
+    key: str
+    key_hash: str
+    sha256: str
+    document: dict
+
+
+def credential(key, name):
+    """A self-description, which XFSC's routes for participants accept too."""
+    return {"@context": CONTEXT, "id": key, "type": ["VerifiableCredential"], "issuer": URL,
+            "credentialSubject": {"id": URL, "type": "gx:LegalParticipant", "gx:legalName": name}}
+
+
+def dataset(key, name):
+    """What a sheet can change."""
+    return {"@context": {"dct": "http://purl.org/dc/terms/"}, "@id": key,
+            "@type": "http://www.w3.org/ns/dcat#Dataset", "dct:title": name}
+
+
+def event(it):
+    """The document as a credentials event."""
+    return {"specversion": "1.0", "type": "eu.gaia-x.credential", "source": "/shop",
+            "time": "2026-01-01T00:00:00Z", "data": it.document}
+
+
+def document(it):
+    """The body of most puts."""
+    return it.document
+
+
+class Route(NamedTuple):
+    """`finds`: the kinds of entries that the route's way of naming reaches."""
+    effect: str
+    finds: str
+    body: object = None
+    edits: bool = False  # a put without an audience keeps the group
+    path: str = ""
+
+
+BY_KEY, BY_HASH = "new public restricted encrypted", "public restricted encrypted"
+V1 = "/v1/participants/{participant}"
+SHEET = "POST /v1/account/participants/{participant}/sheet"
+ROUTES = {
+    f"POST {V1}/entries": Route("put", BY_KEY, document),
+    f"POST {V1}/groups/{{group}}/entries": Route("put", BY_KEY, document),
+    f"PUT {V1}/entries/{{key}}": Route("put", BY_HASH, document, edits=True),
+    f"PUT {V1}/entries/{{key}}/status": Route("status", BY_HASH, lambda _: {"status": "revoked"}),
+    f"DELETE {V1}/entries/{{key}}": Route("delete", BY_HASH),
+    SHEET: Route("put", BY_KEY, lambda it: f"ID,Title\n{it.key},after\n"),
+    "POST /credentials-events": Route("put", BY_KEY, event),
+    "POST /v2/credentials-events": Route("put", BY_KEY, event),
+    "POST /xfsc/assets": Route("put", BY_KEY, document),
+    "PUT /xfsc/assets/{asset}": Route("put", BY_KEY, document, True, "/xfsc/assets/{id}"),
+    "DELETE /xfsc/assets/{asset}": Route("delete", "public"),
+    "DELETE /xfsc/assets/by-id/{id}": Route("delete", BY_HASH),
+    "POST /xfsc/assets/{asset}/revoke": Route("status", "public"),
+    "POST /xfsc/assets/{id}/versions/{version}/revoke": Route("status", "public"),
+    "POST /xfsc/participants": Route("put", BY_KEY, document),
+    "PUT /xfsc/participants/{id}": Route("put", BY_KEY, document, path="/xfsc/participants/" + FIRM),
+    "DELETE /xfsc/participants/{id}": Route("delete", "public", path="/xfsc/participants/" + FIRM),
+}
+SOURCES = "/v1/account/participants/{participant}/sources"
+# These take an audience or must refuse one, but change no entry in the caller's name.
+INDIRECT = {f"POST {SOURCES}", f"DELETE {SOURCES}/{{name}}", f"POST {SOURCES}/{{name}}/run",
+            f"{SHEET}/preview", "POST /v1/deltas", "POST /v1/records"}
+NO_ENTRY = {f"POST {it}" for it in (
+    "/v1/validate", "/v1/applications", "/v1/applications/progress", "/v1/hosting/applications",
+    "/v1/account/application", "/v1/account/review/{hash}/sign", "/v1/charter/drafts", "/v1/search",
+    "/v1/account/review/{hash}/decline", "/oai", "/mcp", "/dsp/2025-1/catalog/request",
+    "/dsp/2025-1/negotiations/{rest}", "/dsp/2025-1/transfers/{rest}", "/xfsc/assets/validate",
+    "/xfsc/schemas", "/xfsc/verification", "/xfsc/query", "/xfsc/query/search", "/v1/session",
+    "/v1/account/participants/{participant}/preview", "/api/3/action/{action}",
+    "/api/action/{action}")} | {
+        "DELETE /xfsc/schemas/{id}", "PUT /xfsc/schemas/{id}", "DELETE /v1/session"}
+
+
+def expected(name, caller, kind, audience):
+    """The entry's new audience, "deleted" or "revoked"; None if nothing may change."""
+    route = ROUTES[name]
+    if caller not in ("owner", "publisher", "any") or kind not in route.finds.split():
+        return None
+    if kind == "encrypted":
+        return "deleted" if route.effect == "delete" and caller == "owner" else None
+    if kind == "restricted" and caller != "owner":  # it may only send a new version to the group
+        sends = route.finds == BY_KEY and name != SHEET
+        return "partners" if sends and audience == "partners" else None
+    if route.effect != "put":
+        return "deleted" if route.effect == "delete" else "revoked"
+    return audience or ("public" if kind != "restricted" else "partners" if route.edits else None)
+
+
+def listed(*kinds):
+    """The feed's encrypted entries of these kinds."""
+    return [it for it in get(f"{FEED}/entries")["entries"] if it.get("restricted_kind") in kinds]
+
+
+def version():
+    """Changes with every delta."""
+    return get(FEED)["version"]
+
+
+class Writes(unittest.TestCase):
+    """One entry is put into each state, and then is the target of each request."""
+
+    @classmethod
+    def setUpClass(cls):
+        assert fedcat("group", "new", "partners", "--as", FIRM).returncode == 0
+        cls.key_hash = json.loads(
+            request("POST", f"{FEED}/entries", dataset(KEY, "first"), OWNER)[1])["key_hash"]
+
+    def prepare(self, kind, make):
+        """Returns an entry of this kind."""
+        request("DELETE", f"{FEED}/entries/{self.key_hash}", token=OWNER)
+        key, key_hash, text = KEY, self.key_hash, json.dumps(make(KEY, "before"))
+        if kind != "new":
+            query = "" if kind == "public" else "?for=partners"
+            self.assertEqual(request("POST", f"{FEED}/entries{query}", text, OWNER)[0], 200)
+        if kind in ("encrypted", *PROTECTED):
+            found = listed("offer" if kind == "encrypted" else kind)[0]
+            key, key_hash = found["key"], found["key_hash"]
+            text = request("GET", f"{FEED}/entries/{key_hash}")[1]
+        return Entry(key, key_hash, hashlib.sha256(text.encode()).hexdigest(), make(key, "after"))
+
+    def send(self, name, entry, query, token):
+        """Returns the status and the text of the response."""
+        route = ROUTES.get(name, Route("", ""))
+        method, path = name.split()
+        known = request("GET", f"/xfsc/assets/{quote(KEY, safe='')}/versions") if "{version}" in path \
+            else (404, "")
+        path = (route.path or path).format(
+            participant=FIRM, group="partners", key=entry.key_hash, asset=entry.sha256, name="x",
+            id=quote(entry.key, safe=""), version=known[0] == 200 and json.loads(known[1])["total"])
+        if "{participant}" not in name:
+            query += f"&participant={FIRM}"
+        body = route.body and route.body(entry)
+        if name == SHEET:
+            status, text = request("POST", f"{path}/preview?{query}", body, token)
+            query += "&plan=" + (json.loads(text).get("plan") or "0" if status == 200 else "0")
+        return request(method, f"{path}?{query}", body, token)
+
+    def outcome(self):
+        """What has become of the entry, in the words of `expected`."""
+        status, text = request("GET", f"{ACCOUNT}/entries/{self.key_hash}", token=OWNER)
+        if status == 404:
+            return "deleted"
+        entry = json.loads(text)
+        if "after" not in entry["text"]:
+            return json.loads(request("GET", f"{FEED}/entries/{self.key_hash}/meta",
+                                      token=OWNER)[1])["status"]
+        is_public = request("GET", f"{FEED}/entries/{self.key_hash}")[0] == 200
+        self.assertEqual(is_public, "group" not in entry)
+        return entry.get("group", "public")
+
+    def test_every_route_has_a_row(self):
+        """Another test holds this description to the route tables."""
+        self.assertEqual({f"{method.upper()} {path}"
+                          for path, methods in get("/v1/openapi.json")["paths"].items()
+                          for method in methods if method in ("post", "put", "delete", "patch")},
+                         set(ROUTES) | INDIRECT | NO_ENTRY)
+
+    def test_routes_callers_entries_and_audiences(self):
+        """A request has the one effect that the manual gives it, or none."""
+        for name, kind in itertools.product(ROUTES, (*BY_KEY.split(), *PROTECTED)):
+            if name.startswith("DELETE /xfsc/participants") and kind not in ("new", "public"):
+                kind = "restricted"  # the route names no entry
+            audiences = ("partners",) if "{group}" in name else (None,) \
+                if ROUTES[name].effect != "put" else (None, "partners", "members", "public")
+            entry = None
+            for caller, audience in itertools.product(CALLERS, audiences):
+                entry = entry or self.prepare(kind, dataset if name == SHEET else credential)
+                query = "" if not audience or "{group}" in name else \
+                    "public=true" if audience == "public" else f"for={audience}"
+                before = version()
+                status, text = self.send(name, entry, query, CALLERS[caller])
+                changed = version() != before
+                with self.subTest(route=name, caller=caller, entry=kind, audience=audience):
+                    self.assertEqual(self.outcome() if changed else None,
+                                     expected(name, caller, kind, audience), text)
+                    # 204 is XFSC's answer for an unknown id. A sheet reports its refused rows.
+                    if status != 204 and '"published":0' not in text:
+                        self.assertEqual(status < 300, changed, text)
+                entry = None if changed else entry
+
+    def test_mistakes_for_the_audience(self):
+        """Publishing cannot be recalled, so they are refused before anything else happens."""
+        entry, before = self.prepare("public", credential), version()
+        for name, mistake in itertools.product([*ROUTES, *INDIRECT], MISTAKES):
+            if "{group}" not in name:
+                status, text = self.send(name, entry, f"{quote(mistake)}=partners", OWNER)
+                self.assertEqual((status, "To publish to a group" in text), (400, True),
+                                 (name, mistake))
+        self.assertIn("already signed", request("POST", "/v1/deltas?for=partners", "x")[1])
+        body = {"url": "http://127.0.0.1:1/", "group": "partners"}
+        self.assertEqual(request("POST", f"{ACCOUNT}/sources", body, OWNER)[0], 400)
+        self.assertEqual(version(), before)
+
+    def test_other_parameters_are_named(self):
+        """They keep working. A name cannot break out of the header."""
+        for path in (f"{FEED}/entries?strict=false", f"/xfsc/assets?participant={FIRM}"):
+            self.prepare("new", credential)
+            asked = urllib.request.Request(
+                f"{NODE.geturl().rstrip('/')}{path}&for=partners&format=x&a%0D%0Ab=1",
+                json.dumps(credential(KEY, "after")).encode(), {"Authorization": f"Bearer {OWNER}"})
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(asked) as answer:
+                self.assertEqual(answer.headers["Fedcat-Note"],
+                                 "ignored parameters: format, a%0D%0Ab")
+
+    def test_a_restricted_source_keeps_its_address_from_a_mere_publisher(self):
+        """Also in the errors of its harvest."""
+        url = serve(self, lambda _: (404, {}, "")).url + "/secret-product"
+        status, text = request("POST", f"{ACCOUNT}/sources?for=partners", {"url": url}, OWNER)
+        self.assertEqual(status, 200, text)
+        name = json.loads(text)["source"]["name"]
+        self.addCleanup(fedcat, "source", "remove", name)
+        fedcat("source", "run", name)
+        for path in (f"{ACCOUNT}/sources", f"{ACCOUNT}/sources/{name}"):
+            self.assertIn(url, request("GET", path, token=OWNER)[1])
+            status, text = request("GET", path, token=PUBLISHER)
+            self.assertEqual((status, name in text, "127.0.0.1" in text), (200, True, False), text)
