@@ -1,6 +1,8 @@
 #include "node/os/terminal.h"
 
 #include <limits.h>
+#include <stdlib.h>
+#include <unistd.h>
 
 /* Length in bytes of the UTF-8 character at `at`; 0 if it is invalid or a control character. */
 static size_t printable(const uint8_t *at, size_t left)
@@ -89,4 +91,75 @@ void fc_terminal_put_unwrapped(FILE *out, struct fc_span text)
             fputc(' ', out);
         }
     }
+}
+
+struct filter {
+    FILE *out;
+    bool colours;
+    uint8_t character[4]; /* a write may end in the middle of one */
+    size_t len;
+};
+
+static void end_character(struct filter *filter)
+{
+    fc_terminal_put(filter->out, fc_span(filter->character, filter->len), UINT_MAX, false);
+    filter->len = 0;
+}
+
+static ssize_t filter_write(void *cookie, const char *bytes, size_t count)
+{
+    static const char *const colours[] = {"\033[0m", "\033[1m", "\033[31m", "\033[32m"};
+    struct filter *filter = cookie;
+    for (size_t i = 0; i < count; i++) {
+        const uint8_t byte = (uint8_t)bytes[i], colour = byte - (uint8_t)FC_TERMINAL_PLAIN[0];
+        if ((byte & 0xc0) != 0x80)
+            end_character(filter);
+        if (filter->colours && colour < sizeof colours / sizeof colours[0])
+            fputs(colours[colour], filter->out);
+        else if (byte == '\n' || byte == '\t')
+            fputc(byte, filter->out);
+        else if (byte != '\r')
+            filter->character[filter->len++] = byte;
+        if (filter->len == sizeof filter->character ||
+            (filter->len > 0 && printable(filter->character, filter->len)))
+            end_character(filter);
+    }
+    return fflush(filter->out) == 0 && !ferror(filter->out) ? (ssize_t)count : 0;
+}
+
+static int filter_close(void *cookie)
+{
+    struct filter *filter = cookie;
+    end_character(filter);
+    int result = fclose(filter->out);
+    free(filter);
+    return result;
+}
+
+static FILE *open_filter(FILE *out, bool colours)
+{
+    const cookie_io_functions_t functions = {.write = filter_write, .close = filter_close};
+    struct filter *filter = isatty(fileno(out)) ? malloc(sizeof *filter) : NULL;
+    FILE *stream = filter ? fopencookie(filter, "w", functions) : NULL;
+    if (!stream) {
+        free(filter);
+        return out;
+    }
+    *filter = (struct filter){.out = out, .colours = colours};
+    setvbuf(out, NULL, _IOLBF, BUFSIZ);
+    setvbuf(stream, NULL, out == stderr ? _IONBF : _IOLBF, BUFSIZ);
+    return stream;
+}
+
+FILE *fc_terminal_filter(FILE *out)
+{
+    return open_filter(out, false);
+}
+
+bool fc_terminal_filter_standard(void)
+{
+    const FILE *before = stdout;
+    stdout = open_filter(stdout, true);
+    stderr = open_filter(stderr, false);
+    return stdout != before;
 }

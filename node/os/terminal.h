@@ -14,4 +14,16 @@ void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
  * blanks after it, becomes one blank. */
 void fc_terminal_put_unwrapped(FILE *out, struct fc_span text);
 
+/* If `out` is a terminal, returns a stream that replaces it and makes all text safe in the same
+ * way, but keeps line feeds and tabs. Closing it closes `out`. Otherwise, or when out of memory,
+ * returns `out`. */
+FILE *fc_terminal_filter(FILE *out);
+/* Filters stdout and stderr. Returns whether stdout is a terminal, which then takes these bytes for
+ * colours. They never occur in UTF-8, so unlike escape sequences they are not in any entry. */
+bool fc_terminal_filter_standard(void);
+#define FC_TERMINAL_PLAIN "\xf8"
+#define FC_TERMINAL_BOLD  "\xf9"
+#define FC_TERMINAL_RED   "\xfa"
+#define FC_TERMINAL_GREEN "\xfb"
+
 #endif

@@ -269,7 +269,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     const char *path = input.out ? input.out : "-";
     enum fc_err err = fc_output_keep(cli, NULL, path, fc_span_str(""));
     if (err == FC_OK)
-        err = fc_file_draft_open(path, &draft);
+        err = fc_output_open(path, &draft);
     if (err == FC_OK) {
         export.out = draft.stream;
         (void)setvbuf(export.out, room, _IOFBF, sizeof room);

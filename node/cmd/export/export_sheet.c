@@ -119,8 +119,7 @@ enum fc_exit fc_export_template(struct fc_cli *cli, const char *path, const char
         fc_buf_finish(&bytes);
         return fail(cli, err, language);
     }
-    err = standard ? fc_file_write_all(fileno(stdout), fc_buf_span(&bytes))
-                   : fc_file_write(path, fc_buf_span(&bytes), 0644, true);
+    err = fc_file_write(path, fc_buf_span(&bytes), 0644, true);
     fc_buf_finish(&bytes);
     if (err == FC_E_KNOWN) {
         fc_cli_warn(cli, "%s exists: choose another name for the template", path);

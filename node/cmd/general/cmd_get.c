@@ -245,7 +245,8 @@ const struct fc_command fc_command_get = {
             "Signatures "
             "(VC-JWT, Data "
             "Integrity, JsonWebSignature2020) are verified against did:key, did:jwk and DID "
-            "documents in the catalogue; nothing is fetched from the network.",
+            "documents in the catalogue; nothing is fetched from the network. On a terminal, "
+            "control characters are shown as question marks.",
     .example = "fedcat get https://offers.cloud.example/compute-1",
     .options = options,
     .run = run,

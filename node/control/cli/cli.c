@@ -1,4 +1,5 @@
 #include "node/control/cli/cli.h"
+#include "node/os/terminal.h"
 #include "node/state/home/protected.h"
 #include "store/os/file.h"
 
@@ -185,7 +186,7 @@ static int run(const struct fc_command *const *commands, const struct fc_command
         .commands = commands,
         .command = command,
         .passphrase_file = getenv("FEDCAT_PASSPHRASE_FILE"),
-        .colour = isatty(STDOUT_FILENO) && !getenv("NO_COLOR"),
+        .colour = fc_terminal_filter_standard() && !getenv("NO_COLOR"),
     };
     char *name = NULL;
     enum fc_exit status = FC_EXIT_FAILED;

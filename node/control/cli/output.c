@@ -1,7 +1,9 @@
 #include "node/control/cli/output.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
+#include "node/os/terminal.h"
 #include "node/state/home/protected.h"
 #include "node/state/home/record_file.h"
 #include "store/base/append.h"
@@ -70,9 +72,27 @@ enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *led
     return err;
 }
 
+enum fc_err fc_output_open(const char *path, struct fc_file_draft *draft)
+{
+    enum fc_err err = fc_file_draft_open(path, draft);
+    if (err == FC_OK)
+        draft->stream = fc_terminal_filter(draft->stream);
+    return err;
+}
+
 enum fc_err fc_output_write(const struct fc_cli *cli, const struct fc_ledger *ledger,
                             const char *path, struct fc_span bytes, unsigned mode)
 {
+    struct fc_file_draft draft;
     enum fc_err err = fc_output_keep(cli, ledger, path, bytes);
-    return err == FC_OK ? fc_file_write(path, bytes, mode, false) : err;
+    if (err == FC_OK)
+        err = fc_output_open(path, &draft);
+    if (err != FC_OK)
+        return err;
+    if (!isatty(draft.fd))
+        err = fc_file_write_all(draft.fd, bytes); /* unlike fwrite, this reports a full disk */
+    else if (bytes.len > 0)
+        (void)fwrite(bytes.data, 1, bytes.len, draft.stream); /* closing reports errors */
+    enum fc_err closed = fc_file_draft_close(&draft, mode, err == FC_OK);
+    return err == FC_OK ? closed : err;
 }

@@ -4,25 +4,26 @@
 
 #include "node/control/cli/cli.h"
 #include "node/os/clock.h"
+#include "node/os/terminal.h"
 
 const char *fc_cli_bold(const struct fc_cli *cli)
 {
-    return cli->colour ? "\033[1m" : "";
+    return cli->colour ? FC_TERMINAL_BOLD : "";
 }
 
 const char *fc_cli_red(const struct fc_cli *cli)
 {
-    return cli->colour ? "\033[31m" : "";
+    return cli->colour ? FC_TERMINAL_RED : "";
 }
 
 const char *fc_cli_green(const struct fc_cli *cli)
 {
-    return cli->colour ? "\033[32m" : "";
+    return cli->colour ? FC_TERMINAL_GREEN : "";
 }
 
 const char *fc_cli_plain(const struct fc_cli *cli)
 {
-    return cli->colour ? "\033[0m" : "";
+    return cli->colour ? FC_TERMINAL_PLAIN : "";
 }
 
 enum fc_exit fc_cli_print_json(struct fc_cli *cli, struct fc_json *json)
@@ -60,19 +61,18 @@ void fc_progress_show(struct fc_progress *progress, uint64_t done, uint64_t tota
     }
     progress->shown_us = now_us;
     progress->shown = true;
-    if (total) {
-        fprintf(stderr, "\r%s %" PRIu64 " of %" PRIu64 " (%.0f %%)\033[K", progress->what, done,
-                total, 100.0 * (double)done / (double)total);
+    if (total) { /* stderr would filter the control characters */
+        dprintf(STDERR_FILENO, "\r%s %" PRIu64 " of %" PRIu64 " (%.0f %%)\033[K", progress->what,
+                done, total, 100.0 * (double)done / (double)total);
     } else {
-        fprintf(stderr, "\r%s %" PRIu64 "\033[K", progress->what, done);
+        dprintf(STDERR_FILENO, "\r%s %" PRIu64 "\033[K", progress->what, done);
     }
-    fflush(stderr);
 }
 
 void fc_progress_end(struct fc_progress *progress)
 {
     if (progress->shown) {
-        fputs("\r\033[K", stderr);
+        dprintf(STDERR_FILENO, "\r\033[K");
         progress->shown = false;
     }
 }
