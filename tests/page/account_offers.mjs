@@ -201,6 +201,9 @@ async function uploadSheet(page) {
   const unnamed = (title) => `Title,Description,Download URL\n${title},Text,https://town.example/oaks.csv\n`;
   await api("POST", `${own}/sheet?plan=${(await api("POST", `${own}/sheet/preview`, unnamed("Oaks"))).plan}`, unnamed("Oaks"));
   assert.equal((await api("POST", `${own}/sheet/preview`, unnamed("Old oaks"))).changed, 1);
+  await page.goto(`${node.url}/account/offers/sheet`);
+  await page.locator("input[type=file]").setInputFiles({ name: "bare.csv", mimeType: "text/csv", buffer: Buffer.from("Title\nElms\nAsh\nYew\n") });
+  await page.locator("tbody tr", { hasText: "2 (+2)" }).waitFor(); // one warning for three rows
 }
 
 /* The quota leaves room for one batch of ten. */

@@ -28,7 +28,7 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
     char place[FC_SHEET_PLACE_BYTES];
     converting->last_error = (struct fc_rdf_fault){0};
     fc_rdf_say(&converting->last_error, problem->row, 0, "%s", problem->message);
-    if (fc_sheet_place(problem, place)[0])
+    if (fc_sheet_place(problem, place)[0] && !problem->note)
         (void)fc_rdf_diagnostics_add(&converting->catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str(place), fc_span_str(problem->message));
 }

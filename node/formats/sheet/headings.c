@@ -4,6 +4,7 @@
 #include <pthread.h>
 #include <stdio.h>
 
+#include "node/formats/table/workbook.h"
 #include "store/base/ascii.h"
 #include "store/base/quick_hash.h"
 #include "store/rdf/graph/rdf.h"
@@ -162,7 +163,7 @@ static bool find_with_suffix(const char *text, bool (*find)(struct fc_span, stru
 
 bool fc_heading_find(const char *text, struct fc_heading *heading)
 {
-    if (strlen(text) > FC_HEADING_BYTES)
+    if (strlen(text) > FC_HEADING_BYTES || fc_cell_is_error(fc_span_str(text)))
         return false;
     pthread_once(&once, fill_slots);
     /* Suffixes come before wordy names: the "de" of "Title (de)" is a language. */

@@ -132,7 +132,7 @@ static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
         const struct fc_sheet_column *column = &columns[cell->column];
         if (!column->used)
             continue;
-        repeats = repeats && strcmp(column->heading, fc_workbook_text(book, cell->text)) == 0;
+        repeats = repeats && strcasecmp(column->heading, fc_workbook_text(book, cell->text)) == 0;
         bool of_file =
             fc_sheet_is_file_field(column->about.field) || column->about.field == FC_COL_LICENCE;
         type = of_file && type != ROW_OFFER ? ROW_FILE : ROW_OFFER;
@@ -273,6 +273,10 @@ enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading)
             enum row_type type = type_of_row(reading, row);
             if (type != ROW_IGNORED)
                 group = add_row(&grouping, row, type, any ? &group : NULL);
+            else
+                fc_sheet_report(reading, &(struct fc_sheet_cell){.row = row}, "skipped_row", true,
+                                "not imported, because it only repeats the headings or fills "
+                                "columns that are not imported");
             any = any || type != ROW_IGNORED;
         }
     }

@@ -119,6 +119,41 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
     return FC_OK;
 }
 
+/* Titles and notes above the headings are skipped. A table there is not: the headings may then be a
+ * data row that happens to contain a word such as "Name", or those of a second table. */
+static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
+                                    const struct fc_worksheet *sheet, size_t heading_row,
+                                    size_t fields)
+{
+    enum { TABLE_ROWS = 3 };
+    const struct fc_workbook *book = &reading->book;
+    const struct fc_sheet_cell place = {.row = sheet->first};
+    const size_t above = heading_row - sheet->first, cells = book->rows[heading_row].count;
+    size_t wide = 0;
+    bool has_headings = false;
+    for (size_t row = sheet->first; row < heading_row; row++) {
+        const char *language;
+        const size_t count = book->rows[row].count, known = count_fields(book, row, &language);
+        wide += count > 1 && 3 * count > 2 * cells;
+        has_headings = has_headings || (2 * known > count && row + 1 < heading_row && count > 1);
+    }
+    const bool doubtful = fields == 1 || fields < cells;
+    const bool refused =
+        has_headings || (doubtful && wide >= (fields == 1 && cells > 1 ? 1 : TABLE_ROWS));
+    if (refused)
+        fc_sheet_report(reading, &place, "rows_above", false,
+                        "row %u looks like the headings, but the %zu %s above it would be lost: "
+                        "start the table with headings such as \"Title\", and give each table its "
+                        "own worksheet",
+                        book->rows[heading_row].number, above, above == 1 ? "row" : "rows");
+    else if (above > 0)
+        fc_sheet_report(reading, &place, wide < TABLE_ROWS ? "skipped_row" : "rows_above", true,
+                        "%zu %s above the headings in row %u %s not imported", above,
+                        above == 1 ? "row" : "rows", book->rows[heading_row].number,
+                        above == 1 ? "is" : "are");
+    return refused ? FC_E_FORMAT : FC_OK;
+}
+
 static bool is_date(const struct fc_sheet_column *column)
 {
     return fc_sheet_fields[column->about.field].type == FC_VALUE_DATE;
@@ -201,13 +236,16 @@ enum fc_err fc_sheet_lay_out(struct fc_sheet_reading *reading)
         const struct fc_worksheet *sheet = &book->worksheets[i];
         if (counts[i] > 1 || counts[i] == most) { /* a lone "Title" is a cover or a legend */
             reading->layouts[i].end_row = sheet->first + sheet->count;
-            err = read_headings(reading, &reading->layouts[i]);
+            err = check_rows_above(reading, sheet, reading->layouts[i].heading_row, counts[i]);
+            if (err == FC_OK)
+                err = read_headings(reading, &reading->layouts[i]);
             if (err == FC_OK)
                 settle_conventions(reading, &reading->layouts[i]);
         } else if (sheet->count > 0 && !reading->options->worksheet) {
             fc_sheet_report(reading, &(struct fc_sheet_cell){.row = sheet->first}, "no_headings",
-                            true, "this worksheet is not imported, because it %s",
-                            sheet->hidden ? "is hidden" : "has no row of known headings");
+                            true, "this worksheet is not imported, because it %s (%u %s)",
+                            sheet->hidden ? "is hidden" : "has no row of known headings",
+                            sheet->count, sheet->count == 1 ? "row" : "rows");
         }
     }
     return err;

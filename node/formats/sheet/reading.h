@@ -71,6 +71,7 @@ struct fc_sheet_reading {
     uint32_t *next_rows; /* by row: the next one of its offer, or 0 */
     struct fc_spill_text keys;
     struct fc_buf current, document;
+    struct fc_buf warnings; /* about rows, until fc_sheet_report_warnings */
     /* The offer being read. */
     struct fc_sheet_model model;
     struct fc_sheet_row *rows, merged;
@@ -85,6 +86,8 @@ struct fc_sheet_reading {
 void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                      const char *code, bool warning, const char *format, ...)
     __attribute__((format(printf, 5, 6)));
+/* Passes on the warnings about rows, which are held back so that each is given only once. */
+void fc_sheet_report_warnings(struct fc_sheet_reading *reading);
 static inline struct fc_sheet_layout *fc_sheet_layout_of(struct fc_sheet_reading *reading,
                                                          size_t row)
 {

@@ -4,7 +4,22 @@
 #include "node/formats/sheet/reading.h"
 #include "store/base/text.h"
 
-enum { VALUE_BYTES = 120 };
+enum {
+    VALUE_BYTES = 120,
+    MESSAGE_BYTES = 512,
+    VALUES_NAMED = 10, /* in the warnings of one kind and column; one more stands for the rest */
+    WARNINGS_HELD = 1000,
+};
+
+struct report {
+    const char *code, *format;
+    bool warning;
+    struct fc_sheet_cell cell; /* its texts are not used */
+    size_t last_row;
+    uint32_t more_rows;
+    bool other_values; /* in those rows */
+    char value[VALUE_BYTES], message[MESSAGE_BYTES];
+};
 
 /* Makes text safe for one line of a terminal. Formatting may have cut a character in two. */
 static const char *tidy(char *text)
@@ -29,33 +44,93 @@ static const char *excerpt(const char *text, char out[VALUE_BYTES])
     return tidy(out);
 }
 
-void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
-                     const char *code, bool warning, const char *format, ...)
+static void deliver(struct fc_sheet_reading *reading, const struct report *report,
+                    const struct fc_sheet_cell *cell)
 {
     const struct fc_workbook *book = &reading->book;
-    char message[512], letters[FC_COLUMN_NAME_BYTES] = "";
-    char heading[VALUE_BYTES] = "", value[VALUE_BYTES] = "", worksheet[VALUE_BYTES] = "";
-    struct fc_sheet_problem problem = {code,    warning, worksheet, book->error.row,
-                                       letters, heading, value,     message};
-    va_list arguments;
-    va_start(arguments, format);
-    (void)vsnprintf(message, sizeof message, format, arguments);
-    va_end(arguments);
-    tidy(message);
+    char message[MESSAGE_BYTES + 96], letters[FC_COLUMN_NAME_BYTES] = "";
+    char heading[VALUE_BYTES] = "", worksheet[VALUE_BYTES] = "";
+    struct fc_sheet_problem problem = {.code = report->code,
+                                       .warning = report->warning,
+                                       .worksheet = worksheet,
+                                       .row = book->error.row,
+                                       .column = letters,
+                                       .heading = heading,
+                                       .value = report->value,
+                                       .message = report->message,
+                                       .more_rows = report->more_rows,
+                                       .note = strcmp(report->code, "skipped_row") == 0};
+    if (report->more_rows > 0) {
+        (void)snprintf(message, sizeof message, "%s (%u rows%s, the last is row %u)",
+                       report->message, report->more_rows + 1,
+                       report->other_values ? " with this or other values" : "",
+                       book->rows[report->last_row].number);
+        problem.message = message;
+    }
     if (cell) {
         const struct fc_workbook_row *row = &book->rows[cell->row];
         problem.row = row->number;
         excerpt(fc_workbook_text(book, book->worksheets[row->worksheet].name), worksheet);
-        excerpt(cell->text, value);
     }
     if (cell && cell->column) {
         fc_column_name((size_t)(cell->column - fc_sheet_layout_of(reading, cell->row)->columns),
                        letters);
         excerpt(cell->column->heading, heading);
     }
-    reading->failed = reading->failed || !warning;
     if (reading->sink->problem)
         reading->sink->problem(reading->sink->ctx, &problem);
+}
+
+/* Keeps a warning, or counts it with an earlier one. False: it must be delivered now. */
+static bool hold(struct fc_sheet_reading *reading, const struct report *report)
+{
+    const struct fc_workbook_row *rows = reading->book.rows;
+    struct report *held = (struct report *)(void *)reading->warnings.data;
+    size_t count = reading->warnings.len / sizeof *held, alike = 0, row = report->cell.row;
+    for (size_t i = 0; i < count; i++) {
+        if (held[i].format != report->format || held[i].cell.column != report->cell.column ||
+            rows[held[i].cell.row].worksheet != rows[row].worksheet)
+            continue;
+        bool same = strcmp(held[i].message, report->message) == 0;
+        if (!same && alike++ < VALUES_NAMED)
+            continue;
+        held[i].other_values = held[i].other_values || !same;
+        held[i].more_rows += held[i].last_row != row;
+        held[i].last_row = row;
+        return true;
+    }
+    if (count < WARNINGS_HELD)
+        fc_buf_append(&reading->warnings, report, sizeof *report);
+    return count < WARNINGS_HELD && !reading->warnings.failed;
+}
+
+void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                     const char *code, bool warning, const char *format, ...)
+{
+    struct report report = {.code = code, .format = format, .warning = warning};
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(report.message, sizeof report.message, format, arguments);
+    va_end(arguments);
+    tidy(report.message);
+    if (cell) {
+        report.cell = *cell;
+        report.last_row = cell->row;
+        excerpt(cell->text, report.value);
+    }
+    reading->failed = reading->failed || !warning;
+    /* Warnings about the layout come once anyway, and every replaced offer must be named. */
+    bool may_repeat = warning && cell && reading->next_rows && strcmp(code, "title_replaced") != 0;
+    if (!may_repeat || !hold(reading, &report))
+        deliver(reading, &report, cell);
+}
+
+void fc_sheet_report_warnings(struct fc_sheet_reading *reading)
+{
+    const struct report *held = (const struct report *)(void *)reading->warnings.data;
+    for (size_t i = 0; i < reading->warnings.len / sizeof *held; i++)
+        deliver(reading, &held[i], &held[i].cell);
+    fc_buf_finish(&reading->warnings);
 }
 
 char *fc_sheet_place(const struct fc_sheet_problem *problem, char out[FC_SHEET_PLACE_BYTES])

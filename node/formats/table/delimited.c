@@ -86,16 +86,25 @@ static struct fc_span unprotected(struct fc_span text)
     return text;
 }
 
-static bool is_error_value(struct fc_span text)
+/* Spreadsheet programs translate their error values, but nearly all look like "#NAME?", "#¡REF!" or
+ * "#DZIEL/0!". The exceptions are mostly words for "not available". */
+bool fc_cell_is_error(struct fc_span text)
 {
-    static const char *const errors[] = {"#REF!",   "#N/A",     "#NAME?",  "#VALUE!",
-                                         "#DIV/0!", "#NUM!",    "#BEZUG!", "#WERT!",
-                                         "#NV",     "#VALEUR!", "#NOM?"};
-    for (size_t i = 0; text.len > 0 && text.data[0] == '#' && i < sizeof errors / sizeof *errors;
-         i++)
-        if (fc_span_eq(text, fc_span_str(errors[i])))
+    static const char others[] = "#N/A #NV #N/D #N/B #I/T #N/V #ND #Н/Д #Δ/Υ #ΟΝΟΜΑ; #HIÁNYZIK "
+                                 "#NEDOSTUPNÝ #NENÍ_K_DISPOZICI #GETTING_DATA ";
+    static const char *const numbered[] = {"Err:5", "Fehler:5"}; /* LibreOffice */
+    for (size_t i = 0; i < sizeof numbered / sizeof *numbered; i++)
+        if (text.len == strlen(numbered[i]) + 2 && fc_span_begins(text, fc_span_str(numbered[i])))
             return true;
-    return false;
+    if (text.len < 3 || text.data[0] != '#')
+        return false;
+    for (const char *at = others; *at; at += strcspn(at, " ") + 1)
+        if (fc_span_eq(text, fc_span(at, strcspn(at, " "))))
+            return true;
+    for (size_t i = 1; i < text.len - 1; i++)
+        if (text.data[i] < 0x80 && !strchr("ABCDEFGHIJKLMNOPQRSTUVWXYZ0/_.", text.data[i]))
+            return false;
+    return text.data[text.len - 1] == '!' || text.data[text.len - 1] == '?';
 }
 
 static void store_cell(struct reading *in, uint32_t column)
@@ -115,7 +124,7 @@ static void store_cell(struct reading *in, uint32_t column)
                               fc_column_name(column, name));
     }
     const struct fc_cell cell = {.text = fc_table_builder_text(in->builder, unprotected(text)),
-                                 .kind = is_error_value(text) ? FC_CELL_ERROR : FC_CELL_TEXT};
+                                 .kind = fc_cell_is_error(text) ? FC_CELL_ERROR : FC_CELL_TEXT};
     fc_table_builder_cell(in->builder, in->row, column, cell);
 }
 

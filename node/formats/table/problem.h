@@ -5,10 +5,11 @@
 #include "store/base/bytes.h"
 
 /* The codes. Of the file: unreadable (damaged, encrypted, not a table), old_excel, too_large,
- * encoding, no_headings. Of a column: unknown_column, duplicate_column. Of a cell: missing_value,
- * invalid_date, ambiguous_date, invalid_number, ambiguous_number, invalid_url, invalid_email,
- * unknown_value (not in its code list), conflict (rows of one offer differ), cell_error (#REF!, or
- * a formula without a result), not_editable, invalid_offer. */
+ * encoding, no_headings, rows_above. Of rows: skipped_row. Of a column: unknown_column,
+ * duplicate_column. Of a cell: missing_value, invalid_date, ambiguous_date, invalid_number,
+ * ambiguous_number, invalid_url, invalid_email, unknown_value (not in its code list), conflict
+ * (rows of one offer differ), cell_error (#REF!, or a formula without a result), not_editable,
+ * invalid_offer. */
 struct fc_sheet_problem { /* borrowed for the call */
     const char *code;
     bool warning;          /* otherwise the offer or the file is not imported */
@@ -18,6 +19,8 @@ struct fc_sheet_problem { /* borrowed for the call */
     const char *heading;   /* of the column, as written; or "" */
     const char *value;     /* the text at fault, possibly shortened; or "" */
     const char *message;   /* in English: the cause and the remedy, without the place */
+    uint32_t more_rows;    /* later rows that a warning also applies to; the message counts them */
+    bool note;             /* a warning that needs no remedy, such as one about a title row */
 };
 
 #endif

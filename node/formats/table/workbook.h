@@ -84,6 +84,8 @@ static inline const char *fc_workbook_text(const struct fc_workbook *book, uint3
 const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t row, size_t column);
 /* Writes "A", "B"... "AA" and returns `out`. */
 char *fc_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES]);
+/* Whether text is an error value such as "#NAME?", in any language. */
+bool fc_cell_is_error(struct fc_span text);
 /* Appends text as a cell would hold it: trimmed, with LF line ends and composed accents. */
 void fc_cell_normalise(struct fc_span text, struct fc_buf *out);
 

@@ -91,6 +91,7 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
     fc_json_text(json, "heading", problem->heading);
     fc_json_text(json, "value", problem->value);
     fc_json_text(json, "message", problem->message);
+    fc_json_uint(json, "more_rows", problem->more_rows);
     fc_json_end(json);
 }
 

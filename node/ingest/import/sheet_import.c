@@ -31,7 +31,7 @@ struct run { /* one pass over the files */
     struct fc_harvest_counts counts;
     struct fc_faults faults; /* for JSON */
     struct fc_json *problems, *changes;
-    uint64_t problem_counts[2], change_count; /* errors, warnings */
+    uint64_t problem_counts[3], change_count; /* errors, warnings, notes */
     struct fc_progress progress;
 };
 
@@ -119,13 +119,14 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
 {
     struct run *run = ctx;
     char place[FC_SHEET_PLACE_BYTES];
-    if (++run->problem_counts[problem->warning] > (run->cli->json ? LISTED : PRINTED) ||
+    if (++run->problem_counts[problem->warning + problem->note] >
+            (run->cli->json ? LISTED : PRINTED) ||
         run->silent)
         return;
     fc_sheet_place(problem, place);
     if (!run->cli->json || problem->row == 0)
         fc_cli_warn(run->cli, "%s: %s%s%s%s", run->path, place, place[0] ? ": " : "",
-                    problem->warning ? "warning: " : "", problem->message);
+                    problem->warning && !problem->note ? "warning: " : "", problem->message);
     if (!problem->warning)
         fc_faults_keep(&run->faults, run->cli, place, problem->message);
     fc_json_object(run->problems, NULL);
@@ -138,6 +139,7 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
     fc_json_text(run->problems, "heading", problem->heading);
     fc_json_text(run->problems, "value", problem->value);
     fc_json_text(run->problems, "message", problem->message);
+    fc_json_uint(run->problems, "more_rows", problem->more_rows);
     fc_json_end(run->problems);
 }
 

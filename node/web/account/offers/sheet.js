@@ -10,7 +10,7 @@ import { optionsOf } from "./inputs.js";
 import { labelled } from "./labels.js";
 import { accountPath, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
 /** @import { Page } from "./types.js" */
-/** @typedef {{ code: string, warning: boolean, worksheet: string, row: number, column: string, heading: string, value: string, message: string }} CellProblem */
+/** @typedef {{ code: string, warning: boolean, worksheet: string, row: number, column: string, heading: string, value: string, message: string, more_rows: number }} CellProblem */
 
 const BYTES_MAX = 8 * 1024 * 1024, ROWS_SHOWN = 200;
 /** @type {Record<string, string | undefined>} */
@@ -34,7 +34,7 @@ const rowOf = ({ worksheet, row }) => [worksheet, row || ""].filter(Boolean).joi
 function problemsOf({ problems, problem_count: count }) {
   /** @type {{ title: string, show: (problem: CellProblem) => unknown }[]} */
   const columns = [
-    { title: t("offers.row"), show: rowOf },
+    { title: t("offers.row"), show: (it) => [rowOf(it), it.more_rows > 0 && ` (+${number(it.more_rows)})`] },
     { title: t("offers.column"), show: ({ column, heading }) => [column, heading && ` (${heading})`] },
     { title: t("field.description"), show: (it) => h("span", { class: it.warning ? "advice" : "wrong" }, icon(it.warning ? "info" : "warn"), h("span", {}, wording(it))) },
   ];
@@ -101,7 +101,7 @@ export async function openSheet(page) {
       }
     });
     if (plan.problems.some((/** @type {CellProblem} */ it) => it.code.startsWith("ambiguous"))) formats.hidden = false;
-    report(outcome, plan.refused ? "bad" : plan.failed + plan.violating > 0 ? "warn" : "info", h("p", {}, plan.refused ? wording(plan.problems[0]) : countsOf(plan)));
+    report(outcome, plan.refused ? "bad" : plan.failed + plan.violating > 0 ? "warn" : "info", h("p", {}, plan.refused ? wording(plan.problems.find((/** @type {CellProblem} */ it) => !it.warning) ?? plan.problems[0]) : countsOf(plan)));
     replace(details, problemsOf(plan), changesOf(plan),
       plan.offers.length > 0 && h("p", {}, h("button", { class: "button main", type: "button", on: { click } }, t(plan.violating > 0 ? "offers.anyway" : "offers.publish"))));
   };

@@ -102,7 +102,7 @@ static void local_values_are_read_or_refused(void **state)
     (void)state;
     IMPORTS("Wykaz;;\n\nTytuł;Opis;Data publikacji;Kraj;Cena;Uwagi;Temat\n"
             "Drzewa;x;3 listopada 2024 r.;Niemcy;1 234,50 zł;y;Środowisko\n",
-            "unknown_column:F3 added");
+            "skipped_row:1 unknown_column:F3 added");
     HAS("2024-11-03");
     HAS("country/DEU");
     HAS("\"1234.5\"");
@@ -116,6 +116,27 @@ static void local_values_are_read_or_refused(void **state)
     IMPORTS("Title,Description\nA,x,y\n", "unknown_column:C2 invalid_offer:C2 failed");
     IMPORTS("ID,Title\n1,A\n1,B\n", "conflict:B3 failed");
     IMPORTS("a,b\n1,2\n", "no_headings:0 refused");
+}
+
+static void no_row_is_lost_silently(void **state)
+{
+    static const char *const errors[] = {"#NAME?",  "#NOM?", "#¿NOMBRE?", "#NAZWA?", "#NÁZEV?",
+                                         "#ΟΝΟΜΑ;", "#N/D",  "#DZIEL/0!", "#SPILL!", "Err:502"};
+    (void)state;
+    for (size_t i = 0; i < sizeof errors / sizeof errors[0]; i++) {
+        char csv[80];
+        snprintf(csv, sizeof csv, "No,Caption\n1,A\n2,\"%s\"\n3,C\n", errors[i]);
+        IMPORTS(csv, "no_headings:0 refused");
+        snprintf(csv, sizeof csv, "Title,Description\nA,\"%s\"\n", errors[i]);
+        IMPORTS(csv, "cell_error:B2 failed");
+    }
+    IMPORTS("#Title,Description\nA,#OPENDATA\n", "added");
+    IMPORTS("No,Caption\n1,Name\n2,B\n", "rows_above:1 refused");
+    IMPORTS("Title,Description\nA,x\nTitle,Description,Licence\nB,x,CC0\n", "rows_above:1 refused");
+    IMPORTS("a,b\n1,2\n3,4\nTitle,Description\nB,x\n", "rows_above:1 added");
+    IMPORTS("Title,Description,Own\n,,y\nC,x,\nTITLE,DESCRIPTION,Own\n",
+            "unknown_column:C1 added skipped_row:2");
+    IMPORTS("Title,Description\nD,\nE,\nF\n", "added added added missing_value:B2");
 }
 
 static void headings_may_be_in_a_clerks_words(void **state)
@@ -320,6 +341,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_template_heading_names_its_field),
         cmocka_unit_test_teardown(local_values_are_read_or_refused, clear),
+        cmocka_unit_test_teardown(no_row_is_lost_silently, clear),
         cmocka_unit_test(headings_may_be_in_a_clerks_words),
         cmocka_unit_test_teardown(prices_and_gaps_may_be_words, clear),
         cmocka_unit_test_teardown(number_formats_give_currencies_and_units, clear),
