@@ -72,7 +72,7 @@ counts 1 0 0 0 import elms.html
 counts 0 0 1 0 import elms.html
 grep -q '2 entries from earlier imports .* --max-delete 2' err || fail "$(cat err)"
 counts 0 0 1 1 import elms.html --max-delete 1 --prefix urn:uuid:
-counts 0 0 1 1 import all/trees.ttl
+counts 0 0 1 0 import all/trees.ttl
 clear_feed
 
 # what a file is instead

@@ -60,7 +60,8 @@ static const struct fc_option options[] = {
      FC_TEXT(prefix)},
     {"keep", 0, NULL, "Keep entries that are no longer in the catalogue", FC_FLAG(keep)},
     {"max-delete", 0, "N|N%",
-     "Abort if more entries than this would be deleted (default: 10% or 10 entries, but never all)",
+     "Delete up to this many entries, also of other catalogues unless --prefix excludes them, and "
+     "abort if there are more (default: 10% or 10 of this catalogue's entries, but never all)",
      FC_TEXT(limit)},
     {"strict", 0, NULL,
      "Reject the catalogue if any value would have to be repaired or omitted, or any entry does "
@@ -243,17 +244,14 @@ static void progress(void *ctx, uint64_t done, uint64_t total)
     fc_progress_show(&work->progress, done, total);
 }
 
-static enum fc_exit report(struct work *work, const struct input *input, enum fc_err err)
+static enum fc_exit report(struct work *work, enum fc_err err)
 {
     struct fc_cli *cli = work->report.cli;
     const struct fc_harvest_counts *counts = &work->report.counts;
     fc_progress_end(&work->progress);
-    if (err == FC_E_DENIED && counts->fresh + counts->changed + counts->unchanged == 0) {
-        fc_cli_warn(cli,
-                    "%s: %" PRIu64 " of %" PRIu64
-                    " entries are no longer in the catalogue; nothing was changed. Use "
-                    "--max-delete to delete them or --keep to keep them",
-                    input->paths[0], counts->gone, counts->held);
+    if (err == FC_E_DENIED && work->report.deleted.count > 0 &&
+        counts->fresh + counts->changed + counts->unchanged == 0) {
+        fc_import_report_refusal(&work->report);
         return FC_EXIT_REFUSED;
     }
     enum fc_exit status = fc_import_report_print(&work->report);
@@ -303,6 +301,8 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
     struct fc_harvest harvest = {
         .publisher = &work->publisher,
         .prefix = input->prefix,
+        .deleted = &work->report.deleted,
+        .unattributed = &work->report.unattributed,
         .keep = input->keep || only_adds || fc_catalogue_has_gaps(&work->catalogue),
         .part = work->catalogue.pages.part,
         .dry_run = input->dry_run,
@@ -326,7 +326,7 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
         fc_unnamed_keys_keep(&harvest, &work->catalogue, !harvest.part && !harvest.keep);
     if (err == FC_OK)
         err = fc_harvest_run(&harvest, work->catalogue.rdf, &work->report.counts);
-    enum fc_exit status = report(work, input, err);
+    enum fc_exit status = report(work, err);
     if (err == FC_OK && only_adds && !input->keep && work->report.counts.gone > 0)
         fc_cli_note(work->report.cli,
                     "%" PRIu64 " entries from earlier imports are not in this input and were kept. "
@@ -389,7 +389,8 @@ const struct fc_command fc_command_import = {
             "one entry, with its distributions and everything else that describes it; its IRI is "
             "the key. Importing the same catalogue again changes nothing. Previously imported "
             "entries that are no longer in the catalogue are deleted (for converted formats, only "
-            "with --max-delete); entries published in other "
+            "with --max-delete). Those of other catalogues or sources are listed and kept, "
+            "unless --prefix or --max-delete covers them; entries published in other "
             "ways are left alone. Several files are treated as pages of one catalogue; if pages "
             "are missing, nothing is deleted. A spreadsheet (CSV, XLSX or ODS) has a row for each "
             "offer or file; --template writes an empty one, and --dry-run lists what it would "

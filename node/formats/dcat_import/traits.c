@@ -69,7 +69,7 @@ enum evidence {
     IDENTICAL, /* any two will do */
     STRONG,    /* no other unpaired entry may have these traits */
     FAIR,      /* no other entry may have them, and the identifiers must not differ */
-    WEAK,      /* likewise, and the catalogue must be whole */
+    WEAK,      /* likewise for the publishers, and the catalogue must be whole */
 };
 /* The best evidence first. */
 static const struct rule {
@@ -145,9 +145,10 @@ static bool is_unique(const struct side *side, size_t at)
            (at + 1 == side->count || side->candidates[at + 1].signature != signature);
 }
 
-static bool conflict(const struct fc_dcat_traits *a, const struct fc_dcat_traits *b)
+static bool conflict(const struct fc_dcat_traits *a, const struct fc_dcat_traits *b,
+                     enum fc_dcat_trait trait)
 {
-    uint64_t one = a->of[FC_TRAIT_IDENTIFIER], other = b->of[FC_TRAIT_IDENTIFIER];
+    uint64_t one = a->of[trait], other = b->of[trait];
     return one != 0 && other != 0 && one != other;
 }
 
@@ -162,7 +163,8 @@ static void apply(const struct rule *rule, struct side *before, struct side *now
         if (old.signature == young.signature && a->partner == FC_TRAITS_UNPAIRED &&
             b->partner == FC_TRAITS_UNPAIRED &&
             (rule->evidence == IDENTICAL || (is_unique(before, i) && is_unique(now, k))) &&
-            (rule->evidence < FAIR || !conflict(a, b))) {
+            (rule->evidence < FAIR || !conflict(a, b, FC_TRAIT_IDENTIFIER)) &&
+            (rule->evidence < WEAK || !conflict(a, b, FC_TRAIT_PUBLISHER))) {
             a->partner = young.index;
             b->partner = old.index;
         }

@@ -3,9 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/dcat_import/listed.h"
-#include "node/formats/dcat_import/split.h"
-
 bool fc_harvest_may_delete(const struct fc_harvest *harvest, const struct fc_harvest_counts *counts)
 {
     uint64_t gone = counts->gone, held = counts->held;
@@ -24,32 +21,6 @@ struct fc_span fc_harvest_host_of(const char *iri)
     if (mark)
         return fc_span(mark + 3, strcspn(mark + 3, "/?#"));
     return fc_span(iri, colon ? (size_t)(colon - iri) + 1 + strcspn(colon + 1, ":/") : strlen(iri));
-}
-
-enum fc_err fc_harvest_is_another(const struct fc_rdf *rdf, const struct fc_harvest_names *gone,
-                                  bool *is)
-{
-    struct fc_rdf *hosts;
-    fc_rdf_id id;
-    size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
-    enum fc_err err = fc_rdf_create(&hosts);
-    *is = fc_dcat_count(rdf) > 0;
-    for (size_t i = 0; i < gone->count && err == FC_OK; i++) {
-        struct fc_rdf_term host = {.kind = FC_RDF_LITERAL,
-                                   .text = fc_harvest_host_of(gone->list[i])};
-        err = fc_rdf_intern(hosts, &host, &id);
-    }
-    for (size_t i = 0; i < count && err == FC_OK && *is; i++) {
-        struct fc_rdf_term node = fc_rdf_term(rdf, all[i].s);
-        struct fc_rdf_term host = {.kind = FC_RDF_LITERAL,
-                                   .text = fc_harvest_host_of((const char *)node.text.data)};
-        if (node.kind == FC_RDF_IRI && (i == 0 || all[i].s != all[i - 1].s) &&
-            fc_dcat_is_entry(rdf, all[i].s))
-            *is = fc_rdf_find(hosts, &host) == FC_RDF_NONE;
-    }
-    fc_rdf_destroy(hosts);
-    return err;
 }
 
 enum fc_err fc_harvest_delete(struct fc_publisher *publisher, const struct fc_harvest_names *keys,

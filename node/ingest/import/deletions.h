@@ -10,10 +10,6 @@ bool fc_harvest_may_delete(const struct fc_harvest *harvest,
                            const struct fc_harvest_counts *counts);
 /* "data.example" for https://data.example/set/1, "urn:isbn" for urn:isbn:1. */
 struct fc_span fc_harvest_host_of(const char *iri);
-/* Whether these entries came from a different catalogue, meaning that the two have no host in
- * common. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_is_another(const struct fc_rdf *rdf,
-                                              const struct fc_harvest_names *gone, bool *is);
 /* Deletes the entries and adds their number to the count. Errors as for fc_publisher_send. */
 FC_MUST_USE enum fc_err fc_harvest_delete(struct fc_publisher *publisher,
                                           const struct fc_harvest_names *keys, uint64_t *deleted);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/formats/dcat_import/listed.h"
+#include "node/ingest/import/attribution.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/import_run.h"
 #include "node/ingest/publish/held.h"
@@ -64,37 +65,39 @@ static enum fc_err look_at(void *ctx, const struct fc_message_entry *entry)
 
 /* Whether nothing leads to a part any more: its dataset has others now, or is gone. One that could
  * not be read this time keeps its own. */
-static enum fc_err is_left_over(const struct fc_harvesting *run, const char *part, bool keep,
-                                bool *is)
+static bool is_left_over(const struct fc_harvesting *run, const char *part,
+                         const struct fc_harvest_keys *gone)
 {
     struct fc_span whole = fc_part_whole(fc_span_str(part));
     struct fc_hash part_hash = fc_key_hash(fc_span_str(part)), whole_hash = fc_key_hash(whole);
-    char *key = (char *)fc_span_dup(whole);
-    if (!key)
-        return FC_E_NOMEM;
-    *is = !fc_harvest_keys_have(&run->given, &part_hash) &&
-          (fc_harvest_keys_have(&run->given, &whole_hash) || (!keep && !is_still_there(run, key)));
-    free(key);
-    return FC_OK;
+    return !fc_harvest_keys_have(&run->given, &part_hash) &&
+           (fc_harvest_keys_have(&run->given, &whole_hash) ||
+            (!run->harvest->keep && (fc_harvest_keys_have(gone, &whole_hash) ||
+                                     !fc_harvest_keys_have(&run->there, &whole_hash))));
 }
 
-static enum fc_err delete_parts(struct fc_harvesting *run, bool keep)
+static enum fc_err delete_parts(struct fc_harvesting *run)
 {
     struct fc_harvest_names old = {0};
+    struct fc_harvest_keys gone = {0};
     uint64_t deleted = 0;
     enum fc_err err = FC_OK;
+    for (size_t i = 0; i < run->gone.count && err == FC_OK; i++) {
+        struct fc_hash key_hash = fc_key_hash(fc_span_str(run->gone.list[i]));
+        err = fc_harvest_keys_add(&gone, &key_hash);
+    }
+    fc_harvest_keys_sort(&gone);
     fc_harvest_keys_sort(&run->given);
     for (size_t i = 0; i < run->parts.count && err == FC_OK; i++) {
         struct fc_hash key_hash = fc_key_hash(fc_span_str(run->parts.list[i]));
-        bool is_old;
-        err = is_left_over(run, run->parts.list[i], keep, &is_old);
-        if (err == FC_OK)
-            err = is_old ? fc_harvest_names_add(&old, fc_span_str(run->parts.list[i]))
-                         : fc_harvesting_note(run, &key_hash);
+        err = is_left_over(run, run->parts.list[i], &gone)
+                  ? fc_harvest_names_add(&old, fc_span_str(run->parts.list[i]))
+                  : fc_harvesting_note(run, &key_hash);
     }
     if (err == FC_OK && old.count > 0 && !run->harvest->dry_run)
         err = fc_harvest_delete(run->harvest->publisher, &old, &deleted);
     fc_harvest_names_finish(&old);
+    free(gone.list);
     return err;
 }
 
@@ -134,6 +137,23 @@ static enum fc_err look_at_feed(struct fc_harvesting *run)
     return FC_OK;
 }
 
+/* A prefix or a limit says what belongs to the catalogue. An empty catalogue is left to the limit,
+ * which refuses it. */
+static enum fc_err spare_other_catalogues(struct fc_harvesting *run)
+{
+    const struct fc_harvest *harvest = run->harvest;
+    struct fc_harvest_counts *counts = run->counts;
+    if (harvest->keep || harvest->prefix || harvest->limited || counts->gone == 0 ||
+        (run->total == 0 && counts->gone == counts->held))
+        return FC_OK;
+    enum fc_err err =
+        fc_attribution_divide(harvest->publisher, run->rdf, &run->gone, harvest->unattributed);
+    fc_harvest_names_sort(harvest->unattributed);
+    counts->gone -= harvest->unattributed->count;
+    counts->held -= harvest->unattributed->count;
+    return err;
+}
+
 enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
                            struct fc_harvest_counts *counts)
 {
@@ -145,20 +165,19 @@ enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf
     if (err == FC_OK && !harvest->part)
         err = look_at_feed(&run);
     bool keep = harvest->keep;
-    if (err == FC_OK && !fc_harvest_may_delete(harvest, counts)) {
-        if (!harvest->mine && !harvest->limited && counts->gone == counts->held)
-            err = fc_harvest_is_another(rdf, &run.gone, &counts->beside);
-        keep = counts->beside;
-        if (err == FC_OK && !keep)
-            err = FC_E_DENIED;
-    }
+    if (err == FC_OK)
+        err = spare_other_catalogues(&run);
+    if (!keep)
+        fc_harvest_names_sort(&run.gone);
+    if (err == FC_OK && !fc_harvest_may_delete(harvest, counts))
+        err = FC_E_DENIED;
     if (err == FC_OK)
         err = fc_harvesting_put(&run);
     /* The cache would reveal the keys of restricted offers to anyone who can guess them. */
     if (err == FC_OK && run.memory && !harvest->dry_run && !publisher->audience.group)
         fc_harvest_memory_save(run.memory);
     if (err == FC_OK)
-        err = delete_parts(&run, keep);
+        err = delete_parts(&run);
     if (err == FC_OK && !keep && harvest->dry_run)
         counts->deleted = counts->gone;
     else if (err == FC_OK && !keep)
@@ -166,7 +185,10 @@ enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf
     if (err == FC_OK)
         err = note_kept(&run, keep);
     fc_harvest_memory_close(run.memory);
-    fc_harvest_names_finish(&run.gone);
+    if (keep)
+        fc_harvest_names_finish(&run.gone);
+    else
+        *harvest->deleted = run.gone;
     fc_harvest_names_finish(&run.parts);
     free(run.given.list);
     free(run.there.list);

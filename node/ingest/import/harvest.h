@@ -20,7 +20,10 @@ struct fc_harvest {
     const struct fc_harvest_keys *mine, *others;
     struct fc_harvest_keys *now; /* gets what this one has brought from now on, sorted; or NULL */
     struct fc_harvest_keys *absent; /* gets the entries that it no longer has, sorted; or NULL */
-    bool keep;                      /* nothing is deleted */
+    /* Get the keys that are deleted, or would be, and those that are kept because they cannot be
+     * attributed to this catalogue. Both may be NULL if `keep` is set. */
+    struct fc_harvest_names *deleted, *unattributed;
+    bool keep;    /* nothing is deleted */
     bool part;    /* the graph is a part of the catalogue: of the rest it says nothing */
     bool dry_run; /* nothing is signed */
     bool limited; /* `deletes_max` was given */
@@ -35,10 +38,9 @@ struct fc_harvest_counts {
     uint64_t held;      /* entries of this catalogue in the feed before */
     uint64_t gone;      /* of those, no longer in the catalogue */
     uint64_t elsewhere; /* entries that another catalogue brings */
-    bool beside;        /* they are of another catalogue, it seems, and were left alone */
 };
-/* A catalogue that has nothing in common with what was there, neither an entry nor a host, is
- * another one and comes beside it. FC_E_DENIED: more entries would go than the limit allows, and
+/* Without a prefix or a limit, only this catalogue's entries are deleted
+ * (node/ingest/import/attribution.h). FC_E_DENIED: more entries would go than the limit allows, and
  * nothing was done; otherwise errors of the calls to the node. The graph is sorted. Entries that
  * were published in another way than by an import are never deleted, nor are those that the
  * catalogue still lists. */

@@ -9,11 +9,14 @@
 enum {
     TOLD_EACH = 8, /* entries named per reason */
     REASONS_MAX = 64,
+    KEYS_PRINTED = 20,
 };
 
 void fc_import_report_finish(struct fc_import_report *report)
 {
     fc_faults_finish(&report->faults);
+    fc_harvest_names_finish(&report->deleted);
+    fc_harvest_names_finish(&report->unattributed);
 }
 
 static void put_pages(struct fc_json *json, const struct fc_dcat_pages *pages)
@@ -38,10 +41,25 @@ void fc_import_report_json(struct fc_json *json, const struct fc_import_report *
     fc_json_uint(json, "changed", counts->changed);
     fc_json_uint(json, "unchanged", counts->unchanged);
     fc_json_uint(json, "deleted", counts->deleted);
-    fc_json_uint(json, "gone", counts->gone);
+    fc_json_uint(json, "gone", counts->gone + report->unattributed.count);
     fc_faults_json(json, &report->faults, "entry");
     fc_rdf_diagnostics_json(json, &report->catalogue->odds);
     put_pages(json, &report->catalogue->pages);
+}
+
+/* After an error, only the first keys have been deleted, or none. */
+static size_t count_deleted(const struct fc_import_report *report)
+{
+    return report->counts.deleted < report->deleted.count ? (size_t)report->counts.deleted
+                                                          : report->deleted.count;
+}
+
+static void put_keys(struct fc_json *json, const char *name, char *const *keys, size_t count)
+{
+    fc_json_array(json, name);
+    for (size_t i = 0; i < count; i++)
+        fc_json_text(json, NULL, keys[i]);
+    fc_json_end(json);
 }
 
 static enum fc_exit print_json(struct fc_import_report *report)
@@ -55,6 +73,8 @@ static enum fc_exit print_json(struct fc_import_report *report)
     fc_json_text(json, "version", signed_version ? fc_version_text(signed_version, version) : NULL);
     fc_json_bool(json, "dry_run", report->dry_run);
     fc_import_report_json(json, report);
+    put_keys(json, "deleted_keys", report->deleted.list, count_deleted(report));
+    put_keys(json, "kept_keys", report->unattributed.list, report->unattributed.count);
     fc_json_end(json);
     return fc_cli_print_json(report->cli, json);
 }
@@ -107,15 +127,44 @@ static void print_pages(const struct fc_import_report *report)
                   report->name, which, entries, next);
 }
 
-/* Warns that the next import of the first catalogue would delete the entries of the second. */
-static void print_beside(const struct fc_import_report *report)
+static void print_keys(const struct fc_cli *cli, const char *label, char *const *keys, size_t count)
 {
-    if (report->counts.beside)
-        (void)fprintf(stderr,
-                      "%s: has nothing in common with the %" PRIu64
-                      " entries that were imported earlier, which are kept. Give each catalogue "
-                      "its own --prefix so that they do not delete each other's entries\n",
-                      report->name, report->counts.held);
+    for (size_t i = 0; i < count && i < KEYS_PRINTED; i++)
+        fc_cli_note(cli, "%s %s", label, keys[i]);
+    if (count > KEYS_PRINTED)
+        fc_cli_note(cli, "%s %zu more, which are not listed here", label, count - KEYS_PRINTED);
+}
+
+static void print_unattributed(const struct fc_import_report *report)
+{
+    const struct fc_harvest_names *kept = &report->unattributed;
+    if (kept->count == 0)
+        return;
+    fc_cli_note(report->cli,
+                "%s: %s the %zu entries below, which were imported earlier and are kept. If any "
+                "were removed from this catalogue, use fedcat delete, or import it with a --prefix "
+                "that covers them",
+                report->name,
+                report->counts.held ? "does not seem to be the origin of"
+                                    : "has nothing in common with",
+                kept->count);
+    print_keys(report->cli, "kept", kept->list, kept->count);
+}
+
+void fc_import_report_refusal(const struct fc_import_report *report)
+{
+    const size_t others = report->unattributed.count;
+    char more[128] = "";
+    if (others > 0)
+        fc_rdf_format(more, sizeof more,
+                      ". Without --prefix, --max-delete also deletes %zu %s of other catalogues",
+                      others, fc_cli_entries(others));
+    fc_cli_warn(report->cli,
+                "%s: %" PRIu64 " of %" PRIu64
+                " entries are no longer in the catalogue; nothing was changed. One is %s. Use "
+                "--max-delete to delete them (add --dry-run for a list) or --keep to keep them%s",
+                report->name, report->counts.gone, report->counts.held, report->deleted.list[0],
+                more);
 }
 
 static void print_text(const struct fc_import_report *report)
@@ -133,7 +182,9 @@ static void print_text(const struct fc_import_report *report)
     print_faults(&report->faults, report->publisher->full);
     fc_rdf_diagnostics_print(&report->catalogue->odds, !report->cli->quiet);
     print_pages(report);
-    print_beside(report);
+    print_keys(report->cli, report->dry_run ? "would delete" : "deleted", report->deleted.list,
+               count_deleted(report));
+    print_unattributed(report);
 }
 
 enum fc_exit fc_import_report_print(struct fc_import_report *report)

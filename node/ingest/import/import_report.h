@@ -15,10 +15,13 @@ struct fc_import_report {
     bool dry_run, keep;
     struct fc_faults faults; /* entries that failed */
     struct fc_harvest_counts counts;
+    struct fc_harvest_names deleted, unattributed; /* as in struct fc_harvest */
 };
 void fc_import_report_finish(struct fc_import_report *report);
 /* Writes the report as members of the open JSON object. */
 void fc_import_report_json(struct fc_json *json, const struct fc_import_report *report);
+/* Explains that more entries would be deleted than the limit allows. */
+void fc_import_report_refusal(const struct fc_import_report *report);
 /* Prints the report, as JSON if requested. FC_EXIT_OK if everything was imported, FC_EXIT_PARTLY if
  * some entries failed or pages are missing, FC_EXIT_USAGE if nothing was imported. */
 FC_MUST_USE enum fc_exit fc_import_report_print(struct fc_import_report *report);

@@ -1,6 +1,7 @@
 #include "node/ingest/import/key_list.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "store/base/list.h"
 #include "store/base/sorted.h"
@@ -39,6 +40,17 @@ enum fc_err fc_harvest_names_add(struct fc_harvest_names *names, struct fc_span 
         return FC_E_NOMEM;
     names->list[names->count++] = copy;
     return FC_OK;
+}
+
+static int by_text(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+void fc_harvest_names_sort(struct fc_harvest_names *names)
+{
+    if (names->count > 1)
+        qsort(names->list, names->count, sizeof *names->list, by_text);
 }
 
 void fc_harvest_names_finish(struct fc_harvest_names *names)

@@ -21,6 +21,7 @@ struct fc_harvest_names {
     size_t count, cap;
 };
 FC_MUST_USE enum fc_err fc_harvest_names_add(struct fc_harvest_names *names, struct fc_span key);
+void fc_harvest_names_sort(struct fc_harvest_names *names);
 void fc_harvest_names_finish(struct fc_harvest_names *names);
 
 #endif

@@ -55,14 +55,10 @@ static enum fc_err note_entry(void *ctx, const struct fc_message_entry *entry)
     return fc_harvest_keys_add(&matching->hashes, hash);
 }
 
-/* An entry that cannot be read has only its key to go by. */
-static enum fc_err read_entry(void *ctx, size_t index, enum fc_err code, struct fc_span content)
+enum fc_err fc_imported_read(struct fc_rdf *document, const char *key, enum fc_err code,
+                             struct fc_span content, fc_rdf_id *entry)
 {
-    struct matching *matching = ctx;
-    struct fc_rdf *document = matching->document;
-    const char *key = matching->keys[index].text;
     struct fc_rdf_fault fault;
-    fc_rdf_id id;
     bool done = code == FC_E_MISSING || code == FC_E_WITHHELD;
     enum fc_err err = done || code == FC_OK ? fc_rdf_empty(document) : code;
     if (err == FC_OK && !done)
@@ -75,12 +71,21 @@ static enum fc_err read_entry(void *ctx, size_t index, enum fc_err code, struct 
             err = fc_rdf_empty(document);
     }
     if (err == FC_OK)
-        err = fc_rdf_intern_iri(document, key, &id);
-    if (err != FC_OK)
-        return err;
-    fc_rdf_sort(document);
-    matching->before.list[index] = fc_dcat_traits_of(document, id);
-    return FC_OK;
+        err = fc_rdf_intern_iri(document, key, entry);
+    if (err == FC_OK)
+        fc_rdf_sort(document);
+    return err;
+}
+
+static enum fc_err read_entry(void *ctx, size_t index, enum fc_err code, struct fc_span content)
+{
+    struct matching *matching = ctx;
+    fc_rdf_id id;
+    enum fc_err err =
+        fc_imported_read(matching->document, matching->keys[index].text, code, content, &id);
+    if (err == FC_OK)
+        matching->before.list[index] = fc_dcat_traits_of(matching->document, id);
+    return err;
 }
 
 static enum fc_err read_traits(struct matching *matching)

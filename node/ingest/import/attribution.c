@@ -1,0 +1,233 @@
+#include "node/ingest/import/attribution.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/dcat_import/listed.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/ingest/import/deletions.h"
+#include "node/ingest/import/unnamed_keys.h"
+#include "node/ingest/publish/held.h"
+#include "node/state/sources/feed_sources.h"
+#include "store/base/ascii.h"
+#include "store/base/hash_map.h"
+#include "store/rdf/graph/names.h"
+
+/* What entries can have in common. */
+enum trait { VERSION, HOST, FOLDER, PUBLISHER, TRAITS };
+
+struct group { /* the entries with one value of a trait */
+    uint64_t present, missing;
+    uint64_t largest_folder; /* of a host: the most present entries in one folder */
+    bool foreign;            /* of a host: it has entries of another catalogue */
+};
+struct member {
+    uint32_t groups[TRAITS]; /* 0: it lacks the trait */
+    bool harvested, attributed;
+};
+struct attribution {
+    const struct fc_rdf *catalogue;
+    const struct fc_harvest_names *gone;
+    struct fc_harvest_keys hashes; /* in the order of `gone`, which is that of the feed */
+    struct member *members;        /* likewise */
+    size_t seen;
+    struct fc_hash_map numbers; /* of the groups, by a digest of their values */
+    struct fc_buf groups;
+    uint64_t entries, publishers; /* of the catalogue */
+    struct fc_rdf *document;
+    enum fc_err err;
+};
+
+static struct group *group_at(const struct attribution *all, uint32_t number)
+{
+    return (struct group *)(void *)all->groups.data + number;
+}
+
+/* Returns 0 for an empty value, and after an error. */
+static uint32_t find_group(struct attribution *all, uint8_t trait, struct fc_span value)
+{
+    if (value.len == 0 || all->err != FC_OK)
+        return 0;
+    const struct fc_hash digest = fc_hash2("fedcat.group", fc_span(&trait, 1), value);
+    const struct fc_span key = fc_span(digest.b, sizeof digest.b / 2);
+    const uint32_t *known = fc_hash_map_get(&all->numbers, key);
+    if (known)
+        return *known;
+    uint32_t number = (uint32_t)(all->groups.len / sizeof(struct group));
+    fc_buf_append(&all->groups, &(struct group){0}, sizeof(struct group));
+    all->err = all->groups.failed ? FC_E_NOMEM
+                                  : fc_hash_map_add(&all->numbers, key, &number, sizeof number);
+    return all->err == FC_OK ? number : 0;
+}
+
+/* Whether an IRI says nothing about who assigned it. */
+static bool is_anonymous(const char *iri)
+{
+    static const char *const hosts[] = {
+        "doi.org",  "dx.doi.org", "hdl.handle.net", "n2t.net",        "urn:doi",       "urn:nbn",
+        "urn:uuid", "urn:fedcat", "urn:ckan",       "urn:x-iso19115", "urn:ogc-record"};
+    for (size_t i = 0; i < sizeof hosts / sizeof hosts[0]; i++)
+        if (fc_ascii_eq(fc_harvest_host_of(iri), hosts[i]))
+            return true;
+    return !iri[0] || fc_ascii_begins(fc_span_str(iri), "doi:");
+}
+
+/* An IRI or literal, or the name of a blank node; "" if there is none. */
+static const char *value_of(const struct fc_rdf *rdf, fc_rdf_id node, const char *property)
+{
+    fc_rdf_id value = fc_rdf_object(rdf, node, property);
+    if (value != FC_RDF_NONE && fc_rdf_kind(rdf, value) == FC_RDF_BLANK)
+        value = fc_rdf_object(rdf, value, FC_FOAF "name");
+    const struct fc_span text =
+        value == FC_RDF_NONE ? fc_span("", 0) : fc_rdf_term(rdf, value).text;
+    return text.len > 0 ? (const char *)text.data : "";
+}
+
+static void locate(struct attribution *all, const struct fc_rdf *rdf, fc_rdf_id entry,
+                   uint32_t groups[TRAITS])
+{
+    const char *address = (const char *)fc_rdf_term(rdf, entry).text.data;
+    groups[PUBLISHER] =
+        find_group(all, PUBLISHER, fc_span_str(value_of(rdf, entry, FC_DCT "publisher")));
+    if (is_anonymous(address))
+        address = value_of(rdf, entry, FC_DCAT "landingPage");
+    if (is_anonymous(address))
+        return;
+    const struct fc_span host = fc_harvest_host_of(address);
+    struct fc_span folder = fc_span_str((const char *)host.data);
+    while (folder.len > host.len && folder.data[--folder.len] == '/')
+        continue; /* a final slash belongs to the name */
+    while (folder.len > host.len && folder.data[folder.len] != '/')
+        folder.len--;
+    groups[HOST] = find_group(all, HOST, host);
+    groups[FOLDER] = find_group(all, FOLDER, folder);
+}
+
+static void count_present(struct attribution *all, fc_rdf_id entry)
+{
+    uint32_t groups[TRAITS] = {0};
+    locate(all, all->catalogue, entry, groups);
+    all->entries++;
+    for (int trait = HOST; trait < TRAITS; trait++)
+        group_at(all, groups[trait])->present += groups[trait] != 0;
+    struct group *host = group_at(all, groups[HOST]);
+    host->largest_folder += group_at(all, groups[FOLDER])->present > host->largest_folder;
+    all->publishers += group_at(all, groups[PUBLISHER])->present == 1;
+}
+
+static enum fc_err count_version(void *ctx, const struct fc_message_entry *message)
+{
+    struct attribution *all = ctx;
+    const struct fc_entry *entry = &message->entry;
+    char key[FC_KEY_BYTES_MAX + 1];
+    uint32_t group = find_group(all, VERSION, fc_span(&entry->version, sizeof entry->version));
+    (void)snprintf(key, sizeof key, "%.*s", (int)entry->key.len, (const char *)entry->key.data);
+    if (all->seen < all->gone->count && strcmp(key, all->gone->list[all->seen]) == 0)
+        all->members[all->seen++].groups[VERSION] = group;
+    else if (group && fc_dcat_has(all->catalogue, key))
+        group_at(all, group)->present++;
+    return all->err;
+}
+
+static enum fc_err count_missing(void *ctx, size_t index, enum fc_err code, struct fc_span content)
+{
+    struct attribution *all = ctx;
+    struct member *member = &all->members[index];
+    fc_rdf_id entry;
+    if (member->harvested)
+        return FC_OK;
+    enum fc_err err =
+        fc_imported_read(all->document, all->gone->list[index], code, content, &entry);
+    if (err != FC_OK)
+        return err;
+    locate(all, all->document, entry, member->groups);
+    for (int trait = 0; trait < TRAITS; trait++)
+        group_at(all, member->groups[trait])->missing++;
+    return all->err;
+}
+
+static enum fc_err count_all(struct attribution *all, const struct fc_publisher *publisher)
+{
+    struct fc_feed_sources sources;
+    size_t count;
+    const struct fc_rdf_triple *triples = fc_rdf_all(all->catalogue, &count);
+    for (size_t i = 0; i < count; i++)
+        if ((i == 0 || triples[i].s != triples[i - 1].s) &&
+            fc_rdf_kind(all->catalogue, triples[i].s) == FC_RDF_IRI &&
+            fc_dcat_is_entry(all->catalogue, triples[i].s))
+            count_present(all, triples[i].s);
+    enum fc_err err =
+        fc_feed_sources_read(&publisher->cli->home, &publisher->feed_key, true, &sources);
+    for (size_t i = 0; i < all->gone->count && err == FC_OK; i++) {
+        const struct fc_hash hash = fc_key_hash(fc_span_str(all->gone->list[i]));
+        all->members[i].harvested = fc_feed_sources_owner(&sources, &hash) != NULL;
+        err = fc_harvest_keys_add(&all->hashes, &hash);
+    }
+    fc_feed_sources_finish(&sources);
+    if (err == FC_OK)
+        err = fc_held_entries(publisher, count_version, all);
+    const struct fc_client_wanted wanted = {&publisher->participant, all->hashes.list,
+                                            all->hashes.count, all, count_missing};
+    return err == FC_OK ? fc_held_contents(publisher, &wanted) : err;
+}
+
+static bool shares(const struct attribution *all, const struct member *member, enum trait trait)
+{
+    const struct group *group = group_at(all, member->groups[trait]);
+    return group->present > 0 &&
+           (group->present >= group->missing || 2 * group->present >= all->entries);
+}
+
+static bool is_in_place(const struct attribution *all, const struct member *member)
+{
+    const struct group *host = group_at(all, member->groups[HOST]);
+    const uint32_t publisher = member->groups[PUBLISHER];
+    if (!member->groups[HOST])
+        return shares(all, member, PUBLISHER);
+    if (all->publishers == 1 && publisher && group_at(all, publisher)->present == 0)
+        return false;
+    return shares(all, member, FOLDER) ||
+           (2 * host->largest_folder <= host->present && shares(all, member, HOST));
+}
+
+/* A spreadsheet can edit entries of several catalogues in one version. So a version is no evidence
+ * on a host where the catalogue has nothing and another one has something. */
+static void attribute(struct attribution *all)
+{
+    struct member *end = all->members + all->gone->count;
+    for (struct member *member = all->members; member < end; member++) {
+        struct group *host = group_at(all, member->groups[HOST]);
+        member->attributed =
+            !member->harvested && (shares(all, member, VERSION) || is_in_place(all, member));
+        if (!member->attributed && member->groups[HOST] && host->present == 0)
+            host->foreign = true;
+    }
+    for (struct member *member = all->members; member < end; member++)
+        member->attributed = member->attributed && !group_at(all, member->groups[HOST])->foreign;
+}
+
+enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,
+                                  const struct fc_rdf *catalogue, struct fc_harvest_names *gone,
+                                  struct fc_harvest_names *kept)
+{
+    struct attribution all = {.catalogue = catalogue, .gone = gone};
+    struct fc_harvest_names own = {0};
+    all.members = calloc(gone->count, sizeof *all.members);
+    fc_buf_append(&all.groups, &(struct group){0}, sizeof(struct group)); /* number 0 */
+    enum fc_err err = all.members && !all.groups.failed ? fc_rdf_create(&all.document) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = count_all(&all, publisher);
+    if (err == FC_OK)
+        attribute(&all);
+    for (size_t i = 0; i < gone->count && err == FC_OK; i++)
+        err = fc_harvest_names_add(all.members[i].attributed ? &own : kept,
+                                   fc_span_str(gone->list[i]));
+    fc_harvest_names_finish(gone);
+    *gone = own;
+    fc_rdf_destroy(all.document);
+    fc_hash_map_finish(&all.numbers);
+    fc_buf_finish(&all.groups);
+    free(all.hashes.list);
+    free(all.members);
+    return err;
+}
