@@ -52,83 +52,43 @@ static void put(struct fc_sheet_export *export, size_t slot, const char *text)
 }
 
 /* Text in a language for which there is no room gets no column, and an import leaves it alone. */
-static void add_language(struct fc_sheet_export *export, enum fc_sheet_field_id field,
-                         const char *language)
+static void put_text(struct fc_sheet_export *export, const struct fc_sheet_text *cell)
 {
-    for (size_t i = 0; i < export->slot_count; i++)
-        if (export->slots[i].field == field && strcasecmp(export->slots[i].language, language) == 0)
-            return;
-    if (export->slot_count == FC_SHEET_SLOTS_MAX || strlen(language) >= FC_HEADING_NOTE_BYTES)
+    struct fc_sheet_slot *slots = export->slots;
+    size_t i = cell->field;
+    while (i < export->slot_count &&
+           (slots[i].field != cell->field || strcasecmp(slots[i].language, cell->language) != 0))
+        i++;
+    if (i == FC_SHEET_SLOTS_MAX || strlen(cell->language) >= FC_HEADING_NOTE_BYTES)
         return;
-    export->slots[export->slot_count].field = field;
-    memcpy(export->slots[export->slot_count++].language, language, strlen(language) + 1);
-}
-
-static void put_field(struct fc_sheet_export *export, const struct fc_sheet_node *node,
-                      enum fc_sheet_field_id id)
-{
-    const struct fc_sheet_field *field = &fc_sheet_fields[id];
-    const struct fc_sheet_statement *link =
-        field->via ? fc_sheet_first_link(node, field->via) : NULL;
-    if (field->via && !link)
-        return;
-    put(export, id, fc_sheet_shown(&export->model, link ? link->node : node, id, ""));
-    if (field->type != FC_VALUE_TEXT)
-        return;
-    const char *predicate = fc_sheet_predicate(node, &field->property);
-    for (struct fc_sheet_statement *each = node->first; (each = fc_sheet_find(each, predicate));
-         each = each->next)
-        add_language(export, id, each->language);
-    for (size_t i = FC_COLS; i < export->slot_count; i++)
-        if (export->slots[i].field == id)
-            put(export, i, fc_sheet_shown(&export->model, node, id, export->slots[i].language));
-}
-
-/* Returns the number of files that the columns show anything of. */
-static size_t put_files(struct fc_sheet_export *export, const char *key, const char *licence)
-{
-    size_t count = 0;
-    for (struct fc_sheet_statement *each =
-             fc_sheet_first_link(export->model.subject, &fc_sheet_distribution);
-         each; each = fc_sheet_find_link(each->next, each->predicate)) {
-        size_t before = export->cells.len;
-        for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++)
-            if (fc_sheet_is_file_field(field))
-                put_field(export, each->node, field);
-        if (export->cells.len == before)
-            continue;
-        const char *own = fc_sheet_shown(&export->model, each->node, FC_COL_LICENCE, "");
-        put(export, FC_COL_LICENCE, own[0] ? own : licence);
-        put(export, FC_COL_ID, key);
-        put(export, END_OF_ROW, "");
-        count++;
+    if (i == export->slot_count) {
+        slots[export->slot_count++].field = cell->field;
+        memcpy(slots[i].language, cell->language, strlen(cell->language) + 1);
     }
-    return count;
+    put(export, i, cell->text);
 }
 
 enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const char *key,
                                 struct fc_span document)
 {
-    static const char *const kinds[] = {"Dataset", "API", "Service"};
     struct fc_sheet_model *model = &export->model;
     fc_sheet_model_load(model, key, &document);
     if (model->err != FC_OK ||
         !fc_list_room(export->entries, export->entry_count, export->entry_cap))
         return FC_E_NOMEM;
     export->entries[export->entry_count++] = export->cells.len;
-    enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
+    const struct fc_sheet_text *texts = fc_sheet_show_entry(model);
+    size_t row = 0;
     put(export, FC_COL_ID, key);
-    put(export, FC_COL_TYPE, kinds[kind]);
-    for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++)
-        if (field != FC_COL_LICENCE && !fc_sheet_is_file_field(field))
-            put_field(export, model->subject, field);
-    if (kind != FC_SHEET_DATASET && !fc_sheet_first_link(model->subject, &fc_sheet_distribution))
-        put_field(export, model->subject, FC_COL_FORMAT);
-    const char *licence = fc_sheet_shown(model, model->subject, FC_COL_LICENCE, "");
-    if (put_files(export, key, licence) == 0) {
-        put(export, FC_COL_LICENCE, licence);
-        put(export, END_OF_ROW, "");
+    for (const struct fc_sheet_text *cell = texts; cell; cell = cell->next) {
+        if (cell->row > row && cell->text[0]) {
+            put(export, END_OF_ROW, "");
+            put(export, FC_COL_ID, key);
+            row = cell->row;
+        }
+        put_text(export, cell);
     }
+    put(export, END_OF_ROW, "");
     put(export, END_OF_ENTRY, "");
     return model->err == FC_OK ? fc_buf_check(&export->cells) : model->err;
 }

@@ -23,6 +23,14 @@ bool fc_local_price(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTE
                     char currency[4]);
 /* Writes the ISO 4217 code for a code or a symbol. */
 bool fc_local_currency(struct fc_span text, char out[4]);
+/* Reads an unsigned number without grouping: 007, 1,10 or 1.5E+03. The range, which may be NULL,
+ * gets the numbers that a spreadsheet program could have written like that; it may be empty. */
+bool fc_local_number(const char *text, double *value, double range[2]);
+/* Returns the same for texts that a spreadsheet program takes for the same number or date: `out`,
+ * or else `text` itself. */
+const char *fc_local_plain(const char *text, char out[FC_LOCAL_BYTES]);
+/* Whether a spreadsheet program may have turned `original` into `text`, as 1.10 into 1.1. */
+bool fc_local_is_reformatted(const char *original, const char *text);
 /* Whether the text says that there is no value, as "-" and "n/a" do. */
 bool fc_local_is_nothing(const char *text);
 

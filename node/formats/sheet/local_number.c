@@ -42,6 +42,90 @@ bool fc_local_is_nothing(const char *text)
     return is_one_of(nothing, fc_span_str(text));
 }
 
+enum { PRECISION = 15 }; /* the significant digits that spreadsheet programs keep */
+static const char digits[] = "0123456789";
+
+static size_t significant_digits(const char *text, size_t len)
+{
+    size_t count = 0, seen = 0;
+    for (size_t i = strspn(text, "0.,"); i < len; i++) {
+        seen += fc_ascii_digit((uint8_t)text[i]);
+        count = text[i] > '0' ? seen : count;
+    }
+    return count;
+}
+
+bool fc_local_number(const char *text, double *value, double range[2])
+{
+    char copy[FC_LOCAL_BYTES];
+    const size_t whole = strspn(text, digits);
+    const bool marked = text[whole] == '.' || text[whole] == ',';
+    const size_t decimals = marked ? strspn(text + whole + 1, digits) : 0;
+    const char *rest = text + whole + (decimals > 0) + decimals;
+    char *end;
+    if (whole == 0 || (*rest && *rest != 'e' && *rest != 'E') || strlen(text) >= sizeof copy)
+        return false;
+    memcpy(copy, text, strlen(text) + 1);
+    if (marked)
+        copy[whole] = '.';
+    *value = strtod(copy, &end);
+    if (*end || !isfinite(*value))
+        return false;
+    double error = *value < 1e15 ? 0 : *value * 1e-14;
+    if (*rest && !fc_ascii_digit((uint8_t)rest[1]))
+        error = fmax(error, 0.5000001 * pow(10, strtod(rest + 1, NULL) - (double)decimals));
+    if (significant_digits(text, (size_t)(rest - text)) > PRECISION)
+        error = -INFINITY;
+    if (range) {
+        range[0] = *value - error;
+        range[1] = *value + error;
+    }
+    return true;
+}
+
+const char *fc_local_plain(const char *text, char out[FC_LOCAL_BYTES])
+{
+    double value, range[2];
+    unsigned long parts[3];
+    if (fc_local_number(text, &value, range) && range[0] <= range[1]) {
+        (void)snprintf(out, FC_LOCAL_BYTES, "%.*g", PRECISION, value);
+        return out;
+    }
+    /* A German locale reads the version 1.2.3 as a date, and writes 01.02.03 or 2003-02-01. */
+    const bool iso = strspn(text, digits) == 4;
+    const char *at = text;
+    for (size_t i = 0; i < 3; i++) {
+        const size_t len = strspn(at, digits);
+        if (len == 0 || len > 4 || at[len] != (i == 2 ? '\0' : iso ? '-' : '.'))
+            return text;
+        parts[iso ? 2 - i : i] = strtoul(at, NULL, 10);
+        at += len + 1;
+    }
+    if (parts[0] < 1 || parts[0] > 31 || parts[1] < 1 || parts[1] > 12 ||
+        (parts[2] >= 100 && (parts[2] < 1930 || parts[2] > 2099)))
+        return text;
+    (void)snprintf(out, FC_LOCAL_BYTES, "%lu.%lu.%lu", parts[0], parts[1], parts[2] % 100);
+    return out;
+}
+
+bool fc_local_is_reformatted(const char *original, const char *text)
+{
+    char plain[2][FC_LOCAL_BYTES];
+    double value, range[2];
+    const size_t len = strlen(text), whole = strspn(original, digits);
+    if (!fc_local_number(text, &value, range))
+        return len >= strlen("01.02.03") &&
+               strcmp(fc_local_plain(original, plain[0]), fc_local_plain(text, plain[1])) == 0;
+    const bool padded = (text[0] == '0' && fc_ascii_digit((uint8_t)text[1])) ||
+                        (strpbrk(text, ".,") && !strpbrk(text, "eE") && text[len - 1] == '0');
+    if (padded || !fc_local_number(original, &value, NULL))
+        return false;
+    /* Another locale takes the point of 1.125 for a thousands separator. */
+    const bool regrouped = len == whole + 3 && strncmp(original, text, whole) == 0 &&
+                           original[whole] && strcmp(original + whole + 1, text + whole) == 0;
+    return regrouped || (value >= range[0] && value <= range[1]);
+}
+
 struct number {
     char folded[FC_LOCAL_BYTES];
     char digits[FC_LOCAL_BYTES]; /* with a decimal point */
@@ -66,12 +150,29 @@ static const char *read_integer(const char *at, char decimal, char *out)
     return at;
 }
 
+/* 1.50025E+03, with either decimal separator. */
+static bool read_scientific(const char *text, struct number *number)
+{
+    const char *mark = strpbrk(text, "eE");
+    double value;
+    if (!mark || !fc_local_number(text, &value, NULL) || value >= 1e18 ||
+        (value > 0 && value < 1e-18))
+        return false;
+    const int decimals = value > 0 ? PRECISION - 1 - (int)floor(log10(value)) : 0;
+    (void)snprintf(number->digits, FC_LOCAL_BYTES, "%.*f", value == floor(value) ? 0 : decimals,
+                   value);
+    number->unit = fc_span_str("");
+    return true;
+}
+
 static bool read_number(const char *text, bool decimal_comma, struct number *number)
 {
     const char decimal = decimal_comma ? ',' : '.';
     char *folded = number->folded;
     if (strlen(text) >= FC_LOCAL_BYTES - 1)
         return false;
+    if (read_scientific(text, number))
+        return true;
     folded[fc_fold(fc_span_str(text), folded, FC_LOCAL_BYTES - 1)] = '\0';
     for (char *quote; (quote = strstr(folded, "’"));) { /* Swiss grouping */
         *quote = '\'';

@@ -301,14 +301,21 @@ static const char *value_of(struct fc_sheet_model *model, enum fc_sheet_field_id
     return found ? fc_sheet_shown_value(model, field, found) : NULL;
 }
 
-static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
-                           const char *message)
+struct fc_sheet_cell fc_sheet_cell_at(struct fc_sheet_reading *reading, size_t row,
+                                      enum fc_sheet_field_id field)
 {
-    const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, reading->merged.index);
-    struct fc_sheet_cell place = {.row = reading->merged.index};
+    const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row);
+    struct fc_sheet_cell place = {.row = row};
     for (size_t i = 0; i < layout->column_count && !place.column; i++)
         if (layout->columns[i].used && layout->columns[i].about.field == field)
             place.column = &layout->columns[i];
+    return place;
+}
+
+static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
+                           const char *message)
+{
+    const struct fc_sheet_cell place = fc_sheet_cell_at(reading, reading->merged.index, field);
     fc_sheet_report(reading, &place, "missing_value", field != FC_COL_TITLE, "%s", message);
 }
 

@@ -111,6 +111,31 @@ static struct value *want(const struct patch *patch, const char *text)
     return first;
 }
 
+/* Keeps the old value that a spreadsheet program has turned into this item, if there is one. Only
+ * a date or number that still means the same needs no warning. */
+static struct value *want_reformatted(const struct patch *patch, const struct fc_sheet_cell *cell,
+                                      const char *item, const char *parsed)
+{
+    const enum fc_sheet_value_type type = fc_sheet_fields[patch->field].type;
+    char normal[2][FC_LOCAL_BYTES];
+    for (const struct value *old = patch->values; old && !old->is_new; old = old->next) {
+        if (type >= FC_VALUE_DATE && type <= FC_VALUE_PRICE &&
+            strcmp(fc_sheet_normal(patch->field, NULL, old->shown, normal[0]),
+                   fc_sheet_normal(patch->field, NULL, parsed, normal[1])) == 0)
+            return want(patch, old->shown);
+        if (type == FC_VALUE_DATE || !fc_local_is_reformatted(old->shown, item))
+            continue;
+        struct fc_sheet_cell place = *cell;
+        place.published = old->shown;
+        fc_sheet_report(patch->reading, &place, "reformatted", true,
+                        "\"%.60s\" was kept, because a spreadsheet program may have turned it into "
+                        "\"%.60s\". If you meant to change it, import the cell empty first",
+                        old->shown, item);
+        return want(patch, old->shown);
+    }
+    return NULL;
+}
+
 /* NULL after an error. */
 static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *cell,
                                const char *item)
@@ -126,6 +151,7 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
     const char *shown = fc_sheet_shown_value(model, patch->field, parsed);
     value = want(patch, parsed->node && parsed->node->iri ? parsed->node->iri : shown);
     value = value ? value : want(patch, shown);
+    value = value ? value : want_reformatted(patch, cell, item, shown);
     if (value)
         return value;
     if (++patch->new_count > FC_SHEET_ITEMS_MAX) {

@@ -46,7 +46,8 @@ struct fc_sheet_cell {                    /* not empty */
     size_t row;                           /* in the workbook's rows */
     const char *text, *link;
     enum fc_cell_kind kind;
-    uint8_t unit; /* as in struct fc_cell */
+    uint8_t unit;          /* as in struct fc_cell */
+    const char *published; /* in a report: the entry's value, to compare with; or NULL */
 };
 struct fc_sheet_row {
     size_t index;
@@ -88,6 +89,9 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
     __attribute__((format(printf, 5, 6)));
 /* Passes on the warnings about rows, which are held back so that each is given only once. */
 void fc_sheet_report_warnings(struct fc_sheet_reading *reading);
+/* A place for a report: the row's first column for a field, if it has one. */
+struct fc_sheet_cell fc_sheet_cell_at(struct fc_sheet_reading *reading, size_t row,
+                                      enum fc_sheet_field_id field);
 static inline struct fc_sheet_layout *fc_sheet_layout_of(struct fc_sheet_reading *reading,
                                                          size_t row)
 {
@@ -141,5 +145,9 @@ bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id fie
 /* Parses a date or number in both ways; returns a bit for each that is valid. */
 unsigned fc_sheet_readings(const struct fc_heading *column, const char *language, const char *text,
                            char out[2][FC_LOCAL_BYTES]);
+/* Returns a form of an item that stays the same when a spreadsheet program reformats it: `out`, or
+ * `item` itself. `column` is NULL for a value of an entry. */
+const char *fc_sheet_normal(enum fc_sheet_field_id field, const struct fc_sheet_column *column,
+                            const char *item, char out[FC_LOCAL_BYTES]);
 
 #endif

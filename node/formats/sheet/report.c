@@ -18,7 +18,7 @@ struct report {
     size_t last_row;
     uint32_t more_rows;
     bool other_values; /* in those rows */
-    char value[VALUE_BYTES], message[MESSAGE_BYTES];
+    char value[VALUE_BYTES], published[VALUE_BYTES], message[MESSAGE_BYTES];
 };
 
 /* Makes text safe for one line of a terminal. Formatting may have cut a character in two. */
@@ -58,6 +58,7 @@ static void deliver(struct fc_sheet_reading *reading, const struct report *repor
                                        .heading = heading,
                                        .value = report->value,
                                        .message = report->message,
+                                       .published = report->published,
                                        .more_rows = report->more_rows,
                                        .note = strcmp(report->code, "skipped_row") == 0};
     if (report->more_rows > 0) {
@@ -117,6 +118,7 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
         report.cell = *cell;
         report.last_row = cell->row;
         excerpt(cell->text, report.value);
+        excerpt(cell->published, report.published);
     }
     reading->failed = reading->failed || !warning;
     /* Warnings about the layout come once anyway, and every replaced offer must be named. */

@@ -40,14 +40,15 @@ struct fc_sheet_offer { /* borrowed for the call */
 };
 struct fc_sheet_sink {
     void *ctx;
-    /* Appends the document that is published under the key, or returns FC_E_MISSING. NULL: all
-     * offers are new. */
+    /* Appends the document that is published under the key, unless `document` is NULL, or returns
+     * FC_E_MISSING. NULL: all offers are new. */
     enum fc_err (*current)(void *ctx, const char *key, struct fc_buf *document);
     /* Called once per offer, in the order of their first rows. */
     enum fc_err (*offer)(void *ctx, const struct fc_sheet_offer *offer);
     void (*problem)(void *ctx, const struct fc_sheet_problem *problem);
     /* Calls `each` with every published entry whose key starts with `prefix`. With it, an offer
-     * without an ID keeps its key when its title is edited. May be NULL. */
+     * keeps its key when its ID was reformatted, or when it has none and its title is edited.
+     * FC_E_BOUND: there are too many, and some were left out. May be NULL. */
     enum fc_err (*entries)(void *ctx, const char *prefix,
                            enum fc_err (*each)(void *arg, const char *key, struct fc_span document),
                            void *arg);

@@ -207,3 +207,75 @@ const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_n
     }
     return keep(model, &text);
 }
+
+struct showing {
+    struct fc_sheet_model *model;
+    const struct fc_sheet_text **end;
+    size_t row, filled;
+};
+
+static void show_text(struct showing *showing, enum fc_sheet_field_id field, const char *language,
+                      const char *text)
+{
+    struct fc_sheet_text *cell =
+        text[0] || language[0] ? fc_sheet_alloc(showing->model, sizeof *cell) : NULL;
+    if (!cell)
+        return;
+    *cell = (struct fc_sheet_text){NULL, field, language, text, showing->row};
+    *showing->end = cell;
+    showing->end = &cell->next;
+    showing->filled += text[0] != '\0';
+}
+
+static void show_field(struct showing *showing, const struct fc_sheet_node *node,
+                       enum fc_sheet_field_id id)
+{
+    const struct fc_sheet_field *field = &fc_sheet_fields[id];
+    const struct fc_sheet_statement *link =
+        field->via ? fc_sheet_first_link(node, field->via) : NULL;
+    if (field->via && !link)
+        return;
+    show_text(showing, id, "", fc_sheet_shown(showing->model, link ? link->node : node, id, ""));
+    if (field->type != FC_VALUE_TEXT)
+        return;
+    const char *predicate = fc_sheet_predicate(node, &field->property);
+    struct fc_sheet_statement *all = fc_sheet_find(node->first, predicate);
+    for (struct fc_sheet_statement *each = all; each; each = fc_sheet_find(each->next, predicate)) {
+        struct fc_sheet_statement *first = all;
+        while (strcasecmp(first->language, each->language) != 0)
+            first = fc_sheet_find(first->next, predicate);
+        if (first == each && each->language[0])
+            show_text(showing, id, each->language,
+                      fc_sheet_shown(showing->model, node, id, each->language));
+    }
+}
+
+const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model)
+{
+    static const char *const kinds[] = {"Dataset", "API", "Service"};
+    const struct fc_sheet_text *all = NULL;
+    struct showing showing = {model, &all, 0, 0};
+    const enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
+    struct fc_sheet_statement *file = fc_sheet_first_link(model->subject, &fc_sheet_distribution);
+    show_text(&showing, FC_COL_TYPE, "", kinds[kind]);
+    for (enum fc_sheet_field_id field = FC_COL_TITLE; field <= FC_COL_CURRENCY; field++)
+        if (field != FC_COL_LICENCE && !fc_sheet_is_file_field(field))
+            show_field(&showing, model->subject, field);
+    if (kind != FC_SHEET_DATASET && !file)
+        show_field(&showing, model->subject, FC_COL_FORMAT);
+    const char *licence = fc_sheet_shown(model, model->subject, FC_COL_LICENCE, "");
+    for (; file; file = fc_sheet_find_link(file->next, file->predicate)) {
+        const size_t before = showing.filled;
+        for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++)
+            if (fc_sheet_is_file_field(field))
+                show_field(&showing, file->node, field);
+        if (showing.filled == before)
+            continue;
+        const char *own = fc_sheet_shown(model, file->node, FC_COL_LICENCE, "");
+        show_text(&showing, FC_COL_LICENCE, "", own[0] ? own : licence);
+        showing.row++;
+    }
+    if (showing.row == 0)
+        show_text(&showing, FC_COL_LICENCE, "", licence);
+    return all;
+}

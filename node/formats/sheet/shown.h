@@ -32,6 +32,17 @@ struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
 struct fc_sheet_statement *fc_sheet_first_link(const struct fc_sheet_node *node,
                                                const struct fc_sheet_property *property);
 
+/* A cell of the rows that show an entry. The first row has the offer and its first file, and each
+ * further file has its own. */
+struct fc_sheet_text {
+    const struct fc_sheet_text *next;
+    enum fc_sheet_field_id field;
+    const char *language, *text; /* either may be "" */
+    size_t row;                  /* from 0 */
+};
+/* All cells except the ID, in the order of their rows. */
+const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model);
+
 /* Iterates over the items of a list in a cell. They are separated by semicolons, bars or line
  * breaks, or else by commas; an item in quotation marks may contain these. */
 struct fc_sheet_items {

@@ -28,6 +28,23 @@ unsigned fc_sheet_readings(const struct fc_heading *column, const char *language
     return valid;
 }
 
+const char *fc_sheet_normal(enum fc_sheet_field_id field, const struct fc_sheet_column *column,
+                            const char *item, char out[FC_LOCAL_BYTES])
+{
+    const struct fc_heading bare = {.field = field};
+    char values[2][FC_LOCAL_BYTES];
+    const unsigned valid = fc_sheet_readings(column ? &column->about : &bare, "", item, values);
+    if (!valid)
+        return fc_local_plain(item, out);
+    const char *value = values[valid == FC_SECOND_READING ||
+                               (valid == 3 && column && column->reading == FC_SECOND_READING)];
+    size_t len = strlen(value);
+    while (memchr(value, '.', len) && strchr("0.", value[len - 1])) /* fractions of a second */
+        len--;
+    (void)snprintf(out, FC_LOCAL_BYTES, "%.*s", (int)len, value);
+    return out;
+}
+
 /* A date cell that has lost its format shows a number of five digits. */
 static bool read_serial(const struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                         char out[FC_LOCAL_BYTES])

@@ -9,7 +9,8 @@
  * duplicate_column. Of a cell: missing_value, invalid_date, ambiguous_date, invalid_number,
  * ambiguous_number, invalid_url, invalid_email, unknown_value (not in its code list), conflict
  * (rows of one offer differ), cell_error (#REF!, or a formula without a result), not_editable,
- * invalid_offer. */
+ * invalid_offer, title_replaced, reformatted (by a spreadsheet program), similar_offer (under
+ * another ID). */
 struct fc_sheet_problem { /* borrowed for the call */
     const char *code;
     bool warning;          /* otherwise the offer or the file is not imported */
@@ -21,6 +22,10 @@ struct fc_sheet_problem { /* borrowed for the call */
     const char *message;   /* in English: the cause and the remedy, without the place */
     uint32_t more_rows;    /* later rows that a warning also applies to; the message counts them */
     bool note;             /* a warning that needs no remedy, such as one about a title row */
+    const char *published; /* the entry's value that it is compared with; or "" */
 };
+/* Writes the problem's members into an open object. */
+struct fc_json;
+void fc_sheet_problem_json(struct fc_json *json, const struct fc_sheet_problem *problem);
 
 #endif

@@ -47,9 +47,12 @@ static enum fc_err current(void *ctx, const char *key, struct fc_buf *document)
 {
     struct fc_sheet_plan *plan = ctx;
     const struct fc_plan_entry *entry = find(plan, key);
-    if (entry) {
+    if (entry && entry->document.len > 0 && document) {
         fc_buf_put(document, entry->document);
-        return entry->document.len > 0 ? fc_buf_check(document) : FC_E_MISSING;
+        return fc_buf_check(document);
+    }
+    if (entry) {
+        return entry->document.len > 0 ? FC_OK : FC_E_MISSING;
     }
     if (!fc_list_room(plan->entries, plan->entry_count, plan->entry_cap)) {
         return FC_E_NOMEM;
@@ -72,7 +75,7 @@ static enum fc_err each_listed(void *ctx, const char *prefix,
             err = each(arg, plan->listed[i].key, plan->listed[i].document);
         }
     }
-    return err;
+    return err == FC_OK && plan->list_arena.full ? FC_E_BOUND : err;
 }
 
 static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
@@ -83,15 +86,7 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
         return;
     }
     fc_json_object(json, NULL);
-    fc_json_text(json, "code", problem->code);
-    fc_json_bool(json, "warning", problem->warning);
-    fc_json_text(json, "worksheet", problem->worksheet);
-    fc_json_uint(json, "row", problem->row);
-    fc_json_text(json, "column", problem->column);
-    fc_json_text(json, "heading", problem->heading);
-    fc_json_text(json, "value", problem->value);
-    fc_json_text(json, "message", problem->message);
-    fc_json_uint(json, "more_rows", problem->more_rows);
+    fc_sheet_problem_json(json, problem);
     fc_json_end(json);
 }
 
@@ -114,6 +109,7 @@ static enum fc_sheet_change change_of(struct fc_sheet_plan *plan,
                           .column = "",
                           .heading = "",
                           .value = source->name,
+                          .published = "",
                           .message = "this offer is harvested from a source: change it there"});
     return FC_SHEET_FAILED;
 }
@@ -189,6 +185,23 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
     return plan_offer(plan, &moved);
 }
 
+/* A reading asks for a key several times, but it is fetched once. */
+static void drop_repeated_keys(struct fc_sheet_plan *plan)
+{
+    size_t count = plan->entry_count - plan->sorted, kept = 1;
+    if (count < 2) {
+        return;
+    }
+    struct fc_plan_entry *wanted = plan->entries + plan->sorted;
+    qsort(wanted, count, sizeof *wanted, by_key_hash);
+    for (size_t i = 1; i < count; i++) {
+        if (by_key_hash(&wanted[i], &wanted[kept - 1]) != 0) {
+            wanted[kept++] = wanted[i];
+        }
+    }
+    plan->entry_count = plan->sorted + kept;
+}
+
 enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
 {
     const struct fc_sheet_sink sink = {.ctx = plan,
@@ -204,7 +217,7 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     plan->offer_count = plan->problem_count = 0;
     memset(plan->counts, 0, sizeof plan->counts);
     fc_arena_finish(&plan->arena);
-    plan->arena.bound = plan->entry_arena.bound = FC_PLAN_BYTES_MAX;
+    plan->arena.bound = plan->entry_arena.bound = plan->list_arena.bound = FC_PLAN_BYTES_MAX;
     fc_json_destroy(plan->problems);
     plan->problems = fc_json_create();
     fc_json_array(plan->problems, NULL);
@@ -214,7 +227,9 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     }
     enum fc_err err = fc_sheet_read(plan->bytes, &plan->options, &sink);
     plan->hash = fc_hasher_end(&plan->hasher);
-    plan->refused = (err == FC_E_FORMAT || err == FC_E_BOUND) && plan->offer_count == 0;
+    plan->refused = (err == FC_E_FORMAT || err == FC_E_BOUND) && plan->offer_count == 0 &&
+                    !plan->list_arena.full;
+    drop_repeated_keys(plan);
     return plan->refused ? FC_OK : err;
 }
 
@@ -261,24 +276,24 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
 {
     struct fc_plan_entry found = {.key_hash = entry->key_hash};
     struct fc_buf content = {0};
-    if (!fc_span_begins(entry->key, fc_span_str(plan->options.base))) {
+    if (plan->list_arena.full || !fc_span_begins(entry->key, fc_span_str(plan->options.base))) {
         return FC_OK;
     }
     if (!fc_list_room(plan->listed, plan->listed_count, plan->listed_cap)) {
         return FC_E_NOMEM;
     }
-    struct fc_plan_listed listed = {.key = (const char *)copy(&plan->entry_arena, entry->key).data};
+    struct fc_plan_listed listed = {.key = (const char *)copy(&plan->list_arena, entry->key).data};
     enum fc_err err = read_document(plan, feed, &found, &content);
     if (err == FC_OK) {
-        listed.document = copy(&plan->entry_arena, fc_buf_span(&content));
-        err = listed.key && listed.document.data ? FC_OK : fc_arena_fault(&plan->entry_arena);
+        listed.document = copy(&plan->list_arena, fc_buf_span(&content));
+        err = listed.key && listed.document.data ? FC_OK : fc_arena_fault(&plan->list_arena);
+        plan->stale = true;
     }
     if (err == FC_OK) {
         plan->listed[plan->listed_count++] = listed;
-        plan->stale = true;
     }
     fc_buf_finish(&content);
-    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+    return err == FC_E_MISSING || err == FC_E_WITHHELD || plan->list_arena.full ? FC_OK : err;
 }
 
 static enum fc_err verdict_json(struct fc_json *json, struct fc_judge *judge,
@@ -356,4 +371,5 @@ void fc_sheet_plan_finish(struct fc_sheet_plan *plan)
     fc_json_destroy(plan->problems);
     fc_arena_finish(&plan->arena);
     fc_arena_finish(&plan->entry_arena);
+    fc_arena_finish(&plan->list_arena);
 }

@@ -56,7 +56,7 @@ struct fc_sheet_plan { /* start with the inputs set and the rest zero */
     bool wants_list, has_list; /* a reading asked for them; the caller has added them all */
     bool stale;                /* a fetch found an entry that the last reading did not know */
     struct fc_hasher hasher;
-    struct fc_arena arena, entry_arena;
+    struct fc_arena arena, entry_arena, list_arena;
 };
 
 /* Reads the sheet. The result is final if no key is left to fetch. FC_E_BOUND: it exceeds the
@@ -66,7 +66,7 @@ FC_MUST_USE enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan);
 /* Fetches one of the entries from `fetched` to `entry_count`. Errors as above, and of the store. */
 FC_MUST_USE enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan,
                                             const struct fc_own_feed *feed);
-/* Adds an entry of the feed to `listed`, if it belongs there. The same errors. */
+/* Adds an entry of the feed to `listed`, if it belongs there and fits. The same errors. */
 FC_MUST_USE enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan,
                                            const struct fc_own_feed *feed,
                                            const struct fc_entry *entry);

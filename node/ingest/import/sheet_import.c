@@ -45,17 +45,25 @@ static enum fc_err note_apart(void *ctx, const struct fc_message_entry *entry)
     return fc_harvest_keys_add(&((struct run *)ctx)->apart, &entry->entry.key_hash);
 }
 
+/* The entries of all other audiences. */
+static enum fc_err visit_apart(const struct fc_publisher *publisher,
+                               enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
+                               void *ctx)
+{
+    enum fc_err err = fc_held_for_others(publisher, each, ctx);
+    if (err == FC_OK && publisher->audience.group)
+        err = fc_client_entries(publisher->client, &publisher->participant, each, ctx);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
 static enum fc_err list_feed(struct run *run)
 {
-    const struct fc_publisher *publisher = run->publisher;
-    enum fc_err err = fc_held_entries(publisher, note_entry, run);
+    enum fc_err err = fc_held_entries(run->publisher, note_entry, run);
     if (err == FC_OK || err == FC_E_MISSING) /* nothing was published yet */
-        err = fc_held_for_others(publisher, note_apart, run);
-    if (err == FC_OK && publisher->audience.group)
-        err = fc_client_entries(publisher->client, &publisher->participant, note_apart, run);
+        err = visit_apart(run->publisher, note_apart, run);
     fc_harvest_keys_sort(&run->there);
     fc_harvest_keys_sort(&run->apart);
-    return err == FC_E_MISSING ? FC_OK : err;
+    return err;
 }
 
 static bool exists(const struct run *run, const struct fc_hash *key_hash)
@@ -70,7 +78,8 @@ static enum fc_err get_current(void *ctx, const char *key, struct fc_buf *docume
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     if (!exists(run, &key_hash))
         return FC_E_MISSING;
-    enum fc_err err = fc_held_content_anywhere(run->publisher, &key_hash, document);
+    enum fc_err err =
+        document ? fc_held_content_anywhere(run->publisher, &key_hash, document) : FC_OK;
     return err == FC_E_WITHHELD ? FC_E_MISSING : err;
 }
 
@@ -106,7 +115,11 @@ static enum fc_err list_entries(void *ctx, const char *prefix,
 {
     struct run *run = ctx;
     struct listing listing = {run, prefix, each, arg};
-    return run->there.count == 0 ? FC_OK : fc_held_entries(run->publisher, list_entry, &listing);
+    enum fc_err err =
+        run->there.count == 0 ? FC_OK : fc_held_entries(run->publisher, list_entry, &listing);
+    return err == FC_OK && arg && run->apart.count > 0
+               ? visit_apart(run->publisher, list_entry, &listing)
+               : err;
 }
 
 static enum fc_err note_gone(void *ctx, const char *key, struct fc_span document)
@@ -131,15 +144,7 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
         fc_faults_keep(&run->faults, run->cli, place, problem->message);
     fc_json_object(run->problems, NULL);
     fc_json_text(run->problems, "file", run->path);
-    fc_json_text(run->problems, "code", problem->code);
-    fc_json_bool(run->problems, "warning", problem->warning);
-    fc_json_text(run->problems, "worksheet", problem->worksheet);
-    fc_json_uint(run->problems, "row", problem->row);
-    fc_json_text(run->problems, "column", problem->column);
-    fc_json_text(run->problems, "heading", problem->heading);
-    fc_json_text(run->problems, "value", problem->value);
-    fc_json_text(run->problems, "message", problem->message);
-    fc_json_uint(run->problems, "more_rows", problem->more_rows);
+    fc_sheet_problem_json(run->problems, problem);
     fc_json_end(run->problems);
 }
 

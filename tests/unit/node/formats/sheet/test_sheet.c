@@ -33,7 +33,8 @@ static enum fc_err current(void *ctx, const char *wanted, struct fc_buf *out)
     (void)ctx;
     if (!key || strcmp(key, wanted) != 0)
         return FC_E_MISSING;
-    fc_buf_append(out, document, strlen(document));
+    if (out)
+        fc_buf_append(out, document, strlen(document));
     return FC_OK;
 }
 
