@@ -35,7 +35,7 @@ sheet "2;Budget;y;" | imports '1 changed' --strict --dry-run
 grep -q '^changed .*:2 ' out || fail "$(cat out)"
 
 # A restricted offer does not become public under its reformatted ID.
-fc solo reading-key new >out
+fc solo reading-key new >out 2>err
 sheet "007;Secret;x;$url/9" | imports '1 new' --for members
 sheet "7;Secret;x;$url/9" >secret.csv
 expect 5 fc solo import secret.csv >out 2>err

@@ -3,8 +3,11 @@
 
 #include "node/formats/sheet/sheet.h"
 #include "node/formats/table/package.h"
+#include "store/base/crypto.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static const struct fc_hash participant;
 
 static enum fc_err export_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
@@ -12,7 +15,7 @@ static enum fc_err export_offer(void *ctx, const struct fc_sheet_offer *offer)
         return FC_OK;
     if (!fc_sheet_made(offer->document))
         abort();
-    return fc_sheet_export_add(ctx, offer->key, offer->document);
+    return fc_sheet_export_add(ctx, &participant, offer->key, 1, offer->document);
 }
 
 static void read_sheet(struct fc_span bytes)
@@ -24,7 +27,8 @@ static void read_sheet(struct fc_span bytes)
         abort();
     sink.ctx = export;
     (void)fc_sheet_is(bytes);
-    if (fc_sheet_read(bytes, &(struct fc_sheet_options){0}, &sink) == FC_OK &&
+    if (fc_sheet_read(bytes, &(struct fc_sheet_options){.participant = &participant}, &sink) ==
+            FC_OK &&
         fc_sheet_export_write(export, FC_SHEET_CSV, NULL, &out) != FC_OK)
         abort();
     fc_buf_finish(&out);

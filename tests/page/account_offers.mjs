@@ -184,6 +184,24 @@ async function editAndDelete(page) {
   await eventually(async () => (await entry()).status === 404);
 }
 
+/* A colleague corrects an offer after the download, in a sheet whose ID has gained a decimal. */
+async function uploadOldSheet(page, old) {
+  const csv = await (await fetch(`${node.url}${own}/sheet?format=csv`, { headers: { Authorization: `Bearer ${token}` } })).text();
+  const fix = "ID;Title;Description\n1,0;Dataset 1;Corrected\n", plan = await api("POST", `${own}/sheet/preview`, fix);
+  assert.deepEqual([plan.added, plan.changed], [0, 1]);
+  await api("POST", `${own}/sheet?plan=${plan.plan}`, fix);
+  await page.goto(`${node.url}/account/offers/sheet`);
+  const choose = (buffer) => page.locator("input[type=file]").setInputFiles({ name: "offers", mimeType: "application/octet-stream", buffer });
+  await choose(Buffer.from(csv.replace("Dataset 1,Text", "Dataset 1,Mine")));
+  await page.locator("td", { hasText: /Mine.*Corrected/ }).waitFor();
+  await choose(old);
+  await page.locator("td", { hasText: /Dataset 1.*Pominięto/ }).waitFor();
+  assert.equal(await page.locator(".offers button.main").count(), 0);
+  await page.locator("input[name=force]").check();
+  await page.locator(".offers button.main").click();
+  await eventually(async () => (await api("POST", `${own}/sheet/preview`, old)).unchanged === 21);
+}
+
 async function uploadSheet(page) {
   const rows = Array.from({ length: 22 }, (_, i) => `${i};Dataset ${i};Text;${i ? `https://town.example/${i}.csv` : "not a link"}`);
   const csv = ["ID;Title;Description;Download URL", ...rows].join("\r\n");
@@ -196,8 +214,9 @@ async function uploadSheet(page) {
   await page.getByRole("button", { name: "Pokaż więcej" }).click();
   await eventually(async () => await page.locator("tbody tr").count() === 21);
   const exported = await fetch(`${node.url}${own}/sheet`, { headers: { Authorization: `Bearer ${token}` } });
-  const again = await api("POST", `${own}/sheet/preview`, Buffer.from(await exported.arrayBuffer()));
+  const old = Buffer.from(await exported.arrayBuffer()), again = await api("POST", `${own}/sheet/preview`, old);
   assert.deepEqual([again.unchanged, again.offers], [21, []]);
+  await uploadOldSheet(page, old);
   const unnamed = (title) => `Title,Description,Download URL\n${title},Text,https://town.example/oaks.csv\n`;
   await api("POST", `${own}/sheet?plan=${(await api("POST", `${own}/sheet/preview`, unnamed("Oaks"))).plan}`, unnamed("Oaks"));
   assert.equal((await api("POST", `${own}/sheet/preview`, unnamed("Old oaks"))).changed, 1);

@@ -49,7 +49,9 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry, en
     if (!is_offer)
         return FC_OK;
     char *key = (char *)fc_span_dup(entry->entry.key);
-    enum fc_err err = key ? fc_sheet_export_add(work->sheet, key, content) : FC_E_NOMEM;
+    enum fc_err err = key ? fc_sheet_export_add(work->sheet, &entry->participant, key,
+                                                entry->entry.version, content)
+                          : FC_E_NOMEM;
     free(key);
     return err;
 }

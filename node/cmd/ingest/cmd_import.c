@@ -68,6 +68,10 @@ static const struct fc_option options[] = {
      "not conform to the federation's rules",
      FC_FLAG(strict)},
     {"dry-run", 0, NULL, "Only show what would be done", FC_FLAG(dry_run)},
+    {"force", 0, NULL,
+     "Import the rows of an exported spreadsheet even if their offers were changed or deleted "
+     "after the export",
+     FC_FLAG(sheet.force)},
     {"template", 0, NULL, "Write an empty spreadsheet to FILE (.csv or .xlsx) instead of importing",
      FC_FLAG(template)},
     {"language", 0, "TAG", "Language of a spreadsheet's text, or of the template's headings",

@@ -1,10 +1,11 @@
 /* Writes entries as rows: the first has the offer and its first file, and each further file has a
- * row with the same ID. The template is an export of nothing. */
+ * row with the same ID and token. The template is an export of nothing. */
 #include <stdlib.h>
 #include <strings.h>
 
 #include "node/formats/sheet/reading.h"
 #include "node/formats/table/writer.h"
+#include "store/base/append.h"
 #include "store/base/list.h"
 
 enum { END_OF_ROW = 0xffff, END_OF_ENTRY = 0xfffe };
@@ -18,6 +19,8 @@ struct fc_sheet_export {
     struct fc_buf cells; /* each a slot's number and a string; an entry starts with its key */
     size_t *entries;     /* their offsets */
     size_t entry_count, entry_cap;
+    uint64_t version; /* the highest of the entries */
+    struct fc_buf token;
 };
 
 enum fc_err fc_sheet_export_create(struct fc_sheet_export **out)
@@ -36,6 +39,7 @@ void fc_sheet_export_destroy(struct fc_sheet_export *export)
         return;
     fc_sheet_model_finish(&export->model);
     fc_buf_finish(&export->cells);
+    fc_buf_finish(&export->token);
     free(export->entries);
     free(export);
 }
@@ -68,8 +72,8 @@ static void put_text(struct fc_sheet_export *export, const struct fc_sheet_text 
     put(export, i, cell->text);
 }
 
-enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const char *key,
-                                struct fc_span document)
+enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_hash *participant,
+                                const char *key, uint64_t version, struct fc_span document)
 {
     struct fc_sheet_model *model = &export->model;
     fc_sheet_model_load(model, key, &document);
@@ -79,18 +83,22 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const char *key,
     export->entries[export->entry_count++] = export->cells.len;
     const struct fc_sheet_text *texts = fc_sheet_show_entry(model);
     size_t row = 0;
+    export->version = version > export->version ? version : export->version;
+    fc_buf_clear(&export->token);
+    fc_sheet_token_begin(model, texts, participant, &export->token);
+    fc_buf_append(&export->token, "", 1);
     put(export, FC_COL_ID, key);
+    put(export, FC_COL_TOKEN, export->token.failed ? "" : (const char *)export->token.data);
     for (const struct fc_sheet_text *cell = texts; cell; cell = cell->next) {
         if (cell->row > row && cell->text[0]) {
             put(export, END_OF_ROW, "");
-            put(export, FC_COL_ID, key);
             row = cell->row;
         }
         put_text(export, cell);
     }
     put(export, END_OF_ROW, "");
     put(export, END_OF_ENTRY, "");
-    return model->err == FC_OK ? fc_buf_check(&export->cells) : model->err;
+    return export->token.failed || export->cells.failed ? FC_E_NOMEM : model->err;
 }
 
 static int by_key(const void *a, const void *b, void *cells)
@@ -107,7 +115,8 @@ static int by_field(const void *a, const void *b, void *slots)
                                        : strcasecmp(left->language, right->language);
 }
 
-/* All fields get a column; one without a language is left out if all its text has one. */
+/* All fields get a column; one without a language is left out if all its text has one. The
+ * template has no column for tokens. */
 static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_SHEET_SLOTS_MAX])
 {
     bool tagged[FC_COLS] = {0};
@@ -115,7 +124,7 @@ static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_S
     for (size_t i = export->slot_count; i-- > 0;) {
         if (i >= FC_COLS)
             tagged[export->slots[i].field] = true;
-        if (i >= FC_COLS || export->filled[i] || !tagged[i])
+        if (i >= FC_COLS || export->filled[i] || (!tagged[i] && i != FC_COL_TOKEN))
             order[count++] = (uint16_t)i;
     }
     qsort_r(order, count, sizeof *order, by_field, export->slots);
@@ -141,23 +150,34 @@ static enum fc_err write_headings(const struct fc_sheet_export *export, const ui
     return FC_OK;
 }
 
-static void write_entry(const uint8_t *at, const uint16_t *order, size_t count,
-                        struct fc_table_writer *writer)
+static enum fc_err write_entry(struct fc_sheet_export *export, const uint8_t *at,
+                               const uint16_t *order, size_t count, struct fc_table_writer *writer)
 {
     const char *by_slot[FC_SHEET_SLOTS_MAX] = {0}, *cells[FC_SHEET_SLOTS_MAX];
     for (uint16_t slot; memcpy(&slot, at, sizeof slot), slot != END_OF_ENTRY;) {
         const char *text = (const char *)at + sizeof slot;
         at += sizeof slot + strlen(text) + 1;
+        if (slot == FC_COL_TOKEN) {
+            fc_buf_clear(&export->token);
+            fc_buf_text(&export->token, text);
+            fc_sheet_token_end(export->version, &export->token);
+            fc_buf_append(&export->token, "", 1);
+            if (export->token.failed)
+                return FC_E_NOMEM;
+            text = (const char *)export->token.data;
+        }
         if (slot != END_OF_ROW) {
             by_slot[slot] = text;
             continue;
         }
         for (size_t i = 0; i < count; i++) {
             cells[i] = by_slot[order[i]];
-            by_slot[order[i]] = NULL;
+            if (order[i] != FC_COL_ID && order[i] != FC_COL_TOKEN)
+                by_slot[order[i]] = NULL;
         }
         fc_table_writer_row(writer, cells, count);
     }
+    return FC_OK;
 }
 
 enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, enum fc_sheet_format format,
@@ -177,9 +197,11 @@ enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, enum fc_sheet_
     if (export->entry_count > 1)
         qsort_r(export->entries, export->entry_count, sizeof *export->entries, by_key,
                 export->cells.data);
-    for (size_t i = 0; i < export->entry_count; i++)
-        write_entry(export->cells.data + export->entries[i], order, count, &writer);
-    return fc_table_writer_end(&writer, count, out);
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < export->entry_count && err == FC_OK; i++)
+        err = write_entry(export, export->cells.data + export->entries[i], order, count, &writer);
+    const enum fc_err ended = fc_table_writer_end(&writer, count, out);
+    return err == FC_OK ? ended : err;
 }
 
 enum fc_err fc_sheet_template(enum fc_sheet_format format, const char *language, struct fc_buf *out)

@@ -91,4 +91,5 @@ const struct fc_sheet_field fc_sheet_fields[FC_COLS] = {
     [FC_COL_CURRENCY] = {{SCHEMA "priceCurrency", " priceCurrency "},
                          FC_VALUE_CURRENCY,
                          .via = &offer},
+    [FC_COL_TOKEN] = {{""}, FC_VALUE_PLAIN},
 };

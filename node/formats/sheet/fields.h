@@ -4,7 +4,8 @@
 
 #include "store/codes/codes.h"
 
-/* In the order of the template's columns, and of the names in heading_names.c. */
+/* In the order of the template's columns, and of the names in heading_names.c. Tokens
+ * hold these numbers, so add new fields at the end. */
 enum fc_sheet_field_id {
     FC_COL_ID,
     FC_COL_TYPE,
@@ -39,6 +40,7 @@ enum fc_sheet_field_id {
     FC_COL_HVD_CATEGORY,
     FC_COL_PRICE,
     FC_COL_CURRENCY,
+    FC_COL_TOKEN, /* only in exports; it is not a property */
     FC_COLS
 };
 

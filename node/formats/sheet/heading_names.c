@@ -24,7 +24,8 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Modified,Updated,Last updated,Last modified,Last update,Date modified,Modification date,"
      "Date updated,Update date|Update frequency,Frequency,Accrual periodicity,Periodicity|"
      "Version|Access rights,Access,Access level,Public access level|Creator,Author,Authors|"
-     "Legislation,Applicable legislation,Legal basis|HVD category|Price,Cost|Currency"},
+     "Legislation,Applicable legislation,Legal basis|HVD category|Price,Cost|Currency|"
+     "Export token"},
     {"bg",
      "Идентификатор,Код|Тип,Вид|Заглавие,Име,Наименование,Набор от данни|Описание|Ключови думи,"
      "Етикети,Тагове|Тема,Категория|Издател,Организация,Доставчик|Лице за контакт,Контакт|"
@@ -33,7 +34,8 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Име на файла|Описание на файла|Крайна точка|Документация|Език|Място,Държава,Страна|"
      "Начало на периода,Начална дата|Край на периода,Крайна дата|Дата на публикуване|"
      "Дата на промяна,Последна актуализация|Честота на актуализиране,Честота,Периодичност|"
-     "Версия|Права за достъп|Автор,Създател|Законодателство|Категория HVD|Цена|Валута"},
+     "Версия|Права за достъп|Автор,Създател|Законодателство|Категория HVD|Цена|Валута|"
+     "Маркер на експорта"},
     {"cs",
      "Identifikátor|Typ,Druh|Název,Jméno,Datová sada,Název datové sady|Popis|Klíčová slova,"
      "Štítky|Téma,Kategorie|Poskytovatel,Vydavatel,Organizace|Kontaktní osoba,Kontakt,Kurátor|"
@@ -42,14 +44,15 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Přístupový bod|Dokumentace|Jazyk|Místo,Země,Stát,Územní pokrytí|Začátek období,Od|"
      "Konec období,Do|Datum vydání,Datum zveřejnění|Datum změny,Aktualizováno|"
      "Periodicita aktualizace,Periodicita,Četnost|Verze|Přístupová práva|Autor,Tvůrce|"
-     "Právní předpisy|Kategorie HVD|Cena|Měna"},
+     "Právní předpisy|Kategorie HVD|Cena|Měna|Značka exportu"},
     {"da",
      "ID,Identifikator|Type|Titel,Navn,Datasæt|Beskrivelse|Nøgleord,Emneord|Emne,Tema,Kategori|"
      "Udgiver,Organisation,Udbyder|Kontaktperson,Kontakt|Kontakt-e-mail|Webside,Hjemmeside|"
      "Licens|Download-URL|Adgangs-URL|Format,Filformat|Størrelse|Filtitel,Filnavn|"
      "Filbeskrivelse|Endpoint-URL|Dokumentation|Sprog|Sted,Land|Periodens start,Startdato|"
      "Periodens slutning,Slutdato|Udgivet,Udgivelsesdato|Ændret,Opdateret|Opdateringsfrekvens,"
-     "Frekvens|Version|Adgangsrettigheder|Ophav,Forfatter|Lovgivning|HVD-kategori|Pris|Valuta"},
+     "Frekvens|Version|Adgangsrettigheder|Ophav,Forfatter|Lovgivning|HVD-kategori|Pris|Valuta|"
+     "Eksportmærke"},
     {"de",
      "ID,Kennung,Identifikator,Bezeichner|Typ,Art|Titel,Name,Bezeichnung,Datensatz,Datensatzname|"
      "Beschreibung,Kurzbeschreibung,Zusammenfassung|Schlagwörter,Schlagworte,Schlagwort,"
@@ -67,7 +70,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Aktualisierungsdatum,Stand,Zuletzt geändert,Zuletzt aktualisiert,Letzte Aktualisierung,"
      "Aktualisiert am|Aktualisierungsfrequenz,Aktualisierung,Aktualisierungsintervall,Häufigkeit,"
      "Frequenz,Turnus|Version|Zugangsrechte,Zugriffsrechte,Zugang|Urheber,Autor,Ersteller|"
-     "Rechtsgrundlage|HVD-Kategorie|Preis,Kosten,Gebühr,Gebühren|Währung"},
+     "Rechtsgrundlage|HVD-Kategorie|Preis,Kosten,Gebühr,Gebühren|Währung|Exportmarke"},
     {"el",
      "Αναγνωριστικό,Κωδικός|Τύπος,Είδος|Τίτλος,Όνομα,Ονομασία,Σύνολο δεδομένων|Περιγραφή|"
      "Λέξεις-κλειδιά,Ετικέτες|Θέμα,Κατηγορία|Εκδότης,Φορέας,Οργανισμός,Πάροχος,Επωνυμία,Εταιρεία|"
@@ -77,7 +80,8 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Όνομα αρχείου|Περιγραφή αρχείου|Τελικό σημείο|Τεκμηρίωση|Γλώσσα|Τόπος,Χώρα,Περιοχή|"
      "Έναρξη περιόδου,Από|Λήξη περιόδου,Έως|Ημερομηνία δημοσίευσης|Ημερομηνία τροποποίησης,"
      "Τελευταία ενημέρωση,Ημερομηνία ενημέρωσης|Συχνότητα ενημέρωσης,Συχνότητα|Έκδοση|"
-     "Δικαιώματα πρόσβασης|Δημιουργός|Νομοθεσία|Κατηγορία HVD|Τιμή,Κόστος|Νόμισμα"},
+     "Δικαιώματα πρόσβασης|Δημιουργός|Νομοθεσία|Κατηγορία HVD|Τιμή,Κόστος|Νόμισμα|"
+     "Διακριτικό εξαγωγής"},
     {"es",
      "Identificador,Código|Tipo|Título,Nombre,Conjunto de datos|Descripción,Resumen|"
      "Palabras clave,Etiquetas|Tema,Temática,Categoría,Sector|Publicador,Editor,Organismo,"
@@ -90,7 +94,8 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Ámbito geográfico|Inicio del periodo,Fecha de inicio,Desde|Fin del periodo,Fecha de fin,"
      "Hasta|Fecha de publicación,Fecha de creación|Fecha de modificación,Fecha de actualización,"
      "Última actualización|Frecuencia de actualización,Frecuencia,Periodicidad|Versión|"
-     "Derechos de acceso|Autor,Creador|Legislación,Normativa|Categoría HVD|Precio,Coste|Moneda"},
+     "Derechos de acceso|Autor,Creador|Legislación,Normativa|Categoría HVD|Precio,Coste|Moneda|"
+     "Marca de exportación"},
     {"et",
      "Identifikaator,Tunnus|Tüüp,Liik|Pealkiri,Nimi,Nimetus,Andmestik|Kirjeldus|Märksõnad,"
      "Võtmesõnad|Teema,Kategooria,Valdkond|Avaldaja,Teabevaldaja,Asutus|Kontaktisik|"
@@ -98,7 +103,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Vorming,Formaat|Suurus,Maht|Faili pealkiri,Faili nimi|Faili kirjeldus|Otspunkt|"
      "Dokumentatsioon|Keel|Koht,Riik|Perioodi algus,Alguskuupäev|Perioodi lõpp,Lõppkuupäev|"
      "Avaldatud|Muudetud,Uuendatud|Uuendamise sagedus,Sagedus|Versioon|Juurdepääsuõigused|Autor,"
-     "Looja|Õigusaktid|HVD kategooria|Hind|Valuuta"},
+     "Looja|Õigusaktid|HVD kategooria|Hind|Valuuta|Ekspordimärgis"},
     {"fi",
      "Tunniste,Tunnus|Tyyppi|Otsikko,Nimi,Nimike,Tietoaineisto,Aineisto|Kuvaus|Avainsanat,"
      "Asiasanat|Aihe,Teema,Kategoria|Julkaisija,Organisaatio,Tuottaja,Organisaation nimi,Yritys,"
@@ -109,7 +114,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Rajapinnan osoite,Rajapinta|Dokumentaatio|Kieli|Paikka,Maa,Alue|Jakson alku,Alkupäivä|"
      "Jakson loppu,Loppupäivä|Julkaistu,Julkaisupäivä|Muokattu,Päivitetty,Viimeksi päivitetty|"
      "Päivitystiheys,Päivitysväli|Versio|Käyttöoikeudet|Tekijä|Lainsäädäntö|HVD-luokka|Hinta|"
-     "Valuutta"},
+     "Valuutta|Vientimerkintä"},
     {"fr",
      "Identifiant,Référence|Type|Titre,Nom,Intitulé,Jeu de données,Nom du jeu de données|"
      "Description,Résumé,Descriptif|Mots-clés,Mot-clé,Mots-clefs,Étiquettes|Thème,Thèmes,"
@@ -125,7 +130,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Date de publication,Publié le,Date de création|Date de modification,Date de mise à jour,"
      "Dernière mise à jour,Mise à jour,Modifié le|Fréquence de mise à jour,Fréquence,Périodicité|"
      "Version|Droits d'accès|Auteur,Créateur|Législation|Catégorie HVD|Prix,Tarif,Coût|Devise,"
-     "Monnaie"},
+     "Monnaie|Jeton d'export"},
     {"ga",
      "Aitheantóir|Cineál|Teideal,Ainm,Tacar sonraí|Cur síos,Tuairisc|Eochairfhocail,Clibeanna|"
      "Téama,Catagóir|Foilsitheoir,Eagraíocht|Ainm teagmhála,Teagmháil|Ríomhphost teagmhála,"
@@ -133,7 +138,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Formáid|Méid|Teideal an chomhaid|Cur síos ar an gcomhad|Críochphointe|Doiciméadú|Teanga|"
      "Áit,Tír|Tús na tréimhse|Deireadh na tréimhse|Foilsithe|Athraithe,Nuashonraithe|"
      "Minicíocht nuashonraithe,Minicíocht|Leagan|Cearta rochtana|Cruthaitheoir,Údar|"
-     "Reachtaíocht|Catagóir HVD|Praghas|Airgeadra"},
+     "Reachtaíocht|Catagóir HVD|Praghas|Airgeadra|Comhartha easpórtála"},
     {"hr",
      "Identifikator,Oznaka|Vrsta,Tip|Naslov,Naziv,Ime,Skup podataka|Opis|Ključne riječi,Oznake|"
      "Tema,Kategorija|Izdavač,Organizacija,Pružatelj|Osoba za kontakt|E-pošta za kontakt,"
@@ -141,7 +146,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "URL za pristup,Poveznica|Format|Veličina|Naslov datoteke,Naziv datoteke|Opis datoteke|"
      "Krajnja točka|Dokumentacija|Jezik|Mjesto,Država,Zemlja|Početak razdoblja|Kraj razdoblja|"
      "Datum objave|Datum izmjene,Ažurirano|Učestalost ažuriranja,Učestalost|Verzija,Inačica|"
-     "Prava pristupa|Autor|Zakonodavstvo|Kategorija HVD|Cijena|Valuta"},
+     "Prava pristupa|Autor|Zakonodavstvo|Kategorija HVD|Cijena|Valuta|Oznaka izvoza"},
     {"hu",
      "Azonosító|Típus|Cím,Név,Megnevezés,Adatkészlet|Leírás|Kulcsszavak,Címkék|Téma,Kategória|"
      "Közzétevő,Kiadó,Szervezet,Szolgáltató|Kapcsolattartó|Kapcsolattartó e-mail,E-mail-cím|"
@@ -149,7 +154,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Fájl címe,Fájlnév|Fájl leírása|Végpont|Dokumentáció|Nyelv|Hely,Ország|Időszak kezdete|"
      "Időszak vége|Közzététel dátuma,Közzétéve|Módosítás dátuma,Módosítva,Frissítve|"
      "Frissítés gyakorisága,Gyakoriság|Verzió|Hozzáférési jogok|Szerző,Létrehozó|Jogszabály|"
-     "HVD-kategória|Ár|Pénznem"},
+     "HVD-kategória|Ár|Pénznem|Exportjelölő"},
     {"it",
      "Identificativo,Identificatore,Codice|Tipo,Tipologia|Titolo,Nome,Denominazione|Descrizione|"
      "Parole chiave,Etichette|Tema,Temi,Categoria|Editore,Titolare,Ente,Organizzazione,Fornitore,"
@@ -160,7 +165,8 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Copertura geografica|Inizio del periodo,Data di inizio|Fine del periodo,Data di fine|"
      "Data di pubblicazione,Data di rilascio|Data di modifica,Ultima modifica,"
      "Ultimo aggiornamento,Data di aggiornamento|Frequenza di aggiornamento,Frequenza|Versione|"
-     "Diritti di accesso|Autore,Creatore|Normativa applicabile|Categoria HVD|Prezzo,Costo|Valuta"},
+     "Diritti di accesso|Autore,Creatore|Normativa applicabile|Categoria HVD|Prezzo,Costo|Valuta|"
+     "Token di esportazione"},
     {"lt",
      "Identifikatorius,Kodas|Tipas,Rūšis|Pavadinimas,Antraštė,Duomenų rinkinys|Aprašymas,"
      "Aprašas|Raktažodžiai,Raktiniai žodžiai,Žymos|Tema,Kategorija|Skelbėjas,Leidėjas,Teikėjas|"
@@ -169,7 +175,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Prieigos taškas|Dokumentacija|Kalba|Vieta,Šalis,Valstybė|Laikotarpio pradžia|"
      "Laikotarpio pabaiga|Paskelbta,Paskelbimo data|Pakeista,Atnaujinta|Atnaujinimo dažnumas,"
      "Dažnumas,Periodiškumas|Versija|Prieigos teisės|Autorius,Kūrėjas|Teisės aktai|"
-     "HVD kategorija|Kaina|Valiuta"},
+     "HVD kategorija|Kaina|Valiuta|Eksporto žymė"},
     {"lv",
      "Identifikators|Veids,Tips|Nosaukums,Virsraksts,Datu kopa|Apraksts|Atslēgvārdi,Birkas|Tēma,"
      "Kategorija|Publicētājs,Izdevējs,Iestāde|Kontaktpersona|Saziņas e-pasts,E-pasts|"
@@ -177,7 +183,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Datnes nosaukums|Datnes apraksts|Galapunkts|Dokumentācija|Valoda|Vieta,Valsts|"
      "Perioda sākums|Perioda beigas|Publicēts,Publicēšanas datums|Mainīts,Atjaunināts|"
      "Atjaunināšanas biežums,Biežums|Versija|Piekļuves tiesības|Autors|Tiesību akti|"
-     "HVD kategorija|Cena|Valūta"},
+     "HVD kategorija|Cena|Valūta|Eksporta marķieris"},
     {"mt",
      "Identifikatur|Tip|Titlu,Isem,Titolu|Deskrizzjoni|Kliem ewlieni,Tikketti|Tema,Kategorija|"
      "Pubblikatur,Organizzazzjoni|Persuna ta' kuntatt,Kuntatt|Email ta' kuntatt|Paġna web,"
@@ -185,7 +191,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Deskrizzjoni tal-fajl|URL tal-endpoint|Dokumentazzjoni|Lingwa|Post,Pajjiż|"
      "Bidu tal-perjodu|Tmiem il-perjodu|Data tal-pubblikazzjoni|Data tal-modifika|"
      "Frekwenza tal-aġġornament,Frekwenza|Verżjoni|Drittijiet ta' aċċess|Awtur|Leġiżlazzjoni|"
-     "Kategorija HVD|Prezz|Munita"},
+     "Kategorija HVD|Prezz|Munita|Token tal-esportazzjoni"},
     {"nl",
      "ID,Identificatie,Kenmerk|Type,Soort|Titel,Naam|Beschrijving,Omschrijving,Samenvatting|"
      "Trefwoorden,Sleutelwoorden|Thema,Categorie,Onderwerp|Uitgever,Organisatie,Aanbieder,"
@@ -195,7 +201,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Endpoint-URL|Documentatie|Taal|Plaats,Land,Locatie|Begin periode,Begindatum|Einde periode,"
      "Einddatum|Gepubliceerd,Publicatiedatum|Gewijzigd,Wijzigingsdatum,Bijgewerkt,"
      "Laatst gewijzigd,Laatst bijgewerkt|Updatefrequentie,Frequentie,Wijzigingsfrequentie|Versie|"
-     "Toegangsrechten,Toegang|Auteur,Maker|Wetgeving|HVD-categorie|Prijs|Valuta"},
+     "Toegangsrechten,Toegang|Auteur,Maker|Wetgeving|HVD-categorie|Prijs|Valuta|Exporttoken"},
     {"pl",
      "Identyfikator|Typ,Rodzaj|Tytuł,Nazwa,Zbiór danych,Nazwa zbioru|Opis|Słowa kluczowe,Tagi|"
      "Temat,Kategoria,Kategorie|Wydawca,Dostawca,Instytucja,Organizacja,Nazwa firmy,"
@@ -207,7 +213,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Obszar|Początek okresu,Data początkowa|Koniec okresu,Data końcowa|Data publikacji,"
      "Data udostępnienia|Data modyfikacji,Data aktualizacji,Ostatnia aktualizacja,"
      "Data ostatniej aktualizacji|Częstotliwość aktualizacji,Częstotliwość|Wersja|Prawa dostępu|"
-     "Autor,Twórca|Podstawa prawna|Kategoria HVD|Cena,Koszt,Opłata|Waluta"},
+     "Autor,Twórca|Podstawa prawna|Kategoria HVD|Cena,Koszt,Opłata|Waluta|Znacznik eksportu"},
     {"pt",
      "Identificador|Tipo|Título,Nome,Designação,Conjunto de dados|Descrição,Resumo|"
      "Palavras-chave|Tema,Categoria|Publicador,Entidade,Organização,Fornecedor|"
@@ -217,7 +223,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Idioma,Língua|Local,País|Início do período,Data de início|Fim do período,Data de fim|"
      "Data de publicação|Data de modificação,Data de atualização,Última atualização|"
      "Frequência de atualização,Frequência,Periodicidade|Versão|Direitos de acesso|Autor,"
-     "Criador|Legislação|Categoria HVD|Preço|Moeda"},
+     "Criador|Legislação|Categoria HVD|Preço|Moeda|Marca de exportação"},
     {"ro",
      "Identificator,Cod|Tip|Titlu,Nume,Denumire,Set de date|Descriere|Cuvinte-cheie,Etichete|"
      "Temă,Categorie,Domeniu|Editor,Organizație,Instituție,Furnizor|Persoană de contact|"
@@ -225,7 +231,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Dimensiune,Mărime|Titlul fișierului,Nume fișier|Descrierea fișierului|Punct de acces|"
      "Documentație|Limbă|Loc,Țară|Începutul perioadei|Sfârșitul perioadei|Data publicării|"
      "Data modificării,Data actualizării|Frecvența actualizării,Frecvență|Versiune|"
-     "Drepturi de acces|Autor|Legislație|Categorie HVD|Preț|Monedă"},
+     "Drepturi de acces|Autor|Legislație|Categorie HVD|Preț|Monedă|Marcaj de export"},
     {"sk",
      "Identifikátor|Typ,Druh|Názov,Meno|Opis,Popis|Kľúčové slová,Značky|Téma,Kategória|"
      "Poskytovateľ,Vydavateľ,Organizácia|Kontaktná osoba|Kontaktný e-mail|Webová stránka|"
@@ -233,7 +239,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Názov súboru|Opis súboru,Popis súboru|Prístupový bod|Dokumentácia|Jazyk|Miesto,Krajina,"
      "Štát|Začiatok obdobia|Koniec obdobia|Dátum zverejnenia,Dátum vydania|Dátum zmeny,"
      "Aktualizované|Periodicita aktualizácie,Frekvencia|Verzia|Prístupové práva|Autor,Tvorca|"
-     "Právne predpisy|Kategória HVD|Cena|Mena"},
+     "Právne predpisy|Kategória HVD|Cena|Mena|Značka exportu"},
     {"sl",
      "Identifikator|Vrsta,Tip|Naslov,Naziv,Ime,Nabor podatkov|Opis|Ključne besede|Tema,"
      "Kategorija,Področje|Izdajatelj,Organizacija,Ponudnik|Kontaktna oseba|Kontaktna e-pošta|"
@@ -241,7 +247,7 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Naslov datoteke,Ime datoteke|Opis datoteke|Končna točka|Dokumentacija|Jezik|Kraj,Država|"
      "Začetek obdobja|Konec obdobja|Datum objave|Datum spremembe,Posodobljeno|"
      "Pogostost posodabljanja,Pogostost|Različica|Pravice dostopa|Avtor|Zakonodaja|"
-     "Kategorija HVD|Cena|Valuta"},
+     "Kategorija HVD|Cena|Valuta|Oznaka izvoza"},
     {"sv",
      "ID,Identifierare|Typ|Titel,Namn,Datamängd|Beskrivning|Nyckelord,Taggar|Tema,Kategori,Ämne|"
      "Utgivare,Organisation,Leverantör|Kontaktperson|Kontakt-e-post,E-post|Webbsida,Webbplats,"
@@ -249,6 +255,6 @@ const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES] = {
      "Filnamn|Filbeskrivning|Ändpunkt|Dokumentation|Språk|Plats,Land|Periodens början,"
      "Startdatum|Periodens slut,Slutdatum|Publicerad,Utgivningsdatum|Ändrad,Uppdaterad|"
      "Uppdateringsfrekvens,Frekvens|Version|Åtkomsträttigheter|Upphovsperson,Skapare|"
-     "Lagstiftning|HVD-kategori|Pris|Valuta"},
+     "Lagstiftning|HVD-kategori|Pris|Valuta|Exportmärke"},
 };
 /* clang-format on */

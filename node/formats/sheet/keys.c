@@ -318,7 +318,7 @@ static void check_new_offer(struct grouping *grouping, const struct fc_sheet_gro
 
 enum row_type { ROW_IGNORED, ROW_FILE, ROW_OFFER };
 
-/* Rows that repeat the headings, or have only unknown columns, are ignored. */
+/* Rows that repeat the headings, or have only a token and unknown columns, are ignored. */
 static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
 {
     const struct fc_workbook *book = &reading->book;
@@ -328,7 +328,7 @@ static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
     for (size_t i = 0; i < book->rows[row].count; i++) {
         const struct fc_cell *cell = &book->cells[book->rows[row].first + i];
         const struct fc_sheet_column *column = &columns[cell->column];
-        if (!column->used)
+        if (!column->used || column->about.field == FC_COL_TOKEN)
             continue;
         repeats = repeats && strcasecmp(column->heading, fc_workbook_text(book, cell->text)) == 0;
         bool of_file =

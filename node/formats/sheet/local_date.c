@@ -184,7 +184,11 @@ bool fc_local_date(const char *text, bool month_first, const char *language,
     char iso[2 * FC_LOCAL_BYTES];
     if (strlen(text) >= FC_LOCAL_BYTES - 1)
         return false;
-    if (write_iso(text, out))
+    memcpy(iso, text, strlen(text) + 1);
+    char *comma = strchr(iso, ',');
+    if (comma == iso + strlen("2026-03-01T12:00:00")) /* before the fraction of a second */
+        *comma = '.';
+    if (write_iso(iso, out))
         return true;
     unsigned count = read_parts(text, language, &parts) ? arrange(&parts, month_first, date) : 0;
     if (count == 0 || (count == 2 && parts.timed) || date[1] > MONTHS)

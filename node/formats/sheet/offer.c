@@ -282,7 +282,7 @@ static void patch_subject(struct fc_sheet_reading *reading)
         enum fc_sheet_field_id field = reading->slots[i].field;
         const struct fc_sheet_cell *cells = reading->merged.cells[i];
         if (!reading->merged.present[i] || fc_sheet_fields[field].via || field == FC_COL_TYPE ||
-            field == FC_COL_LICENCE || fc_sheet_is_file_field(field))
+            field == FC_COL_LICENCE || field == FC_COL_TOKEN || fc_sheet_is_file_field(field))
             continue;
         if (field != FC_COL_ID || (reading->is_new && cells && !fc_sheet_is_iri(cells->text)))
             fc_sheet_patch(reading, model->subject, &reading->slots[i], cells);
@@ -319,7 +319,7 @@ static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field
     fc_sheet_report(reading, &place, "missing_value", field != FC_COL_TITLE, "%s", message);
 }
 
-static void patch_entry(struct fc_sheet_reading *reading)
+void fc_sheet_patch_entry(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_statement *old_title =
@@ -391,10 +391,34 @@ static enum fc_err load(struct fc_sheet_reading *reading, const char *key)
         sink->current && key[0] ? sink->current(sink->ctx, key, &reading->current) : FC_E_MISSING;
     const struct fc_span current = fc_buf_span(&reading->current);
     reading->is_new = err != FC_OK;
-    reading->failed = false;
+    reading->failed = reading->skipped = false;
     reading->change_count = 0;
     fc_sheet_model_load(&reading->model, key, reading->is_new ? NULL : &current);
     return err == FC_OK || err == FC_E_MISSING ? reading->model.err : err;
+}
+
+static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_sheet_group *group,
+                              const char *key)
+{
+    enum fc_err err = load(reading, key);
+    reading->exported = 0;
+    if (err == FC_OK && group->count > FC_SHEET_OFFER_ROWS_MAX)
+        fc_sheet_report(reading, &(struct fc_sheet_cell){.row = group->first}, "too_large", false,
+                        "the offer has more than the limit of %d rows: split it",
+                        FC_SHEET_OFFER_ROWS_MAX);
+    if (err != FC_OK || reading->failed || !gather(reading, group) || reading->failed)
+        return err;
+    const bool tried = fc_sheet_check_token(reading);
+    if (reading->failed || reading->skipped)
+        return FC_OK;
+    if (tried) { /* the same document, for the entry may change at any time */
+        const struct fc_span current = fc_buf_span(&reading->current);
+        reading->change_count = 0;
+        fc_sheet_model_load(&reading->model, key, reading->is_new ? NULL : &current);
+    }
+    if (!tried || gather(reading, group))
+        fc_sheet_patch_entry(reading);
+    return FC_OK;
 }
 
 enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
@@ -403,28 +427,25 @@ enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
     const struct fc_workbook *book = &reading->book;
     const struct fc_workbook_row *row = &book->rows[group->first];
     const char *key = (const char *)reading->keys.bytes + group->key;
-    enum fc_err err = load(reading, key);
+    enum fc_err err = apply_rows(reading, group, key);
     if (err != FC_OK)
         return err;
-    if (group->count > FC_SHEET_OFFER_ROWS_MAX)
-        fc_sheet_report(reading, &(struct fc_sheet_cell){.row = group->first}, "too_large", false,
-                        "the offer has more than the limit of %d rows: split it",
-                        FC_SHEET_OFFER_ROWS_MAX);
-    else if (gather(reading, group) && !reading->failed)
-        patch_entry(reading);
-    bool changed = !reading->failed && (reading->is_new || reading->change_count > 0);
+    bool changed =
+        !reading->failed && !reading->skipped && (reading->is_new || reading->change_count > 0);
     const char *title = value_of(&reading->model, FC_COL_TITLE);
     err = reading->model.err == FC_OK && changed ? write_entry(reading, key) : reading->model.err;
     struct fc_sheet_offer offer = {
-        .change = reading->failed   ? FC_SHEET_FAILED
-                  : reading->is_new ? FC_SHEET_ADDED
-                  : changed         ? FC_SHEET_CHANGED
-                                    : FC_SHEET_UNCHANGED,
+        .change = reading->failed    ? FC_SHEET_FAILED
+                  : reading->skipped ? FC_SHEET_SKIPPED
+                  : reading->is_new  ? FC_SHEET_ADDED
+                  : changed          ? FC_SHEET_CHANGED
+                                     : FC_SHEET_UNCHANGED,
         .key = key,
         .title = title ? title : "",
         .worksheet = fc_workbook_text(book, book->worksheets[row->worksheet].name),
         .row = row->number,
-        .fields = reading->changes};
+        .fields = reading->changes,
+        .exported = reading->exported};
     if (changed && !reading->failed)
         offer.document = fc_buf_span(&reading->document);
     if (offer.change == FC_SHEET_CHANGED)

@@ -1,5 +1,6 @@
 /* The state of fc_sheet_read, shared by its steps: finding the columns (layout.c), grouping rows
- * into offers (keys.c), and applying their cells to entries (offer.c, files.c, patch.c, values.c).
+ * into offers (keys.c), checking their tokens (token.c), and applying their cells to entries
+ * (offer.c, files.c, patch.c, values.c).
  */
 #ifndef FC_NODE_FORMATS_SHEET_READING_H
 #define FC_NODE_FORMATS_SHEET_READING_H
@@ -77,7 +78,9 @@ struct fc_sheet_reading {
     struct fc_sheet_model model;
     struct fc_sheet_row *rows, merged;
     size_t row_count;
-    bool is_new, failed;
+    bool is_new, failed, skipped;
+    bool silent;       /* the rows are only being tried out: report nothing */
+    uint64_t exported; /* as in struct fc_sheet_offer */
     const char *changes[FC_SHEET_SLOTS_MAX + 1];
     size_t change_count;
 };
@@ -116,6 +119,15 @@ bool fc_sheet_is_iri(const char *text);
 /* Applies an offer's rows to its entry and calls the sink. Errors of the sink; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
                                             const struct fc_sheet_group *group);
+/* Applies the offer's rows to the model. */
+void fc_sheet_patch_entry(struct fc_sheet_reading *reading);
+/* Fails or skips an offer whose rows would undo a change made after their export. Returns whether
+ * it has tried the rows out, after which they and the model must be loaded again. */
+bool fc_sheet_check_token(struct fc_sheet_reading *reading);
+/* Appends a token in two steps, because the version is known only at the end of an export. */
+void fc_sheet_token_begin(struct fc_sheet_model *model, const struct fc_sheet_text *texts,
+                          const struct fc_hash *participant, struct fc_buf *token);
+void fc_sheet_token_end(uint64_t version, struct fc_buf *token);
 /* Warns if the offer's title was replaced with an unrelated one. */
 void fc_sheet_check_retitled(struct fc_sheet_reading *reading,
                              const struct fc_sheet_statement *old);

@@ -121,9 +121,10 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
         excerpt(cell->published, report.published);
     }
     reading->failed = reading->failed || !warning;
-    /* Warnings about the layout come once anyway, and every replaced offer must be named. */
-    bool may_repeat = warning && cell && reading->next_rows && strcmp(code, "title_replaced") != 0;
-    if (!may_repeat || !hold(reading, &report))
+    /* Warnings about the layout come once anyway. Every replaced or skipped offer is named. */
+    const bool may_repeat = warning && cell && reading->next_rows &&
+                            strcmp(code, "title_replaced") != 0 && strcmp(code, "outdated") != 0;
+    if (!reading->silent && (!may_repeat || !hold(reading, &report)))
         deliver(reading, &report, cell);
 }
 

@@ -5,6 +5,7 @@
 
 #include "node/formats/table/problem.h"
 
+struct fc_hash;
 enum fc_sheet_dates { FC_SHEET_DATES_DETECT, FC_SHEET_DAY_FIRST, FC_SHEET_MONTH_FIRST };
 enum fc_sheet_decimal { FC_SHEET_DECIMAL_DETECT, FC_SHEET_DECIMAL_POINT, FC_SHEET_DECIMAL_COMMA };
 
@@ -16,18 +17,21 @@ struct fc_sheet_options {  /* all zero: detect everything */
     const char *worksheet; /* NULL: every visible worksheet that has a title column */
     enum fc_sheet_dates dates;
     enum fc_sheet_decimal decimal;
+    const struct fc_hash *participant; /* whose export tokens count; NULL: nobody's */
+    bool force; /* import an export's rows even if their entries have changed since */
 };
 /* Writes the usual `base` for a participant, so that an upload and `fedcat import` give the same
  * keys. Returns `out`. */
 enum { FC_SHEET_BASE_BYTES = 64 };
-struct fc_hash;
 char *fc_sheet_base(const struct fc_hash *participant, char out[FC_SHEET_BASE_BYTES]);
 
 enum fc_sheet_change {
     FC_SHEET_ADDED,
     FC_SHEET_CHANGED,
     FC_SHEET_UNCHANGED,
-    FC_SHEET_FAILED, /* its errors have been reported; an existing entry should be kept */
+    FC_SHEET_FAILED,  /* its errors have been reported; an existing entry should be kept */
+    FC_SHEET_SKIPPED, /* unedited rows of an export, whose entry has since changed or gone */
+    FC_SHEET_CHANGES
 };
 struct fc_sheet_offer { /* borrowed for the call */
     enum fc_sheet_change change;
@@ -37,6 +41,7 @@ struct fc_sheet_offer { /* borrowed for the call */
     struct fc_span document;   /* if added or changed: what to publish under the key */
     const char *const *fields; /* if changed: the headings of the columns that differ */
     size_t field_count;
+    uint64_t exported; /* the feed's version when the row was exported; 0: unknown */
 };
 struct fc_sheet_sink {
     void *ctx;
@@ -52,6 +57,8 @@ struct fc_sheet_sink {
     enum fc_err (*entries)(void *ctx, const char *prefix,
                            enum fc_err (*each)(void *arg, const char *key, struct fc_span document),
                            void *arg);
+    /* Whether publishing under the key would make a restricted offer public. May be NULL. */
+    bool (*would_expose)(void *ctx, const char *key);
 };
 /* Writes "row 4, column B (Title)", with the worksheet; "" for the whole file. Returns `out`. */
 enum { FC_SHEET_PLACE_BYTES = 320 };
@@ -76,9 +83,10 @@ FC_MUST_USE enum fc_err fc_sheet_template(enum fc_sheet_format format, const cha
 struct fc_sheet_export;
 FC_MUST_USE enum fc_err fc_sheet_export_create(struct fc_sheet_export **export);
 void fc_sheet_export_destroy(struct fc_sheet_export *export); /* NULL is fine */
-/* FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const char *key,
-                                            struct fc_span document);
+/* `version` is the entry's. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sheet_export_add(struct fc_sheet_export *export,
+                                            const struct fc_hash *participant, const char *key,
+                                            uint64_t version, struct fc_span document);
 /* Errors as for fc_sheet_template; FC_E_BOUND: more rows than a worksheet holds. */
 FC_MUST_USE enum fc_err fc_sheet_export_write(struct fc_sheet_export *export,
                                               enum fc_sheet_format format, const char *language,

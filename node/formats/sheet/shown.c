@@ -258,8 +258,8 @@ const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model)
     const enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
     struct fc_sheet_statement *file = fc_sheet_first_link(model->subject, &fc_sheet_distribution);
     show_text(&showing, FC_COL_TYPE, "", kinds[kind]);
-    for (enum fc_sheet_field_id field = FC_COL_TITLE; field <= FC_COL_CURRENCY; field++)
-        if (field != FC_COL_LICENCE && !fc_sheet_is_file_field(field))
+    for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++)
+        if (field != FC_COL_LICENCE && field != FC_COL_TOKEN && !fc_sheet_is_file_field(field))
             show_field(&showing, model->subject, field);
     if (kind != FC_SHEET_DATASET && !file)
         show_field(&showing, model->subject, FC_COL_FORMAT);

@@ -40,7 +40,7 @@ struct fc_sheet_text {
     const char *language, *text; /* either may be "" */
     size_t row;                  /* from 0 */
 };
-/* All cells except the ID, in the order of their rows. */
+/* All cells except the ID and the token, in the order of their rows. */
 const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model);
 
 /* Iterates over the items of a list in a cell. They are separated by semicolons, bars or line

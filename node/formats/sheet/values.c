@@ -4,6 +4,7 @@
 
 #include "node/formats/sheet/reading.h"
 #include "store/base/ascii.h"
+#include "store/base/date.h"
 #include "store/document/contact.h"
 #include "store/document/country.h"
 #include "store/document/text.h"
@@ -38,10 +39,14 @@ const char *fc_sheet_normal(enum fc_sheet_field_id field, const struct fc_sheet_
         return fc_local_plain(item, out);
     const char *value = values[valid == FC_SECOND_READING ||
                                (valid == 3 && column && column->reading == FC_SECOND_READING)];
-    size_t len = strlen(value);
-    while (memchr(value, '.', len) && strchr("0.", value[len - 1])) /* fractions of a second */
-        len--;
-    (void)snprintf(out, FC_LOCAL_BYTES, "%.*s", (int)len, value);
+    uint64_t time_ms;
+    if (strchr(value, 'T') && fc_time_read(value, &time_ms) &&
+        !strpbrk(strchr(value, 'T'), "Z+-")) {
+        fc_time_text((int64_t)(time_ms + 500) / 1000, out); /* date cells are read to the second */
+        out[strlen(strstr(out, "T00:00:00") ? "2026-03-01" : "2026-03-01T12:00:00")] = '\0';
+    } else {
+        memcpy(out, value, strlen(value) + 1);
+    }
     return out;
 }
 

@@ -214,6 +214,9 @@ void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, ui
         worksheet->count++;
         fc_resident_step();
     }
+    /* The apostrophe of '=1+1 stays in the cell when a CSV file is saved as a workbook. */
+    const char *text = fc_workbook_text(book, cell.text);
+    cell.text += text[0] == '\'' && fc_cell_is_formula(text);
     cell.column = (uint16_t)column;
     book->cells[book->cell_count++] = cell;
     book->rows[book->row_count - 1].count++;

@@ -72,14 +72,9 @@ static void read_cell(struct reading *in)
     fc_table_builder_append(in->builder, &in->cell, fc_span(text + start, in->at - start));
 }
 
-/* Removes what keeps a spreadsheet from evaluating text: '=1+1 and ="007". */
+/* Removes what keeps a spreadsheet from reformatting text: ="007". */
 static struct fc_span unprotected(struct fc_span text)
 {
-    size_t marks = 0;
-    while (marks < text.len && text.data[marks] == '\'')
-        marks++;
-    if (marks > 0 && marks < text.len && strchr("=+-@#", text.data[marks]))
-        return fc_span(text.data + 1, text.len - 1);
     if (text.len > 2 && text.data[0] == '=' && text.data[1] == '"' &&
         memchr(text.data + 2, '"', text.len - 2) == text.data + text.len - 1)
         return fc_span(text.data + 2, text.len - 3);

@@ -10,7 +10,8 @@
  * ambiguous_number, invalid_url, invalid_email, unknown_value (not in its code list), conflict
  * (rows of one offer differ), cell_error (#REF!, or a formula without a result), not_editable,
  * invalid_offer, title_replaced, reformatted (by a spreadsheet program), similar_offer (under
- * another ID). */
+ * another ID). Of an exported row whose entry may have changed since: outdated, edit_conflict,
+ * damaged_token. Of an entry that an export lacks: newer_offer. */
 struct fc_sheet_problem { /* borrowed for the call */
     const char *code;
     bool warning;          /* otherwise the offer or the file is not imported */
@@ -20,9 +21,9 @@ struct fc_sheet_problem { /* borrowed for the call */
     const char *heading;   /* of the column, as written; or "" */
     const char *value;     /* the text at fault, possibly shortened; or "" */
     const char *message;   /* in English: the cause and the remedy, without the place */
+    const char *published; /* the entry's value that it is compared with; or "" */
     uint32_t more_rows;    /* later rows that a warning also applies to; the message counts them */
     bool note;             /* a warning that needs no remedy, such as one about a title row */
-    const char *published; /* the entry's value that it is compared with; or "" */
 };
 /* Writes the problem's members into an open object. */
 struct fc_json;

@@ -80,6 +80,13 @@ static inline const char *fc_workbook_text(const struct fc_workbook *book, uint3
 {
     return text ? (const char *)book->text.bytes + text : "";
 }
+/* Whether text would be evaluated without the apostrophes that it may start with. Readers remove
+ * one apostrophe from such text. */
+static inline bool fc_cell_is_formula(const char *text)
+{
+    const char first = text[strspn(text, "'")];
+    return first && strchr("=+-@#", first);
+}
 /* NULL: the cell is empty. */
 const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t row, size_t column);
 /* Writes "A", "B"... "AA" and returns `out`. */

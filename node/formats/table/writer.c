@@ -57,10 +57,9 @@ void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool
 /* An apostrophe keeps a formula or an error value from being evaluated. */
 static void put_csv_cell(struct fc_buf *out, const char *text)
 {
-    char first = text[strspn(text, "'")];
     bool quoted = strpbrk(text, "\",;\t|\r\n") != NULL;
     fc_buf_append(out, "\"", quoted);
-    fc_buf_append(out, "'", first && strchr("=+-@#", first));
+    fc_buf_append(out, "'", fc_cell_is_formula(text));
     for (; *text; text++) {
         fc_buf_append(out, text, 1);
         if (*text == '"')
@@ -104,6 +103,7 @@ static void put_xlsx_row(struct fc_table_writer *writer, const char *const *cell
                        fc_column_name(i, name), writer->rows, writer->rows == 1 ? 2 : 1,
                        strchr(cells[i], '\n') ? " xml:space=\"preserve\"" : "");
         put(&writer->body, tag);
+        fc_buf_append(&writer->body, "'", cells[i][0] == '\'' && fc_cell_is_formula(cells[i]));
         put_xml_text(&writer->body, cells[i]);
         put(&writer->body, "</t></is></c>");
     }

@@ -77,7 +77,8 @@ static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
     }
     if (err == FC_OK) {
         download->bytes += content.len;
-        err = fc_sheet_export_add(download->export, key, fc_buf_span(&content));
+        err = fc_sheet_export_add(download->export, &download->participant, key, entry->version,
+                                  fc_buf_span(&content));
     }
     free(key);
     fc_buf_finish(&content);

@@ -8,7 +8,7 @@
 /* All are counted, but only the first are described. */
 enum { PROBLEMS_LISTED = 200, JUDGEMENTS_LISTED = 50 };
 
-static const char *const change_names[] = {"added", "changed", "unchanged", "failed"};
+static const char *const change_names[] = {"added", "changed", "unchanged", "failed", "skipped"};
 
 /* The copy ends with a NUL. Its data is NULL if the arena is full. */
 static struct fc_span copy(struct fc_arena *arena, struct fc_span bytes)
@@ -60,6 +60,13 @@ static enum fc_err current(void *ctx, const char *key, struct fc_buf *document)
     plan->entries[plan->entry_count++] =
         (struct fc_plan_entry){.key_hash = fc_key_hash(fc_span_str(key))};
     return FC_E_MISSING;
+}
+
+static bool would_expose(void *ctx, const char *key)
+{
+    const struct fc_sheet_plan *plan = ctx;
+    const struct fc_plan_entry *entry = find(plan, key);
+    return entry && entry->restricted && !plan->audience.group[0];
 }
 
 static enum fc_err each_listed(void *ctx, const char *prefix,
@@ -207,6 +214,7 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     const struct fc_sheet_sink sink = {.ctx = plan,
                                        .current = current,
                                        .entries = each_listed,
+                                       .would_expose = would_expose,
                                        .offer = add_offer,
                                        .problem = add_problem};
     if (plan->entry_count > 1) {
@@ -351,7 +359,7 @@ enum fc_err fc_sheet_plan_json(struct fc_json *json, struct fc_sheet_plan *plan,
         fc_json_object(json, NULL);
         fc_json_hash(json, "plan", &plan->hash);
         fc_json_bool(json, "refused", plan->refused);
-        for (size_t i = 0; i <= FC_SHEET_FAILED; i++) {
+        for (size_t i = 0; i < FC_SHEET_CHANGES; i++) {
             fc_json_uint(json, change_names[i], plan->counts[i]);
         }
         fc_json_uint(json, "problem_count", plan->problem_count);

@@ -43,7 +43,7 @@ struct fc_sheet_plan { /* start with the inputs set and the rest zero */
 
     struct fc_planned_offer *offers;
     size_t offer_count, offer_cap;
-    size_t counts[FC_SHEET_FAILED + 1];
+    size_t counts[FC_SHEET_CHANGES];
     struct fc_json *problems; /* an open array with the first ones */
     size_t problem_count;
     bool refused;        /* the file as a whole; a problem says why */

@@ -22,13 +22,15 @@ struct run { /* one pass over the files */
     struct fc_publisher *publisher;
     struct fc_cli *cli;
     const char *path;
-    bool silent, dry;
+    bool silent, dry, force;
     struct fc_batch *batch;
     struct fc_harvest_keys there, given;
     struct fc_harvest_keys apart;          /* entries that have another audience now */
     char restricted[FC_KEY_BYTES_MAX + 1]; /* one in the files that needs --for or --public */
     struct fc_harvest_names gone;
     struct fc_harvest_counts counts;
+    uint64_t skipped;
+    fc_version exported;     /* of the oldest export in the files; 0: there is none */
     struct fc_faults faults; /* for JSON */
     struct fc_json *problems, *changes;
     uint64_t problem_counts[3], change_count; /* errors, warnings, notes */
@@ -83,6 +85,13 @@ static enum fc_err get_current(void *ctx, const char *key, struct fc_buf *docume
     return err == FC_E_WITHHELD ? FC_E_MISSING : err;
 }
 
+static bool would_expose(void *ctx, const char *key)
+{
+    const struct run *run = ctx;
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    return !run->publisher->audience.group && fc_harvest_keys_have(&run->apart, &key_hash);
+}
+
 struct listing {
     struct run *run;
     const char *prefix;
@@ -94,20 +103,17 @@ static enum fc_err list_entry(void *ctx, const struct fc_message_entry *entry)
 {
     const struct listing *listing = ctx;
     struct fc_buf document = {0};
-    if (!fc_span_begins(entry->entry.key, fc_span_str(listing->prefix)) ||
-        (!listing->arg && fc_harvest_keys_have(&listing->run->given, &entry->entry.key_hash)))
+    if (!fc_span_begins(entry->entry.key, fc_span_str(listing->prefix)))
         return FC_OK;
     char *key = (char *)fc_span_dup(entry->entry.key);
     enum fc_err err = key ? get_current(listing->run, key, &document) : FC_E_NOMEM;
     if (err == FC_OK)
-        err =
-            listing->each(listing->arg ? listing->arg : listing->run, key, fc_buf_span(&document));
+        err = listing->each(listing->arg, key, fc_buf_span(&document));
     fc_buf_finish(&document);
     free(key);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Without `arg`, only the entries that the files lack are listed, and `each` gets the run. */
 static enum fc_err list_entries(void *ctx, const char *prefix,
                                 enum fc_err (*each)(void *arg, const char *key,
                                                     struct fc_span document),
@@ -117,15 +123,8 @@ static enum fc_err list_entries(void *ctx, const char *prefix,
     struct listing listing = {run, prefix, each, arg};
     enum fc_err err =
         run->there.count == 0 ? FC_OK : fc_held_entries(run->publisher, list_entry, &listing);
-    return err == FC_OK && arg && run->apart.count > 0
-               ? visit_apart(run->publisher, list_entry, &listing)
-               : err;
-}
-
-static enum fc_err note_gone(void *ctx, const char *key, struct fc_span document)
-{
-    struct run *run = ctx;
-    return fc_sheet_made(document) ? fc_harvest_names_add(&run->gone, fc_span_str(key)) : FC_OK;
+    return err == FC_OK && run->apart.count > 0 ? visit_apart(run->publisher, list_entry, &listing)
+                                                : err;
 }
 
 static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
@@ -182,6 +181,41 @@ static void preview(struct run *run, const char *change, const struct fc_sheet_o
     }
 }
 
+/* An export cannot have an entry that is newer than it, so that entry is not missing from it. */
+static void report_newer(struct run *run, const char *key)
+{
+    char message[FC_KEY_BYTES_MAX + 128];
+    (void)snprintf(message, sizeof message, "%s was added or changed after the export%s", key,
+                   run->force ? ", and --force deletes it"
+                              : " and is kept. Use --force to delete it anyway");
+    if (!run->force)
+        on_problem(
+            run, &(struct fc_sheet_problem){"newer_offer", true, "", 0, "", "", key, message, ""});
+    else if (!run->silent)
+        fc_cli_warn(run->cli, "%s: %s", run->path, message);
+}
+
+static enum fc_err note_gone(void *ctx, const struct fc_message_entry *entry)
+{
+    struct run *run = ctx;
+    const struct fc_span key = entry->entry.key;
+    const bool newer = run->exported && entry->entry.version > run->exported;
+    struct fc_buf document = {0};
+    char text[FC_KEY_BYTES_MAX + 1];
+    if (fc_harvest_keys_have(&run->given, &entry->entry.key_hash) ||
+        (run->plan->prefix && !fc_span_begins(key, fc_span_str(run->plan->prefix))))
+        return FC_OK;
+    (void)snprintf(text, sizeof text, "%.*s", (int)key.len, (const char *)key.data);
+    const enum fc_err err = get_current(run, text, &document);
+    const bool made = err == FC_OK && fc_sheet_made(fc_buf_span(&document));
+    fc_buf_finish(&document);
+    if (made && newer && run->plan->limited && !run->plan->keep)
+        report_newer(run, text);
+    if (made && (!newer || run->force))
+        return fc_harvest_names_add(&run->gone, key);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
 /* The offer was counted when it entered the batch, but was not published. */
 static void on_refused(void *ctx, const char *key, const char *text)
 {
@@ -200,10 +234,15 @@ static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
     uint64_t *counts[] = {[FC_SHEET_ADDED] = &run->counts.fresh,
                           [FC_SHEET_CHANGED] = &run->counts.changed,
                           [FC_SHEET_UNCHANGED] = &run->counts.unchanged,
-                          [FC_SHEET_FAILED] = &run->counts.failed};
+                          [FC_SHEET_FAILED] = &run->counts.failed,
+                          [FC_SHEET_SKIPPED] = &run->skipped};
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
     ++*counts[offer->change];
     fc_progress_show(&run->progress, run->given.count, 0);
+    if (offer->exported && (!run->exported || offer->exported < run->exported))
+        run->exported = offer->exported;
+    if (offer->change == FC_SHEET_SKIPPED)
+        preview(run, "skipped", offer);
     enum fc_err err = fc_harvest_keys_add(&run->given, &key_hash);
     if (err != FC_OK || offer->document.len == 0)
         return err;
@@ -243,11 +282,13 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
 static enum fc_err read_files(struct run *run, const struct fc_sheet_options *options,
                               const struct fc_sheet_file *files, size_t count)
 {
-    const struct fc_sheet_sink sink = {run, get_current, on_offer, on_problem, list_entries};
+    const struct fc_sheet_sink sink = {run,        get_current,  on_offer,
+                                       on_problem, list_entries, would_expose};
     const struct fc_batch_config config = {.ops_max = run->publisher->ops_max,
                                            .publisher = run->publisher,
                                            .ctx = run,
                                            .fault = on_refused};
+    run->force = options->force;
     enum fc_err err = list_feed(run);
     if (err == FC_OK)
         err = fc_batch_create(&config, &run->batch);
@@ -261,9 +302,10 @@ static enum fc_err read_files(struct run *run, const struct fc_sheet_options *op
     fc_progress_end(&run->progress);
     fc_harvest_keys_sort(&run->given);
     if (err == FC_OK)
-        err = list_entries(run, run->plan->prefix ? run->plan->prefix : "", note_gone, NULL);
+        err = run->there.count == 0 ? FC_OK : fc_held_entries(run->publisher, note_gone, run);
     run->counts.gone = run->gone.count;
-    run->counts.held = run->counts.gone + run->counts.changed + run->counts.unchanged;
+    run->counts.held =
+        run->counts.gone + run->counts.changed + run->counts.unchanged + run->skipped;
     return err;
 }
 
@@ -312,6 +354,7 @@ static enum fc_exit print_json(struct run *run, const char *version)
     fc_json_uint(json, "new", run->counts.fresh);
     fc_json_uint(json, "changed", run->counts.changed);
     fc_json_uint(json, "unchanged", run->counts.unchanged);
+    fc_json_uint(json, "skipped", run->skipped);
     fc_json_uint(json, "deleted", run->counts.deleted);
     fc_json_uint(json, "gone", run->counts.gone);
     fc_faults_json(json, &run->faults, "entry");
@@ -326,16 +369,18 @@ static enum fc_exit print_json(struct run *run, const char *version)
 static enum fc_exit report(struct run *run)
 {
     const struct fc_harvest_counts *counts = &run->counts;
-    char text[FC_VERSION_TEXT_BYTES];
+    char text[FC_VERSION_TEXT_BYTES], skipped[32] = "";
     const char *version =
         run->publisher->version ? fc_version_text(run->publisher->version, text) : NULL;
     enum fc_exit status = run->cli->json ? print_json(run, version) : FC_EXIT_OK;
+    if (run->skipped > 0)
+        (void)snprintf(skipped, sizeof skipped, ", %" PRIu64 " skipped", run->skipped);
     if (!run->cli->json)
         printf("%s: %s%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " unchanged, %" PRIu64
-               " deleted, %" PRIu64 " failed%s%s\n",
+               " deleted, %" PRIu64 " failed%s%s%s\n",
                run->publisher->name, run->dry ? "dry run: " : "", counts->fresh, counts->changed,
-               counts->unchanged, counts->deleted, counts->failed, version ? "; version " : "",
-               version ? version : "");
+               counts->unchanged, counts->deleted, counts->failed, skipped,
+               version ? "; version " : "", version ? version : "");
     (void)fflush(stdout);
     if (!run->cli->json && (run->problem_counts[0] > PRINTED || run->problem_counts[1] > PRINTED))
         fc_cli_warn(run->cli,
@@ -348,7 +393,8 @@ static enum fc_exit report(struct run *run)
                     counts->gone, counts->failed ? "correct its errors and " : "", counts->gone);
     if (status != FC_EXIT_OK || counts->failed == 0)
         return status;
-    return counts->fresh + counts->changed + counts->unchanged > 0 ? FC_EXIT_PARTLY : FC_EXIT_USAGE;
+    return counts->fresh + counts->changed + counts->unchanged + run->skipped > 0 ? FC_EXIT_PARTLY
+                                                                                  : FC_EXIT_USAGE;
 }
 
 static enum fc_exit conclude(struct run *run, enum fc_err err)
@@ -383,6 +429,7 @@ enum fc_exit fc_sheet_import(const struct fc_harvest *plan, struct fc_sheet_opti
     bool refused = false;
     options.base = options.base ? options.base : fc_sheet_base(&plan->publisher->participant, base);
     options.publisher = plan->publisher->name;
+    options.participant = &plan->publisher->participant;
     fc_resident_budget_start(RESIDENT_BYTES);
     /* Find what refuses it before anything is signed. */
     if (strict || plan->limited || count > 1 ||

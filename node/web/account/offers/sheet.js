@@ -10,21 +10,24 @@ import { optionsOf } from "./inputs.js";
 import { labelled } from "./labels.js";
 import { accountPath, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
 /** @import { Page } from "./types.js" */
-/** @typedef {{ code: string, warning: boolean, worksheet: string, row: number, column: string, heading: string, value: string, message: string, more_rows: number }} CellProblem */
+/** @typedef {{ code: string, warning: boolean, worksheet: string, row: number, column: string, heading: string, value: string, published: string, message: string, more_rows: number }} CellProblem */
 
 const BYTES_MAX = 8 * 1024 * 1024, ROWS_SHOWN = 200;
 /** @type {Record<string, string | undefined>} */
 const messages = {
   missing_value: "error.required", invalid_url: "error.url", invalid_email: "error.email", invalid_number: "error.number", invalid_date: "error.date",
   too_large: "error.TOO_MANY", old_excel: "cell.unreadable", encoding: "cell.unreadable", ambiguous_date: "cell.ambiguous", ambiguous_number: "cell.ambiguous",
-  from_source: "locked.source",
+  from_source: "locked.source", edit_conflict: "error.CONDITION",
 };
+/* The node's messages for these name an option of the command. */
+const FORCED = ["outdated", "edit_conflict"];
 
 /** @type {(problem: CellProblem) => unknown} */
-function wording({ code, value, message }) {
+function wording({ code, value, published, message }) {
   const key = `offers.${messages[code] ?? `cell.${code}`}`;
-  if (!known(key) || current() === "en") return h("span", { lang: "en" }, message);
-  return [value && code !== "from_source" && [h("q", {}, value), ": "], t(key, { name: value })];
+  if (!known(key) || (current() === "en" && !FORCED.includes(code))) return h("span", { lang: "en" }, message);
+  return [value && code !== "from_source" && [h("q", {}, value), ": "], t(key, { name: value }),
+    published && [` ${t("offers.now")}: `, h("q", {}, published)]];
 }
 
 /** @type {(place: { worksheet: string, row: number }) => string} */
@@ -59,8 +62,8 @@ function changesOf({ offers }) {
 }
 
 /** @type {(plan: any) => string} */
-const countsOf = (plan) => [["source.new", plan.added], ["source.changed", plan.changed], ["offers.same", plan.unchanged], ["offers.failed", plan.failed]]
-  .map(([key, count]) => `${t(key)}: ${number(count)}`).join(" · ");
+const countsOf = (plan) => [["source.new", plan.added], ["source.changed", plan.changed], ["offers.same", plan.unchanged], ["offers.failed", plan.failed],
+  ...plan.skipped > 0 ? [["offers.skipped", plan.skipped]] : []].map(([key, count]) => `${t(key)}: ${number(count)}`).join(" · ");
 
 /** @type {(title: string, path: string) => HTMLElement} */
 const downloads = (title, path) => h("div", { class: "row" }, h("span", { class: "name" }, title), ["xlsx", "csv"].map((format) =>
@@ -74,6 +77,7 @@ export async function openSheet(page) {
   const dates = h("select", { name: "dates" }, optionsOf([["", "–"], ["day-first", "31/12/2030"], ["month-first", "12/31/2030"]], ""));
   const decimal = h("select", { name: "decimal" }, optionsOf([["", "–"], ["point", "1,234.5"], ["comma", "1.234,5"]], ""));
   const formats = h("div", { class: "filters", hidden: true }, h("label", {}, t("offers.dates"), dates), h("label", {}, t("offers.numbers"), decimal));
+  const force = h("input", { name: "force", type: "checkbox" });
   let /** @type {ArrayBuffer | undefined} */ body, turn = 0;
 
   /** @type {(path: string, query: string[][]) => Promise<any>} */
@@ -86,7 +90,7 @@ export async function openSheet(page) {
     report(outcome, "bad", n !== undefined && h("p", {}, h("strong", {}, t("change.put", { n }))), h("p", {}, errorText(problem)), h("p", {}, t("offers.stopped")));
   };
   const preview = async () => {
-    const own = ++turn, query = [...[language, dates, decimal].map((it) => [it.name, it.value]), ...audience.query()];
+    const own = ++turn, query = [...[language, dates, decimal].map((it) => [it.name, it.value]), ["force", String(force.checked)], ...audience.query()];
     replace(outcome, busy());
     replace(details);
     const plan = await upload("sheet/preview", query);
@@ -101,7 +105,7 @@ export async function openSheet(page) {
       }
     });
     if (plan.problems.some((/** @type {CellProblem} */ it) => it.code.startsWith("ambiguous"))) formats.hidden = false;
-    report(outcome, plan.refused ? "bad" : plan.failed + plan.violating > 0 ? "warn" : "info", h("p", {}, plan.refused ? wording(plan.problems.find((/** @type {CellProblem} */ it) => !it.warning) ?? plan.problems[0]) : countsOf(plan)));
+    report(outcome, plan.refused ? "bad" : plan.failed + plan.skipped + plan.violating > 0 ? "warn" : "info", h("p", {}, plan.refused ? wording(plan.problems.find((/** @type {CellProblem} */ it) => !it.warning) ?? plan.problems[0]) : countsOf(plan)));
     replace(details, problemsOf(plan), changesOf(plan),
       plan.offers.length > 0 && h("p", {}, h("button", { class: "button main", type: "button", on: { click } }, t(plan.violating > 0 ? "offers.anyway" : "offers.publish"))));
   };
@@ -111,6 +115,7 @@ export async function openSheet(page) {
     if (event.target === file) {
       replace(details);
       body = undefined;
+      force.checked = false;
       if (chosen?.size > BYTES_MAX) throw Object.assign(new Error(), { status: 413 });
       body = await chosen?.arrayBuffer();
     }
@@ -119,6 +124,7 @@ export async function openSheet(page) {
   file.addEventListener("click", () => { file.value = ""; }); /* the corrected file has the same name */
   return frame(page, "/sheet", t("offers.sheet"), h("p", { class: "lead" }, t("offers.sheet_lead")),
     h("div", { class: "card stack" }, downloads(t("offers.template"), "/v1/account/template"), downloads(t("account.offers"), accountPath(page, "sheet"))),
-    h("div", { class: "card stack", on: { change } }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file), h("label", {}, t("offers.text_language"), language)), formats, audience.element),
+    h("div", { class: "card stack", on: { change } }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file), h("label", {}, t("offers.text_language"), language)), formats,
+      h("label", { class: "tick" }, force, t("offers.force")), audience.element),
     outcome, details);
 }

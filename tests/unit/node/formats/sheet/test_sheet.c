@@ -10,9 +10,11 @@
 
 #include "node/formats/sheet/reading.h"
 #include "node/formats/table/package.h"
+#include "store/base/crypto.h"
 
 /* A feed of one entry, and a log of what a sheet did to it. */
 static char *key, *document, log_text[1000];
+static const struct fc_hash town = {{0xd9, 0xd2, 0xa3, 0x49}};
 
 static void note(const char *text)
 {
@@ -49,7 +51,7 @@ static enum fc_err entries(void *ctx, const char *prefix,
 static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
     (void)ctx;
-    note((const char *[]){"added", "changed", "unchanged", "failed"}[offer->change]);
+    note((const char *[]){"added", "changed", "unchanged", "failed", "skipped"}[offer->change]);
     for (size_t i = 0; i < offer->field_count; i++)
         note(offer->fields[i]);
     if (offer->document.len > 0)
@@ -67,9 +69,10 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
 
 static const char *read_bytes(struct fc_span bytes)
 {
-    const struct fc_sheet_sink sink = {NULL, current, on_offer, on_problem, entries};
+    const struct fc_sheet_sink sink = {NULL, current, on_offer, on_problem, entries, NULL};
     log_text[0] = '\0';
-    if (fc_sheet_read(bytes, &(struct fc_sheet_options){.publisher = "Town"}, &sink) != FC_OK)
+    if (fc_sheet_read(bytes, &(struct fc_sheet_options){.publisher = "Town", .participant = &town},
+                      &sink) != FC_OK)
         note("refused");
     return log_text;
 }
@@ -286,6 +289,8 @@ static void put_properties(struct fc_buf *out)
     static const char *const ends[] = {"\"}", "\"}", "\",\"@language\":\"de\"}",
                                        "\",\"@language\":\"zxx\"}"};
     for (unsigned id = FC_COL_TITLE; id < FC_COLS + 2; id++) {
+        if (id == FC_COL_TOKEN)
+            continue;
         const struct fc_sheet_field *field = &fc_sheet_fields[id < FC_COLS ? id : 0];
         bool nests = id >= FC_COLS || field->via;
         if (draw(id >= FC_COLS ? 2 : 4) > 0)
@@ -324,17 +329,71 @@ static void an_export_imports_unchanged(void **state)
         put(&entry, "}]}");
         hold("urn:a", fc_buf_span(&entry));
         assert_int_equal(fc_sheet_export_create(&export), FC_OK);
-        assert_int_equal(fc_sheet_export_add(export, key, fc_buf_span(&entry)), FC_OK);
+        assert_int_equal(fc_sheet_export_add(export, &town, key, 1, fc_buf_span(&entry)), FC_OK);
         assert_int_equal(
             fc_sheet_export_write(export, round % 2 ? FC_SHEET_CSV : FC_SHEET_XLSX,
                                   fc_heading_names[draw(FC_HEADING_LANGUAGES)].language, &sheet),
             FC_OK);
         if (strcmp(read_bytes(fc_buf_span(&sheet)), "unchanged") != 0)
             fail_msg("round %d: %s", round, log_text);
+        clear(NULL);
+        if (strcmp(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped") != 0)
+            fail_msg("round %d, after a deletion: %s", round, log_text);
         fc_sheet_export_destroy(export);
         fc_buf_finish(&entry);
         fc_buf_finish(&sheet);
     }
+}
+
+/* Exports are kept for years, so this token must stay valid. */
+static void a_token_keeps_its_meaning(void **state)
+{
+#define EXPORTED(title, price)                                                                     \
+    "ID;Title (de);Price;Export token\nurn:a;" title ";" price ";"                                 \
+    "fc1-d9d2a349-023f787e-0001ee60f20e0207ee3e0003c7da040006cc4875001f7d085e"                     \
+    "-1000000000002-ad0e82z\n"
+    (void)state;
+    IMPORTS(EXPORTED("Bänke", "12,5"), "outdated:2 skipped");
+    IMPORTS(EXPORTED("Bänke", "13"), "edit_conflict:2 failed");
+    IMPORTS("ID,Title (de),Description,Price\nurn:a,Bänke,x,12.50\n", "added");
+    IMPORTS(EXPORTED("Bänke", "13"), "changed Price");
+    IMPORTS(EXPORTED("Bänke", "13,00"), "unchanged");
+    IMPORTS(EXPORTED("Alte Bänke", "13"), "changed Title (de)");
+    IMPORTS(EXPORTED("Alte Bänke", "14"), "edit_conflict:C2 failed");
+    IMPORTS(EXPORTED("Bänke", "13"), "outdated:2 skipped");
+}
+
+static void reformatting_is_told_from_editing(void **state)
+{
+    static const struct {
+        const char *original, *text;
+        bool reformatted;
+    } cases[] = {
+        {"1.10", "1.1", true},
+        {"1.10", "1,1", true},
+        {"2.0", "2", true},
+        {"007", "7", true},
+        {"1.100", "1100", true},
+        {"1E5", "1.00E+05", true},
+        {"20260331120000", "2,02603E+13", true},
+        {"12345678901234567", "12345678901234500", true},
+        {"1.2.3", "01.02.03", true},
+        {"1.2.3", "2003-02-01", true},
+        {"1.1", "1.10", false},
+        {"7", "007", false},
+        {"1.10", "1.11", false},
+        {"1.10", "110", false},
+        {"1.2.3", "1.3.2", false},
+        {"10.10.10", "10.10.110", false},
+        {"149999", "1E5", false},
+        {"12345678901234567", "12345678901234568", false},
+        {"0", "1e999", false},
+        {"1", "1e", false},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
+        if (fc_local_is_reformatted(cases[i].original, cases[i].text) != cases[i].reformatted)
+            fail_msg("%s as %s", cases[i].original, cases[i].text);
 }
 
 int main(void)
@@ -349,6 +408,8 @@ int main(void)
         cmocka_unit_test_teardown(keys_survive_sorting_and_edits, clear),
         cmocka_unit_test_teardown(an_edit_keeps_what_no_column_shows, clear),
         cmocka_unit_test_teardown(an_export_imports_unchanged, clear),
+        cmocka_unit_test_teardown(a_token_keeps_its_meaning, clear),
+        cmocka_unit_test(reformatting_is_told_from_editing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
