@@ -301,17 +301,6 @@ static const char *value_of(struct fc_sheet_model *model, enum fc_sheet_field_id
     return found ? fc_sheet_shown_value(model, field, found) : NULL;
 }
 
-struct fc_sheet_cell fc_sheet_cell_at(struct fc_sheet_reading *reading, size_t row,
-                                      enum fc_sheet_field_id field)
-{
-    const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row);
-    struct fc_sheet_cell place = {.row = row};
-    for (size_t i = 0; i < layout->column_count && !place.column; i++)
-        if (layout->columns[i].used && layout->columns[i].about.field == field)
-            place.column = &layout->columns[i];
-    return place;
-}
-
 static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
                            const char *message)
 {
@@ -319,7 +308,7 @@ static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field
     fc_sheet_report(reading, &place, "missing_value", field != FC_COL_TITLE, "%s", message);
 }
 
-void fc_sheet_patch_entry(struct fc_sheet_reading *reading)
+static void patch_entry(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_statement *old_title =
@@ -397,6 +386,16 @@ static enum fc_err load(struct fc_sheet_reading *reading, const char *key)
     return err == FC_OK || err == FC_E_MISSING ? reading->model.err : err;
 }
 
+static bool try_rows(struct fc_sheet_reading *reading)
+{
+    reading->silent = true;
+    patch_entry(reading);
+    reading->silent = false;
+    const bool valid = !reading->failed;
+    reading->failed = false;
+    return valid;
+}
+
 static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_sheet_group *group,
                               const char *key)
 {
@@ -408,7 +407,7 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
                         FC_SHEET_OFFER_ROWS_MAX);
     if (err != FC_OK || reading->failed || !gather(reading, group) || reading->failed)
         return err;
-    const bool tried = fc_sheet_check_token(reading);
+    const bool tried = fc_sheet_check_token(reading, try_rows);
     if (reading->failed || reading->skipped)
         return FC_OK;
     if (tried) { /* the same document, for the entry may change at any time */
@@ -417,7 +416,7 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
         fc_sheet_model_load(&reading->model, key, reading->is_new ? NULL : &current);
     }
     if (!tried || gather(reading, group))
-        fc_sheet_patch_entry(reading);
+        patch_entry(reading);
     return FC_OK;
 }
 

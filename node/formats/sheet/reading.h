@@ -92,13 +92,22 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
     __attribute__((format(printf, 5, 6)));
 /* Passes on the warnings about rows, which are held back so that each is given only once. */
 void fc_sheet_report_warnings(struct fc_sheet_reading *reading);
-/* A place for a report: the row's first column for a field, if it has one. */
-struct fc_sheet_cell fc_sheet_cell_at(struct fc_sheet_reading *reading, size_t row,
-                                      enum fc_sheet_field_id field);
 static inline struct fc_sheet_layout *fc_sheet_layout_of(struct fc_sheet_reading *reading,
                                                          size_t row)
 {
     return &reading->layouts[reading->book.rows[row].worksheet];
+}
+
+/* A place for a report: the row's first column for a field, if it has one. */
+static inline struct fc_sheet_cell fc_sheet_cell_at(struct fc_sheet_reading *reading, size_t row,
+                                                    enum fc_sheet_field_id field)
+{
+    const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row);
+    struct fc_sheet_cell place = {.row = row};
+    for (size_t i = 0; i < layout->column_count && !place.column; i++)
+        if (layout->columns[i].used && layout->columns[i].about.field == field)
+            place.column = &layout->columns[i];
+    return place;
 }
 
 static inline const char *fc_sheet_unit_of(const struct fc_sheet_reading *reading,
@@ -119,11 +128,11 @@ bool fc_sheet_is_iri(const char *text);
 /* Applies an offer's rows to its entry and calls the sink. Errors of the sink; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
                                             const struct fc_sheet_group *group);
-/* Applies the offer's rows to the model. */
-void fc_sheet_patch_entry(struct fc_sheet_reading *reading);
+/* Applies the offer's rows without reporting their problems. Returns whether there was no error. */
+typedef bool fc_sheet_trial(struct fc_sheet_reading *reading);
 /* Fails or skips an offer whose rows would undo a change made after their export. Returns whether
  * it has tried the rows out, after which they and the model must be loaded again. */
-bool fc_sheet_check_token(struct fc_sheet_reading *reading);
+bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_rows);
 /* Appends a token in two steps, because the version is known only at the end of an export. */
 void fc_sheet_token_begin(struct fc_sheet_model *model, const struct fc_sheet_text *texts,
                           const struct fc_hash *participant, struct fc_buf *token);

@@ -207,17 +207,6 @@ static enum token find_token(struct fc_sheet_reading *reading, struct digest *ex
     return best;
 }
 
-/* Applies the rows without reporting their problems. Returns whether there was no error. */
-static bool try_rows(struct fc_sheet_reading *reading)
-{
-    reading->silent = true;
-    fc_sheet_patch_entry(reading);
-    reading->silent = false;
-    const bool valid = !reading->failed;
-    reading->failed = false;
-    return valid;
-}
-
 struct comparison {
     struct digest exported, current, rows, result;
     const struct fc_sheet_text *current_texts, *result_texts;
@@ -323,7 +312,8 @@ static bool is_unchanged(const struct comparison *comparison)
 }
 
 /* Returns whether the rows were tried out. */
-static bool compare(struct fc_sheet_reading *reading, struct comparison *comparison)
+static bool compare(struct fc_sheet_reading *reading, struct comparison *comparison,
+                    fc_sheet_trial *try_rows)
 {
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_sink *sink = reading->sink;
@@ -360,7 +350,7 @@ static bool compare(struct fc_sheet_reading *reading, struct comparison *compari
     return true;
 }
 
-bool fc_sheet_check_token(struct fc_sheet_reading *reading)
+bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_rows)
 {
     if (!fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN))
         return false;
@@ -371,7 +361,7 @@ bool fc_sheet_check_token(struct fc_sheet_reading *reading)
     if (token == TOKEN_NONE || reading->options->force)
         return false;
     if (token == TOKEN_VALID)
-        return compare(reading, &comparison);
+        return compare(reading, &comparison, try_rows);
     if (token == TOKEN_OF_ANOTHER_KEY) { /* a copy of a row, which is another offer */
         if (reading->is_new && !fc_sheet_cell_at(reading, place.row, FC_COL_ID).column)
             fc_sheet_report(reading, &place, "invalid_offer", false,
