@@ -424,6 +424,8 @@ static void post(struct fc_http_call *call)
         fc_http_fail(call, 400, fc_err_name(err),
                      "The body is not valid JSON: line %u, column %u: %s.", at.line, at.column,
                      at.text);
+    } else if (fc_json_get(value, "for")) {
+        fc_http_fail(call, 400, "EVENT", "\"for\" belongs in the URL, not in the event.");
     } else if (fc_ces_event_read(value, &event, fault, sizeof fault) != FC_OK) {
         fc_http_fail(call, 400, "EVENT", "%s.", fault[0] ? fault : "out of memory");
     } else if (event.content.len == 0) {

@@ -86,6 +86,11 @@ static bool read_document(struct fc_http_call *call, bool is_entry, struct fc_bu
     struct fc_span body = fc_http_body(call);
     struct fc_document_fault fault;
     char place[48] = "";
+    static const char field[] = "; name=\"for\"\r\n";
+    if (fc_is_form(type) && body.len > 0 && memmem(body.data, body.len, field, sizeof field - 1)) {
+        fc_xfsc_refuse(call, 400, "client_error", "\"for\" belongs in the URL, not in the form.");
+        return false;
+    }
     if (fc_is_form(type) && !fc_form_file(type, body, &body)) {
         fc_xfsc_refuse(call, 400, "client_error", "The form has no file or is incomplete.");
         return false;

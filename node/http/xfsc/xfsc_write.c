@@ -94,6 +94,9 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
             fc_json_object(json, NULL);
             bool noted = fc_http_query(call, "changeComment", &comment);
             asset.asked = writing->what == UPDATE ? fc_http_param(call, "id") : fc_span(NULL, 0);
+            if (restricted.len > 0) {
+                asset.asked = entry->key; /* it cannot be found by its subject */
+            }
             fc_xfsc_asset_members(json, &asset);
             fc_xfsc_warnings(json, asset.lack,
                              noted ? "changeComment is not stored by this node." : NULL);
@@ -259,6 +262,27 @@ static void author(struct fc_http_call *call, struct writing *writing, const str
     free(ops);
 }
 
+static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
+{
+    (void)ctx, (void)offer;
+    return FC_E_KNOWN;
+}
+
+/* Restricted offers cannot be found by their subjects, so the document may be a renewal of one. */
+static bool may_renew_restricted(struct fc_http_call *call, const struct fc_own_feed *feed)
+{
+    const struct fc_api_audience *named = fc_http_audience(call);
+    if (named->group[0] || named->is_public ||
+        fc_own_feed_offers(feed, NULL, stop_at_first, NULL) == FC_OK) {
+        return false;
+    }
+    fc_xfsc_refuse(
+        call, 409, "conflict_error",
+        "No public asset has this subject, but a restricted one may. Add \"for=GROUP\" or "
+        "\"public=true\" to publish the document as a new asset.");
+    return true;
+}
+
 /* What a document that was put to an id takes the place of. False: not yet, or refused. */
 static bool check_update(struct fc_http_call *call, struct fc_replica *replica,
                          struct writing *writing, const struct fc_document *document)
@@ -301,6 +325,8 @@ static bool check_update(struct fc_http_call *call, struct fc_replica *replica,
     } else if (writing->other_count == 0 && writing->elsewhere) {
         fc_xfsc_refuse(call, 403, "forbidden_error",
                        "This asset is in another participant's feed; POST one of your own.");
+    } else if (writing->other_count == 0 && !fc_span_eq(id, fc_span_str(document->key))) {
+        return !may_renew_restricted(call, &feed);
     }
     return writing->other_count == 1 || (writing->other_count == 0 && !writing->elsewhere);
 }
@@ -493,6 +519,10 @@ static void delete_by_id(struct fc_http_call *call)
         change(call, writing, &own.entry.entry);
     } else if (err != FC_E_MISSING) {
         fc_xfsc_refuse_err(call, err, "The asset cannot be read");
+    } else if (!feed.readable &&
+               fc_own_feed_offer(&feed, &writing->key_hash, &hold, &own) == FC_OK) {
+        fc_xfsc_refuse(call, 403, "forbidden_error",
+                       "Deleting a restricted offer needs the right to read.");
     } else if (look_up(call, replica, writing, fc_http_param(call, "id"), delete_by_id)) {
         if (writing->other_count > 0) {
             author(call, writing, NULL, fc_span(NULL, 0));

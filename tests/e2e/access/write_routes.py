@@ -4,6 +4,7 @@ import hashlib
 import itertools
 import json
 import unittest
+import urllib.error
 import urllib.request
 from typing import NamedTuple
 from urllib.parse import quote
@@ -224,6 +225,29 @@ class Writes(unittest.TestCase):
         self.assertIn("already signed", request("POST", "/v1/deltas?for=partners", "x")[1])
         body = {"url": "http://127.0.0.1:1/", "group": "partners"}
         self.assertEqual(request("POST", f"{ACCOUNT}/sources", body, OWNER)[0], 400)
+        body = {**event(entry), "for": "partners"}
+        self.assertEqual(request("POST", "/credentials-events", body, OWNER)[0], 400)
+        form = "".join(f'--b\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n{text}\r\n'
+                       for name, text in (("file", json.dumps(entry.document)), ("for", "partners")))
+        asked = urllib.request.Request(
+            f"{NODE.geturl().rstrip('/')}/xfsc/assets", f"{form}--b--\r\n".encode(),
+            {"Authorization": f"Bearer {OWNER}", "Content-Type": "multipart/form-data; boundary=b"})
+        with self.assertRaisesRegex(urllib.error.HTTPError, "400"):
+            urllib.request.build_opener(urllib.request.ProxyHandler({})).open(asked)
+        self.assertEqual(version(), before)
+
+    def test_xfsc_does_not_open_a_renewal(self):
+        """A restricted credential cannot be found by its subject."""
+        self.prepare("new", credential)
+        text = request("POST", "/xfsc/assets?for=partners", credential(KEY, "first"), OWNER)[1]
+        self.assertEqual(json.loads(text)["id"], KEY)
+        before = version()
+        renewal = credential(KEY + "-2", "second")
+        for token in (OWNER, PUBLISHER):
+            status, text = request("PUT", f"/xfsc/assets/{quote(URL, safe='')}", renewal, token)
+            self.assertEqual((status, "restricted" in text), (409, True), text)
+        path = f"/xfsc/assets/by-id/{quote(KEY, safe='')}"
+        self.assertEqual(request("DELETE", path, token=PUBLISHER)[0], 403)
         self.assertEqual(version(), before)
 
     def test_other_parameters_are_named(self):
