@@ -304,13 +304,14 @@ static bool query_either(struct fc_http_call *call, const char *name, const char
 
 static bool read_options(struct fc_http_call *call, struct upload *upload)
 {
-    int dates = 0, decimal = 0, force = 0;
+    int dates = 0, decimal = 0;
+    bool force = false;
     upload->plan.audience = *fc_http_audience(call);
     if (!fc_offers_query(call, "language", upload->language, sizeof upload->language) ||
         !fc_offers_query(call, "plan", upload->confirmed, sizeof upload->confirmed) ||
         !query_either(call, "dates", "day-first", "month-first", &dates) ||
         !query_either(call, "decimal", "point", "comma", &decimal) ||
-        !query_either(call, "force", "true", "false", &force)) {
+        !fc_http_query_bool(call, "force", &force)) {
         return false;
     }
     if (upload->language[0] && !fc_rdf_language_ok(fc_span_str(upload->language))) {
@@ -328,7 +329,7 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
         .dates = (enum fc_sheet_dates)dates,
         .decimal = (enum fc_sheet_decimal)decimal,
         .participant = &upload->participant,
-        .force = force == 1,
+        .force = force,
     };
     return true;
 }
