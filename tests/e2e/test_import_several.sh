@@ -85,6 +85,19 @@ coexist
 [ "$(entries | wc -l)" = 2 ] || fail "a dataset without an IRI replaced that of another publisher"
 clear_feed
 
+catalogue a.ttl $a/d/{1..20} 'urn:uuid:1 dct:publisher <urn:org:a>'
+catalogue b.ttl $b/d/{1..3} 'https://doi.org/10.1/1 dct:publisher <urn:org:a>'
+coexist
+clear_feed
+catalogue a.ttl urn:uuid:{1,2}' dct:publisher <urn:org:a>'
+catalogue b.ttl urn:uuid:{3,4}' dct:publisher <urn:org:a>'
+coexist
+clear_feed
+catalogue a.ttl $a/a.ttl'#'{1,2}
+catalogue b.ttl $a/b.ttl'#'{1,2}
+coexist
+clear_feed
+
 # what was removed from its catalogue is still deleted
 catalogue a.ttl $a/d/1 $a/api $b/d/1
 deletes '' a.ttl
@@ -102,7 +115,8 @@ coexist
 printf '%s\n' ID,Title,Description "$a/d/1,Title,x" "$b/d/1,Title,x" "$a/d/7,Row,x" >edit.csv
 fc solo import edit.csv >/dev/null
 deletes '' a.ttl
-fc solo delete $a/d/7 >/dev/null
+sed -i '$d' edit.csv
+deletes $a/d/7 --max-delete 1 edit.csv
 clear_feed
 
 # the parts of another catalogue's large dataset
@@ -136,3 +150,7 @@ catalogue b.ttl $b/r/{1,2}
 coexist --for partners
 catalogue a.ttl $a/r/1
 deletes urn:uuid:1 --for partners a.ttl
+catalogue a.ttl '[] dct:description "first"'
+deletes '' --for partners a.ttl
+catalogue a.ttl '[] dct:description "second"'
+refused 5 'is a restricted offer' fc solo import a.ttl

@@ -295,6 +295,12 @@ static enum fc_exit set_audience(struct work *work, const struct input *input)
     enum fc_err err = fc_held_for_others(&work->publisher, refuse_if_listed, work);
     if (err == FC_E_KNOWN)
         return cli->status;
+    char key[FC_DCAT_UNNAMED_BYTES];
+    const struct fc_harvest everything = {.publisher = &work->publisher};
+    if (err == FC_OK)
+        err = fc_unnamed_find_restricted(&everything, &work->catalogue, key);
+    if (err == FC_OK && key[0])
+        return fc_audience_refuse_unspecified(cli, key);
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, work->publisher.client, err, "stopped");
 }
 

@@ -129,7 +129,8 @@ static struct value *want_reformatted(const struct patch *patch, const struct fc
         place.published = old->shown;
         fc_sheet_report(patch->reading, &place, "reformatted", true,
                         "\"%.60s\" was kept, because a spreadsheet program may have turned it into "
-                        "\"%.60s\". If you meant to change it, import the cell empty first",
+                        "\"%.60s\". If you meant to change it, import the cell empty and then edit "
+                        "a new export",
                         old->shown, item);
         return want(patch, old->shown);
     }

@@ -19,7 +19,7 @@ enum trait { VERSION, HOST, FOLDER, PUBLISHER, TRAITS };
 struct group { /* the entries with one value of a trait */
     uint64_t present, missing;
     uint64_t largest_folder; /* of a host: the most present entries in one folder */
-    bool foreign;            /* of a host: it has entries of another catalogue */
+    bool foreign;            /* of a host or version: it has entries of another catalogue */
 };
 struct member {
     uint32_t groups[TRAITS]; /* 0: it lacks the trait */
@@ -95,10 +95,13 @@ static void locate(struct attribution *all, const struct fc_rdf *rdf, fc_rdf_id 
         return;
     const struct fc_span host = fc_harvest_host_of(address);
     struct fc_span folder = fc_span_str((const char *)host.data);
+    const char *fragment = strchr((const char *)host.data, '#');
     while (folder.len > host.len && folder.data[--folder.len] == '/')
         continue; /* a final slash belongs to the name */
     while (folder.len > host.len && folder.data[folder.len] != '/')
         folder.len--;
+    if (fragment) /* the document in which it is defined */
+        folder.len = (size_t)(fragment - (const char *)host.data);
     groups[HOST] = find_group(all, HOST, host);
     groups[FOLDER] = find_group(all, FOLDER, folder);
 }
@@ -182,8 +185,10 @@ static bool is_in_place(const struct attribution *all, const struct member *memb
 {
     const struct group *host = group_at(all, member->groups[HOST]);
     const uint32_t publisher = member->groups[PUBLISHER];
+    /* One publisher often has several catalogues, so many such entries at once are another one. */
+    const uint64_t together = group_at(all, member->groups[VERSION])->missing;
     if (!member->groups[HOST])
-        return shares(all, member, PUBLISHER);
+        return shares(all, member, PUBLISHER) && (together == 1 || 4 * together <= all->entries);
     if (all->publishers == 1 && publisher && group_at(all, publisher)->present == 0)
         return false;
     return shares(all, member, FOLDER) ||
@@ -191,7 +196,8 @@ static bool is_in_place(const struct attribution *all, const struct member *memb
 }
 
 /* A spreadsheet can edit entries of several catalogues in one version. So a version is no evidence
- * on a host where the catalogue has nothing and another one has something. */
+ * on a host where the catalogue has nothing and another one has something. An entry without a host
+ * belongs with those that came with it. */
 static void attribute(struct attribution *all)
 {
     struct member *end = all->members + all->gone->count;
@@ -200,10 +206,12 @@ static void attribute(struct attribution *all)
         member->attributed =
             !member->harvested && (shares(all, member, VERSION) || is_in_place(all, member));
         if (!member->attributed && member->groups[HOST] && host->present == 0)
-            host->foreign = true;
+            host->foreign = group_at(all, member->groups[VERSION])->foreign = true;
     }
-    for (struct member *member = all->members; member < end; member++)
-        member->attributed = member->attributed && !group_at(all, member->groups[HOST])->foreign;
+    for (struct member *member = all->members; member < end; member++) {
+        const uint32_t place = member->groups[member->groups[HOST] ? HOST : VERSION];
+        member->attributed = member->attributed && !group_at(all, place)->foreign;
+    }
 }
 
 enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,

@@ -54,7 +54,7 @@ static size_t count_deleted(const struct fc_import_report *report)
                                                           : report->deleted.count;
 }
 
-static void put_keys(struct fc_json *json, const char *name, char *const *keys, size_t count)
+void fc_import_keys_json(struct fc_json *json, const char *name, char *const *keys, size_t count)
 {
     fc_json_array(json, name);
     for (size_t i = 0; i < count; i++)
@@ -73,8 +73,8 @@ static enum fc_exit print_json(struct fc_import_report *report)
     fc_json_text(json, "version", signed_version ? fc_version_text(signed_version, version) : NULL);
     fc_json_bool(json, "dry_run", report->dry_run);
     fc_import_report_json(json, report);
-    put_keys(json, "deleted_keys", report->deleted.list, count_deleted(report));
-    put_keys(json, "kept_keys", report->unattributed.list, report->unattributed.count);
+    fc_import_keys_json(json, "deleted_keys", report->deleted.list, count_deleted(report));
+    fc_import_keys_json(json, "kept_keys", report->unattributed.list, report->unattributed.count);
     fc_json_end(json);
     return fc_cli_print_json(report->cli, json);
 }
@@ -127,7 +127,8 @@ static void print_pages(const struct fc_import_report *report)
                   report->name, which, entries, next);
 }
 
-static void print_keys(const struct fc_cli *cli, const char *label, char *const *keys, size_t count)
+void fc_import_keys_print(const struct fc_cli *cli, const char *label, char *const *keys,
+                          size_t count)
 {
     for (size_t i = 0; i < count && i < KEYS_PRINTED; i++)
         fc_cli_note(cli, "%s %s", label, keys[i]);
@@ -148,7 +149,7 @@ static void print_unattributed(const struct fc_import_report *report)
                 report->counts.held ? "does not seem to be the origin of"
                                     : "has nothing in common with",
                 kept->count);
-    print_keys(report->cli, "kept", kept->list, kept->count);
+    fc_import_keys_print(report->cli, "kept", kept->list, kept->count);
 }
 
 void fc_import_report_refusal(const struct fc_import_report *report)
@@ -162,7 +163,8 @@ void fc_import_report_refusal(const struct fc_import_report *report)
     fc_cli_warn(report->cli,
                 "%s: %" PRIu64 " of %" PRIu64
                 " entries are no longer in the catalogue; nothing was changed. One is %s. Use "
-                "--max-delete to delete them (add --dry-run for a list) or --keep to keep them%s",
+                "--max-delete to delete them (add --dry-run for a list) or --keep to keep them, as "
+                "you should if they are from another catalogue%s",
                 report->name, report->counts.gone, report->counts.held, report->deleted.list[0],
                 more);
 }
@@ -182,8 +184,8 @@ static void print_text(const struct fc_import_report *report)
     print_faults(&report->faults, report->publisher->full);
     fc_rdf_diagnostics_print(&report->catalogue->odds, !report->cli->quiet);
     print_pages(report);
-    print_keys(report->cli, report->dry_run ? "would delete" : "deleted", report->deleted.list,
-               count_deleted(report));
+    fc_import_keys_print(report->cli, report->dry_run ? "would delete" : "deleted",
+                         report->deleted.list, count_deleted(report));
     print_unattributed(report);
 }
 

@@ -20,6 +20,10 @@ struct fc_import_report {
 void fc_import_report_finish(struct fc_import_report *report);
 /* Writes the report as members of the open JSON object. */
 void fc_import_report_json(struct fc_json *json, const struct fc_import_report *report);
+/* Keys as a member of the open object, or as notes; only the first of many are printed. */
+void fc_import_keys_json(struct fc_json *json, const char *name, char *const *keys, size_t count);
+void fc_import_keys_print(const struct fc_cli *cli, const char *label, char *const *keys,
+                          size_t count);
 /* Explains that more entries would be deleted than the limit allows. */
 void fc_import_report_refusal(const struct fc_import_report *report);
 /* Prints the report, as JSON if requested. FC_EXIT_OK if everything was imported, FC_EXIT_PARTLY if

@@ -1,4 +1,5 @@
 #include "node/ingest/import/sheet_import.h"
+#include "node/ingest/import/import_report.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -360,6 +361,7 @@ static enum fc_exit print_json(struct run *run, const char *version)
     fc_faults_json(json, &run->faults, "entry");
     fc_json_uint(json, "errors", run->problem_counts[0]);
     fc_json_uint(json, "warnings", run->problem_counts[1]);
+    fc_import_keys_json(json, "deleted_keys", run->gone.list, (size_t)run->counts.deleted);
     embed(json, "problems", run->problems);
     embed(json, "changes", run->changes);
     fc_json_end(json);
@@ -382,6 +384,8 @@ static enum fc_exit report(struct run *run)
                counts->unchanged, counts->deleted, counts->failed, skipped,
                version ? "; version " : "", version ? version : "");
     (void)fflush(stdout);
+    if (!run->cli->json && !run->dry)
+        fc_import_keys_print(run->cli, "deleted", run->gone.list, (size_t)counts->deleted);
     if (!run->cli->json && (run->problem_counts[0] > PRINTED || run->problem_counts[1] > PRINTED))
         fc_cli_warn(run->cli,
                     "%" PRIu64 " errors and %" PRIu64 " warnings; at most %d of each shown",

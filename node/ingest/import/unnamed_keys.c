@@ -88,11 +88,8 @@ static enum fc_err read_entry(void *ctx, size_t index, enum fc_err code, struct 
     return err;
 }
 
-static enum fc_err read_traits(struct matching *matching)
+static enum fc_err prepare_traits(struct matching *matching)
 {
-    const struct fc_publisher *publisher = matching->harvest->publisher;
-    const struct fc_client_wanted wanted = {&publisher->participant, matching->hashes.list,
-                                            matching->hashes.count, matching, read_entry};
     struct fc_dcat_traits_list *before = &matching->before, *now = &matching->now;
     before->count = matching->key_count;
     before->list = calloc(before->count, sizeof *before->list);
@@ -102,7 +99,15 @@ static enum fc_err read_traits(struct matching *matching)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < matching->generated.count; i++)
         now->list[i] = fc_dcat_traits_of(matching->rdf, matching->generated.first + i);
-    enum fc_err err = fc_rdf_create(&matching->document);
+    return fc_rdf_create(&matching->document);
+}
+
+static enum fc_err read_traits(struct matching *matching)
+{
+    const struct fc_publisher *publisher = matching->harvest->publisher;
+    const struct fc_client_wanted wanted = {&publisher->participant, matching->hashes.list,
+                                            matching->hashes.count, matching, read_entry};
+    const enum fc_err err = prepare_traits(matching);
     return err == FC_OK ? fc_held_contents(publisher, &wanted) : err;
 }
 
@@ -151,6 +156,16 @@ static enum fc_err rename_entries(struct matching *matching)
     return err;
 }
 
+static void finish(struct matching *matching)
+{
+    fc_rdf_destroy(matching->document);
+    free(matching->before.list);
+    free(matching->now.list);
+    free(matching->keys);
+    free(matching->hashes.list);
+    free(matching->taken.list);
+}
+
 enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest, struct fc_catalogue *catalogue,
                                  bool whole)
 {
@@ -169,11 +184,44 @@ enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest, struct fc_cat
         if (err == FC_OK)
             err = rename_entries(&matching);
     }
-    fc_rdf_destroy(matching.document);
-    free(matching.before.list);
-    free(matching.now.list);
-    free(matching.keys);
-    free(matching.hashes.list);
-    free(matching.taken.list);
+    finish(&matching);
+    return err;
+}
+
+static enum fc_err read_restricted(struct matching *matching)
+{
+    struct fc_buf content = {0};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < matching->key_count && err == FC_OK; i++) {
+        fc_buf_clear(&content);
+        const enum fc_err code = fc_held_content_anywhere(matching->harvest->publisher,
+                                                          &matching->hashes.list[i], &content);
+        err = read_entry(matching, i, code, fc_buf_span(&content));
+    }
+    fc_buf_finish(&content);
+    return err;
+}
+
+enum fc_err fc_unnamed_find_restricted(const struct fc_harvest *harvest,
+                                       struct fc_catalogue *catalogue,
+                                       char key[FC_DCAT_UNNAMED_BYTES])
+{
+    struct matching matching = {
+        .harvest = harvest, .rdf = catalogue->rdf, .generated = catalogue->generated};
+    key[0] = '\0';
+    enum fc_err err = matching.generated.count == 0
+                          ? FC_OK
+                          : fc_held_for_others(harvest->publisher, note_entry, &matching);
+    if (err == FC_OK && matching.key_count > 0) {
+        err = prepare_traits(&matching);
+        if (err == FC_OK)
+            err = read_restricted(&matching);
+        if (err == FC_OK)
+            err = fc_dcat_traits_pair(matching.before, matching.now, true);
+    }
+    for (size_t i = 0; i < matching.before.count && err == FC_OK; i++)
+        if (matching.before.list[i].partner != FC_TRAITS_UNPAIRED)
+            memcpy(key, matching.keys[i].text, sizeof matching.keys[i].text);
+    finish(&matching);
     return err;
 }

@@ -11,6 +11,11 @@
  * of the node; FC_E_NOMEM, FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest,
                                              struct fc_catalogue *catalogue, bool whole);
+/* The key of a restricted offer outside the audience that a dataset without an IRI seems to be an
+ * edit of, or "". Errors as above. */
+FC_MUST_USE enum fc_err fc_unnamed_find_restricted(const struct fc_harvest *harvest,
+                                                   struct fc_catalogue *catalogue,
+                                                   char key[FC_DCAT_UNNAMED_BYTES]);
 /* Replaces `document` with the statements of an imported entry, as fc_held_contents delivers it.
  * An entry that cannot be read has only its key. FC_E_NOMEM, or a failure in `code`. */
 FC_MUST_USE enum fc_err fc_imported_read(struct fc_rdf *document, const char *key, enum fc_err code,
