@@ -89,7 +89,8 @@ ROUTES = {
     "POST /xfsc/assets/{asset}/revoke": Route("status", "public"),
     "POST /xfsc/assets/{id}/versions/{version}/revoke": Route("status", "public"),
     "POST /xfsc/participants": Route("put", BY_KEY, document),
-    "PUT /xfsc/participants/{id}": Route("put", BY_KEY, document, path="/xfsc/participants/" + FIRM),
+    "PUT /xfsc/participants/{id}": Route("put", BY_KEY, document,
+                                         path="/xfsc/participants/" + FIRM),
     "DELETE /xfsc/participants/{id}": Route("delete", "public", path="/xfsc/participants/" + FIRM),
 }
 SOURCES = "/v1/account/participants/{participant}/sources"
@@ -158,8 +159,8 @@ class Writes(unittest.TestCase):
         """Returns the status and the text of the response."""
         route = ROUTES.get(name, Route("", ""))
         method, path = name.split()
-        known = request("GET", f"/xfsc/assets/{quote(KEY, safe='')}/versions") if "{version}" in path \
-            else (404, "")
+        versions = f"/xfsc/assets/{quote(KEY, safe='')}/versions"
+        known = request("GET", versions) if "{version}" in path else (404, "")
         path = (route.path or path).format(
             participant=FIRM, group="partners", key=entry.key_hash, asset=entry.sha256, name="x",
             id=quote(entry.key, safe=""), version=known[0] == 200 and json.loads(known[1])["total"])
@@ -227,8 +228,9 @@ class Writes(unittest.TestCase):
         self.assertEqual(request("POST", f"{ACCOUNT}/sources", body, OWNER)[0], 400)
         body = {**event(entry), "for": "partners"}
         self.assertEqual(request("POST", "/credentials-events", body, OWNER)[0], 400)
+        fields = (("file", json.dumps(entry.document)), ("for", "partners"))
         form = "".join(f'--b\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n{text}\r\n'
-                       for name, text in (("file", json.dumps(entry.document)), ("for", "partners")))
+                       for name, text in fields)
         asked = urllib.request.Request(
             f"{NODE.geturl().rstrip('/')}/xfsc/assets", f"{form}--b--\r\n".encode(),
             {"Authorization": f"Bearer {OWNER}", "Content-Type": "multipart/form-data; boundary=b"})
