@@ -1,5 +1,6 @@
 #include "node/os/terminal.h"
 
+#include <assert.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -95,6 +96,7 @@ void fc_terminal_put_unwrapped(FILE *out, struct fc_span text)
 
 struct filter {
     FILE *out;
+    bool standard; /* of stdout or stderr, and not allocated */
     bool colours;
     uint8_t character[4]; /* a write may end in the middle of one */
     size_t len;
@@ -132,34 +134,42 @@ static int filter_close(void *cookie)
     struct filter *filter = cookie;
     end_character(filter);
     int result = fclose(filter->out);
-    free(filter);
+    if (!filter->standard)
+        free(filter);
     return result;
 }
 
-static FILE *open_filter(FILE *out, bool colours)
+/* Returns the stream that writes through `filter`, or filter->out if that needs none. */
+static FILE *open_filter(struct filter *filter)
 {
     const cookie_io_functions_t functions = {.write = filter_write, .close = filter_close};
-    struct filter *filter = isatty(fileno(out)) ? malloc(sizeof *filter) : NULL;
-    FILE *stream = filter ? fopencookie(filter, "w", functions) : NULL;
-    if (!stream) {
-        free(filter);
-        return out;
-    }
-    *filter = (struct filter){.out = out, .colours = colours};
-    setvbuf(out, NULL, _IOLBF, BUFSIZ);
-    setvbuf(stream, NULL, out == stderr ? _IONBF : _IOLBF, BUFSIZ);
+    FILE *stream = isatty(fileno(filter->out)) ? fopencookie(filter, "w", functions) : NULL;
+    if (!stream)
+        return filter->out;
+    setvbuf(filter->out, NULL, _IOLBF, BUFSIZ);
+    setvbuf(stream, NULL, filter->out == stderr ? _IONBF : _IOLBF, BUFSIZ);
     return stream;
 }
 
 FILE *fc_terminal_filter(FILE *out)
 {
-    return open_filter(out, false);
+    struct filter *filter = malloc(sizeof *filter);
+    if (!filter)
+        return out;
+    *filter = (struct filter){.out = out};
+    FILE *stream = open_filter(filter);
+    if (stream == out)
+        free(filter);
+    return stream;
 }
 
 bool fc_terminal_filter_standard(void)
 {
-    const FILE *before = stdout;
-    stdout = open_filter(stdout, true);
-    stderr = open_filter(stderr, false);
-    return stdout != before;
+    static struct filter out, err; /* these streams stay open until the program ends */
+    assert(!out.out);
+    out = (struct filter){.out = stdout, .standard = true, .colours = true};
+    err = (struct filter){.out = stderr, .standard = true};
+    stdout = open_filter(&out);
+    stderr = open_filter(&err);
+    return stdout != out.out;
 }
