@@ -1,6 +1,5 @@
 #include "node/os/terminal.h"
 
-#include <assert.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -166,10 +165,11 @@ FILE *fc_terminal_filter(FILE *out)
 bool fc_terminal_filter_standard(void)
 {
     static struct filter out, err; /* these streams stay open until the program ends */
-    assert(!out.out);
-    out = (struct filter){.out = stdout, .standard = true, .colours = true};
-    err = (struct filter){.out = stderr, .standard = true};
-    stdout = open_filter(&out);
-    stderr = open_filter(&err);
+    if (!out.out) {
+        out = (struct filter){.out = stdout, .standard = true, .colours = true};
+        err = (struct filter){.out = stderr, .standard = true};
+        stdout = open_filter(&out);
+        stderr = open_filter(&err);
+    }
     return stdout != out.out;
 }
