@@ -3,6 +3,7 @@
 import hashlib
 import itertools
 import json
+import time
 import unittest
 import urllib.error
 import urllib.request
@@ -133,6 +134,16 @@ def version():
     return get(FEED)["version"]
 
 
+def status_of(key_hash):
+    """An entry's status. A private view shows a new version a moment after the write."""
+    for _ in range(1000):
+        status, text = request("GET", f"{FEED}/entries/{key_hash}/meta", token=OWNER)
+        if status != 404:
+            break
+        time.sleep(0.02)
+    return json.loads(text)["status"]
+
+
 class Writes(unittest.TestCase):
     """One entry is put into each state, and then is the target of each request."""
 
@@ -179,8 +190,7 @@ class Writes(unittest.TestCase):
             return "deleted"
         entry = json.loads(text)
         if "after" not in entry["text"]:
-            return json.loads(request("GET", f"{FEED}/entries/{self.key_hash}/meta",
-                                      token=OWNER)[1])["status"]
+            return status_of(self.key_hash)
         is_public = request("GET", f"{FEED}/entries/{self.key_hash}")[0] == 200
         self.assertEqual(is_public, "group" not in entry)
         return entry.get("group", "public")
