@@ -205,6 +205,29 @@ static void each_record_meets_its_fate(void **state)
     }
 }
 
+/* Not even the participant's recovery key, or a governor's. */
+static void only_the_feed_key_signs_heads(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < 4; i++) {
+        struct fc_buf body = {0}, record = {0};
+        peers_setup(state);
+        const struct fc_test_key signers[] = {all.peers[1].feed, all.peers[1].recovery,
+                                              all.peers[0].feed, all.fed.governors[0]};
+        const struct fc_source from = {.session = *state};
+        struct fc_head head = some_head();
+        assert_int_equal(fc_head_body(&head, &body), FC_OK);
+        fc_test_sign(FC_RECORD_HEAD, &body, &signers[i], 1, &record);
+        struct fc_core *core = core_peers_begin(&all);
+        assert_int_equal(fc_accept_record(core, &from, 5, fc_buf_span(&record)), i == 0);
+        assert_int_equal(from.session->pending_count, i == 0);
+        core_peers_end(&all);
+        fc_buf_finish(&body);
+        fc_buf_finish(&record);
+        peers_teardown(state);
+    }
+}
+
 /* One forged signature in a batch costs the link, and none of its heads is believed. */
 static void a_batch_is_taken_whole_or_not_at_all(void **state)
 {
@@ -333,6 +356,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, peers_setup, peers_teardown)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_record_meets_its_fate),
+        cmocka_unit_test(only_the_feed_key_signs_heads),
         TEST(a_batch_is_taken_whole_or_not_at_all),
         TEST(a_delta_is_applied_once),
         TEST(contents_that_were_not_signed_are_left_out),

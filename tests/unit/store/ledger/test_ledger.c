@@ -445,6 +445,21 @@ static void later_certificates_follow_the_first_keys(void **state)
     fc_test_party_finish(&late);
 }
 
+/* The participant signs nothing here; docs/threat-model.md warns of this. */
+static void governors_can_replace_both_keys(void **state)
+{
+    (void)state;
+    scene.acme.certificate.g = 2;
+    scene.acme.certificate.incarnation = 2;
+    scene.acme.feed = fc_test_key("usurper", 0);
+    scene.acme.certificate.feed_key = scene.acme.feed.pub;
+    scene.acme.certificate.recovery_key = fc_test_key("usurper", 1).pub;
+    fc_test_certify(&scene.acme, &scene.fed);
+    TAKES(FC_OK, &scene.acme.certificate_record);
+    expect_certificate(&scene.acme, &scene.acme.certificate_hash);
+    JUDGES(FC_OK, make_head(&scene.acme, 2, 1, 0));
+}
+
 static void highest_g_stands_then_the_lower_hash(void **state)
 {
     (void)state;
@@ -523,6 +538,21 @@ static void recovery_changes_keys_and_nothing_else(void **state)
     TAKES(FC_OK, &scene.acme.certificate_record);
     expect_certificate(&scene.acme, &scene.acme.certificate_hash);
     assert_int_equal(ask(&scene.acme).certificate->certificate.incarnation, 2);
+}
+
+/* A recovery is verified with the key that it names, so that must be the certified one. */
+static void recovery_keeps_the_recovery_key(void **state)
+{
+    (void)state;
+    struct fc_hash stands = scene.acme.certificate_hash;
+    struct fc_test_key signers[2] = {fc_test_key("thief", 0), scene.acme.recovery};
+    fc_test_recover(&scene.acme, 1, 0);
+    scene.acme.certificate.recovery_key = signers[0].pub;
+    for (uint32_t count = 1; count <= 2; count++) {
+        fc_test_certificate_by(&scene.acme, signers, count, fresh());
+        TAKES(FC_E_UNKNOWN, &scene.out);
+    }
+    expect_certificate(&scene.acme, &stands);
 }
 
 static void recovery_is_bounded(void **state)
@@ -639,6 +669,26 @@ static void revocation_needs_governors(void **state)
     TAKES(FC_E_UNKNOWN, &scene.out);
     assert_null(ask(&scene.acme).revocation);
     fc_test_federation_finish(&next);
+}
+
+/* Blocks and the other rules are takedowns too. */
+static void takedown_needs_governors(void **state)
+{
+    (void)state;
+    struct fc_hash key = fc_key_hash(fc_span_str("k")), commitment = fc_key_hash(fc_span_str("c"));
+    struct fc_test_key signers[2] = {scene.fed.governors[0], scene.bolt.feed};
+    struct fc_buf body = {0};
+    fc_test_takedown(&scene.acme, &scene.fed, &key, &commitment, fresh());
+    struct fc_record record = fc_test_parse(&scene.out);
+    fc_buf_append(&body, record.body.data, record.body.len);
+    for (uint32_t count = 0; count <= 2; count++) {
+        fc_test_sign(FC_RECORD_TAKEDOWN, &body, signers, count, fresh());
+        TAKES(FC_E_QUORUM, &scene.out);
+    }
+    assert_null(fc_ledger_takedown(scene.ledger, &scene.acme.id, &key, &commitment));
+    fc_test_sign(FC_RECORD_TAKEDOWN, &body, scene.fed.governors, 2, fresh());
+    TAKES(FC_OK, &scene.out);
+    fc_buf_finish(&body);
 }
 
 static void lowest_revocation_stands_until_a_higher_g(void **state)
@@ -1136,6 +1186,38 @@ static void rivals_halt_governance_until_a_pin(void **state)
     rivals_finish(&rivals);
 }
 
+/* A dispute puts the rivals' predecessor back in force, however many charters followed it, and
+ * with it whatever its governors sign now; docs/threat-model.md warns of this. */
+static void retired_quorum_rules_again_until_a_pin(void **state)
+{
+    (void)state;
+    struct rivals rivals;
+    struct fc_test_party late;
+    rivals_init(&rivals);
+    struct fc_hash genuine = rivals.one.charter_hash;
+    TAKES(FC_OK, &rivals.one.charter_record);
+    TAKES(FC_OK, &rivals.one.carry_record);
+    fc_test_rotate(&rivals.one, "third", 3, &scene.acme.certificate_hash, 1);
+    TAKES(FC_OK, &rivals.one.charter_record);
+    TAKES(FC_OK, &rivals.one.carry_record);
+    fc_test_party_init(&late, &scene.fed, "backdated");
+    TAKES(FC_OK, &late.certificate_record);
+    expect_version(3, false);
+    JUDGES(FC_E_DENIED, make_head(&late, 1, 1, 0));
+
+    TAKES(FC_OK, &rivals.two.charter_record);
+    expect_version(1, true);
+    JUDGES(FC_OK, make_head(&late, 1, 1, 0));
+    assert_true(is_node(&late.node));
+
+    assert_int_equal(fc_ledger_pin(scene.ledger, &genuine), FC_OK);
+    expect_version(3, false);
+    JUDGES(FC_E_DENIED, make_head(&late, 1, 1, 0));
+    assert_false(is_node(&late.node));
+    fc_test_party_finish(&late);
+    rivals_finish(&rivals);
+}
+
 static void evidence_alone_halts_governance(void **state)
 {
     (void)state;
@@ -1248,12 +1330,15 @@ int main(void)
         MEMBERS(certificate_needs_governors),
         MEMBERS(nobody_signs_twice),
         MEMBERS(later_certificates_follow_the_first_keys),
+        MEMBERS(governors_can_replace_both_keys),
         MEMBERS(highest_g_stands_then_the_lower_hash),
         MEMBERS(recovery_changes_keys_and_nothing_else),
+        MEMBERS(recovery_keeps_the_recovery_key),
         MEMBERS(recovery_is_bounded),
         MEMBERS(two_recoveries_freeze_until_the_next_g),
         MEMBERS(third_recovery_says_nothing_new),
         MEMBERS(revocation_needs_governors),
+        MEMBERS(takedown_needs_governors),
         MEMBERS(lowest_revocation_stands_until_a_higher_g),
         MEMBERS(takedown_covers_one_content),
         MEMBERS(first_node_comes_with_the_certificate),
@@ -1271,6 +1356,7 @@ int main(void)
         MEMBERS(one_evidence_is_enough),
         MEMBERS(governors_certificates_are_no_contradiction),
         MEMBERS(rivals_halt_governance_until_a_pin),
+        MEMBERS(retired_quorum_rules_again_until_a_pin),
         MEMBERS(evidence_alone_halts_governance),
         MEMBERS(evidence_of_charters_needs_their_quorums),
         MEMBERS(heads_are_judged_by_their_certificate),
