@@ -1,11 +1,12 @@
-"""What a source shows only to a token or password is not published without --public."""
+"""What a source shows only to a token or password is not published without --public, and a
+source changes only the public entries of its own feed."""
 
 import base64
 import json
 import time
 import unittest
 
-from support import CONTEXT, HOME, SCRATCH, fedcat, get, request, serve
+from support import CONTEXT, HOME, SCRATCH, fedcat, firms, get, request, serve
 
 PREFIXES = """@prefix dcat: <http://www.w3.org/ns/dcat#> .
 @prefix dct: <http://purl.org/dc/terms/> .
@@ -144,6 +145,33 @@ class Sources(unittest.TestCase):
         self.add(self.name, "--public")
         self.assert_published(True, True)
         self.assertNotIn("s3cret", request("GET", "/v1/sources")[1] + fedcat("export").stdout)
+
+    def test_reach(self):
+        """It can replace an entry of its feed, but neither another feed's nor the reading key."""
+        own, other, key = firms()[7][0], firms()[8][0], "urn:reach:1"
+        reading_key = "urn:fedcat:reading-key"
+
+        def dataset(iri, title):
+            return f'{PREFIXES}<{iri}> a dcat:Dataset ; dct:title "{title}" .\n'
+
+        def stored(iri, participant):
+            got = fedcat("get", iri, "--participant", participant)
+            self.assertEqual(got.returncode, 0, got.stdout)
+            return got.stdout
+
+        (SCRATCH / "reach.ttl").write_text(dataset(key, "genuine"))
+        for participant in own, other:
+            fedcat("import", SCRATCH / "reach.ttl", "--as", participant)
+        fedcat("reading-key", "new", "--as", own)
+        pages = [dataset(key, "harvested")]
+        url = serve(self, lambda _: (200, {"Content-Type": "text/turtle"}, "".join(pages))).url
+        self.add(url + "/catalog.ttl", "--as", own)
+        self.assertIn("harvested", stored(key, own))
+        self.assertIn("genuine", stored(key, other))
+        pages.append(dataset(reading_key, "harvested"))
+        said = self.harvest("--anew")
+        self.assertIn("X25519", stored(reading_key, own))
+        self.assertIn("is reserved", said)
 
     def test_earlier(self):
         """A source of an earlier release goes on as before, with a warning."""
