@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "store/base/list.h"
+#include "store/base/thread.h"
 
 enum { LOOK_MS = 100 };
 
@@ -21,7 +22,7 @@ struct watched {
 };
 struct fc_intake {
     struct fc_intake_bounds bounds;
-    pthread_t thread;
+    struct fc_thread thread;
     pthread_mutex_t lock; /* guards the fields below */
     struct watched *list;
     uint32_t count, cap;
@@ -121,7 +122,8 @@ enum fc_err fc_intake_create(const struct fc_intake_bounds *bounds, struct fc_in
     made->bounds = *bounds;
     made->wake_fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     pthread_mutex_init(&made->lock, NULL);
-    if (made->wake_fd >= 0 && pthread_create(&made->thread, NULL, watch_main, made) == 0) {
+    if (made->wake_fd >= 0 &&
+        fc_thread_start(&made->thread, "intake-monitor", FC_THREAD_MONITOR, watch_main, made)) {
         *intake = made;
         return FC_OK;
     }
@@ -140,7 +142,7 @@ void fc_intake_destroy(struct fc_intake *intake)
     intake->stopping = true;
     pthread_mutex_unlock(&intake->lock);
     wake(intake);
-    pthread_join(intake->thread, NULL);
+    fc_thread_join(&intake->thread);
     pthread_mutex_destroy(&intake->lock);
     close(intake->wake_fd);
     free(intake->list);

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "store/base/thread.h"
+
 enum {
     FOUND_MAX = 64,     /* per lookup; with fewer, one family could crowd out the other */
     RETRY_MIN_MS = 1000 /* after a name was not found */
@@ -138,13 +140,8 @@ static void *look_up(void *arg)
 
 static void add_thread(struct fc_names *names)
 {
-    pthread_attr_t detached;
-    pthread_t thread;
-    if (names->threads == FC_LOOKUPS_MAX || pthread_attr_init(&detached) != 0)
-        return;
-    pthread_attr_setdetachstate(&detached, PTHREAD_CREATE_DETACHED);
-    names->threads += pthread_create(&thread, &detached, look_up, names) == 0;
-    pthread_attr_destroy(&detached);
+    if (names->threads < FC_LOOKUPS_MAX)
+        names->threads += fc_thread_start(NULL, "resolver", FC_THREAD_BLOCKING, look_up, names);
 }
 
 static void ask(struct fc_names *names, struct name *name)

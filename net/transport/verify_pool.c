@@ -47,7 +47,7 @@ enum fc_err fc_verify_pool_create(uint32_t threads, struct fc_verify_pool **pool
         free(made);
         return FC_E_NOMEM;
     }
-    /* Start them now, so that they do not inherit the priority or signal mask of a later caller. */
+    /* Start them now, so that they do not inherit the priority of a later caller. */
     while (fc_thread_pool_add_thread(made->threads))
         continue;
     pthread_mutex_init(&made->callers, NULL);

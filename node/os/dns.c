@@ -3,15 +3,17 @@
 #include <arpa/inet.h>
 #include <arpa/nameser.h>
 #include <netdb.h>
-#include <pthread.h>
 #include <resolv.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/os/call_queue.h"
+
 enum { CNAME_HOPS = 8, TIMEOUT_SECONDS = 3, ATTEMPTS = 2 };
 
 struct fc_dns_lookup {
+    struct fc_background_call call;
     struct fc_dns_query query;
     struct fc_dns_answer answer;
     atomic_bool done;
@@ -107,7 +109,7 @@ static enum fc_dns_result resolve(struct fc_dns_lookup *lookup, res_state resolv
     return FC_DNS_FAILED;
 }
 
-static void *run(void *arg)
+static void run(void *arg)
 {
     struct fc_dns_lookup *lookup = arg;
     struct __res_state resolver = {0};
@@ -117,13 +119,16 @@ static void *run(void *arg)
         res_nclose(&resolver);
     }
     atomic_store(&lookup->done, true);
-    fc_dns_release(lookup);
-    return NULL;
+}
+
+static void release(struct fc_background_call *call)
+{
+    fc_dns_release(call->arg);
 }
 
 struct fc_dns_lookup *fc_dns_start(const struct fc_dns_query *query)
 {
-    pthread_t thread;
+    static const struct fc_call_kind kind = {"seed-lookup", FC_THREAD_BLOCKING};
     struct fc_dns_lookup *lookup = calloc(1, sizeof *lookup);
     if (!lookup)
         return NULL;
@@ -131,11 +136,11 @@ struct fc_dns_lookup *fc_dns_start(const struct fc_dns_query *query)
     lookup->answer = (struct fc_dns_answer){.result = FC_DNS_FAILED, .ttl_seconds = UINT32_MAX};
     atomic_init(&lookup->done, false);
     atomic_init(&lookup->users, 2);
-    if (pthread_create(&thread, NULL, run, lookup) != 0) {
+    lookup->call = (struct fc_background_call){&kind, run, lookup, release};
+    if (fc_call_submit(&lookup->call) != FC_OK) {
         free(lookup);
         return NULL;
     }
-    pthread_detach(thread);
     return lookup;
 }
 

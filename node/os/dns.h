@@ -1,4 +1,4 @@
-/* DNS lookups of TXT records with libc's resolver, each on a thread of its own. */
+/* DNS lookups of TXT records with libc's resolver, in the background. */
 #ifndef FC_NODE_OS_DNS_H
 #define FC_NODE_OS_DNS_H
 

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "store/base/thread.h"
+
 enum {
     THREADS_MAX = 32,
     JOBS_ALONE = 64, /* jobs submitted before the first worker starts */
@@ -18,7 +20,7 @@ struct place {
 struct worker {
     struct fc_thread_pool *pool;
     void *tools;
-    pthread_t thread;
+    struct fc_thread thread;
 };
 /* A ring of jobs: they are put at `putting`, started at `next` and taken at `taking`. The three
  * counters only grow. */
@@ -93,7 +95,8 @@ bool fc_thread_pool_add_thread(struct fc_thread_pool *pool)
         return false;
     struct worker *worker = &pool->workers[pool->worker_count];
     worker->pool = pool;
-    if (equip(pool, &worker->tools) && pthread_create(&worker->thread, NULL, work, worker) == 0) {
+    if (equip(pool, &worker->tools) &&
+        fc_thread_start(&worker->thread, "compute", FC_THREAD_COMPUTE, work, worker)) {
         pool->worker_count++;
         return true;
     }
@@ -133,7 +136,7 @@ void fc_thread_pool_destroy(struct fc_thread_pool *pool)
     pthread_cond_broadcast(&pool->work);
     pthread_mutex_unlock(&pool->lock);
     for (uint32_t i = 0; i < pool->worker_count; i++) {
-        pthread_join(pool->workers[i].thread, NULL);
+        fc_thread_join(&pool->workers[i].thread);
         put_away(pool, pool->workers[i].tools);
     }
     put_away(pool, pool->tools);
@@ -185,4 +188,17 @@ void *fc_thread_pool_take(struct fc_thread_pool *pool)
         pthread_cond_broadcast(&pool->work);
     pthread_mutex_unlock(&pool->lock);
     return place->job;
+}
+
+struct fc_thread_pool *fc_thread_pool_run_one(size_t (*run)(void *ctx, void *tools, void *job),
+                                              void *job)
+{
+    const struct fc_thread_pool_plan plan = {.threads = 2, .bytes_max = SIZE_MAX, .work = run};
+    struct fc_thread_pool *pool;
+    if (fc_thread_pool_create(&plan, &pool) != FC_OK || !fc_thread_pool_add_thread(pool)) {
+        fc_thread_pool_destroy(pool);
+        return NULL;
+    }
+    fc_thread_pool_put(pool, job);
+    return pool;
 }

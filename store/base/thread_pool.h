@@ -32,4 +32,9 @@ void fc_thread_pool_put(struct fc_thread_pool *pool, void *job);
 /* Waits for the oldest job and returns it. NULL: the pool is empty. */
 void *fc_thread_pool_take(struct fc_thread_pool *pool);
 
+/* A new pool whose one worker runs this job beside the caller, who then takes it and destroys the
+ * pool. NULL: the caller must run the job itself. */
+struct fc_thread_pool *fc_thread_pool_run_one(size_t (*run)(void *ctx, void *tools, void *job),
+                                              void *job);
+
 #endif

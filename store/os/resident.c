@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <pthread.h>
-#include <signal.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -10,6 +9,7 @@
 #include <unistd.h>
 
 #include "store/base/list.h"
+#include "store/base/thread.h"
 
 enum {
     PAUSE_NS = 2 * 1000 * 1000,
@@ -33,7 +33,7 @@ static struct mapping *mappings;
 static size_t count, cap, mapped_bytes;
 static atomic_size_t budget; /* 0: none */
 static int statm = -1;
-static pthread_t watcher;
+static struct fc_thread watcher;
 
 void fc_resident_add(void *mapping, size_t bytes)
 {
@@ -124,15 +124,12 @@ void fc_resident_step(void)
 
 void fc_resident_budget_start(size_t bytes)
 {
-    sigset_t all, before;
-    sigfillset(&all); /* signals are for the other threads */
-    pthread_sigmask(SIG_SETMASK, &all, &before);
     pthread_mutex_lock(&mutex);
     statm = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
-    if (bytes > 0 && statm >= 0 && pthread_create(&watcher, NULL, watch, NULL) == 0)
+    if (bytes > 0 && statm >= 0 &&
+        fc_thread_start(&watcher, "memory-budget", FC_THREAD_MONITOR, watch, NULL))
         budget = bytes;
     pthread_mutex_unlock(&mutex);
-    pthread_sigmask(SIG_SETMASK, &before, NULL);
 }
 
 void fc_resident_budget_stop(void)
@@ -142,7 +139,7 @@ void fc_resident_budget_stop(void)
     pthread_cond_signal(&changed);
     pthread_mutex_unlock(&mutex);
     if (running)
-        pthread_join(watcher, NULL);
+        fc_thread_join(&watcher);
     if (statm >= 0)
         close(statm);
     statm = -1;

@@ -107,12 +107,13 @@ static void run(void *ctx)
 
 void fc_delivery_start(struct fc_delivery *delivery)
 {
-    fc_background_call_send(&delivery->call, run, delivery);
+    static const struct fc_call_kind kind = {"forward-send", FC_THREAD_BLOCKING};
+    fc_call_start(&delivery->call, &kind, run, delivery);
 }
 
 void fc_delivery_finish(struct fc_delivery *delivery)
 {
-    fc_background_call_await(&delivery->call);
+    fc_call_wait(&delivery->call);
     for (uint32_t i = 0; i < delivery->count; i++) {
         free(delivery->requests[i].url);
         fc_buf_finish(&delivery->requests[i].body);

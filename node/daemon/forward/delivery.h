@@ -3,7 +3,9 @@
 #ifndef FC_NODE_DAEMON_FORWARD_DELIVERY_H
 #define FC_NODE_DAEMON_FORWARD_DELIVERY_H
 
-#include "node/os/background_call.h"
+#include <stdatomic.h>
+
+#include "node/os/call_queue.h"
 #include "node/state/pending/summary.h"
 #include "store/base/crypto.h"
 

@@ -195,8 +195,7 @@ void fc_destination_update(struct fc_destination *destination, const struct fc_w
                            const struct fc_log *log, uint64_t now_ms)
 {
     struct fc_delivery *delivery = &destination->delivery;
-    if (delivery->count > 0 && fc_background_call_is_back(&delivery->call)) {
-        fc_background_call_await(&delivery->call);
+    if (delivery->count > 0 && fc_call_is_done(&delivery->call)) {
         take_results(destination, log, now_ms);
         fc_delivery_finish(delivery);
     }

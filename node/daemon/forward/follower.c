@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/os/background_call.h"
+#include "node/os/call_queue.h"
 #include "node/os/clock.h"
 #include "node/os/fetch.h"
 #include "node/state/hosting/hosting.h"
@@ -45,7 +45,7 @@ struct fc_follower *fc_follower_create(const struct fc_service *service, const s
 
 static void end_round(struct fc_follower *follower)
 {
-    fc_background_call_await(&follower->call);
+    fc_call_wait(&follower->call);
     fc_ledger_destroy(follower->ledger);
     follower->ledger = NULL;
     while (follower->url_count > 0)
@@ -154,7 +154,8 @@ static void start_round(struct fc_follower *follower, const struct fc_config *co
             follower->url_count++;
     }
     follower->reviewing = config->http.sign_in.review;
-    fc_background_call_send(&follower->call, run_round, follower);
+    static const struct fc_call_kind kind = {"forward-follow", FC_THREAD_BLOCKING};
+    fc_call_start(&follower->call, &kind, run_round, follower);
 }
 
 static bool has_hosted(const struct fc_home *home)
@@ -168,7 +169,7 @@ static bool has_hosted(const struct fc_home *home)
 void fc_follower_run(struct fc_follower *follower, const struct fc_config *config,
                      const struct fc_hash *queues, uint64_t now_us)
 {
-    if (!fc_background_call_is_back(&follower->call))
+    if (!fc_call_is_done(&follower->call))
         return;
     if (follower->ledger) {
         end_round(follower);

@@ -45,7 +45,7 @@ void fc_forwarder_destroy(struct fc_forwarder *forwarder)
     if (!forwarder)
         return;
     fc_follower_destroy(forwarder->follower);
-    fc_background_call_await(&forwarder->call);
+    fc_call_wait(&forwarder->call);
     fc_forward_round_finish(&forwarder->round);
     fc_ledger_destroy(forwarder->ledger);
     free(forwarder);
@@ -143,16 +143,16 @@ static void start_round(struct fc_forwarder *forwarder, const struct fc_config *
     round->source.operator_id = service->operator_id;
     snprintf(round->source.operator_name, sizeof round->source.operator_name, "%s",
              config->operator_name);
-    fc_background_call_send(&forwarder->call, fc_forward_round_run, round);
+    static const struct fc_call_kind kind = {"forward-round", FC_THREAD_BLOCKING};
+    fc_call_start(&forwarder->call, &kind, fc_forward_round_run, round);
 }
 
 void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *config,
                       uint64_t now_us)
 {
-    if (!fc_background_call_is_back(&forwarder->call))
+    if (!fc_call_is_done(&forwarder->call))
         return;
     if (forwarder->ledger) {
-        fc_background_call_await(&forwarder->call);
         fc_ledger_destroy(forwarder->ledger);
         forwarder->ledger = NULL;
         if (now_us >= forwarder->submit_us)

@@ -2,12 +2,11 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <pthread.h>
-#include <stdatomic.h>
 #include <stdlib.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "node/os/call_queue.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
 #include "store/base/pack.h"
@@ -22,11 +21,10 @@ static const uint64_t room_bytes_max = (uint64_t)1 << 40;
 struct place {
     struct fc_background_job *aside;
     enum fc_verb verb;
-    pthread_t thread;
+    struct fc_background_call call;
     int client; /* -1: the slot is free */
     struct fc_buf request;
     struct fc_reader *reader; /* for a verification; a backup reads the store directly */
-    atomic_bool ended;
 };
 
 struct fc_background_job {
@@ -43,12 +41,11 @@ struct copy { /* one thread writes the backup, the other sends it */
     enum fc_err err;
 };
 
-static void *write_copy(void *arg)
+static void write_copy(void *arg)
 {
     struct copy *copy = arg;
     copy->err = fc_kv_copy(copy->kv, copy->to_sender);
     close(copy->to_sender);
-    return NULL;
 }
 
 static enum fc_err respond(int client, enum fc_err code, struct fc_span part)
@@ -83,20 +80,21 @@ static enum fc_err pass_on(int from_writer, int client)
 static enum fc_err send_copy(const struct place *place)
 {
     struct copy copy = {.kv = fc_replica_kv(place->aside->service.replica)};
-    pthread_t writer;
+    static const struct fc_call_kind kind = {"store-copy", FC_THREAD_READER};
+    struct fc_background_call writer = {&kind, write_copy, &copy};
     int ends[2];
     if (pipe2(ends, O_CLOEXEC) != 0) {
         return FC_E_IO;
     }
     copy.to_sender = ends[1];
-    if (pthread_create(&writer, NULL, write_copy, &copy) != 0) {
+    if (fc_call_submit(&writer) != FC_OK) {
         close(ends[0]);
         close(ends[1]);
         return FC_E_IO;
     }
     enum fc_err err = pass_on(ends[0], place->client);
     close(ends[0]); /* stops a writer that has not finished */
-    pthread_join(writer, NULL);
+    fc_call_wait(&writer);
     err = err == FC_OK ? copy.err : err;
     return respond(place->client, err, fc_span(NULL, 0));
 }
@@ -142,7 +140,7 @@ static enum fc_err make_room(const struct fc_background_job *aside)
     return fc_kv_reserve(kv, room_bytes_min);
 }
 
-static void *work(void *arg)
+static void work(void *arg)
 {
     struct place *place = arg;
     struct timeval stuck = {.tv_sec = STUCK_S};
@@ -152,8 +150,6 @@ static void *work(void *arg)
     if ((place->verb == FC_VERB_COPY ? send_copy(place) : look(place)) == FC_OK) {
         shutdown(place->client, SHUT_WR);
     }
-    place->ended = true;
-    return NULL;
 }
 
 static void leave(struct place *place)
@@ -166,7 +162,7 @@ static void leave(struct place *place)
 
 static void reap(struct place *place)
 {
-    pthread_join(place->thread, NULL);
+    fc_call_wait(&place->call);
     close(place->client);
     leave(place);
 }
@@ -186,14 +182,15 @@ static bool read_verb(struct fc_span request, enum fc_verb *verb)
 
 static bool start(struct place *place, struct fc_span request, enum fc_verb verb)
 {
+    static const struct fc_call_kind kind = {"backup-verify", FC_THREAD_READER};
     place->verb = verb;
-    place->ended = false;
+    place->call = (struct fc_background_call){&kind, work, place};
     fc_buf_append(&place->request, request.data, request.len);
     enum fc_err err = fc_buf_check(&place->request);
     if (err == FC_OK && verb == FC_VERB_VERIFY) {
         err = fc_reader_open(place->aside->readers, &place->reader);
     }
-    return err == FC_OK && pthread_create(&place->thread, NULL, work, place) == 0;
+    return err == FC_OK && fc_call_submit(&place->call) == FC_OK;
 }
 
 /* A repair writes, so it runs on the event loop. */
@@ -214,7 +211,7 @@ bool fc_background_job_take(struct fc_background_job *aside, struct fc_span requ
     (void)!fc_kv_lmdb_flush(fc_replica_kv(aside->service.replica));
     for (size_t i = 0; i < PLACES; i++) {
         struct place *place = &aside->list[i];
-        if (place->client >= 0 && place->ended) {
+        if (place->client >= 0 && fc_call_is_done(&place->call)) {
             reap(place);
         }
         found = !found && place->client < 0 ? place : found;
@@ -234,7 +231,7 @@ bool fc_background_job_busy(const struct fc_background_job *aside)
 {
     bool busy = false;
     for (size_t i = 0; i < PLACES; i++) {
-        busy = busy || (aside->list[i].client >= 0 && !aside->list[i].ended);
+        busy = busy || (aside->list[i].client >= 0 && !fc_call_is_done(&aside->list[i].call));
     }
     return busy;
 }

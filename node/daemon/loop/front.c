@@ -105,41 +105,34 @@ void fc_daemon_announce(struct fc_daemon *d)
 
 /* -- reload ------------------------------------------------------------------------------------ */
 
-static void *leave(void *arg)
+static void leave(void *arg)
 {
     struct fc_daemon *d = arg;
     fc_http_stop(d->leaving.http, LEAVE_MS);
     fc_front_close(&d->leaving);
-    __atomic_store_n(&d->left, true, __ATOMIC_RELEASE);
-    return NULL;
 }
 
 /* Newly accepted connections have not sent their requests yet, so keep serving them briefly. */
 bool fc_daemon_see_off(struct fc_daemon *d)
 {
-    if (d->leaves_us > 0) {
-        fc_http_serve(d->leaving.http, d, fc_daemon_answer);
-        if (fc_clock_mono_us() >= d->leaves_us &&
-            pthread_create(&d->leaving_thread, NULL, leave, d) == 0) {
-            d->leaves_us = 0;
-        }
-        return false;
+    static const struct fc_call_kind kind = {"http-close", FC_THREAD_BLOCKING};
+    if (d->leaves_us == 0)
+        return fc_call_is_done(&d->closing);
+    fc_http_serve(d->leaving.http, d, fc_daemon_answer);
+    if (fc_clock_mono_us() >= d->leaves_us) {
+        d->leaves_us = 0;
+        fc_call_start(&d->closing, &kind, leave, d);
     }
-    if (__atomic_load_n(&d->left, __ATOMIC_ACQUIRE)) {
-        fc_daemon_leave(d);
-    }
-    return !d->leaving_thread;
+    return false;
 }
 
 void fc_daemon_leave(struct fc_daemon *d)
 {
     if (d->leaves_us > 0) {
         leave(d);
-    } else if (d->leaving_thread) {
-        pthread_join(d->leaving_thread, NULL);
     }
-    d->leaves_us = d->leaving_thread = 0;
-    d->left = false;
+    fc_call_wait(&d->closing);
+    d->leaves_us = 0;
 }
 
 /* Settings that were used to create the sockets and the core. */

@@ -2,8 +2,6 @@
 #ifndef FC_NODE_DAEMON_LOOP_INSIDE_H
 #define FC_NODE_DAEMON_LOOP_INSIDE_H
 
-#include <pthread.h>
-
 #include "net/transport/transport.h"
 #include "net/transport/verify_pool.h"
 #include "node/control/rpc/snapshot.h"
@@ -30,6 +28,7 @@
 #include "node/daemon/tasks/view_scrubbing.h"
 #include "node/http/interop/interop.h"
 #include "node/http/server/server.h"
+#include "node/os/call_queue.h"
 
 /* A message that a link did not take; it goes back to the core. */
 struct returned {
@@ -66,10 +65,9 @@ struct fc_daemon {
     struct fc_sparql_mirror *sparql;
     struct fc_readers *readers;
     struct fc_front front;
-    struct fc_front leaving;  /* its place was taken, and it ends what it has begun */
-    uint64_t leaves_us;       /* until when it answers as before; 0: it is closing */
-    pthread_t leaving_thread; /* that closes it */
-    bool left;                /* atomic: it has */
+    struct fc_front leaving; /* its place was taken, and it ends what it has begun */
+    uint64_t leaves_us;      /* until when it answers as before; 0: it is closing */
+    struct fc_background_call closing;
     struct fc_service service;
     struct fc_author_places key_places; /* the service's */
     struct fc_snapshots *snapshots;     /* of it, for who answers over HTTP */

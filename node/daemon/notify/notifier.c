@@ -9,6 +9,7 @@
 #include "node/daemon/notify/listener.h"
 #include "node/daemon/notify/stream.h"
 #include "node/os/clock.h"
+#include "store/base/thread.h"
 
 enum {
     IDLE_US = 50 * 1000,       /* between looks at the log */
@@ -28,8 +29,8 @@ struct fc_notifier {
     struct fc_readers *readers;
     const struct fc_log *log;
     const char *refusal; /* the last one that was logged */
-    bool started, start_failed;
-    pthread_t thread;
+    bool start_failed;
+    struct fc_thread thread;
     pthread_mutex_t mutex; /* guards changes of the members below */
     pthread_cond_t changed;
     struct settings settings;
@@ -192,8 +193,7 @@ void fc_notifier_destroy(struct fc_notifier *notifier)
     if (!notifier)
         return;
     change(notifier, &(struct settings){0}, true);
-    if (notifier->started)
-        pthread_join(notifier->thread, NULL);
+    fc_thread_join(&notifier->thread);
     pthread_cond_destroy(&notifier->changed);
     pthread_mutex_destroy(&notifier->mutex);
     free(notifier);
@@ -201,12 +201,11 @@ void fc_notifier_destroy(struct fc_notifier *notifier)
 
 static void start_thread(struct fc_notifier *notifier)
 {
-    const int error = pthread_create(&notifier->thread, NULL, work, notifier);
-    if (error != 0 && !notifier->start_failed)
-        fc_log_say(notifier->log, FC_LOG_ERROR, "notify: cannot start a thread: %s (retrying)",
-                   strerror(error));
-    notifier->started = error == 0;
-    notifier->start_failed = error != 0;
+    const bool failed =
+        !fc_thread_start(&notifier->thread, "notifier", FC_THREAD_READER, work, notifier);
+    if (failed && !notifier->start_failed)
+        fc_log_say(notifier->log, FC_LOG_ERROR, "notify: cannot start a thread (retrying)");
+    notifier->start_failed = failed;
 }
 
 void fc_notifier_run(struct fc_notifier *notifier, const struct fc_config_notify *config,
@@ -226,6 +225,6 @@ void fc_notifier_run(struct fc_notifier *notifier, const struct fc_config_notify
         fc_log_say(notifier->log, FC_LOG_WARNING,
                    "notify: paused: %s; to send anyway, set notify.allow_private: true", refusal);
     notifier->refusal = refusal;
-    if (next.listen[0] && !notifier->started)
+    if (next.listen[0] && !notifier->thread.started)
         start_thread(notifier);
 }

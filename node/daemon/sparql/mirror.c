@@ -4,11 +4,11 @@
 
 #include "node/daemon/sparql/worker.h"
 #include "node/state/sparql/status.h"
+#include "store/base/thread.h"
 
 struct fc_sparql_mirror {
     struct fc_sparql_setup setup;
-    pthread_t thread;
-    bool running;     /* the thread has not been joined */
+    struct fc_thread thread;
     atomic_bool done; /* joining it would not wait */
 };
 
@@ -29,9 +29,7 @@ enum fc_err fc_sparql_mirror_create(const struct fc_home *home, const struct fc_
 static void end_worker(struct fc_sparql_mirror *mirror)
 {
     mirror->setup.stop = true;
-    if (mirror->running)
-        pthread_join(mirror->thread, NULL);
-    mirror->running = false;
+    fc_thread_join(&mirror->thread);
     fc_config_sparql_finish(&mirror->setup.config);
     free(mirror->setup.contexts);
     mirror->setup.contexts = NULL;
@@ -60,10 +58,8 @@ static void start_worker(struct fc_sparql_mirror *mirror, const struct fc_config
     struct fc_sparql_setup *setup = &mirror->setup;
     setup->stop = mirror->done = false;
     setup->contexts = strdup(config->contexts);
-    mirror->running = setup->contexts &&
-                      fc_config_sparql_copy(&config->sparql, &setup->config) == FC_OK &&
-                      pthread_create(&mirror->thread, NULL, run_worker, mirror) == 0;
-    if (!mirror->running)
+    if (!setup->contexts || fc_config_sparql_copy(&config->sparql, &setup->config) != FC_OK ||
+        !fc_thread_start(&mirror->thread, "sparql-mirror", FC_THREAD_READER, run_worker, mirror))
         end_worker(mirror); /* the next turn tries again */
 }
 
@@ -75,11 +71,11 @@ void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_confi
     setup->privacy = *privacy;
     setup->privacy.setting = config->http.privacy;
     pthread_mutex_unlock(&setup->mutex);
-    if (mirror->running && (!fc_config_sparql_same(&setup->config, &config->sparql) ||
-                            strcmp(setup->contexts, config->contexts) != 0))
+    if (mirror->thread.started && (!fc_config_sparql_same(&setup->config, &config->sparql) ||
+                                   strcmp(setup->contexts, config->contexts) != 0))
         setup->stop = true;
-    if (mirror->running && mirror->done)
+    if (mirror->thread.started && mirror->done)
         end_worker(mirror);
-    if (!mirror->running && (config->sparql.update || config->sparql.graph_store))
+    if (!mirror->thread.started && (config->sparql.update || config->sparql.graph_store))
         start_worker(mirror, config);
 }

@@ -14,6 +14,7 @@
 #include "node/state/home/restored.h"
 #include "node/state/sources/source.h"
 #include "store/base/quick_hash.h"
+#include "store/base/thread.h"
 
 enum {
     LOOK_MS = 2000,           /* between checks for due sources */
@@ -37,7 +38,7 @@ struct due {
 struct fc_harvests {
     const struct fc_home *home;
     const struct fc_log *log;
-    pthread_t thread;
+    struct fc_thread thread;
     pthread_mutex_t mutex;
     pthread_cond_t wake;
     bool stop;
@@ -277,7 +278,7 @@ enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *
     pthread_mutex_init(&harvests->mutex, NULL);
     pthread_cond_init(&harvests->wake, &monotonic);
     pthread_condattr_destroy(&monotonic);
-    if (pthread_create(&harvests->thread, NULL, work, harvests) != 0) {
+    if (!fc_thread_start(&harvests->thread, "harvests", FC_THREAD_BLOCKING, work, harvests)) {
         pthread_cond_destroy(&harvests->wake);
         pthread_mutex_destroy(&harvests->mutex);
         free(harvests);
@@ -295,7 +296,7 @@ void fc_harvests_destroy(struct fc_harvests *harvests)
     harvests->stop = true;
     pthread_cond_signal(&harvests->wake);
     pthread_mutex_unlock(&harvests->mutex);
-    pthread_join(harvests->thread, NULL);
+    fc_thread_join(&harvests->thread);
     pthread_cond_destroy(&harvests->wake);
     pthread_mutex_destroy(&harvests->mutex);
     free(harvests->due);

@@ -1,7 +1,6 @@
 #include "node/daemon/tasks/judging.h"
 
 #include <inttypes.h>
-#include <pthread.h>
 #include <semaphore.h>
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -9,6 +8,7 @@
 #include <unistd.h>
 
 #include "node/os/clock.h"
+#include "store/base/thread.h"
 #include "store/verdict/batch.h"
 
 enum {
@@ -17,20 +17,19 @@ enum {
     LOOK_US = 10 * 1000 * 1000, /* some changes, such as a pinned charter, leave no mark */
     RETRY_US = 1000 * 1000,
     RETRY_FAILED_US = 30 * 1000 * 1000,
-    STACK_BYTES = 8 * 1024 * 1024,
 };
 
 struct fc_judging {
     struct fc_replica *replica;
     struct fc_readers *readers;
     const struct fc_log *log;
-    bool has_rules, started, busy;
+    bool has_rules, busy;
     bool news;           /* there may be entries to judge */
     bool announces;      /* the log is told when all entries are judged */
     enum fc_err failure; /* the last that was logged */
     uint64_t next_us;    /* earliest time of the next batch */
     uint64_t look_us;    /* when to check again even without news */
-    pthread_t thread;
+    struct fc_thread thread;
     sem_t go;
     int done_fd;
     atomic_bool stop, done;
@@ -80,19 +79,14 @@ static void release(struct fc_judging *judging)
 
 static enum fc_err start_thread(struct fc_judging *judging)
 {
-    pthread_attr_t attributes;
     judging->stop = false;
     judging->done = false;
     judging->done_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     enum fc_err err = judging->done_fd >= 0
                           ? fc_reader_open(judging->readers, &judging->assessor.reader)
                           : FC_E_IO;
-    if (err == FC_OK && pthread_attr_init(&attributes) == 0) {
-        (void)pthread_attr_setstacksize(&attributes, STACK_BYTES);
-        judging->started = pthread_create(&judging->thread, &attributes, work, judging) == 0;
-        pthread_attr_destroy(&attributes);
-    }
-    if (judging->started)
+    if (err == FC_OK &&
+        fc_thread_start(&judging->thread, "validation", FC_THREAD_READER, work, judging))
         return FC_OK;
     release(judging);
     return err == FC_OK ? FC_E_NOMEM : err;
@@ -100,12 +94,12 @@ static enum fc_err start_thread(struct fc_judging *judging)
 
 static void stop_thread(struct fc_judging *judging)
 {
-    if (!judging->started)
+    if (!judging->thread.started)
         return;
     judging->stop = true;
     sem_post(&judging->go);
-    pthread_join(judging->thread, NULL);
-    judging->started = judging->busy = false;
+    fc_thread_join(&judging->thread);
+    judging->busy = false;
     release(judging);
 }
 
@@ -212,7 +206,7 @@ void fc_judging_run(struct fc_judging *judging, uint64_t now_us)
     judging->news = judging->news || !fc_verdict_mark_eq(&mark, &judging->batch.mark);
     if (now_us < fc_judging_due_us(judging))
         return;
-    enum fc_err err = judging->started ? FC_OK : start_thread(judging);
+    enum fc_err err = judging->thread.started ? FC_OK : start_thread(judging);
     judging->batch.mark = mark;
     if (err != FC_OK) {
         note_failure(judging, err, now_us);

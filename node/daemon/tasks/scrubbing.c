@@ -11,7 +11,7 @@ enum {
 };
 
 /* The library trusts the pages it reads, so damage must be found before the pass meets it. */
-static void *check_pages(void *arg)
+static void check_pages(void *arg)
 {
     struct fc_scrubbing *scrubbing = arg;
     struct fc_kv *kv = fc_replica_kv(scrubbing->replica);
@@ -27,15 +27,11 @@ static void *check_pages(void *arg)
     }
     fc_kv_reader_close(reader);
     scrubbing->check_result = err;
-    scrubbing->checked = true;
-    return NULL;
 }
 
 void fc_scrubbing_finish(struct fc_scrubbing *scrubbing)
 {
-    if (scrubbing->checking) {
-        pthread_join(scrubbing->checker, NULL);
-    }
+    fc_call_wait(&scrubbing->check);
     scrubbing->checking = false;
     fc_scrub_destroy(scrubbing->pass);
     scrubbing->pass = NULL;
@@ -68,20 +64,20 @@ static enum fc_err start_pass(struct fc_scrubbing *scrubbing)
     if (err != FC_OK) {
         return err;
     }
-    scrubbing->checked = false;
-    scrubbing->checking = pthread_create(&scrubbing->checker, NULL, check_pages, scrubbing) == 0;
-    return scrubbing->checking ? FC_OK : FC_E_NOMEM;
+    static const struct fc_call_kind kind = {"page-check", FC_THREAD_READER};
+    scrubbing->checking = true;
+    fc_call_start(&scrubbing->check, &kind, check_pages, scrubbing);
+    return FC_OK;
 }
 
 static enum fc_err step(struct fc_scrubbing *scrubbing, bool long_reader, uint64_t *pause_us)
 {
     enum fc_scrub_state state;
-    if (scrubbing->checking && !scrubbing->checked) {
+    if (!fc_call_is_done(&scrubbing->check)) {
         *pause_us = CHECK_POLL_US;
         return FC_OK;
     }
     if (scrubbing->checking) {
-        pthread_join(scrubbing->checker, NULL);
         scrubbing->checking = false;
         return scrubbing->check_result;
     }

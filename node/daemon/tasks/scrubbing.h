@@ -3,9 +3,7 @@
 #ifndef FC_NODE_DAEMON_TASKS_SCRUBBING_H
 #define FC_NODE_DAEMON_TASKS_SCRUBBING_H
 
-#include <pthread.h>
-#include <stdatomic.h>
-
+#include "node/os/call_queue.h"
 #include "node/state/config/log.h"
 #include "store/scrub/scrub.h"
 
@@ -18,9 +16,8 @@ struct fc_scrubbing { /* set the first two members, and zero the others */
     enum fc_err failure;                /* of the last that did not */
     struct fc_scrub *pass;              /* NULL: none is running */
     uint64_t started_us, next_us;
-    bool checking; /* `checker` has to be joined */
-    pthread_t checker;
-    atomic_bool checked;
+    bool checking; /* `check_result` has not been read yet */
+    struct fc_background_call check;
     enum fc_err check_result;
 };
 void fc_scrubbing_finish(struct fc_scrubbing *scrubbing); /* gives a running pass up */

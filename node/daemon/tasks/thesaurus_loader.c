@@ -8,17 +8,9 @@ enum fc_err fc_thesaurus_loader_init(struct fc_thesaurus_loader *loader, struct 
     return fc_thesaurus_slot_create(replica, &loader->slot);
 }
 
-static void join(struct fc_thesaurus_loader *loader)
-{
-    if (loader->running) {
-        pthread_join(loader->thread, NULL);
-    }
-    loader->running = false;
-}
-
 void fc_thesaurus_loader_finish(struct fc_thesaurus_loader *loader)
 {
-    join(loader);
+    fc_call_wait(&loader->loading);
     fc_thesaurus_files_finish(&loader->next);
     fc_thesaurus_slot_destroy(loader->slot);
 }
@@ -28,31 +20,26 @@ static bool has_changed(const struct fc_thesaurus_loader *loader)
     return memcmp(&loader->stamp, &loader->next.stamp, sizeof loader->stamp) != 0;
 }
 
-static void *load(void *arg)
+static void load(void *arg)
 {
     struct fc_thesaurus_loader *loader = arg;
     loader->err = fc_thesaurus_files_load(&loader->next);
-    __atomic_store_n(&loader->done, true, __ATOMIC_RELEASE);
-    return NULL;
 }
 
 void fc_thesaurus_loader_start(struct fc_thesaurus_loader *loader, const struct fc_home *home,
                                const struct fc_config *config)
 {
-    loader->done = false;
+    static const struct fc_call_kind kind = {"thesaurus", FC_THREAD_COMPUTE};
     loader->err = fc_thesaurus_files_list(&loader->next, home, config);
     if (loader->err != FC_OK || !has_changed(loader) || loader->next.count == 0) {
         return;
     }
-    loader->running = pthread_create(&loader->thread, NULL, load, loader) == 0;
-    if (!loader->running) {
-        load(loader);
-    }
+    fc_call_start(&loader->loading, &kind, load, loader);
 }
 
 bool fc_thesaurus_loader_busy(const struct fc_thesaurus_loader *loader)
 {
-    return loader->running && !__atomic_load_n(&loader->done, __ATOMIC_ACQUIRE);
+    return !fc_call_is_done(&loader->loading);
 }
 
 static void swap(struct fc_thesaurus_loader *loader)
@@ -63,7 +50,7 @@ static void swap(struct fc_thesaurus_loader *loader)
 enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader, char *fault,
                                       size_t fault_bytes)
 {
-    join(loader);
+    fc_call_wait(&loader->loading);
     if (loader->err != FC_OK) {
         (void)snprintf(fault, fault_bytes, "%s", loader->next.error);
         fc_thesaurus_files_finish(&loader->next);

@@ -3,8 +3,7 @@
 #ifndef FC_NODE_DAEMON_TASKS_THESAURUS_LOADER_H
 #define FC_NODE_DAEMON_TASKS_THESAURUS_LOADER_H
 
-#include <pthread.h>
-
+#include "node/os/call_queue.h"
 #include "node/state/config/log.h"
 #include "node/state/config/thesaurus_files.h"
 #include "store/search/thesaurus/slot.h"
@@ -14,9 +13,7 @@ struct fc_thesaurus_loader { /* all zero can be finished */
     struct fc_hash stamp;           /* of the files in use */
     struct fc_thesaurus_files next; /* those that are being loaded */
     enum fc_err err;                /* of loading them */
-    pthread_t thread;
-    bool running;
-    bool done; /* atomic */
+    struct fc_background_call loading;
 };
 /* Call it before any reader of the replica is opened. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_thesaurus_loader_init(struct fc_thesaurus_loader *loader,

@@ -5,19 +5,19 @@
 #include <time.h>
 
 #include "node/os/clock.h"
+#include "store/base/thread.h"
 
 enum {
     SLICE_US = 25 * 1000,
     REST_NS = 500 * 1000, /* between slices, so that others get the locks which a task takes */
-    STACK_BYTES = 8 * 1024 * 1024,
 };
 
 struct fc_scanner {
     struct fc_readers *readers;
     pthread_mutex_t mutex;
     pthread_cond_t added;
-    pthread_t thread;
-    bool started, stopping;
+    struct fc_thread thread;
+    bool stopping;
     struct fc_scanner_task *tasks[FC_SCANNER_TASKS_MAX]; /* the unfinished ones; NULL: free */
     struct fc_scanner_task *running;
     uint64_t turn;
@@ -47,9 +47,7 @@ void fc_scanner_destroy(struct fc_scanner *scanner)
     scanner->stopping = true;
     pthread_cond_signal(&scanner->added);
     pthread_mutex_unlock(&scanner->mutex);
-    if (scanner->started) {
-        pthread_join(scanner->thread, NULL);
-    }
+    fc_thread_join(&scanner->thread);
     for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++) {
         if (scanner->tasks[i]) {
             scanner->tasks[i]->destroy(scanner->tasks[i]);
@@ -125,13 +123,8 @@ static void *work(void *argument)
 
 static bool start(struct fc_scanner *scanner)
 {
-    pthread_attr_t attributes;
-    if (!scanner->started && pthread_attr_init(&attributes) == 0) {
-        (void)pthread_attr_setstacksize(&attributes, STACK_BYTES);
-        scanner->started = pthread_create(&scanner->thread, &attributes, work, scanner) == 0;
-        pthread_attr_destroy(&attributes);
-    }
-    return scanner->started;
+    return scanner->thread.started ||
+           fc_thread_start(&scanner->thread, "scanner", FC_THREAD_READER, work, scanner);
 }
 
 /* -- tasks ------------------------------------------------------------------------------------- */

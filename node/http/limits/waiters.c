@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "node/os/clock.h"
+#include "store/base/thread.h"
 
 enum { BEAT_US = 200 * 1000 };
 
@@ -13,7 +14,7 @@ struct fc_http_waiters {
     struct fc_http_waiters_setup setup;
     pthread_mutex_t mutex;
     pthread_cond_t news;
-    pthread_t thread;
+    struct fc_thread thread;
     struct fc_arrival_mark mark;
     struct fc_http_waiter *first;
     unsigned count;
@@ -128,7 +129,7 @@ enum fc_err fc_http_waiters_create(const struct fc_http_waiters_setup *setup,
                  pthread_cond_init(&waiters->news, &attributes);
     assert(!failed);
     pthread_condattr_destroy(&attributes);
-    if (pthread_create(&waiters->thread, NULL, run, waiters) != 0) {
+    if (!fc_thread_start(&waiters->thread, "http-waiter", FC_THREAD_MONITOR, run, waiters)) {
         pthread_cond_destroy(&waiters->news);
         pthread_mutex_destroy(&waiters->mutex);
         free(waiters);
@@ -192,7 +193,7 @@ void fc_http_waiters_end(struct fc_http_waiters *waiters)
     pthread_cond_signal(&waiters->news);
     pthread_mutex_unlock(&waiters->mutex);
     if (first) {
-        pthread_join(waiters->thread, NULL);
+        fc_thread_join(&waiters->thread);
         wake_due(waiters, fc_clock_mono_us());
     }
 }

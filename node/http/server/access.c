@@ -300,6 +300,5 @@ void fc_http_enter(struct fc_http_call *call)
         call->route->handle(call);
         return;
     }
-    fc_http_work(call, fc_oidc_refresh, check_again);
-    call->job.argument = call->server->oidc;
+    fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, check_again);
 }

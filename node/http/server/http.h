@@ -189,6 +189,10 @@ void fc_http_pause(struct fc_http_call *call, fc_http_handler *then);
  * `work` may block, but must not use the call or the replica; the request's spans stay valid. If
  * too many jobs wait, neither runs and the call is answered 503. */
 void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_handler *then);
+/* The same for a request to the identity provider, whose delays must not hold up other jobs. */
+void fc_http_call_provider(struct fc_http_call *call, void (*work)(void *arg), void *arg,
+                           fc_http_handler *then);
+enum { FC_HTTP_JOB_THREADS = 4, FC_HTTP_JOBS_MAX = 64 /* waiting */ }; /* for each of the two */
 bool fc_http_stopping(const struct fc_http_call *call);
 /* Something of a handler's own that lives as long as the call; freed with `destroy`, if not NULL.
  */

@@ -4,7 +4,6 @@
 #define FC_NODE_HTTP_SERVER_INSIDE_H
 
 #include "node/http/limits/address.h"
-#include "node/http/limits/jobs.h"
 #include "node/http/limits/memory.h"
 #include "node/http/limits/queue.h"
 #include "node/http/limits/rate.h"
@@ -19,6 +18,7 @@
 #include "node/http/server/text.h"
 #include "node/http/server/tools.h"
 #include "node/http/server/write.h"
+#include "node/os/call_queue.h"
 #include "node/state/home/token.h"
 #include "node/state/views/views.h"
 
@@ -32,7 +32,7 @@ struct fc_http {
     struct fc_response_cache *answers;
     struct fc_http_queue *queue;
     struct fc_http_waiters *waiters;
-    struct fc_http_jobs *jobs;
+    struct fc_call_group jobs;
     struct fc_sessions *sessions;
     struct fc_oidc *oidc; /* NULL: there is no identity provider */
     struct fc_hash oidc_settings;
@@ -118,7 +118,7 @@ struct fc_http_call {
     struct fc_buf question;
     struct fc_http_queued *queued;
     struct fc_http_waiter waiter;
-    struct fc_http_job job;
+    struct fc_background_call job;
     struct fc_arrival_mark after;
     uint64_t wait_ms;
     void *kept;

@@ -288,10 +288,17 @@ static void put_question(struct fc_http_call *call)
     }
 }
 
+static void wake_after_job(struct fc_background_call *job)
+{
+    fc_http_link_wake((char *)job - offsetof(struct fc_http_call, job));
+}
+
 static void put_job(struct fc_http_call *call)
 {
     MHD_suspend_connection(call->link);
-    if (fc_http_jobs_add(call->server->jobs, &call->job) != FC_OK) {
+    call->job.then = wake_after_job;
+    call->job.group = &call->server->jobs;
+    if (fc_call_submit(&call->job) != FC_OK) {
         fc_http_link_wake(call);
     }
 }
@@ -373,7 +380,7 @@ static void run_next(struct fc_http_call *call)
         fc_http_call_run(call, call->next ? call->next : too_many_wait);
         break;
     case FC_HTTP_WORKING:
-        fc_http_call_run(call, call->job.done ? call->next : job_not_started);
+        fc_http_call_run(call, call->job.has_run ? call->next : job_not_started);
         break;
     case FC_HTTP_REPLY:
         fc_http_reply_finish(call); /* decided before there was a handler */

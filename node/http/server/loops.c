@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "store/base/list.h"
+#include "store/base/thread.h"
 
 enum { FILES_MS = 100 }; /* delay before retrying accept() after running out of descriptors */
 
@@ -29,8 +30,7 @@ struct newcomers {
 struct fc_http_loop {
     struct fc_http_loops *all;
     struct MHD_Daemon *server;
-    pthread_t thread;
-    bool started;
+    struct fc_thread thread;
     atomic_bool ended;
     int epoll_fd; /* libmicrohttpd's; readable when it has work */
     int wake_fd;
@@ -188,8 +188,7 @@ enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listening)
 {
     loops->listening = listening;
     for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next) {
-        loop->started = pthread_create(&loop->thread, NULL, run, loop) == 0;
-        if (!loop->started) {
+        if (!fc_thread_start(&loop->thread, "http", FC_THREAD_READER, run, loop)) {
             return FC_E_NOMEM;
         }
     }
@@ -212,10 +211,10 @@ void fc_http_loops_destroy(struct fc_http_loops *loops)
         return;
     }
     for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next) {
-        if (loop->started) {
+        if (loop->thread.started) {
             atomic_store(&loop->ended, true);
             fc_http_loop_wake(loop);
-            pthread_join(loop->thread, NULL);
+            fc_thread_join(&loop->thread);
         }
     }
     for (struct fc_http_loop *loop = loops->first, *next; loop; loop = next) {

@@ -305,9 +305,20 @@ void fc_http_pause(struct fc_http_call *call, fc_http_handler *then)
 
 void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_handler *then)
 {
-    call->job = (struct fc_http_job){.work = work, .argument = call->kept, .link = call};
+    static const struct fc_call_kind kind = {"http-job", FC_THREAD_BLOCKING, FC_HTTP_JOB_THREADS,
+                                             FC_HTTP_JOBS_MAX};
+    call->job = (struct fc_background_call){&kind, work, call->kept};
     call->next = then;
     call->outcome = FC_HTTP_WORKING;
+}
+
+void fc_http_call_provider(struct fc_http_call *call, void (*work)(void *arg), void *arg,
+                           fc_http_handler *then)
+{
+    static const struct fc_call_kind kind = {"sign-in", FC_THREAD_BLOCKING, FC_HTTP_JOB_THREADS,
+                                             FC_HTTP_JOBS_MAX};
+    fc_http_work(call, work, then);
+    call->job = (struct fc_background_call){&kind, work, arg};
 }
 
 bool fc_http_stopping(const struct fc_http_call *call)

@@ -113,9 +113,6 @@ static enum fc_err make_parts(struct fc_http *http)
         err = fc_http_queue_create(fc_http_link_wake, &http->queue);
     }
     if (err == FC_OK) {
-        err = fc_http_jobs_create(fc_http_link_wake, &http->jobs);
-    }
-    if (err == FC_OK) {
         err = fc_http_limits_start(http);
     }
     return err == FC_OK ? fc_http_waiters_create(&waiters, &http->waiters) : err;
@@ -174,7 +171,7 @@ void fc_http_stop(struct fc_http *http, uint64_t wait_ms)
     fc_http_queue_close(http->queue);
     fc_http_waiters_end(http->waiters);
     fc_oidc_stop(http->oidc);
-    fc_http_jobs_end(http->jobs);
+    fc_call_group_close(&http->jobs);
     uint64_t start_us = fc_clock_mono_us(), now_us = start_us;
     while (__atomic_load_n(&http->active, __ATOMIC_ACQUIRE) > 0 &&
            now_us - start_us < wait_ms * 1000) {
@@ -196,7 +193,6 @@ void fc_http_destroy(struct fc_http *http)
     }
     fc_http_link_end(http);
     fc_http_waiters_destroy(http->waiters);
-    fc_http_jobs_destroy(http->jobs);
     fc_oidc_destroy(http->oidc);
     fc_sessions_destroy(http->sessions);
     fc_http_queue_destroy(http->queue);

@@ -81,8 +81,7 @@ static void get_start(struct fc_http_call *call)
     if (!is_available(call))
         return;
     if (fc_oidc_is_due(call->server->oidc)) {
-        fc_http_keep(call, call->server->oidc, NULL);
-        fc_http_work(call, fc_oidc_refresh, send_to_provider);
+        fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, send_to_provider);
     } else {
         send_to_provider(call);
     }
@@ -150,7 +149,7 @@ static void get_callback(struct fc_http_call *call)
     else if (!fc_http_query(call, "code", &attempt->code))
         refuse_response(call);
     else
-        fc_http_work(call, redeem, redeemed);
+        fc_http_call_provider(call, redeem, attempt, redeemed);
 }
 
 static const struct fc_http_route routes[] = {

@@ -7,7 +7,7 @@
 #include "node/ingest/publish/error_position.h"
 #include "node/ingest/publish/upload.h"
 #include "node/ingest/publish/warnings.h"
-#include "node/os/background_call.h"
+#include "node/os/call_queue.h"
 #include "store/base/hash_map.h"
 #include "store/description/cache.h"
 #include "store/record/record.h"
@@ -29,7 +29,7 @@ struct fc_batch {
     uint64_t sent_bytes;     /* of the window that is sent, and of those before */
     uint64_t added, settled; /* documents, and of how many it is known what became of them */
     /* What is on its way until fc_batch_wait looks at what became of it: */
-    struct fc_background_call errand;
+    struct fc_background_call call;
     bool under_way;
     struct fc_shipment *shipment;
     struct fc_shipment_outcome sent;
@@ -69,7 +69,7 @@ void fc_batch_destroy(struct fc_batch *batch)
     if (!batch) {
         return;
     }
-    fc_background_call_await(&batch->errand);
+    fc_call_wait(&batch->call);
     fc_shipment_destroy(batch->shipment);
     fc_spool_destroy(batch->gathering);
     fc_spool_destroy(batch->sending);
@@ -153,7 +153,7 @@ enum fc_err fc_batch_wait(struct fc_batch *batch)
     if (!batch->under_way) {
         return FC_OK;
     }
-    fc_background_call_await(&batch->errand);
+    fc_call_wait(&batch->call);
     batch->under_way = false;
     batch->counts.published += sent->published;
     batch->counts.unchanged += sent->unchanged;
@@ -187,7 +187,9 @@ static enum fc_err turn(struct fc_batch *batch)
     batch->answer = FC_OK;
     batch->under_way = true;
     if (batch->config.ahead) {
-        fc_background_call_send(&batch->errand, carry, batch);
+        /* Without a running node it writes the store, while the command does not. */
+        static const struct fc_call_kind kind = {"publish-batch", FC_THREAD_LOOP};
+        fc_call_start(&batch->call, &kind, carry, batch);
         return FC_OK;
     }
     carry(batch);
@@ -223,7 +225,7 @@ static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_s
         return turn(batch);
     }
     /* What ended the sending ends the reading. */
-    return fc_background_call_is_back(&batch->errand) ? fc_batch_wait(batch) : FC_OK;
+    return fc_call_is_done(&batch->call) ? fc_batch_wait(batch) : FC_OK;
 }
 
 static void document_fault(struct fc_batch *batch, const char *place, enum fc_err err,

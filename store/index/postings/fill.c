@@ -4,10 +4,10 @@
  * So entries may be added, changed and deleted between batches, and no final step is needed. */
 #include "store/index/postings/fill.h"
 
-#include <pthread.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 
+#include "store/base/thread_pool.h"
 #include "store/index/postings/bulk.h"
 #include "store/index/postings/merge_priv.h"
 #include "store/index/postings/word_prefixes.h"
@@ -125,19 +125,18 @@ struct filler {
     struct fc_word_prefixes_writer prefixes;
     uint32_t has_below; /* of the buffered documents */
     enum { GATHERING, SORTING, WORDS, NAMES, PREFIXES } doing;
-    bool timed; /* an event loop drives it, and must not wait for the sorting */
-    /* While `in_thread`, `bulk`, `names` and `sort_err` belong to `thread`. */
-    bool in_thread;
-    pthread_t thread;
+    bool timed;                    /* an event loop drives it, and must not wait for the sorting */
+    struct fc_thread_pool *sorter; /* while it exists, it owns `bulk`, `names` and `sort_err` */
     atomic_bool sorted;
     enum fc_err sort_err;
 };
 
 static void join(struct filler *filler)
 {
-    if (filler->in_thread)
-        pthread_join(filler->thread, NULL);
-    filler->in_thread = false;
+    if (filler->sorter)
+        fc_thread_pool_take(filler->sorter);
+    fc_thread_pool_destroy(filler->sorter);
+    filler->sorter = NULL;
 }
 
 static void filler_destroy(void *data)
@@ -173,8 +172,10 @@ static enum fc_err take_filler(struct fc_index *index, struct filler **out)
 
 /* -- sorting ----------------------------------------------------------------------------------- */
 
-static void *sort(void *data)
+static size_t sort(void *ctx, void *tools, void *data)
 {
+    (void)ctx;
+    (void)tools;
     struct filler *filler = data;
     struct fc_stemmer *stemmer = NULL;
     fc_held_names_sort(&filler->names);
@@ -183,22 +184,22 @@ static void *sort(void *data)
         filler->sort_err = fc_bulk_words_begin(filler->bulk, stemmer);
     fc_stemmer_destroy(stemmer);
     atomic_store(&filler->sorted, true);
-    return NULL;
+    return 0;
 }
 
 static void begin_sorting(struct filler *filler)
 {
     filler->doing = SORTING;
     atomic_store(&filler->sorted, false);
-    filler->in_thread = filler->timed && pthread_create(&filler->thread, NULL, sort, filler) == 0;
+    filler->sorter = filler->timed ? fc_thread_pool_run_one(sort, filler) : NULL;
 }
 
 static enum fc_err end_sorting(struct filler *filler)
 {
-    if (filler->in_thread)
+    if (filler->sorter)
         join(filler);
     else
-        sort(filler);
+        sort(NULL, NULL, filler);
     filler->doing = WORDS;
     return filler->sort_err;
 }
@@ -206,7 +207,7 @@ static enum fc_err end_sorting(struct filler *filler)
 bool fc_index_fill_waits(const struct fc_index *index)
 {
     struct filler *filler = index->filler;
-    return filler && filler->in_thread && !atomic_load(&filler->sorted);
+    return filler && filler->sorter && !atomic_load(&filler->sorted);
 }
 
 /* -- gathering --------------------------------------------------------------------------------- */

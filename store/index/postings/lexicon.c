@@ -1,13 +1,13 @@
 #include "store/index/postings/lexicon.h"
 
 #include <assert.h>
-#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "store/base/hash_table.h"
 #include "store/base/quick_hash.h"
 #include "store/base/reserve.h"
+#include "store/base/thread_pool.h"
 #include "store/base/wide.h"
 #include "store/index/analyser/analyser.h"
 #include "store/index/postings/docs.h"
@@ -485,11 +485,13 @@ struct scattering {
     enum fc_err err;
 };
 
-static void *scatter_main(void *arg)
+static size_t scatter_main(void *ctx, void *tools, void *arg)
 {
+    (void)ctx;
+    (void)tools;
     struct scattering *scattering = arg;
     scattering->err = scatter(scattering->lexicon);
-    return NULL;
+    return 0;
 }
 
 enum fc_err fc_lexicon_close(struct fc_lexicon *lexicon, struct fc_stemmer *stemmer, uint32_t *rows)
@@ -500,9 +502,8 @@ enum fc_err fc_lexicon_close(struct fc_lexicon *lexicon, struct fc_stemmer *stem
     for (size_t at = 0; (word = next_word(lexicon, &at));)
         most += 1 + fc_word_terms_max(word->language, word->len);
     struct scattering scattering = {.lexicon = lexicon};
-    pthread_t thread;
-    bool beside = lexicon->item_count > MANY_ITEMS &&
-                  pthread_create(&thread, NULL, scatter_main, &scattering) == 0;
+    struct fc_thread_pool *beside =
+        lexicon->item_count > MANY_ITEMS ? fc_thread_pool_run_one(scatter_main, &scattering) : NULL;
     struct term *other = fc_wide_alloc(most * sizeof *other);
     lexicon->terms = fc_wide_alloc(most * sizeof *lexicon->terms);
     lexicon->rows = fc_wide_alloc(most * sizeof *lexicon->rows);
@@ -511,9 +512,10 @@ enum fc_err fc_lexicon_close(struct fc_lexicon *lexicon, struct fc_stemmer *stem
                           : FC_E_NOMEM;
     free(other);
     if (beside)
-        pthread_join(thread, NULL);
+        fc_thread_pool_take(beside);
     else
-        scatter_main(&scattering);
+        scatter_main(NULL, NULL, &scattering);
+    fc_thread_pool_destroy(beside);
     *rows = lexicon->tiers[FC_TIERS];
     return err == FC_OK ? scattering.err : err;
 }

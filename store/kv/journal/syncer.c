@@ -25,8 +25,7 @@ void fc_syncer_finish(struct fc_syncer *syncer)
 {
     syncer->ending = true;
     wake(syncer);
-    if (syncer->running)
-        pthread_join(syncer->thread, NULL);
+    fc_thread_join(&syncer->thread);
     pthread_cond_destroy(&syncer->wake);
     pthread_mutex_destroy(&syncer->mutex);
     pthread_mutex_destroy(&syncer->syncing);
@@ -81,9 +80,8 @@ void fc_syncer_written(struct fc_syncer *syncer, uint64_t number)
     if (syncer->synced == syncer->written) /* any commits in between were synced by the store */
         syncer->synced = number - 1;
     syncer->written = number;
-    if (!syncer->running)
-        syncer->running = pthread_create(&syncer->thread, NULL, run, syncer) == 0;
-    if (syncer->running)
+    if (syncer->thread.started ||
+        fc_thread_start(&syncer->thread, "journal-sync", FC_THREAD_STORAGE, run, syncer))
         wake(syncer);
     else
         (void)fc_syncer_catch_up(syncer);

@@ -11,10 +11,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "store/base/thread.h"
+
 struct fc_syncer {
     int fd;
-    pthread_t thread;
-    bool running;
+    struct fc_thread thread;
     pthread_mutex_t syncing; /* held during a sync */
     pthread_mutex_t mutex;   /* for `wake` */
     pthread_cond_t wake;

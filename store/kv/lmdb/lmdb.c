@@ -803,7 +803,7 @@ static enum fc_err try_deferring(struct lmdb_txn *txn)
 
 static int commit_synced(const struct lmdb_txn *txn)
 {
-    struct fc_lmdb_writeback writeback = {.running = false};
+    struct fc_lmdb_writeback writeback = {0};
     int fd;
     if (txn->changes >= LARGE_COMMIT_CHANGES && !(txn->lmdb->flags & MDB_NOSYNC) &&
         mdb_env_get_fd(txn->lmdb->env, &fd) == 0)

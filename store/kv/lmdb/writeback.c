@@ -20,13 +20,11 @@ void fc_lmdb_writeback_begin(struct fc_lmdb_writeback *writeback, int fd)
 {
     writeback->fd = fd;
     atomic_store(&writeback->ending, false);
-    writeback->running = pthread_create(&writeback->thread, NULL, hand_on, writeback) == 0;
+    fc_thread_start(&writeback->thread, "writeback", FC_THREAD_STORAGE, hand_on, writeback);
 }
 
 void fc_lmdb_writeback_end(struct fc_lmdb_writeback *writeback)
 {
     atomic_store(&writeback->ending, true);
-    if (writeback->running)
-        pthread_join(writeback->thread, NULL);
-    writeback->running = false;
+    fc_thread_join(&writeback->thread);
 }

@@ -4,15 +4,15 @@
 #ifndef FC_STORE_KV_LMDB_WRITEBACK_H
 #define FC_STORE_KV_LMDB_WRITEBACK_H
 
-#include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 
+#include "store/base/thread.h"
+
 struct fc_lmdb_writeback { /* all zero: not running */
     int fd;
-    bool running;
     atomic_bool ending;
-    pthread_t thread;
+    struct fc_thread thread;
 };
 /* If no thread can be started, the commit is just slower. */
 void fc_lmdb_writeback_begin(struct fc_lmdb_writeback *writeback, int fd);

@@ -1,0 +1,163 @@
+#include "node/os/call_queue.h"
+
+#include <stdlib.h>
+
+/* Workers never end, so none runs a library's thread destructors while the process exits. */
+struct worker {
+    struct fc_background_call *call; /* NULL: it is idle */
+    const struct fc_call_kind *kind; /* copies, because `then` may free the call */
+    const struct fc_call_group *group;
+    pthread_cond_t assigned;
+    struct worker *next;
+};
+
+/* Guards both lists, the workers, the groups, and the queue's members of the calls. */
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static pthread_cond_t finished = PTHREAD_COND_INITIALIZER;
+static struct worker *workers;
+static struct fc_background_call *waiting; /* oldest first */
+
+static void assign(struct worker *worker, struct fc_background_call *call)
+{
+    worker->call = call;
+    worker->kind = call ? call->kind : NULL;
+    worker->group = call ? call->group : NULL;
+}
+
+/* Removes the oldest waiting call of this kind or, with `kind` NULL, of this group. */
+static struct fc_background_call *take_waiting(const struct fc_call_kind *kind,
+                                               const struct fc_call_group *group)
+{
+    struct fc_background_call **link = &waiting;
+    while (*link && (kind ? (*link)->kind != kind : (*link)->group != group))
+        link = &(*link)->next;
+    struct fc_background_call *call = *link;
+    if (call)
+        *link = call->next;
+    return call;
+}
+
+/* Releases the lock meanwhile. */
+static void complete(struct fc_background_call *call, bool runs)
+{
+    const bool is_awaited = !call->then;
+    call->has_run = runs;
+    pthread_mutex_unlock(&lock);
+    if (runs) {
+        fc_thread_become(call->kind->name, call->kind->role);
+        call->run(call->arg);
+    }
+    if (!is_awaited)
+        call->then(call);
+    pthread_mutex_lock(&lock);
+    if (is_awaited)
+        call->is_pending = false;
+    pthread_cond_broadcast(&finished);
+}
+
+static void *work(void *arg)
+{
+    struct worker *worker = arg;
+    pthread_mutex_lock(&lock);
+    for (;;) {
+        while (!worker->call)
+            pthread_cond_wait(&worker->assigned, &lock);
+        complete(worker->call, true);
+        assign(worker, take_waiting(worker->kind, NULL));
+    }
+    return NULL;
+}
+
+static struct worker *find_idle_worker(void)
+{
+    struct worker *worker = workers;
+    while (worker && worker->kind)
+        worker = worker->next;
+    if (worker || !(worker = malloc(sizeof *worker)))
+        return worker;
+    *worker = (struct worker){.assigned = PTHREAD_COND_INITIALIZER, .next = workers};
+    if (fc_thread_start(NULL, "call-queue", FC_THREAD_BLOCKING, work, worker))
+        return workers = worker;
+    free(worker);
+    return NULL;
+}
+
+static enum fc_err submit_locked(struct fc_background_call *call)
+{
+    const struct fc_call_kind *kind = call->kind;
+    unsigned running = 0, ahead = 0;
+    if (call->group && call->group->is_closed)
+        return FC_E_CLOSED;
+    for (const struct worker *worker = workers; worker; worker = worker->next)
+        running += worker->kind == kind;
+    struct worker *worker =
+        kind->running_max == 0 || running < kind->running_max ? find_idle_worker() : NULL;
+    if (worker) {
+        assign(worker, call);
+        pthread_cond_signal(&worker->assigned);
+        return FC_OK;
+    }
+    if (running == 0 || kind->running_max == 0)
+        return FC_E_NOMEM;
+    struct fc_background_call **link = &waiting;
+    for (; *link; link = &(*link)->next)
+        ahead += (*link)->kind == kind;
+    if (kind->waiting_max > 0 && ahead == kind->waiting_max)
+        return FC_E_AGAIN;
+    *link = call;
+    return FC_OK;
+}
+
+enum fc_err fc_call_submit(struct fc_background_call *call)
+{
+    pthread_mutex_lock(&lock);
+    call->next = NULL;
+    call->has_run = false;
+    const enum fc_err err = submit_locked(call);
+    call->is_pending = err == FC_OK;
+    pthread_mutex_unlock(&lock);
+    return err;
+}
+
+void fc_call_start(struct fc_background_call *call, const struct fc_call_kind *kind,
+                   void (*run)(void *arg), void *arg)
+{
+    *call = (struct fc_background_call){.kind = kind, .run = run, .arg = arg};
+    if (fc_call_submit(call) != FC_OK)
+        run(arg);
+}
+
+bool fc_call_is_done(const struct fc_background_call *call)
+{
+    pthread_mutex_lock(&lock);
+    const bool is_done = !call->is_pending;
+    pthread_mutex_unlock(&lock);
+    return is_done;
+}
+
+void fc_call_wait(const struct fc_background_call *call)
+{
+    pthread_mutex_lock(&lock);
+    while (call->is_pending)
+        pthread_cond_wait(&finished, &lock);
+    pthread_mutex_unlock(&lock);
+}
+
+static bool has_running_call(const struct fc_call_group *group)
+{
+    const struct worker *worker = workers;
+    while (worker && worker->group != group)
+        worker = worker->next;
+    return worker != NULL;
+}
+
+void fc_call_group_close(struct fc_call_group *group)
+{
+    pthread_mutex_lock(&lock);
+    group->is_closed = true;
+    for (struct fc_background_call *call; (call = take_waiting(NULL, group));)
+        complete(call, false);
+    while (has_running_call(group))
+        pthread_cond_wait(&finished, &lock);
+    pthread_mutex_unlock(&lock);
+}
