@@ -1,5 +1,6 @@
 #include "net/core/core.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 #include "net/core/dispatch.h"
@@ -24,6 +25,7 @@
 #include "net/session/peer.h"
 #include "net/session/state.h"
 #include "net/session/table.h"
+#include "store/base/thread.h"
 
 enum { TIDY_ROWS = 512, TIDY_US = 20000 };
 
@@ -353,6 +355,7 @@ static uint64_t find_deadline_us(struct fc_core *core)
 enum fc_err fc_core_step(struct fc_core *core, const struct fc_event *event,
                          struct fc_effects *effects)
 {
+    assert(fc_thread_role() == FC_THREAD_LOOP);
     core->effects = effects;
     core->err = FC_OK;
     core->batch += effects->bytes == 0;

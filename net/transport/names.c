@@ -23,7 +23,7 @@ struct name {
     uint64_t asked_ms, fresh_until_ms, used_ms;
 };
 struct fc_names {
-    pthread_mutex_t lock;
+    pthread_mutex_t lock; /* guards the members below, and the names */
     struct fc_lookup lookup;
     int wake_fd; /* -1: the owner is gone */
     uint32_t threads;

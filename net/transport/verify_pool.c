@@ -8,7 +8,7 @@
 enum { INLINE_MAX = 3 }; /* waking a thread costs about as much as one signature */
 
 struct fc_verify_pool {
-    pthread_mutex_t callers; /* a thread pool serves one caller at a time */
+    pthread_mutex_t callers; /* guards `threads`, which serves one caller at a time */
     struct fc_thread_pool *threads;
 };
 

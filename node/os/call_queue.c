@@ -11,8 +11,7 @@ struct worker {
     struct worker *next;
 };
 
-/* Guards both lists, the workers, the groups, and the queue's members of the calls. */
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards both lists, calls and groups */
 static pthread_cond_t finished = PTHREAD_COND_INITIALIZER;
 static struct worker *workers;
 static struct fc_background_call *waiting; /* oldest first */

@@ -11,7 +11,7 @@
 
 /* -- igraph and its process-wide state -------------------------------------------------------- */
 
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards igraph */
 static char first_reason[200]; /* of the error under way; under the lock */
 
 static void note_error(const char *reason, const char *file, int line, igraph_error_t code)

@@ -27,7 +27,7 @@ struct mapping {
 };
 
 /* The mutex is held while pages are released, so that no address is reused meanwhile. */
-static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards the variables below */
 static pthread_cond_t changed = PTHREAD_COND_INITIALIZER;
 static struct mapping *mappings;
 static size_t count, cap, mapped_bytes;

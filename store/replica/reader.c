@@ -24,9 +24,9 @@ struct view {
 
 struct fc_readers {
     struct fc_replica *replica;
-    pthread_mutex_t mutex;
-    struct view *views; /* the newest first */
-    unsigned open;      /* readers */
+    pthread_mutex_t mutex; /* guards the members below, and each view's `readers` */
+    struct view *views;    /* the newest first */
+    unsigned open;         /* readers */
 };
 
 struct fc_reader {

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/thread.h"
 #include "store/replica/load_saved.h"
 
 static const char key_format[] = "format";
@@ -43,6 +44,7 @@ static bool stale(const struct fc_replica *replica)
 
 enum fc_err fc_replica_begin(struct fc_replica *replica)
 {
+    assert(fc_thread_role() == FC_THREAD_LOOP); /* the only writer */
     if (replica->txn)
         return FC_E_LOCKED;
     enum fc_err err = stale(replica) ? reload(replica) : FC_OK;

@@ -7,7 +7,7 @@
 #include "store/rules/pieces.h"
 
 /* No result depends on this state: it is a function of the hash. */
-static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards `loading` and `kept` */
 static pthread_cond_t loaded = PTHREAD_COND_INITIALIZER;
 static bool loading;
 static struct result {

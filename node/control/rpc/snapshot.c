@@ -7,7 +7,7 @@
 #include "store/base/reserve.h"
 
 struct fc_snapshots {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex;      /* guards `last`, `service` and `left_us` */
     struct fc_snapshot last;    /* written only by the event loop, under the mutex */
     struct fc_service service;  /* without the fields private to the loop */
     uint64_t left_us;           /* when it was published; 0: never */

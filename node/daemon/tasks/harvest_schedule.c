@@ -39,7 +39,7 @@ struct fc_harvests {
     const struct fc_home *home;
     const struct fc_log *log;
     struct fc_thread thread;
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards `stop` */
     pthread_cond_t wake;
     bool stop;
     bool catching_up; /* the node runs only for a restore or takeover */

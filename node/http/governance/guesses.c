@@ -5,7 +5,7 @@
 #include "store/base/limits.h"
 
 static const uint64_t second_us = 1000000, period_us = FC_GUESS_PERIOD_S * 1000000ULL;
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards `slots` */
 /* Only governor keys in keys/ are tried, so there are enough slots. */
 static struct slot {
     struct fc_key key;

@@ -23,7 +23,7 @@ enum {
 };
 
 /* The command rewrites to-sign.fcr, and hashing a passphrase takes much memory. */
-static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER; /* guards to-sign.fcr */
 
 struct job {
     const char *arguments[12];

@@ -2,7 +2,7 @@
 
 #include <pthread.h>
 
-static pthread_mutex_t parsing = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t parsing = PTHREAD_MUTEX_INITIALIZER; /* guards changes of each `value` */
 
 const struct fc_json_value *fc_lazy_json_get(struct fc_lazy_json *file)
 {

@@ -9,7 +9,7 @@ struct fc_interop {
     struct fc_buf policy;
     char *contexts;
     struct fc_name_index *policies;
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards the members below */
     struct {
         struct fc_hash query;
         uint64_t offset;

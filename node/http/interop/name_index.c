@@ -27,7 +27,7 @@ struct row {
 enum { STALE_ROWS_ALLOWED = 1024, FEEDS_MAX = 1 << 20 };
 
 struct fc_name_index {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards the members below */
     struct row *rows;
     struct fc_hash_table newest; /* the last row of each name */
     uint64_t hash_key[2];        /* secret, so that collisions cannot be crafted */

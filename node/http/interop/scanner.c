@@ -14,7 +14,7 @@ enum {
 
 struct fc_scanner {
     struct fc_readers *readers;
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards `thread` to `turn`, and the tasks' state */
     pthread_cond_t added;
     struct fc_thread thread;
     bool stopping;

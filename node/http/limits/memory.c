@@ -13,7 +13,7 @@ struct fc_memory_account {
 };
 
 struct fc_memory {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards the members below */
     struct fc_memory_usage all, anonymous;
     void *accounts; /* tree of the callers with reservations (search.h) */
 };

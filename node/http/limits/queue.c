@@ -18,7 +18,7 @@ struct fc_http_queued {
 };
 
 struct fc_http_queue {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards `closed` and the members below it */
     void (*answered)(void *link);
     int fd;
     bool closed;

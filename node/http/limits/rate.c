@@ -8,7 +8,7 @@
 enum { SETS = 1024, WAYS = 4 };
 
 struct fc_http_rate {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards `places` */
     struct fc_http_rate_setup setup;
     struct place {
         uint64_t name;     /* of the address; 0: free */

@@ -17,7 +17,7 @@ struct answer {
 };
 
 struct fc_response_cache {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards the members below */
     struct answer *oldest, *youngest;
     size_t bytes;
     struct answer *places[PLACES];

@@ -12,7 +12,7 @@ enum { BEAT_US = 200 * 1000 };
 
 struct fc_http_waiters {
     struct fc_http_waiters_setup setup;
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards `mark` and the members below it */
     pthread_cond_t news;
     struct fc_thread thread;
     struct fc_arrival_mark mark;

@@ -56,7 +56,7 @@ struct job {
 };
 
 /* Held while the sources are read and changed, so that two requests cannot both pass a limit. */
-static pthread_mutex_t changing = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t changing = PTHREAD_MUTEX_INITIALIZER; /* guards the files in sources/ */
 
 static void destroy(void *kept)
 {

@@ -32,7 +32,7 @@ struct fc_oidc {
     const struct fc_log *log;
     struct fc_buf secret; /* empty: a public client */
     atomic_bool stop;
-    pthread_mutex_t fetching; /* held during a refresh */
+    pthread_mutex_t fetching; /* guards a whole refresh; taken before `mutex` */
     pthread_mutex_t mutex;    /* guards the rest; never held during a request */
     struct endpoints endpoints;
     struct fc_jwks keys;

@@ -43,7 +43,8 @@ struct fc_http_loop {
 
 struct fc_http_loops {
     struct fc_http_loop *first;
-    pthread_mutex_t mutex; /* never held while libmicrohttpd runs */
+    /* Never held while libmicrohttpd runs. */
+    pthread_mutex_t mutex; /* guards `listening`, and each loop's `load` and `given` */
     int listening;         /* -1: no longer accepting */
 };
 

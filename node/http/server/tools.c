@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 struct fc_http_toolbox {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards `free` */
     struct fc_readers *readers;
     struct fc_http_tools *free; /* as many as there ever were threads at work */
 };

@@ -90,7 +90,7 @@ static enum fc_err append_line(const struct fc_home *home, const char *series, s
 
 enum fc_err fc_audit_append(const struct fc_home *home, const struct fc_audit_event *event)
 {
-    static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+    static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards the log files */
     struct fc_buf line = {0};
     enum fc_err err = format_event(event, &line);
     if (err == FC_OK) {

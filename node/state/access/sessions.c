@@ -12,7 +12,7 @@ struct slot {
 };
 
 struct fc_sessions {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards the members below */
     struct fc_hash key;
     unsigned owners;
     size_t count;

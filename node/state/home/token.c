@@ -281,8 +281,8 @@ struct indexed {
     char name[FC_HOME_NAME_BYTES_MAX + 1];
 };
 static struct token_index {
-    pthread_mutex_t mutex;
-    struct indexed *rows; /* sorted */
+    pthread_mutex_t mutex; /* guards the members below */
+    struct indexed *rows;  /* sorted */
     size_t count;
     struct stat directory; /* as it was before it was read */
     uint64_t read_ms;

@@ -17,7 +17,7 @@ enum { SEED_BYTES = 32, ID_DIGITS = 8, STATES = FC_HOSTING_EXPIRED + 1 };
 static const uint64_t day_ms = 86400000, lifetime_ms = FC_APPLICATION_DAYS * 86400000ULL;
 static const char *const state_names[STATES] = {"waiting", "admitted", "declined", "expired"};
 static const enum fc_key_kind kinds[] = {FC_KEY_FEED, FC_KEY_RECOVERY};
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards hosted applications */
 
 const char *fc_hosting_state_name(enum fc_hosting_state state)
 {

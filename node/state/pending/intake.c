@@ -9,7 +9,7 @@
 static const uint64_t skew_ms = 5ull * 60 * 1000,
                       lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600 * 1000;
 
-static pthread_mutex_t queue_lock = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t queue_lock = PTHREAD_MUTEX_INITIALIZER; /* guards pending work on disk */
 
 void fc_intake_lock(void)
 {

@@ -37,7 +37,7 @@ struct fc_private_view {
 struct fc_private_views {
     const struct fc_home *home;
     struct fc_hash federation;
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex;         /* guards `list` to `reads`, and the views' users */
     struct fc_private_view **list; /* sorted by name; only the writer changes it, under the mutex */
     size_t count, cap;
     size_t open;

@@ -16,8 +16,8 @@
 struct fc_syncer {
     int fd;
     struct fc_thread thread;
-    pthread_mutex_t syncing; /* held during a sync */
-    pthread_mutex_t mutex;   /* for `wake` */
+    pthread_mutex_t syncing; /* guards a sync and its result */
+    pthread_mutex_t mutex;   /* guards the wait for `wake` */
     pthread_cond_t wake;
     atomic_bool ending;
     atomic_int failure;

@@ -10,8 +10,8 @@
 #include <stddef.h>
 
 struct fc_lmdb_advice {
-    pthread_mutex_t mutex;
-    void *map; /* NULL: no advice is given */
+    pthread_mutex_t mutex; /* guards the members below */
+    void *map;             /* NULL: no advice is given */
     size_t bytes;
     unsigned passes; /* in progress */
 };

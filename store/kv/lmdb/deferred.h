@@ -12,7 +12,7 @@
 #include "store/kv/journal/overlay.h"
 
 struct fc_lmdb_deferred {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex;         /* guards the members below */
     struct fc_overlay_view view;   /* as of the last commit; there may be no overlay */
     uint64_t in_file;              /* the commit under the overlay, else that of the last flush */
     uint64_t offset;               /* from the file's numbers to ours, without the overlay */

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 struct fc_lmdb_gate {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards the members below */
     pthread_cond_t moved;
     unsigned inside;
     bool shut;

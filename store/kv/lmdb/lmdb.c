@@ -73,7 +73,7 @@ struct lmdb {
     struct fc_lmdb_gate gate; /* held shut while any of the above changes that a reader looks at */
     /* Held while the list changes, or its transactions end, or the map moves under them; never
      * for as long as somebody reads: a reader comes and goes while a copy leaves. */
-    pthread_mutex_t readers_mutex;
+    pthread_mutex_t readers_mutex; /* guards `readers` */
     struct lmdb_reader *readers;
     void (*written)(void *ctx, enum fc_table table,
                     struct fc_span key); /* while there is a spare */

@@ -26,7 +26,7 @@ struct snapshot {
     size_t seen, bytes; /* for the limits */
 };
 
-static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards `current` */
 static struct snapshot current;
 static _Atomic uint32_t fingerprint;
 

@@ -6,7 +6,7 @@
 #include "store/replica/priv.h"
 
 struct fc_thesaurus_slot {
-    pthread_mutex_t mutex;
+    pthread_mutex_t mutex; /* guards the members below */
     pthread_cond_t released;
     struct fc_thesaurus *thesaurus;
     unsigned users, previous_users; /* the latter only during a swap */
