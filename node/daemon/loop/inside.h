@@ -45,6 +45,11 @@ struct fc_front {
     struct fc_config *config; /* to be freed with it; NULL: somebody else's */
 };
 
+enum {
+    FC_DAEMON_WRITE_BYTES = 64 * 1024 * 1024, /* that one transaction of the loop may dirty */
+    FC_DAEMON_TASK_SLOTS = 32,
+};
+
 struct fc_daemon {
     struct fc_cli *cli;
     const struct fc_config *config;
@@ -91,6 +96,7 @@ struct fc_daemon {
     const char *announced[FC_ENDPOINTS_MAX];
     int signal_fd;
     bool stop, reread, settled;
+    bool idle;   /* no peer had anything in this turn */
     bool asked;  /* a command's request waits for the next turn */
     bool untidy; /* rows are left behind, to be seen to at `tidy_us` or when there is time then */
     uint64_t tidy_us, tidy_arrivals;
@@ -103,8 +109,9 @@ struct fc_daemon {
     bool lost; /* the core is to be told that a transaction was lost */
     bool
         led; /* peers heard of an arrival that is not in the store: node/daemon/loop/early_send.h */
-    uint64_t backoff_ms; /* 0: the store takes writes */
-    uint64_t resume_us;  /* when to try writing again */
+    uint64_t backoff_ms;                           /* 0: the store takes writes */
+    uint64_t resume_us;                            /* when to try writing again */
+    uint64_t task_resume_us[FC_DAEMON_TASK_SLOTS]; /* the same for a task; 0: it has not failed */
     uint64_t started_us;
     uint64_t recheck_us, notify_us, watchdog_us; /* next times; watchdog_us 0: none */
     uint64_t watchdog_interval_us;
@@ -127,6 +134,10 @@ void fc_daemon_reread(struct fc_daemon *d);
 /* Sees to a front whose place was taken. True: there is none any more. */
 bool fc_daemon_see_off(struct fc_daemon *d);
 void fc_daemon_leave(struct fc_daemon *d); /* waits for that */
+
+/* Runs the periodic tasks (tasks.c); those that write only if `may_write`. */
+void fc_daemon_tasks_run(struct fc_daemon *d, bool may_write);
+uint64_t fc_daemon_tasks_due_us(const struct fc_daemon *d); /* when the first wants to run */
 
 /* Works until a signal ends it. */
 FC_MUST_USE enum fc_err fc_daemon_serve(struct fc_daemon *d);

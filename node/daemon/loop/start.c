@@ -356,7 +356,7 @@ static enum fc_err start(struct fc_daemon *d)
         .replica = d->replica, .core = d->core, .transport = d->transport, .log = &d->log};
     d->indexing = (struct fc_indexing){.replica = d->replica, .log = &d->log};
     d->scrubbing = (struct fc_scrubbing){.replica = d->replica, .log = &d->log};
-    d->telling = (struct fc_changelog_writer){.replica = d->replica, .log = &d->log};
+    d->telling = (struct fc_changelog_writer){.replica = d->replica};
     fc_upkeep_init(&d->upkeep, &d->service, d->config, &d->log, d->service.started_ms);
     err = start_bootstrapper(d);
     err = err == FC_OK ? open_private_views(d) : err;

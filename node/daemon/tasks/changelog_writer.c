@@ -10,7 +10,6 @@ enum {
     REST = 9,                     /* pause, in batch times: uses at most 10% of a core */
     NEWS_US = 1000 * 1000,        /* between checks, to batch single changes */
     LOOK_US = 10 * 1000 * 1000,
-    RETRY_US = 30 * 1000 * 1000,
     WAIT_US = 500 * 1000,
     ROOM_BYTES = 16 * 1024 * 1024,
     ENTRIES_LEAST = 16,
@@ -57,15 +56,15 @@ static uint32_t fit(uint32_t entries, uint64_t part_us, uint64_t took_us)
     return fits > ENTRIES_LEAST ? (uint32_t)fits : ENTRIES_LEAST;
 }
 
-void fc_changelog_writer_run(struct fc_changelog_writer *telling, uint64_t now_us,
-                             enum fc_changelog_writer_beside beside)
+enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *telling, uint64_t now_us,
+                                    enum fc_changelog_writer_beside beside)
 {
     if (now_us < fc_changelog_writer_due_us(telling))
-        return;
+        return FC_OK;
     if (beside == FC_CHANGELOG_WRITER_BESIDE_READ ||
         (beside == FC_CHANGELOG_WRITER_BESIDE_BULK && now_us < telling->ended_us + BULK_US)) {
         telling->next_us = telling->look_us = now_us + WAIT_US;
-        return;
+        return FC_OK;
     }
     struct fc_arrival_mark mark = fc_replica_arrival_mark(telling->replica);
     telling->behind_us = telling->more ? telling->behind_us : now_us;
@@ -83,16 +82,10 @@ void fc_changelog_writer_run(struct fc_changelog_writer *telling, uint64_t now_u
     telling->ended_us = end_us;
     telling->look_us = end_us + LOOK_US;
     if (err != FC_OK) {
-        if (!telling->failed)
-            fc_log_say(telling->log, FC_LOG_ERROR,
-                       "cannot update the change log (/ldes, /oai): %s; will retry",
-                       fc_err_text(err));
         telling->place = (struct fc_activity_place){0}; /* it may be ahead of the store */
-        telling->failed = telling->more = true;
-        telling->next_us = end_us + RETRY_US;
-        return;
+        telling->more = true;
+        return err;
     }
-    telling->failed = false;
     if (telling->more) {
         *entries = brief ? fit(*entries, PART_BESIDE_US, end_us - now_us)
                          : fit(*entries, PART_US, took_us);
@@ -101,4 +94,5 @@ void fc_changelog_writer_run(struct fc_changelog_writer *telling, uint64_t now_u
         telling->seen = mark;
         telling->next_us = end_us + NEWS_US;
     }
+    return FC_OK;
 }

@@ -4,12 +4,10 @@
 #define FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 
 #include "node/http/interop/interop.h"
-#include "node/state/config/log.h"
 #include "store/changelog/follow.h"
 
 struct fc_changelog_writer {
     struct fc_replica *replica;
-    const struct fc_log *log;
     struct fc_interop *interop; /* is told when a batch runs; may be NULL */
     struct fc_activity_place place;
     struct fc_arrival_mark seen; /* arrivals up to here are fully logged */
@@ -19,7 +17,7 @@ struct fc_changelog_writer {
     uint64_t behind_us;          /* since when there has been a backlog */
     uint32_t entries;            /* size of the next batch on an idle node */
     uint32_t entries_beside;     /* the same, while others are writing */
-    bool more, failed;
+    bool more;
 };
 /* When the next batch is due. */
 uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *telling);
@@ -31,8 +29,9 @@ enum fc_changelog_writer_beside {
     FC_CHANGELOG_WRITER_BESIDE_READ, /* a whole-store read, which pins every changed page: the
                                         writer pauses */
 };
-/* Runs a batch if one is due, in its own transaction. A failure is logged and retried. */
-void fc_changelog_writer_run(struct fc_changelog_writer *telling, uint64_t now_us,
-                             enum fc_changelog_writer_beside beside);
+/* Runs a batch if one is due, in its own transaction. */
+FC_MUST_USE enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *telling,
+                                                uint64_t now_us,
+                                                enum fc_changelog_writer_beside beside);
 
 #endif

@@ -10,7 +10,6 @@ enum {
     QUIET_US = 300 * 1000, /* without arrivals */
     SORT_POLL_US = 1000,
     TELL_US = 10 * 1000 * 1000,
-    RETRY_US = 30 * 1000 * 1000,
     WAIT_US = 500 * 1000,
 };
 
@@ -74,17 +73,6 @@ static void tell_part(struct fc_indexing *indexing, uint64_t now_us)
     }
 }
 
-static void fail(struct fc_indexing *indexing, uint64_t now_us, enum fc_err err)
-{
-    if (!indexing->failed) {
-        fc_log_say(indexing->log, FC_LOG_ERROR,
-                   "cannot rebuild the search index: %s; the node keeps running and will retry",
-                   fc_err_text(err));
-    }
-    indexing->failed = true;
-    indexing->next_us = now_us + RETRY_US;
-}
-
 static bool has_time(void *ctx)
 {
     const uint64_t *until_us = ctx;
@@ -101,29 +89,28 @@ static bool is_quiet(struct fc_indexing *indexing, uint64_t now_us)
     return now_us - indexing->news_us >= QUIET_US;
 }
 
-void fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits)
+enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits)
 {
     if (now_us < fc_indexing_due_us(indexing)) {
-        return;
+        return FC_OK;
     }
     if (waits) {
         indexing->next_us = now_us + WAIT_US;
-        return;
+        return FC_OK;
     }
     if (fc_replica_index_build_waits(indexing->replica)) {
         indexing->next_us = now_us + SORT_POLL_US;
-        return;
+        return FC_OK;
     }
     tell_begin(indexing, now_us);
     uint64_t until_us = now_us + batch_us(!is_asked(indexing), is_quiet(indexing, now_us));
     enum fc_err err = fc_replica_index_build_while(indexing->replica, has_time, &until_us);
     uint64_t end_us = fc_clock_mono_us();
     if (err != FC_OK) {
-        fail(indexing, end_us, err);
-        return;
+        return err;
     }
-    indexing->failed = false;
     /* Pause, because a command sends several requests in a row. */
     indexing->next_us = end_us + PAUSE_US;
     tell_part(indexing, end_us);
+    return FC_OK;
 }

@@ -1,0 +1,350 @@
+/* The daemon's periodic tasks. The table at the end lists them in the order in which they run. */
+#include "node/control/render/show.h"
+#include "node/daemon/loop/inside.h"
+#include "node/daemon/loop/notify.h"
+#include "node/os/clock.h"
+#include "store/kv/lmdb/lmdb.h"
+
+enum {
+    TIDY_ROWS = 2000,
+    TIDY_QUIET_MS = 2000, /* without news, before what waits in the index is merged */
+    TIDY_MANY = 224,      /* of these, sooner: commits would begin to, and publishers wait */
+    TIDY_SOON_MS = 3,
+    NEWS_MS = 1000,   /* after an arrival, others are expected */
+    SETTLE_MS = 3000, /* how long to wait for a peer's word on our own feeds after a start */
+    RECHECK_MS = 1000,
+    SNAPSHOT_MS = 10, /* at the least between two */
+    RETRY_US = 30 * 1000 * 1000,
+};
+
+static enum fc_err tidy(struct fc_daemon *d)
+{
+    bool more = false;
+    enum fc_err err = fc_kv_reserve(fc_replica_kv(d->replica), FC_DAEMON_WRITE_BYTES);
+    if (err == FC_OK) {
+        err = fc_replica_begin(d->replica);
+    }
+    if (err != FC_OK) {
+        return err;
+    }
+    err = fc_replica_tidy(d->replica, TIDY_ROWS, &more);
+    if (err == FC_OK) {
+        err = fc_replica_commit(d->replica);
+    } else {
+        fc_replica_abort(d->replica);
+    }
+    d->untidy = err == FC_OK && more;
+    return err;
+}
+
+/* What has come leaves rows behind that searches read one by one, until they are merged: at some
+ * commit while more comes, here when nothing does. */
+static void plan_tidying(struct fc_daemon *d)
+{
+    uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
+    if (arrivals != d->tidy_arrivals) {
+        d->tidy_arrivals = arrivals;
+        d->news_us = fc_clock_mono_us();
+        d->untidy = true;
+        bool many = fc_replica_unmerged(d->replica) >= TIDY_MANY;
+        d->tidy_us = d->news_us + (many ? TIDY_SOON_MS : TIDY_QUIET_MS) * 1000ull;
+    }
+}
+
+/* What can wait makes way for what others wait for. */
+static enum fc_changelog_writer_beside what_else(const struct fc_daemon *d, uint64_t now_us)
+{
+    if (fc_background_job_busy(d->aside)) {
+        return FC_CHANGELOG_WRITER_BESIDE_READ;
+    }
+    if (now_us < d->bulk_us) {
+        return FC_CHANGELOG_WRITER_BESIDE_BULK;
+    }
+    return now_us < d->news_us + NEWS_MS * 1000ull ? FC_CHANGELOG_WRITER_BESIDE_NEWS
+                                                   : FC_CHANGELOG_WRITER_ALONE;
+}
+
+/* A key that was copied back from a snapshot, counter and all, shows when a peer holds more of its
+ * feed than we do: so nothing is signed before a peer was heard, if any can be. */
+static enum fc_err settle(struct fc_daemon *d, uint64_t now_us)
+{
+    struct fc_core_status status = {0};
+    if (!d->settled) { /* it looks at every link */
+        fc_core_get_status(d->core, &status);
+    }
+    bool alone = fc_bootstrapper_is_empty(&d->boot) &&
+                 fc_ledger_node_count(fc_replica_ledger(d->replica)) <= 1;
+    bool before = d->settled;
+    d->settled = d->settled || alone || status.in_sync_with > 0 ||
+                 now_us - d->started_us > SETTLE_MS * 1000ull;
+    if (d->settled && !before) {
+        d->timekeeping.next_us = 0; /* before anything is signed */
+    }
+    fc_timekeeping_run(&d->timekeeping, now_us);
+    if (fc_alerts_run(&d->troubles, now_us)) {
+        fc_daemon_note_success(d);
+    }
+    return FC_OK;
+}
+
+static enum fc_err recheck_members(struct fc_daemon *d, uint64_t now_us)
+{
+    struct fc_node node;
+    uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
+    if (now_us < d->recheck_us || arrivals == d->seen_arrivals) {
+        return FC_OK;
+    }
+    d->recheck_us = now_us + RECHECK_MS * 1000;
+    d->seen_arrivals = arrivals;
+    fc_transport_recheck(d->transport);
+    if (fc_ledger_node(fc_replica_ledger(d->replica), &d->service.node_key, &node) == FC_OK) {
+        d->service.operator_id = node.participant;
+    }
+    return FC_OK;
+}
+
+static enum fc_err notify(struct fc_daemon *d, uint64_t now_us)
+{
+    struct fc_core_status status;
+    if (d->watchdog_interval_us && now_us >= d->watchdog_us) {
+        fc_notify("WATCHDOG=1");
+        d->watchdog_us = now_us + d->watchdog_interval_us / 2;
+    }
+    if (now_us >= d->notify_us) {
+        d->notify_us = now_us + 5000000;
+        fc_core_get_status(d->core, &status);
+        struct fc_message_status all = {.core = status, .health = fc_health_of(&d->service)};
+        if (d->service.store_fault != FC_OK) {
+            fc_notify("STATUS=cannot write to the store: %s", fc_err_text(d->service.store_fault));
+        } else if (all.health.membership != FC_MEMBERSHIP_MEMBER) {
+            fc_notify("STATUS=not a member of the federation: see fedcat status");
+        } else if (fc_show_refused(&all)) {
+            fc_notify("STATUS=refused by peers: see fedcat status");
+        } else {
+            fc_notify("STATUS=in sync with %u of %u peers, fetching %u feeds", status.in_sync_with,
+                      status.open, status.loading);
+        }
+    }
+    return FC_OK;
+}
+
+/* To look at all feeds at each turn would cost more than many a turn does. */
+static void leave_snapshot(struct fc_daemon *d, uint64_t now_us)
+{
+    d->untold = now_us < d->snapshot_us;
+    if (!d->untold) {
+        fc_snapshots_leave(d->snapshots, &d->service, now_us);
+        d->snapshot_us = now_us + SNAPSHOT_MS * 1000;
+    }
+}
+
+static enum fc_err tell_http(struct fc_daemon *d, uint64_t now_us)
+{
+    if (d->front.http) {
+        leave_snapshot(d, now_us);
+        struct fc_message_status status = {.running = true,
+                                           .health = fc_health_of(&d->service),
+                                           .core = fc_snapshots_last(d->snapshots)->core};
+        fc_http_committed(d->front.http, fc_replica_arrival_mark(d->replica),
+                          fc_show_sync(&status));
+    }
+    return FC_OK;
+}
+
+static bool changelog_has_readers(const struct fc_daemon *d)
+{
+    return d->front.http || fc_config_notify_is_on(&d->config->notify);
+}
+
+static enum fc_err find_peers(struct fc_daemon *d, uint64_t now_us)
+{
+    fc_bootstrapper_run(&d->boot, now_us);
+    fc_bootstrap_report_log(&d->boot, now_us);
+    return FC_OK;
+}
+
+static enum fc_err watch_restore(struct fc_daemon *d, uint64_t now_us)
+{
+    fc_restore_watch_run(&d->restore_watch, now_us);
+    return FC_OK;
+}
+
+static enum fc_err watch_privacy(struct fc_daemon *d, uint64_t now_us)
+{
+    fc_privacy_watch_run(&d->privacy, d->config->http.privacy, now_us);
+    fc_notifier_run(d->notifier, &d->config->notify, &d->privacy.state);
+    return FC_OK;
+}
+
+static enum fc_err sign(struct fc_daemon *d, uint64_t now_us)
+{
+    (void)now_us;
+    return fc_upkeep_run(&d->upkeep, fc_clock_wall_ms(), d->settled);
+}
+
+static uint64_t purge_due_us(const struct fc_daemon *d)
+{
+    return d->untidy ? d->tidy_us : UINT64_MAX;
+}
+
+static enum fc_err purge(struct fc_daemon *d, uint64_t now_us)
+{
+    plan_tidying(d);
+    return d->idle && now_us >= purge_due_us(d) ? tidy(d) : FC_OK;
+}
+
+static enum fc_err flush_store(struct fc_daemon *d, uint64_t now_us)
+{
+    return fc_kv_lmdb_tick(fc_replica_kv(d->replica), now_us);
+}
+
+static enum fc_err watch_first_sync(struct fc_daemon *d, uint64_t now_us)
+{
+    fc_first_sync_run(&d->first_sync, now_us);
+    return FC_OK;
+}
+
+static uint64_t index_due_us(const struct fc_daemon *d)
+{
+    return d->first_sync.until_us ? d->first_sync.until_us : fc_indexing_due_us(&d->indexing);
+}
+
+static enum fc_err build_index(struct fc_daemon *d, uint64_t now_us)
+{
+    return d->first_sync.until_us
+               ? FC_OK
+               : fc_indexing_run(&d->indexing, now_us, fc_background_job_busy(d->aside));
+}
+
+static uint64_t scrub_due_us(const struct fc_daemon *d)
+{
+    return fc_scrubbing_due_us(&d->scrubbing);
+}
+
+static enum fc_err scrub(struct fc_daemon *d, uint64_t now_us)
+{
+    fc_scrubbing_run(&d->scrubbing, now_us, fc_background_job_busy(d->aside));
+    return FC_OK;
+}
+
+static uint64_t validate_due_us(const struct fc_daemon *d)
+{
+    return fc_judging_due_us(d->judging);
+}
+
+static enum fc_err validate(struct fc_daemon *d, uint64_t now_us)
+{
+    fc_judging_run(d->judging, now_us);
+    return FC_OK;
+}
+
+static uint64_t changelog_due_us(const struct fc_daemon *d)
+{
+    return changelog_has_readers(d) ? fc_changelog_writer_due_us(&d->telling) : UINT64_MAX;
+}
+
+static enum fc_err write_changelog(struct fc_daemon *d, uint64_t now_us)
+{
+    d->telling.interop = d->front.interop;
+    return changelog_has_readers(d)
+               ? fc_changelog_writer_run(&d->telling, now_us, what_else(d, now_us))
+               : FC_OK;
+}
+
+static uint64_t views_due_us(const struct fc_daemon *d)
+{
+    const uint64_t update_us = fc_private_views_due_us(d->private_views);
+    const uint64_t scrub_us = fc_view_scrubbing_due_us(&d->view_scrubbing);
+    return update_us < scrub_us ? update_us : scrub_us;
+}
+
+static enum fc_err update_views(struct fc_daemon *d, uint64_t now_us)
+{
+    (void)now_us;
+    fc_private_views_run(d->private_views);
+    fc_view_scrubbing_run(&d->view_scrubbing, fc_clock_mono_us());
+    return FC_OK;
+}
+
+static enum fc_err send_elsewhere(struct fc_daemon *d, uint64_t now_us)
+{
+    fc_sparql_mirror_run(d->sparql, d->config, &d->privacy.state);
+    fc_forwarder_run(d->forwarder, d->config, now_us);
+    return FC_OK;
+}
+
+static uint64_t http_due_us(const struct fc_daemon *d)
+{
+    return d->untold ? d->snapshot_us : UINT64_MAX;
+}
+
+static enum fc_err schedule_erasure(struct fc_daemon *d, uint64_t now_us)
+{
+    fc_erasure_schedule_run(&d->erasure, d->config->erase_within_seconds * 1000ull, now_us);
+    return FC_OK;
+}
+
+/* -- the table --------------------------------------------------------------------------------- */
+
+static const struct task {
+    /* Called in every turn, and at least once a second. It returns quickly if nothing is due. */
+    enum fc_err (*run)(struct fc_daemon *d, uint64_t now_us);
+    uint64_t (*due_us)(const struct fc_daemon *d); /* when to wake the loop for it; or NULL */
+    bool writes;                                   /* it waits while the store refuses writes */
+    /* If set, an error is logged once with this text and pauses only this task. Otherwise it is
+     * the store's, and all writing backs off. */
+    const char *failure;
+} tasks[] = {
+    {find_peers},
+    {settle},
+    {watch_restore},
+    {watch_privacy, .writes = true},
+    {sign, .writes = true},
+    {purge, purge_due_us, .writes = true},
+    {flush_store, .writes = true},
+    {watch_first_sync, .writes = true},
+    {build_index, index_due_us, .writes = true, "cannot rebuild the search index"},
+    {scrub, scrub_due_us, .writes = true},
+    {validate, validate_due_us, .writes = true},
+    {write_changelog, changelog_due_us, .writes = true,
+     "cannot update the change log (/ldes, /oai)"},
+    {update_views, views_due_us},
+    {send_elsewhere},
+    {tell_http, http_due_us},
+    {schedule_erasure},
+    {recheck_members},
+    {notify},
+};
+enum { TASKS = sizeof tasks / sizeof tasks[0] };
+_Static_assert((int)TASKS <= (int)FC_DAEMON_TASK_SLOTS, "struct fc_daemon has a slot for each");
+
+void fc_daemon_tasks_run(struct fc_daemon *d, bool may_write)
+{
+    for (size_t i = 0; i < TASKS; i++) {
+        const uint64_t now_us = fc_clock_mono_us();
+        uint64_t *resume_us = &d->task_resume_us[i];
+        if (now_us < *resume_us || (tasks[i].writes && (!may_write || d->lost)))
+            continue;
+        const enum fc_err err = tasks[i].run(d, now_us);
+        if (err != FC_OK && !tasks[i].failure) {
+            fc_daemon_note_failure(d, err);
+            d->lost = true;
+            continue;
+        }
+        if (err != FC_OK && *resume_us == 0)
+            fc_log_say(&d->log, FC_LOG_ERROR, "%s: %s; the node keeps running and will retry",
+                       tasks[i].failure, fc_err_text(err));
+        *resume_us = err == FC_OK ? 0 : fc_clock_mono_us() + RETRY_US;
+    }
+}
+
+uint64_t fc_daemon_tasks_due_us(const struct fc_daemon *d)
+{
+    uint64_t first_us = UINT64_MAX;
+    for (size_t i = 0; i < TASKS; i++) {
+        uint64_t due_us = tasks[i].due_us ? tasks[i].due_us(d) : UINT64_MAX;
+        due_us = due_us > d->task_resume_us[i] ? due_us : d->task_resume_us[i];
+        first_us = due_us < first_us ? due_us : first_us;
+    }
+    return first_us;
+}
