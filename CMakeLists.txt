@@ -12,6 +12,7 @@ endif()
 
 option(FEDCAT_WERROR "Treat warnings as errors (for continuous integration)" OFF)
 option(FEDCAT_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
+option(FEDCAT_TSAN "Build with ThreadSanitizer" OFF)
 option(FEDCAT_FUZZ "Build the fuzz targets with libFuzzer (clang only)" OFF)
 option(FEDCAT_TESTS "Build the tests" OFF)
 option(FEDCAT_BENCH "Build the benchmarks" OFF)
@@ -70,6 +71,9 @@ if(FEDCAT_SANITIZE)
                            -fno-sanitize-recover=all -fno-omit-frame-pointer -O1
                            -gline-tables-only)
     target_link_options(fc_options INTERFACE -fsanitize=address,undefined)
+elseif(FEDCAT_TSAN)
+    target_compile_options(fc_options INTERFACE -fsanitize=thread -O1 -g1)
+    target_link_options(fc_options INTERFACE -fsanitize=thread)
 endif()
 
 if(FEDCAT_FUZZ)

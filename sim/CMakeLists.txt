@@ -23,11 +23,17 @@ foreach(protocol ${protocols})
 endforeach()
 install(FILES ${protocols} DESTINATION ${CMAKE_INSTALL_DATADIR}/fedcat/modules COMPONENT sim)
 install(FILES protocols/fedcat_module.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT sim)
+# The core's tests run it in fc_world, so that links no more than the core.
+file(GLOB world_sources CONFIGURE_DEPENDS world/*.c light/*.c network/*.c)
+list(REMOVE_ITEM sources ${world_sources})
+add_library(fc_world STATIC ${world_sources})
+target_link_libraries(fc_world PUBLIC fc_core PRIVATE fc_lmdb m)
 add_library(fc_sim STATIC ${sources})
 # Fused multiply-add would make traces differ between processors: see network/sample.h.
+target_compile_options(fc_world PRIVATE -ffp-contract=off)
 target_compile_options(fc_sim PRIVATE -ffp-contract=off)
-target_link_libraries(fc_sim PUBLIC fc_net fc_config PRIVATE ${CMAKE_DL_LIBS} fc_lmdb PkgConfig::IGRAPH m PkgConfig::JANSSON
-                      PkgConfig::EXPAT)
+target_link_libraries(fc_sim PUBLIC fc_world fc_store fc_config PRIVATE ${CMAKE_DL_LIBS} fc_lmdb
+                      PkgConfig::IGRAPH m PkgConfig::JANSSON PkgConfig::EXPAT)
 target_link_libraries(fc_sim PRIVATE fc_json PkgConfig::ARCHIVE)
 file(GLOB assets CONFIGURE_DEPENDS assets/*)
 set_source_files_properties(report/assets.c PROPERTIES OBJECT_DEPENDS "${assets}" COMPILE_DEFINITIONS

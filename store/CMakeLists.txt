@@ -13,6 +13,13 @@ set_source_files_properties(base/dictionary.c PROPERTIES OBJECT_DEPENDS ${dictio
 target_link_libraries(fc_base PUBLIC fc_options Threads::Threads
                       PRIVATE PkgConfig::SODIUM PkgConfig::CRYPTO fc_msgpack PkgConfig::ZSTD)
 
+# The store's part of the core (net/CMakeLists.txt). It parses no document.
+add_folders(fc_replica kv/core record ledger proof memo replica rules verify)
+target_link_libraries(fc_replica PUBLIC fc_base)
+
+add_folders(fc_lmdb kv/journal kv/lmdb)
+target_link_libraries(fc_lmdb PUBLIC fc_replica PRIVATE PkgConfig::LMDB)
+
 add_folders(fc_config config)
 target_link_libraries(fc_config PUBLIC fc_base PRIVATE PkgConfig::YAML)
 
@@ -29,9 +36,9 @@ target_link_libraries(fc_rdf PUBLIC fc_json PRIVATE PkgConfig::EXPAT PkgConfig::
 file(GLOB readers CONFIGURE_DEPENDS json/*.c rdf/graph/*.c rdf/jsonld/*.c rdf/parse/*.c)
 set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 
-add_folders(fc_store kv/core record text document codes vocabulary description ledger proof memo
-            index replica derived rules changelog verdict verify shacl validation ruleset)
-target_link_libraries(fc_store PUBLIC fc_rdf
+add_folders(fc_store text document codes vocabulary description index derived changelog verdict
+            shacl validation ruleset)
+target_link_libraries(fc_store PUBLIC fc_replica fc_rdf
                       PRIVATE PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring ${STEMMER})
 
 # The tables of vocabulary/ are compiled into one hash table.
@@ -72,5 +79,5 @@ set_source_files_properties(codes/codes.c PROPERTIES OBJECT_DEPENDS ${codes}
 add_folders(fc_search search)
 target_link_libraries(fc_search PUBLIC fc_store)
 
-add_folders(fc_lmdb kv/journal kv/lmdb scrub)
-target_link_libraries(fc_lmdb PUBLIC fc_store PRIVATE PkgConfig::LMDB)
+add_folders(fc_scrub scrub)
+target_link_libraries(fc_scrub PUBLIC fc_store fc_lmdb)

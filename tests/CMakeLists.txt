@@ -3,11 +3,13 @@ include(add_test.cmake)
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 
 file(GLOB support CONFIGURE_DEPENDS support/*.c)
-add_library(fc_test_support STATIC ${support})
-target_link_libraries(fc_test_support PUBLIC fc_node fc_sim fc_net fc_transport fc_lmdb
-                      fc_store PkgConfig::CMOCKA PkgConfig::JANSSON PkgConfig::SODIUM fc_msgpack)
-target_compile_definitions(fc_test_support PUBLIC FEDCAT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+add_library(fc_test_helpers STATIC ${support})
+target_link_libraries(fc_test_helpers PUBLIC fc_world fc_transport fc_lmdb PkgConfig::CMOCKA
+                      PkgConfig::JANSSON PkgConfig::SODIUM fc_msgpack)
+target_compile_definitions(fc_test_helpers PUBLIC FEDCAT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                            FEDCAT_BINARY_DIR="${PROJECT_BINARY_DIR}")
+add_library(fc_test_support INTERFACE)
+target_link_libraries(fc_test_support INTERFACE fc_test_helpers fc_node fc_sim)
 
 if(FEDCAT_BENCH)
     add_subdirectory(bench)
@@ -27,7 +29,11 @@ endif()
 foreach(source ${units})
     get_filename_component(name ${source} NAME_WE)
     add_executable(${name} ${source})
-    target_link_libraries(${name} PRIVATE fc_test_support)
+    if(source MATCHES "/unit/(net|store/(kv|record|ledger|proof|memo|replica|rules|verify))/")
+        target_link_libraries(${name} PRIVATE fc_test_helpers) # the core's tests link only the core
+    else()
+        target_link_libraries(${name} PRIVATE fc_test_support)
+    endif()
     target_compile_options(${name} PRIVATE -O0) # halves the time to compile them
     if(name MATCHES "_powercut$")
         # Its write() and fsync() replace libc's, also for the libraries it loads.
@@ -42,6 +48,13 @@ foreach(source ${units})
     endif()
     fc_add_test(${name} COMMAND ${name})
 endforeach()
+
+# Every object of the core links, also those that no test calls.
+add_executable(core_alone tools/core_alone.c)
+target_link_libraries(core_alone PRIVATE fc_options
+                      $<LINK_LIBRARY:WHOLE_ARCHIVE,fc_core,fc_replica,fc_base>)
+set_target_properties(core_alone PROPERTIES LINK_LIBRARY_OVERRIDE "WHOLE_ARCHIVE,fc_replica,fc_base")
+fc_add_test(core_alone COMMAND core_alone)
 
 # fuzz/fuzz_*.c replays its corpus as a test, and is a libFuzzer program with FEDCAT_FUZZ.
 file(GLOB fuzzers CONFIGURE_DEPENDS fuzz/fuzz_*.c)
@@ -62,7 +75,7 @@ endforeach()
 
 # e2e/test_*.sh drive the real program, with the help of these tools.
 add_executable(age_index tools/age_index.c)
-target_link_libraries(age_index PRIVATE fc_lmdb)
+target_link_libraries(age_index PRIVATE fc_store fc_lmdb)
 add_executable(print_context tools/print_context.c)
 target_link_libraries(print_context PRIVATE fc_node)
 add_library(skew MODULE tools/skew.c)
@@ -173,31 +186,6 @@ add_executable(make_sample page/make_sample.c)
 target_link_libraries(make_sample PRIVATE fc_test_support)
 fc_add_test(page_report COST 80 NEEDS fedcat-sim make_sample PACKAGES node chromium-headless-shell
             COMMAND ${here}/page/run $<TARGET_FILE:fedcat-sim> $<TARGET_FILE:make_sample>)
-
-# The store and its readers under ThreadSanitizer.
-if(NOT FEDCAT_FUZZ)
-    set(store_sources "")
-    set(store_libraries "")
-    foreach(library fc_base fc_json fc_store fc_search fc_lmdb)
-        list(APPEND store_sources $<TARGET_PROPERTY:${library},SOURCES>)
-        get_target_property(linked ${library} LINK_LIBRARIES)
-        list(APPEND store_libraries ${linked})
-    endforeach()
-    list(REMOVE_ITEM store_libraries fc_base fc_json fc_store)
-    add_executable(test_reader_tsan unit/store/replica/test_reader.c support/keys.c
-                   support/replica.c support/kv_fault.c support/tempdir.c ${store_sources})
-    set_source_files_properties(${PROJECT_SOURCE_DIR}/store/base/dictionary.c PROPERTIES
-        COMPILE_DEFINITIONS FC_DICTIONARY_1="${PROJECT_SOURCE_DIR}/store/base/dictionary_1.zdict")
-    set_source_files_properties(${PROJECT_SOURCE_DIR}/store/index/thesaurus/concepts.c PROPERTIES
-        COMPILE_DEFINITIONS "FC_CONCEPTS_TABLE=\"${PROJECT_BINARY_DIR}/store/concepts.table\";FC_CONCEPTS_HEADER=\"${PROJECT_BINARY_DIR}/store/concepts.table.h\"")
-    set_source_files_properties(${PROJECT_SOURCE_DIR}/store/codes/codes.c PROPERTIES
-        COMPILE_DEFINITIONS FC_CODES_TABLE="${PROJECT_BINARY_DIR}/store/codes.table.h")
-    add_dependencies(test_reader_tsan fc_store) # which makes those tables
-    target_compile_options(test_reader_tsan PRIVATE -fsanitize=thread -g)
-    target_link_options(test_reader_tsan PRIVATE -fsanitize=thread)
-    target_link_libraries(test_reader_tsan PRIVATE ${store_libraries} PkgConfig::CMOCKA)
-    fc_add_test(test_reader_tsan COMMAND test_reader_tsan LABELS all)
-endif()
 
 # The project itself: source rules, lint, the demo, build folders and packages.
 fc_add_test(source_check COMMAND ${here}/check-source --no-format)

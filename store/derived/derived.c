@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "store/replica/indexes.h"
+#include "store/replica/priv.h"
 
 void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source)
 {
@@ -80,5 +80,6 @@ enum fc_err fc_derived_settle(struct fc_replica *derived, struct fc_replica *sou
         return err;
     row.feed.aside = err == FC_E_MISSING;
     err = store_row(derived, &row);
-    return err == FC_OK ? fc_indexes_settle(derived, row.feed.generation, row.feed.aside) : err;
+    return err == FC_OK ? FC_OBSERVE(derived, standing_changed, row.feed.generation, row.feed.aside)
+                        : err;
 }

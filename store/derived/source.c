@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/base/field_table.h"
+#include "store/index/postings/priv.h"
 #include "store/replica/priv.h"
 
 enum { ROWS_PER_SCAN = 512, HASH_BYTES = sizeof(struct fc_hash) };

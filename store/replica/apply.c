@@ -136,7 +136,7 @@ static enum fc_err apply_ops(struct fc_change *change, struct fc_ops ops, struct
 {
     struct fc_op op;
     enum fc_err err =
-        fc_index_changes_begin(change->replica->index, change->row->feed.generation, ops.count);
+        FC_OBSERVE(change->replica, batch_begin, change->row->feed.generation, ops.count);
     change->ahead = change->trusted ? NULL : fc_precheck_begin(change, ops);
     while (err == FC_OK && fc_ops_next(&ops, &op)) {
         *keys++ = op.key_hash;

@@ -1,4 +1,4 @@
-#include "store/replica/indexes.h"
+#include "store/replica/priv.h"
 
 #include <assert.h>
 #include <string.h>
@@ -110,8 +110,8 @@ enum fc_err fc_replica_entry_write(struct fc_replica *replica, struct fc_replica
     assert(!present || comes || keeps);
     if (old && old->state == FC_CONTENT_PRESENT && (comes || !present))
         replica->removals.count++;
-    enum fc_err err = fc_indexes_put(replica, generation, old, entry,
-                                     (struct fc_index_content){put->frame, put->plain, keeps});
+    enum fc_err err = FC_OBSERVE(replica, put, generation, old, entry,
+                                 (struct fc_observed_content){put->frame, put->plain, keeps});
     if (err == FC_OK && old)
         err = replaced(replica, row, old, entry, keeps);
     if (err == FC_OK)
@@ -164,7 +164,7 @@ enum fc_err fc_replica_entry_delete(struct fc_replica *replica, struct fc_replic
         return err;
     struct fc_entry_key key = fc_entry_key(generation, key_hash);
     replica->removals.count++;
-    err = fc_indexes_remove(replica, generation, &old);
+    err = FC_OBSERVE(replica, remove, generation, &old);
     if (err == FC_OK)
         err = version_del(replica, generation, &old);
     if (err == FC_OK)

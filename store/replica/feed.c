@@ -1,4 +1,4 @@
-#include "store/replica/indexes.h"
+#include "store/replica/priv.h"
 
 #include <assert.h>
 
@@ -83,7 +83,7 @@ enum fc_err fc_replica_hold(struct fc_replica *replica, struct fc_replica_row *r
     struct fc_feed *feed = &row->feed;
     enum fc_err err = fc_replica_head_put(replica, row, head->version, record->bytes, ops);
     if (err == FC_OK && feed->aside)
-        err = fc_indexes_settle(replica, feed->generation, false);
+        err = FC_OBSERVE(replica, standing_changed, feed->generation, false);
     if (err != FC_OK)
         return err;
     feed->version = head->version;

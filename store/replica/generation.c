@@ -2,7 +2,6 @@
  */
 #include <string.h>
 
-#include "store/replica/indexes.h"
 #include "store/replica/priv.h"
 
 static const char mark_drop[] = "drop:", mark_kept[] = "kept:";
@@ -50,7 +49,7 @@ enum fc_err fc_replica_generation_drop(struct fc_replica *replica, uint32_t gene
     enum fc_err err = mark_put(replica, mark_drop, generation);
     if (err == FC_OK && generation >= FC_GENERATION_NAMED)
         err = mark_del(replica, mark_kept, generation);
-    return err == FC_OK ? fc_indexes_generation_drop(replica, generation) : err;
+    return err == FC_OK ? FC_OBSERVE(replica, dropped, generation) : err;
 }
 
 enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t generation)
@@ -58,7 +57,7 @@ enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t gene
     enum fc_err err = mark_del(replica, mark_drop, generation);
     if (err == FC_OK && generation >= FC_GENERATION_NAMED)
         err = mark_put(replica, mark_kept, generation);
-    return err == FC_OK ? fc_indexes_generation_keep(replica, generation) : err;
+    return err == FC_OK ? FC_OBSERVE(replica, kept, generation) : err;
 }
 
 /* A generation number derived from the feed's id, so that its rows are the same in other stores; 0
@@ -98,7 +97,7 @@ enum fc_err fc_replica_generation_new(struct fc_replica *replica, const struct f
     }
     if (err == FC_OK)
         err = fc_replica_generation_drop(replica, *generation);
-    return err == FC_OK ? fc_indexes_generation_new(replica, *generation, participant) : err;
+    return err == FC_OK ? FC_OBSERVE(replica, created, *generation, participant) : err;
 }
 
 enum fc_err fc_replica_generation_dropped(struct fc_replica *replica, uint32_t after,

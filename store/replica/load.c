@@ -226,8 +226,8 @@ static enum fc_err put_item(struct fc_load *load, struct fc_replica_row *row,
         return err;
     err = fc_replica_entry_put(load->replica, row, &entry, frame, fresh);
     if (err == FC_OK && fresh && row->feed.entries > FC_LOAD_LARGE)
-        err = fc_index_look_ahead(load->replica->index, row->feed.generation, &entry,
-                                  frame.len > 0 ? load->plain : frame);
+        err = FC_OBSERVE(load->replica, staged, row->feed.generation, &entry,
+                         frame.len > 0 ? load->plain : frame);
     return err == FC_E_ARG ? FC_E_FORMAT : err;
 }
 
@@ -344,7 +344,7 @@ static enum fc_err apply_gathered(struct fc_load *load, struct fc_replica_row *r
         return FC_E_NOMEM;
     qsort(load->items, load->item_count, sizeof load->items[0], compare_items);
     size_t count = 0;
-    enum fc_err err = fc_index_changes_begin(load->replica->index, generation, load->item_count);
+    enum fc_err err = FC_OBSERVE(load->replica, batch_begin, generation, load->item_count);
     for (size_t i = 0; i < load->item_count && err == FC_OK; i++) {
         const struct fc_load_item *item = &load->items[i];
         if (i + 1 < load->item_count && fc_hash_eq(&item->key_hash, &item[1].key_hash))
@@ -410,7 +410,7 @@ static enum fc_err prepare(struct fc_load *load, struct fc_replica_row *row)
     struct fc_subtree root;
     load->touched = load->built = true;
     enum fc_err err = fc_tree_build(load->replica->txn, row->feed.generation, &root);
-    return err == FC_OK ? fc_load_index_all(load->replica) : err;
+    return err == FC_OK ? FC_OBSERVE(load->replica, sync_received) : err;
 }
 
 enum fc_err fc_load_finish(struct fc_load *load, const struct fc_record *record, uint64_t now_ms)

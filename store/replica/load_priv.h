@@ -66,7 +66,5 @@ void fc_load_forget_gathered(struct fc_load *load);
 FC_MUST_USE enum fc_err fc_load_apply(struct fc_load *load, struct fc_replica_row *row,
                                       const struct fc_record *record, const struct fc_head *head,
                                       uint64_t now_ms);
-/* Indexes what all loads have staged, unless it is little. */
-FC_MUST_USE enum fc_err fc_load_index_all(struct fc_replica *replica);
 
 #endif

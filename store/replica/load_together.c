@@ -40,8 +40,7 @@ enum fc_err fc_load_finish_together(const struct fc_load_end *ends, size_t count
     }
     const struct fc_replica_state before = replica->state;
     fc_kv_undo_mark(replica->txn);
-    enum fc_err err =
-        fc_index_changes_begin(replica->index, fc_load_generation(ends[0].load), changes);
+    enum fc_err err = FC_OBSERVE(replica, batch_begin, fc_load_generation(ends[0].load), changes);
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = apply(&ends[i], now_ms);
     if (err != FC_OK) {

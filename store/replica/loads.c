@@ -5,8 +5,8 @@
 
 void fc_load_pause(struct fc_load *load)
 {
-    if (load->staged)
-        fc_index_forget_ahead(load->replica->index, load->row.feed.generation);
+    if (load->staged && load->replica->observer)
+        load->replica->observer->sync_paused(load->replica, load->row.feed.generation);
 }
 
 void fc_load_abort(struct fc_load *load)
@@ -62,40 +62,6 @@ enum fc_err fc_load_settle_takedown(struct fc_replica *replica, const struct fc_
         load->touched = true;
         err = key_hash ? fc_replica_content_settle(replica, &load->row, key_hash)
                        : fc_replica_contents_settle(replica, &load->row);
-    }
-    return err;
-}
-
-/* The next load's generation; 0: there is none. */
-static uint32_t next_staged(void *ctx)
-{
-    struct fc_load **at = ctx, *load = *at;
-    while (load && (!load->staged || load->lost))
-        load = load->next;
-    *at = load ? load->next : NULL;
-    return load ? load->row.feed.generation : 0;
-}
-
-enum fc_err fc_load_index_all(struct fc_replica *replica)
-{
-    struct fc_index *const both[] = {replica->index, replica->second};
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < 2 && err == FC_OK; i++) {
-        struct fc_load *at = replica->loads;
-        err = fc_index_generation_through(both[i], next_staged, &at);
-    }
-    return err;
-}
-
-enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all)
-{
-    struct fc_index *const both[] = {replica->index, replica->second};
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < 2 && err == FC_OK; i++) {
-        struct fc_load *at = replica->loads;
-        err = fc_index_merge(both[i], all);
-        if (err == FC_OK)
-            err = fc_index_follow(both[i], next_staged, &at);
     }
     return err;
 }

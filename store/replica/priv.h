@@ -2,11 +2,11 @@
 #ifndef FC_STORE_REPLICA_PRIV_H
 #define FC_STORE_REPLICA_PRIV_H
 
-#include "store/index/postings/priv.h"
 #include "store/kv/core/scan.h"
 #include "store/kv/core/undo.h"
 #include "store/memo/internal.h"
 #include "store/proof/item.h"
+#include "store/replica/observer.h"
 #include "store/replica/removals.h"
 #include "store/replica/replica.h"
 
@@ -58,10 +58,10 @@ struct fc_replica {
     uint8_t rove[36]; /* generation and H(key) of the last content wanted */
     struct fc_removals removals;
     struct fc_load *loads;
-    bool saved_load_ended;               /* the store still has it: the next commit erases that */
-    struct fc_readers *readers;          /* told of every commit; or NULL */
-    struct fc_index *index;              /* or NULL */
-    struct fc_index *second;             /* store/replica/indexes.h; or NULL */
+    bool saved_load_ended;      /* the store still has it: the next commit erases that */
+    struct fc_readers *readers; /* told of every commit; or NULL */
+    const struct fc_replica_observer *observer; /* or NULL; it never changes */
+    struct fc_index *index, *second;     /* the observer's: the replica does not look at them */
     struct fc_thesaurus_slot *thesaurus; /* store/search/thesaurus/slot.h; or NULL */
     struct fc_replica_guest searches;    /* store/search/run */
     struct fc_replica_guest kept;        /* of whoever asks (fc_replica_keep) */
@@ -95,8 +95,6 @@ FC_MUST_USE enum fc_err fc_replica_state_read(struct fc_replica *replica, struct
 uint64_t fc_replica_draw_epoch(struct fc_replica *replica);
 /* 32 bytes that no other draw of this store gives, for those who do not know the seed. */
 struct fc_hash fc_replica_draw(struct fc_replica *replica, const char *personal);
-/* [w] Merges what waits in the index, everything with `all`, and indexes what loads have staged. */
-FC_MUST_USE enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all);
 
 /* -- generations: rows of one state of one feed, told apart by the first four bytes of their keys
  */

@@ -1,7 +1,7 @@
 /* Incremental purging of the rows of dropped generations. */
 #include <assert.h>
 
-#include "store/replica/indexes.h"
+#include "store/replica/priv.h"
 #include "store/replica/workers.h"
 
 /* Deletes rows whose keys begin with `prefix`; *left goes down by one for each. */
@@ -21,7 +21,7 @@ static enum fc_err tidy_generation(struct fc_replica *replica, uint32_t generati
     uint8_t prefix[4];
     fc_put_be32(prefix, generation);
     replica->removals.count++;
-    enum fc_err err = fc_indexes_generation_tidy(replica, generation, left);
+    enum fc_err err = FC_OBSERVE(replica, purging, generation, left);
     for (unsigned i = 0; i < sizeof tables / sizeof tables[0] && err == FC_OK && *left > 0; i++)
         err = delete_range(replica->txn, tables[i], fc_span(prefix, sizeof prefix), left);
     uint8_t missing[5] = {'M', prefix[0], prefix[1], prefix[2], prefix[3]};
@@ -58,7 +58,7 @@ enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool 
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
     bool purges = false;
-    err = fc_indexes_tidy(replica, rows_max, &purges);
+    err = FC_OBSERVE(replica, idle, rows_max, &purges);
     *more = *more || purges;
     return err;
 }
@@ -67,9 +67,4 @@ bool fc_replica_has_dropped(struct fc_replica *replica)
 {
     uint32_t generation;
     return next_dropped(replica, 0, &generation) != FC_E_MISSING;
-}
-
-uint32_t fc_replica_unmerged(const struct fc_replica *replica)
-{
-    return fc_index_idle(replica->index) ? 0 : replica->index->pending;
 }

@@ -189,10 +189,10 @@ enum fc_err fc_reader_open(struct fc_readers *readers, struct fc_reader **out)
     reader->replica.thesaurus = readers->replica->derived ? NULL : readers->replica->thesaurus;
     reader->replica.derived = readers->replica->derived;
     reader->replica.verifier = fc_verifier_plain();
-    /* What an index keeps in memory beside the store is each reader's own. */
-    if (readers->replica->index)
-        err = fc_index_create(&reader->replica.index);
+    reader->replica.observer = readers->replica->observer;
+    err = FC_OBSERVE(&reader->replica, open);
     if (err != FC_OK) {
+        reader->replica.observer->close(&reader->replica);
         fc_kv_reader_close(reader->kv);
         free(reader);
         return err;
@@ -216,7 +216,8 @@ void fc_reader_close(struct fc_reader *reader)
     fc_codec_destroy(reader->replica.codec);
     fc_replica_guest_destroy(&reader->replica.searches);
     fc_replica_guest_destroy(&reader->replica.kept);
-    fc_index_destroy(reader->replica.index);
+    if (reader->replica.observer)
+        reader->replica.observer->close(&reader->replica);
     fc_buf_finish(&reader->replica.row);
     fc_buf_finish(&reader->replica.old);
     fc_buf_finish(&reader->replica.plain);
@@ -260,7 +261,7 @@ enum fc_err fc_reader_begin(struct fc_reader *reader, struct fc_replica **out)
     replica->state = reader->view->state;
     replica->takedowns_local = reader->view->takedowns_local;
     replica->row_known = replica->digest_known = false;
-    err = replica->index ? fc_index_open(replica->index, txn, replica->state.index) : FC_OK;
+    err = FC_OBSERVE(replica, load, txn);
     if (err != FC_OK) {
         fc_reader_end(reader);
         return err;

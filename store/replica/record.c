@@ -1,4 +1,4 @@
-#include "store/replica/indexes.h"
+#include "store/replica/priv.h"
 
 #include <assert.h>
 #include <string.h>
@@ -65,7 +65,7 @@ static enum fc_err settle_feed(struct fc_replica *replica, const struct fc_hash 
         row.feed.aside = aside;
         err = fc_replica_row_store(replica, &row);
     }
-    return err == FC_OK ? fc_indexes_settle(replica, feed->generation, aside) : err;
+    return err == FC_OK ? FC_OBSERVE(replica, standing_changed, feed->generation, aside) : err;
 }
 
 /* `key_hash` NULL: all entries of the feed. */

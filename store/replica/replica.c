@@ -1,4 +1,4 @@
-#include "store/replica/indexes.h"
+#include "store/replica/priv.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -11,6 +11,20 @@ static const char key_format[] = "format";
 static const char key_federation[] = "federation";
 
 /* -- transactions ------------------------------------------------------------------------------ */
+
+static bool observer_has_changes(const struct fc_replica *replica)
+{
+    return replica->observer && replica->observer->has_changes(replica);
+}
+
+enum fc_err fc_observer_invalidate(struct fc_txn *txn)
+{
+    static const uint8_t key[] = {0x80, 'I'};
+    enum fc_err err = fc_kv_del(txn, FC_TABLE_INDEX, fc_span(key + 1, 1));
+    if (err == FC_OK || err == FC_E_MISSING)
+        err = fc_kv_del(txn, FC_TABLE_INDEX, fc_span(key, 2));
+    return err == FC_E_MISSING ? FC_OK : err;
+}
 
 /* Brings what is kept in memory back to what the store holds, where it may have changed. */
 static enum fc_err reload(struct fc_replica *replica)
@@ -28,8 +42,8 @@ static enum fc_err reload(struct fc_replica *replica)
         err = fc_replica_local_load(replica, txn);
         replica->local_changed = err != FC_OK;
     }
-    if (err == FC_OK && fc_indexes_changed(replica))
-        err = fc_indexes_open(replica, txn);
+    if (err == FC_OK && observer_has_changes(replica))
+        err = FC_OBSERVE(replica, load, txn);
     fc_kv_abort(txn);
     return err;
 }
@@ -39,7 +53,7 @@ static enum fc_err reload(struct fc_replica *replica)
 static bool stale(const struct fc_replica *replica)
 {
     return replica->state_changed || replica->ledger_changed || replica->local_changed ||
-           fc_indexes_changed(replica);
+           observer_has_changes(replica);
 }
 
 enum fc_err fc_replica_begin(struct fc_replica *replica)
@@ -51,20 +65,21 @@ enum fc_err fc_replica_begin(struct fc_replica *replica)
     if (err != FC_OK)
         return err;
     err = fc_kv_undo_begin(replica->kv, &replica->txn);
-    fc_indexes_enter(replica);
+    if (replica->observer)
+        replica->observer->begun(replica);
     return err;
 }
 
 static void ended(struct fc_replica *replica, bool committed)
 {
     replica->txn = NULL;
-    fc_indexes_enter(replica);
+    if (replica->observer)
+        replica->observer->ended(replica, committed);
     fc_load_transaction_ended(replica, committed);
     if (committed) {
         replica->side_changes += replica->ledger_changed || replica->local_changed;
         replica->state_changed = replica->ledger_changed = replica->local_changed = false;
         replica->index_forget = false;
-        fc_indexes_committed(replica);
         fc_removals_committed(&replica->removals);
         return;
     }
@@ -74,18 +89,11 @@ static void ended(struct fc_replica *replica, bool committed)
         (void)!reload(replica);
 }
 
-static enum fc_err settle_index(struct fc_replica *replica)
-{
-    if (!replica->index) /* it would fall behind */
-        return replica->index_forget ? fc_index_forget(replica->txn) : FC_OK;
-    enum fc_err err = fc_replica_index_merge(replica, false);
-    return err == FC_OK ? fc_indexes_write(replica) : err;
-}
-
 enum fc_err fc_replica_commit(struct fc_replica *replica)
 {
     assert(replica->txn);
-    enum fc_err err = settle_index(replica);
+    enum fc_err err = replica->index_forget ? fc_observer_invalidate(replica->txn)
+                                            : FC_OBSERVE(replica, committing);
     if (err == FC_OK)
         err = fc_load_write_saved(replica);
     if (err == FC_OK && replica->state_changed)
@@ -148,13 +156,13 @@ static enum fc_err read_store(struct fc_replica *replica)
     if (err == FC_OK)
         err = fc_replica_state_read(replica, txn);
     if (err == FC_OK)
-        err = fc_indexes_open(replica, txn);
+        err = FC_OBSERVE(replica, load, txn);
     fc_kv_abort(txn);
     if (err != FC_OK)
         return err;
     replica->state_changed = true;
     replica->ledger_changed = !replica->derived;
-    replica->index_forget = !replica->index;
+    replica->index_forget = !replica->observer;
     replica->local_changed = true;
     err = reload(replica);
     if (err == FC_OK)
@@ -172,8 +180,7 @@ static enum fc_err initialise(struct fc_replica *replica)
     uint8_t format[4];
     fc_put_be32(format, FC_STORE_FORMAT);
     replica->state.epoch = fc_replica_draw_epoch(replica);
-    fc_indexes_enter(replica);
-    err = replica->index ? fc_indexes_reset(replica, true) : FC_OK;
+    err = FC_OBSERVE(replica, initialise);
     if (err == FC_OK)
         err = fc_kv_put(replica->txn, FC_TABLE_META, fc_span_str(key_format),
                         fc_span(format, sizeof format));
@@ -187,7 +194,8 @@ static enum fc_err initialise(struct fc_replica *replica)
     else
         fc_kv_abort(replica->txn);
     replica->txn = NULL;
-    fc_indexes_enter(replica);
+    if (replica->observer)
+        replica->observer->ended(replica, false); /* the caller loads the store next */
     return err;
 }
 
@@ -202,11 +210,12 @@ enum fc_err fc_replica_open(const struct fc_replica_config *config, struct fc_re
     replica->kv = config->kv;
     replica->shared = config->shared;
     replica->derived = config->derived;
-    replica->alone = config->shared || !config->index || config->derived;
+    replica->alone = config->shared || !config->observer || config->derived;
     replica->verifier = config->verifier;
     replica->federation = config->federation;
     memcpy(replica->seed, config->seed, sizeof replica->seed);
-    enum fc_err err = config->index ? fc_index_create(&replica->index) : FC_OK;
+    replica->observer = config->observer;
+    enum fc_err err = FC_OBSERVE(replica, open);
     if (err == FC_OK)
         err = read_store(replica);
     if (err == FC_E_MISSING && config->create) {
@@ -238,8 +247,8 @@ void fc_replica_close(struct fc_replica *replica)
     fc_replica_guest_destroy(&replica->searches);
     fc_replica_guest_destroy(&replica->kept);
     fc_replica_guest_destroy(&replica->helpers);
-    fc_index_destroy(replica->index);
-    fc_index_destroy(replica->second);
+    if (replica->observer)
+        replica->observer->close(replica);
     fc_kv_close(replica->kv);
     fc_buf_finish(&replica->row);
     fc_buf_finish(&replica->old);

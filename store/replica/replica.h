@@ -17,6 +17,7 @@
 #include "store/record/entry.h"
 
 struct fc_replica;
+struct fc_replica_observer;
 
 struct fc_replica_config {
     struct fc_kv *kv; /* owned by the replica from here on, also when open fails */
@@ -25,8 +26,8 @@ struct fc_replica_config {
     struct fc_hash federation; /* zero: take the one in the store */
     bool create;               /* initialise an empty store for `federation` */
     struct fc_shared *shared;  /* borrowed; NULL: this replica stands alone */
-    bool index;                /* keep a search index (store/index/postings/index.h) */
-    bool derived;              /* from another replica (store/derived/derived.h) */
+    const struct fc_replica_observer *observer; /* or NULL; usually fc_search_index */
+    bool derived;                               /* from another replica (store/derived/derived.h) */
 };
 /* FC_E_MISSING: the store is empty and create is not set. FC_E_FEDERATION, FC_E_VERSION,
  * FC_E_CORRUPT, FC_E_IO, FC_E_NOMEM. */
@@ -45,43 +46,6 @@ FC_MUST_USE enum fc_err fc_replica_begin(struct fc_replica *replica);
 FC_MUST_USE enum fc_err fc_replica_commit(struct fc_replica *replica);
 void fc_replica_abort(struct fc_replica *replica);
 bool fc_replica_writing(const struct fc_replica *replica);
-
-/* -- search (store/search/run/query.h)
- * ------------------------------------------------------------------- */
-
-/* Whether there is an index to ask. One that is stale, of another version or not there yet while
- * the replica was opened with `index`, must be made again first; while it is filling, that has
- * begun and goes on where it was, whoever opens the store next. */
-enum fc_index_state { FC_INDEX_NONE, FC_INDEX_STALE, FC_INDEX_FILLING, FC_INDEX_READY };
-enum fc_index_state fc_replica_index_state(const struct fc_replica *replica);
-/* One that is ready can be made again while it is asked: a second is filled beside it and takes its
- * place, and then it is cleared. That, too, goes on whoever opens the store next. */
-enum fc_index_renewal { FC_RENEWAL_NONE, FC_RENEWAL_FILLING, FC_RENEWAL_CLEARING };
-enum fc_index_renewal fc_replica_index_renewal(const struct fc_replica *replica);
-/* Entries that searches read one by one until they are merged into it. */
-uint32_t fc_replica_index_waiting(const struct fc_replica *replica);
-/* What follows has transactions of its own: none may be open. FC_E_ARG without `index`; store
- * errors, after which it may be called again. */
-/* Does the next part of making the index again, about as much as `entries_max` entries take, until
- * it is ready and no renewal is under way. All else may happen between two parts. */
-FC_MUST_USE enum fc_err fc_replica_index_build(struct fc_replica *replica, uint32_t entries_max);
-/* Begins a renewal, unless an index is being made already. */
-FC_MUST_USE enum fc_err fc_replica_index_renew(struct fc_replica *replica);
-/* Gives the index up, to be made again. */
-FC_MUST_USE enum fc_err fc_replica_index_discard(struct fc_replica *replica);
-struct fc_index_progress {
-    uint64_t done, total; /* entries, about */
-};
-FC_MUST_USE enum fc_err fc_replica_index_progress(struct fc_replica *replica,
-                                                  struct fc_index_progress *at);
-/* The same of the second, while one is filled. */
-FC_MUST_USE enum fc_err fc_replica_renewal_progress(struct fc_replica *replica,
-                                                    struct fc_index_progress *at);
-/* All of it at once. */
-FC_MUST_USE enum fc_err fc_replica_reindex(struct fc_replica *replica,
-                                           void (*progress)(void *ctx,
-                                                            const struct fc_index_progress *at),
-                                           void *ctx);
 
 /* -- records ---------------------------------------------------------------------------------- */
 
@@ -396,9 +360,6 @@ void fc_load_abort(struct fc_load *load); /* NULL is fine; its rows go with fc_r
 FC_MUST_USE enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool *more);
 /* [w] Whether there are such rows, or that cannot be told. */
 bool fc_replica_has_dropped(struct fc_replica *replica);
-/* About how many entries wait in the search index. Beyond FC_INDEX_PENDING_MAX commits merge them.
- */
-uint32_t fc_replica_unmerged(const struct fc_replica *replica);
 
 /* Recomputes every hash, signature, root, count and index entry. Calls `found` for each damage with
  * a line for people, the feed (zero: not a feed's) and, where it is one entry, H(key). With

@@ -141,9 +141,8 @@ void fc_replica_read_end(struct fc_replica_read *read)
 enum fc_err fc_replica_release(struct fc_replica *replica)
 {
     enum fc_err err = fc_kv_undo_release(replica->txn);
-    if (err == FC_OK)
-        err = fc_index_changes_write(replica->index);
-    fc_index_changes_forget(replica->index);
+    const enum fc_err observed = FC_OBSERVE(replica, batch_end, err == FC_OK);
+    err = err == FC_OK ? observed : err;
     if (err != FC_OK)
         fc_kv_undo_spoil(replica->txn, err);
     return err;
@@ -151,31 +150,8 @@ enum fc_err fc_replica_release(struct fc_replica *replica)
 
 enum fc_err fc_replica_rollback(struct fc_replica *replica, enum fc_err err)
 {
-    fc_index_changes_forget(replica->index);
+    (void)FC_OBSERVE(replica, batch_end, false);
     enum fc_err lost = fc_kv_undo_rollback(replica->txn);
     replica->heads_known = replica->row_known = false;
     return lost != FC_OK ? lost : err;
-}
-
-/* -- search index ------------------------------------------------------------------------------ */
-
-enum fc_index_state fc_replica_index_state(const struct fc_replica *replica)
-{
-    if (!replica->index)
-        return FC_INDEX_NONE;
-    return replica->index->stale     ? FC_INDEX_STALE
-           : replica->index->filling ? FC_INDEX_FILLING
-                                     : FC_INDEX_READY;
-}
-
-uint32_t fc_replica_index_waiting(const struct fc_replica *replica)
-{
-    return replica->index ? replica->index->pending : 0;
-}
-
-enum fc_index_renewal fc_replica_index_renewal(const struct fc_replica *replica)
-{
-    if (!replica->second)
-        return FC_RENEWAL_NONE;
-    return replica->second->role == FC_INDEX_NEXT ? FC_RENEWAL_FILLING : FC_RENEWAL_CLEARING;
 }

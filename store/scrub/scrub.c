@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "store/index/postings/rebuild.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/kv/lmdb/rewrite.h"
 #include "store/replica/load_saved.h"

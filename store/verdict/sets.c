@@ -1,5 +1,6 @@
 #include "store/verdict/sets.h"
 
+#include "store/index/postings/indexes.h"
 #include "store/ruleset/cache.h"
 #include "store/ruleset/judge.h"
 

@@ -2,6 +2,7 @@
 #ifndef FC_STORE_VERDICT_SETS_H
 #define FC_STORE_VERDICT_SETS_H
 
+#include "store/index/postings/priv.h"
 #include "store/index/postings/verdict_rows.h"
 #include "store/replica/priv.h"
 #include "store/verdict/verdict.h"

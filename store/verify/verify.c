@@ -2,10 +2,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/replica/indexes.h"
+#include "store/replica/observer.h"
+#include "store/replica/priv.h"
 #include "store/verify/parts.h"
 #include "store/verify/priv.h"
-#include "store/verify/sum.h"
 
 /* -- records ----------------------------------------------------------------------------------- */
 
@@ -209,17 +209,11 @@ static enum fc_err check_orphans(struct fc_verify *verify)
 
 static enum fc_err check_index(struct fc_verify *verify)
 {
-    struct fc_index_sums actual, expected;
-    if (fc_replica_index_state(verify->replica) != FC_INDEX_READY)
-        return FC_OK;
-    enum fc_err err = fc_index_sum_expected(verify->replica, &expected);
-    if (err == FC_OK)
-        err = fc_index_sum_actual(verify->replica, &actual);
-    if (err == FC_E_CORRUPT || (err == FC_OK && memcmp(&actual, &expected, sizeof actual) != 0)) {
-        fc_verify_report(verify, FC_DAMAGE_INDEX, NULL, NULL, true);
-        err = FC_OK;
-    }
-    return err;
+    enum fc_err err = FC_OBSERVE(verify->replica, check);
+    if (err != FC_E_CORRUPT)
+        return err;
+    fc_verify_report(verify, FC_DAMAGE_INDEX, NULL, NULL, true);
+    return FC_OK;
 }
 
 /* -- the whole --------------------------------------------------------------------------------- */
@@ -273,11 +267,9 @@ static enum fc_err verify_part(struct fc_verify *verify, enum fc_verify_part par
 static enum fc_err settle(struct fc_verify *verify)
 {
     struct fc_replica *replica = verify->replica;
-    enum fc_err err = FC_OK;
     if (!verify->repair || verify->damages == 0 || verify->lost)
         return FC_OK;
-    if (fc_replica_index_state(replica) != FC_INDEX_NONE)
-        err = fc_indexes_reset(replica, false);
+    enum fc_err err = FC_OBSERVE(replica, discard);
     return err == FC_OK ? fc_replica_new_epoch(replica) : err;
 }
 

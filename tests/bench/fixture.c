@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/offers.h"
@@ -75,7 +76,7 @@ static struct fc_replica *open_store(const struct fixture *fixture, const char *
                                        .seed = {9},
                                        .federation = fixture->fed.id,
                                        .create = true,
-                                       .index = index};
+                                       .observer = index ? &fc_search_index : NULL};
     bench_check(fc_replica_open(&config, &replica), "replica");
     if (fc_ledger_participant_count(fc_replica_ledger(replica)) > 0)
         return replica;

@@ -46,17 +46,18 @@ static void node_open(struct fc_test_node *node, struct fc_kv *kv, bool create)
                                        .verifier = fc_verifier_plain(),
                                        .federation = node->federation,
                                        .create = create,
-                                       .index = node->index};
+                                       .observer = node->observer};
     if (node->backend == FC_TEST_SHARED)
         config.shared = shared;
     memcpy(config.seed, node->seed, sizeof config.seed);
     must(fc_replica_open(&config, &node->replica));
 }
 
-static void node_init(struct fc_test_node *node, enum fc_test_backend backend,
-                      const struct fc_test_federation *fed, const char *label, bool index)
+void fc_test_node_init_observed(struct fc_test_node *node, enum fc_test_backend backend,
+                                const struct fc_test_federation *fed, const char *label,
+                                const struct fc_replica_observer *observer)
 {
-    *node = (struct fc_test_node){.backend = backend, .federation = fed->id, .index = index};
+    *node = (struct fc_test_node){.backend = backend, .federation = fed->id, .observer = observer};
     fc_test_seed(label, 0, node->seed);
     if (backend == FC_TEST_LMDB)
         node->path = tempdir_create();
@@ -68,13 +69,7 @@ static void node_init(struct fc_test_node *node, enum fc_test_backend backend,
 void fc_test_node_init(struct fc_test_node *node, enum fc_test_backend backend,
                        const struct fc_test_federation *fed, const char *label)
 {
-    node_init(node, backend, fed, label, false);
-}
-
-void fc_test_node_init_index(struct fc_test_node *node, enum fc_test_backend backend,
-                             const struct fc_test_federation *fed, const char *label)
-{
-    node_init(node, backend, fed, label, true);
+    fc_test_node_init_observed(node, backend, fed, label, NULL);
 }
 
 void fc_test_node_reopen(struct fc_test_node *node)

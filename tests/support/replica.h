@@ -3,6 +3,7 @@
 #ifndef FC_TESTS_SUPPORT_REPLICA_H
 #define FC_TESTS_SUPPORT_REPLICA_H
 
+#include "store/index/postings/indexes.h"
 #include "store/replica/replica.h"
 #include "tests/support/keys.h"
 #include "tests/support/kv_fault.h"
@@ -15,7 +16,7 @@ struct fc_shared *fc_test_shared(void);
 
 struct fc_test_node {
     enum fc_test_backend backend;
-    bool index; /* keeps a search index */
+    const struct fc_replica_observer *observer;
     struct fc_hash federation;
     char *path; /* of the LMDB store */
     uint8_t seed[32];
@@ -25,9 +26,11 @@ struct fc_test_node {
 /* A new empty replica; label makes its seed. */
 void fc_test_node_init(struct fc_test_node *node, enum fc_test_backend backend,
                        const struct fc_test_federation *fed, const char *label);
-/* The same with a search index. */
-void fc_test_node_init_index(struct fc_test_node *node, enum fc_test_backend backend,
-                             const struct fc_test_federation *fed, const char *label);
+void fc_test_node_init_observed(struct fc_test_node *node, enum fc_test_backend backend,
+                                const struct fc_test_federation *fed, const char *label,
+                                const struct fc_replica_observer *observer);
+/* A macro, so that tests of the core do not link the index. */
+#define fc_test_node_init_index(...) fc_test_node_init_observed(__VA_ARGS__, &fc_search_index)
 /* Closed and opened again, as by another process; memory is cloned. */
 void fc_test_node_reopen(struct fc_test_node *node);
 void fc_test_node_finish(struct fc_test_node *node);

@@ -4,6 +4,7 @@
 
 #include "node/cmd/general/reindex.h"
 #include "node/control/cli/cli.h"
+#include "store/index/postings/rebuild.h"
 
 static const char what[] = "entries indexed:";
 

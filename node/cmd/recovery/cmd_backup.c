@@ -18,6 +18,7 @@
 #include "node/os/directory.h"
 #include "node/state/erasure/set_aside.h"
 #include "node/state/home/restored.h"
+#include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
 #include "store/os/file.h"
@@ -61,7 +62,8 @@ static enum fc_exit refuse_place(struct fc_cli *cli, int error, const char *path
 static enum fc_err open_copy(const char *path, struct fc_replica **replica)
 {
     struct fc_kv_lmdb_config kv_config = {.path = path};
-    struct fc_replica_config config = {.verifier = fc_verifier_plain(), .index = true};
+    struct fc_replica_config config = {.verifier = fc_verifier_plain(),
+                                       .observer = &fc_search_index};
     enum fc_err err = fc_entropy_fill(config.seed, sizeof config.seed);
     if (err == FC_OK) {
         err = fc_kv_lmdb_open(&kv_config, &config.kv);

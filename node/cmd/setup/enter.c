@@ -5,6 +5,7 @@
 
 #include "node/control/cli/client.h"
 #include "node/control/cli/journal_error.h"
+#include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
 #include "store/replica/replica.h"
@@ -40,7 +41,7 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
     struct fc_replica_config config = {.verifier = fc_verifier_plain(),
                                        .federation = boot->federation,
                                        .create = true,
-                                       .index = true};
+                                       .observer = &fc_search_index};
     struct fc_replica *replica = NULL;
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK) {

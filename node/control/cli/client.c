@@ -14,6 +14,7 @@
 #include "node/state/config/thesaurus_files.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/views/views.h"
+#include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
@@ -70,7 +71,8 @@ static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
 {
     char *path = fc_home_path(&cli->home, "store");
     struct fc_kv_lmdb_config kv_config = {.path = path, .damage = damage};
-    struct fc_replica_config config = {.verifier = fc_verifier_plain(), .index = true};
+    struct fc_replica_config config = {.verifier = fc_verifier_plain(),
+                                       .observer = &fc_search_index};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK) {
         err = fc_kv_lmdb_open(&kv_config, &config.kv);

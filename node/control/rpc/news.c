@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/control/rpc/call.h"
+#include "store/index/postings/indexes.h"
 #include "store/record/part.h"
 #include "store/record/restricted.h"
 #include "store/replica/news.h"

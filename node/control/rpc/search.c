@@ -8,6 +8,7 @@
 #include "node/control/rpc/signature.h"
 #include "node/control/rpc/verdicts.h"
 #include "node/state/views/views.h"
+#include "store/index/postings/rebuild.h"
 #include "store/search/run/query.h"
 
 static void put_text(struct fc_buf *out, const struct fc_query_text *text)

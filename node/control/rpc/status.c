@@ -3,6 +3,7 @@
 #include "node/control/rpc/expiring.h"
 #include "node/control/rpc/snapshot.h"
 #include "node/state/home/revocation.h"
+#include "store/index/postings/rebuild.h"
 
 struct sums {
     uint64_t missing, newest_ms;

@@ -19,6 +19,7 @@
 #include "node/os/clock.h"
 #include "node/os/socket.h"
 #include "node/state/home/keyfile.h"
+#include "store/index/postings/indexes.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/ledger/rules.h"
@@ -87,7 +88,8 @@ static enum fc_err open_replica(struct fc_daemon *d)
                                           .defers = true,
                                           .direct_commits = DIRECT_COMMITS,
                                           .damage = &damage};
-    struct fc_replica_config config = {.verifier = fc_verify_pool_verifier(d->pool), .index = true};
+    struct fc_replica_config config = {.verifier = fc_verify_pool_verifier(d->pool),
+                                       .observer = &fc_search_index};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK) {
         err = fc_kv_lmdb_open(&kv_config, &config.kv);

@@ -3,6 +3,7 @@
 #include "node/daemon/loop/inside.h"
 #include "node/daemon/loop/notify.h"
 #include "node/os/clock.h"
+#include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"
 
 enum {

@@ -2,6 +2,8 @@
 
 #include <inttypes.h>
 
+#include "store/index/postings/rebuild.h"
+
 /* The index waits only while this much arrives in each period, so that a slow or silent peer cannot
  * keep searches unavailable. */
 enum { PERIOD_US = 2 * 1000 * 1000, PERIOD_BYTES = 1024 * 1024 };

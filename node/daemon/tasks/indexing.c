@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "node/os/clock.h"
-#include "store/verify/rebuild.h"
+#include "store/index/postings/rebuild.h"
 
 enum {
     PAUSE_US = 2 * 1000,

@@ -1,5 +1,6 @@
 #include "node/http/interop/dcat_others.h"
 
+#include "store/index/postings/indexes.h"
 #include "store/record/restricted.h"
 
 enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others, struct fc_replica *replica)

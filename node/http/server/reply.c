@@ -11,6 +11,7 @@
 #include "store/base/append.h"
 #include "store/base/pack.h"
 #include "store/base/percent.h"
+#include "store/index/postings/rebuild.h"
 
 enum { WORTH_PACKING_BYTES = 1024 }; /* below, it is one packet either way */
 

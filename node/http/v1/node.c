@@ -15,6 +15,7 @@
 #include "node/state/home/key_problems.h"
 #include "node/state/pending/summary.h"
 #include "node/state/sparql/status.h"
+#include "store/index/postings/indexes.h"
 #include "store/search/read/counts.h"
 
 static const char text_plain[] = "text/plain; charset=utf-8";

@@ -6,6 +6,7 @@
 #include "node/control/rpc/precedence.h"
 #include "node/http/xfsc/xfsc.h"
 #include "store/base/list.h"
+#include "store/index/postings/indexes.h"
 #include "store/record/restricted.h"
 #include "store/replica/news.h"
 

@@ -8,6 +8,7 @@
 
 #include "node/os/directory.h"
 #include "store/base/list.h"
+#include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
 #include "store/os/file.h"
@@ -116,7 +117,7 @@ static enum fc_err open_view(struct fc_private_views *views, struct fc_private_v
     struct fc_replica_config config = {.verifier = fc_verifier_plain(),
                                        .federation = views->federation,
                                        .create = create,
-                                       .index = true,
+                                       .observer = &fc_search_index,
                                        .derived = true};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK && create)

@@ -2,6 +2,7 @@
 #include "node/state/views/pool.h"
 #include "node/state/views/update.h"
 #include "store/derived/derived.h"
+#include "store/index/postings/indexes.h"
 
 static bool is_held(const struct fc_private_snapshot *snapshot, const struct fc_private_view *view)
 {

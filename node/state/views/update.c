@@ -4,6 +4,7 @@
 #include "node/state/views/links.h"
 #include "node/state/views/pass.h"
 #include "store/derived/derived.h"
+#include "store/index/postings/rebuild.h"
 #include "store/search/views/arrival.h"
 
 enum {

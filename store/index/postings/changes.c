@@ -62,7 +62,7 @@ static enum fc_err gather(struct fc_changes *changes, const struct fc_entry *ent
 }
 
 enum fc_err fc_changes_add(struct fc_changes *changes, uint32_t generation,
-                           const struct fc_entry *entry, const struct fc_index_content *content)
+                           const struct fc_entry *entry, const struct fc_observed_content *content)
 {
     return gather(changes, entry,
                   (struct fc_team_entry){

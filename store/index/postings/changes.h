@@ -13,7 +13,7 @@ void fc_changes_destroy(struct fc_changes *changes); /* NULL is fine; unwritten 
 /* All of these may write. An entry is added once, removed once, or removed and then added. */
 FC_MUST_USE enum fc_err fc_changes_add(struct fc_changes *changes, uint32_t generation,
                                        const struct fc_entry *entry,
-                                       const struct fc_index_content *content);
+                                       const struct fc_observed_content *content);
 /* `merged`: the document is in the postings. Its content is still in the store. */
 FC_MUST_USE enum fc_err fc_changes_remove(struct fc_changes *changes, uint32_t generation,
                                           const struct fc_entry *old, uint32_t doc, bool merged);

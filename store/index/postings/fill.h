@@ -1,6 +1,6 @@
 /* Index rebuild in batches, one transaction each: clear the old rows, register the existing feeds
  * and full syncs, then index their entries. The index is not queried until it is complete; a second
- * one may be (store/replica/indexes.h). */
+ * one may be (store/index/postings/indexes.h). */
 #ifndef FC_STORE_INDEX_POSTINGS_FILL_H
 #define FC_STORE_INDEX_POSTINGS_FILL_H
 

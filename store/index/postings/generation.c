@@ -179,7 +179,7 @@ static enum fc_err add_rest(struct fc_index *index, uint32_t generation, const s
             scan.err = fc_entry_frame(index->txn, generation, &entry, &frame);
         if (scan.err == FC_OK)
             scan.err = fc_index_put(index, generation, NULL, &entry,
-                                    (struct fc_index_content){.frame = frame});
+                                    (struct fc_observed_content){.frame = frame});
     }
     fc_buf_finish(&hold);
     return fc_kv_scan_end(&scan);

@@ -260,7 +260,7 @@ static enum fc_err touch(struct fc_index *index, uint32_t generation, const stru
 }
 
 enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
-                         const struct fc_entry *entry, struct fc_index_content content)
+                         const struct fc_entry *entry, struct fc_observed_content content)
 {
     bool had;
     if (fc_index_idle(index) || fc_restricted_is(entry->key))
@@ -270,7 +270,7 @@ enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const stru
     if (content.keeps && !content.frame.data)
         return touch(index, generation, old, entry);
     if (entry->state != FC_CONTENT_PRESENT)
-        content = (struct fc_index_content){0};
+        content = (struct fc_observed_content){0};
     enum fc_err err = FC_OK;
     if (index->changes) { /* the next document's row ENTRY takes the place of this one's */
         err = old ? take_out(index, generation, old, &had) : FC_OK;

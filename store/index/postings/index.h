@@ -18,6 +18,7 @@
 #include "store/record/entry.h"
 #include "store/record/part.h"
 #include "store/record/restricted.h"
+#include "store/replica/observer.h"
 
 enum {
     FC_INDEX_LAYOUT = 20,       /* and extraction; see fc_index_version */
@@ -48,15 +49,10 @@ static inline bool fc_index_takes(struct fc_span key)
 void fc_index_enter(struct fc_index *index, struct fc_txn *txn);
 
 /* What the replica tells it, each before the row in question changes. [w] */
-struct fc_index_content {
-    struct fc_span frame; /* as it is kept; NULL data: none comes with the entry */
-    struct fc_span plain; /* what that holds, from who has it at hand; else empty */
-    bool keeps;           /* the entry had one, which stays unless another comes */
-};
 /* `entry` takes the place of `old` (NULL: there was none). */
 FC_MUST_USE enum fc_err fc_index_put(struct fc_index *index, uint32_t generation,
                                      const struct fc_entry *old, const struct fc_entry *entry,
-                                     struct fc_index_content content);
+                                     struct fc_observed_content content);
 FC_MUST_USE enum fc_err fc_index_remove(struct fc_index *index, uint32_t generation,
                                         const struct fc_entry *old);
 /* Starts a batch of puts and removals in one generation. Each entry changes once, and the index
@@ -120,8 +116,5 @@ void fc_index_committed(struct fc_index *index);
 /* [w] An empty index for an empty store, or none in place of one that must not be trusted. `epoch`
  * tells it from all others. */
 FC_MUST_USE enum fc_err fc_index_reset(struct fc_index *index, uint64_t epoch, bool complete);
-
-/* For a replica that keeps none: what the store has would fall behind. Of a second one as well. */
-FC_MUST_USE enum fc_err fc_index_forget(struct fc_txn *txn);
 
 #endif

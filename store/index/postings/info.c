@@ -39,14 +39,6 @@ enum fc_err fc_index_write(struct fc_index *index)
                      fc_span(row, index->filling ? INFO_FILLING_BYTES : INFO_BYTES));
 }
 
-enum fc_err fc_index_forget(struct fc_txn *txn)
-{
-    enum fc_err err = fc_kv_del(txn, FC_TABLE_INDEX, key_of(false));
-    if (err == FC_OK || err == FC_E_MISSING)
-        err = fc_kv_del(txn, FC_TABLE_INDEX, key_of(true));
-    return err == FC_E_MISSING ? FC_OK : err;
-}
-
 /* FC_E_MISSING also if its version differs from `index`, or it is for other arrivals. */
 static enum fc_err get_row(const struct fc_index *index, struct fc_txn *txn, bool other_side,
                            struct fc_span *row)

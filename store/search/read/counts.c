@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/base/list.h"
+#include "store/index/postings/indexes.h"
 #include "store/search/read/run.h"
 
 struct fc_search_counts {

@@ -4,6 +4,7 @@
 
 #include "store/base/reserve.h"
 #include "store/derived/derived.h"
+#include "store/index/postings/indexes.h"
 #include "store/search/read/by_name.h"
 #include "store/search/read/members.h"
 #include "store/search/read/name_order.h"

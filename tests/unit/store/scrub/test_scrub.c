@@ -18,6 +18,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "store/index/postings/indexes.h"
+#include "store/index/postings/priv.h"
+#include "store/index/postings/rebuild.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/replica/priv.h"
 #include "store/replica/reader.h"
@@ -57,7 +60,7 @@ static void open_store(struct world *world)
     struct fc_replica_config config = {.verifier = fc_verifier_plain(),
                                        .federation = world->fed.id,
                                        .create = true,
-                                       .index = true};
+                                       .observer = &fc_search_index};
     fc_replica_close(world->node.replica);
     ok(fc_kv_lmdb_open(&store, &config.kv));
     ok(fc_replica_open(&config, &world->node.replica));

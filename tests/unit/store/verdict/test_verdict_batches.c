@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/index/postings/priv.h"
+#include "store/index/postings/rebuild.h"
 #include "store/record/rule.h"
 #include "store/replica/priv.h"
 #include "store/rules/pieces.h"

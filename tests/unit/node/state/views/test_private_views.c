@@ -15,6 +15,7 @@
 #include "node/os/directory.h"
 #include "node/state/views/links.h"
 #include "node/state/views/update.h"
+#include "store/index/postings/rebuild.h"
 #include "store/os/file.h"
 #include "store/search/run/query.h"
 #include "tests/support/replica.h"

@@ -6,6 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/index/postings/checksum.h"
+#include "store/index/postings/indexes.h"
+#include "store/index/postings/priv.h"
+#include "store/index/postings/rebuild.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/kv/lmdb/lmdb.h"
@@ -13,8 +17,6 @@
 #include "store/replica/reader.h"
 #include "store/search/read/by_name.h"
 #include "store/search/run/query.h"
-#include "store/verify/rebuild.h"
-#include "store/verify/sum.h"
 #include "tests/support/rng.h"
 
 enum { WORDS = 14, KEYS = 40, SEEDS = 12, RENEWED_SEEDS = 2, STEPS = 45 };
@@ -736,7 +738,8 @@ static void test_histories_while_renewed(void **state)
 static void open_bare(struct fc_test_node *node)
 {
     const struct fc_kv_lmdb_config disk = {.path = node->path, .unsynced = true};
-    struct fc_replica_config config = {.verifier = fc_verifier_plain(), .seed = {7}, .index = true};
+    struct fc_replica_config config = {
+        .verifier = fc_verifier_plain(), .seed = {7}, .observer = &fc_search_index};
     fc_replica_close(node->replica);
     assert_ok(fc_kv_lmdb_open(&disk, &config.kv));
     assert_ok(fc_replica_open(&config, &node->replica));

@@ -9,9 +9,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "store/index/postings/checksum.h"
+#include "store/index/postings/priv.h"
 #include "store/replica/priv.h"
 #include "store/search/run/query.h"
-#include "store/verify/sum.h"
 #include "tests/support/replica.h"
 
 #define assert_ok(call) assert_int_equal(call, FC_OK)

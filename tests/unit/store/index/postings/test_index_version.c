@@ -11,6 +11,7 @@
 #include <cmocka.h>
 
 #include "store/document/endings.h"
+#include "store/index/postings/rebuild.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/replica/priv.h"
 #include "tests/support/replica.h"

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/search/read/run.h"
 #include "store/search/run/query.h"
@@ -65,8 +66,9 @@ static void expect(struct world *world, const char *words, uint64_t total, const
 static void open_directly(struct fc_test_node *node)
 {
     const struct fc_kv_lmdb_config store = {.path = node->path, .unsynced = true};
-    struct fc_replica_config config = {
-        .verifier = fc_verifier_plain(), .federation = node->federation, .index = true};
+    struct fc_replica_config config = {.verifier = fc_verifier_plain(),
+                                       .federation = node->federation,
+                                       .observer = &fc_search_index};
     fc_replica_close(node->replica);
     assert_ok(fc_kv_lmdb_open(&store, &config.kv));
     assert_ok(fc_replica_open(&config, &node->replica));

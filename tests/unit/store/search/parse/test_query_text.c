@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/base/append.h"
+#include "store/index/postings/indexes.h"
 #include "store/replica/priv.h"
 #include "store/search/run/query.h"
 #include "store/text/words.h"

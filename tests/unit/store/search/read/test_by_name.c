@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/index/postings/indexes.h"
+#include "store/index/postings/priv.h"
 #include "store/replica/priv.h"
 #include "store/search/read/by_name.h"
 #include "store/search/run/query.h"

@@ -4,9 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/index/postings/checksum.h"
+#include "store/index/postings/priv.h"
+#include "store/index/postings/rebuild.h"
 #include "store/replica/priv.h"
 #include "store/search/run/query.h"
-#include "store/verify/sum.h"
 
 #define OFFER    "https://acme.example/offers/1"
 #define PROVIDER "https://cloud.example/.well-known/participantOVH.json"

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/index/postings/checksum.h"
 #include "store/search/run/query.h"
-#include "store/verify/sum.h"
 
 #define CC        "https://creativecommons.org/"
 #define LINK(iri) "{\"@id\":\"" iri "\"}"

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "store/derived/derived.h"
+#include "store/index/postings/indexes.h"
 #include "store/kv/core/mem.h"
 #include "store/search/read/run.h"
 #include "store/search/run/query.h"
@@ -53,7 +54,7 @@ static struct fc_replica *open_view(struct world *world, unsigned number)
                                              .federation = world->public.federation,
                                              .seed = {(uint8_t)number},
                                              .create = true,
-                                             .index = true,
+                                             .observer = &fc_search_index,
                                              .derived = true};
     assert_ok(fc_replica_open(&config, &view));
     return view;

@@ -1,6 +1,6 @@
 /* Index checksums: verify that the search index matches the entries. */
-#ifndef FC_STORE_VERIFY_SUM_H
-#define FC_STORE_VERIFY_SUM_H
+#ifndef FC_STORE_INDEX_POSTINGS_CHECKSUM_H
+#define FC_STORE_INDEX_POSTINGS_CHECKSUM_H
 
 #include "store/replica/replica.h"
 

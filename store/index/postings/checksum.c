@@ -1,4 +1,4 @@
-#include "store/verify/sum.h"
+#include "store/index/postings/checksum.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -6,6 +6,8 @@
 #include "store/base/quick_hash.h"
 #include "store/base/splitmix.h"
 #include "store/index/postings/facet_columns.h"
+#include "store/index/postings/indexes.h"
+#include "store/index/postings/priv.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/verdict_rows.h"
 #include "store/index/postings/word_prefixes.h"

@@ -1,11 +1,13 @@
 /* The search index made again from the entries, a part at a time (store/index/postings/fill.h). */
-#include "store/verify/rebuild.h"
+#include "store/index/postings/rebuild.h"
 
 #include <assert.h>
 
 #include "store/index/postings/fill.h"
-#include "store/replica/indexes.h"
+#include "store/index/postings/indexes.h"
+#include "store/index/postings/priv.h"
 #include "store/replica/load_priv.h"
+#include "store/replica/priv.h"
 
 enum {
     ENTRIES_MAX = FC_DOCS_CHUNK,   /* with so many at once each row is written once */
