@@ -46,8 +46,17 @@ foreach(source ${units})
         # An independent peer.
         target_link_libraries(${name} PRIVATE PkgConfig::CZMQ PkgConfig::ZMQ)
     endif()
-    fc_add_test(${name} COMMAND ${name})
+    if(NOT FEDCAT_TSAN)
+        fc_add_test(${name} COMMAND ${name})
+    endif()
 endforeach()
+if(FEDCAT_TSAN)
+    add_subdirectory(threads)
+    return()
+endif()
+# Gives it a compile command for the linter.
+add_library(note_names OBJECT EXCLUDE_FROM_ALL threads/note_names.c)
+target_link_libraries(note_names PRIVATE fc_options)
 
 # Every object of the core links, also those that no test calls.
 add_executable(core_alone tools/core_alone.c)

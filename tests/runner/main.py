@@ -12,9 +12,24 @@ import os
 import subprocess
 import sys
 from pathlib import Path
+from typing import NamedTuple
 
 from results import Results
 from suite import Suite, Tests, exactly, heading
+
+
+class Build(NamedTuple):
+    """A build folder. `sanitizer` is the CMake option that turns one on."""
+
+    folder: str
+    compiler: str
+    sanitizer: str = ""
+    suffix: str = ""  # of its tests' names in the summary
+
+
+PLAIN = Build("build-gcc", "gcc")
+ADDRESSES = Build("build-asan", "clang", "FEDCAT_SANITIZE", " [sanitizers]")
+THREADS = Build("build-tsan", "gcc", "FEDCAT_TSAN", " [ThreadSanitizer]")
 
 
 class StepFailed(Exception):
@@ -30,8 +45,10 @@ def read_options() -> argparse.Namespace:
                         help="also sanitizers, lint, packages, booted machines, earlier releases")
     parser.add_argument("--nightly", action="store_true",
                         help="--all, more simulator seeds, a million entries, and Debian 13")
-    parser.add_argument("--sanitize", action="store_true",
+    parser.add_argument("--sanitize", dest="build", action="store_const", const=ADDRESSES,
                         help="only the build with AddressSanitizer and UndefinedBehaviorSanitizer")
+    parser.add_argument("--threads", dest="build", action="store_const", const=THREADS,
+                        help="only the build with ThreadSanitizer")
     parser.add_argument("--without", metavar="LABEL", action="append", default=[],
                         help="leave out tests with this label; 'history' builds earlier releases")
     parser.add_argument("--jitter", metavar="MS", type=int, default=0,
@@ -39,8 +56,8 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--list", action="store_true", help="print the names, and run nothing")
     options = parser.parse_args()
     options.all |= options.nightly or bool(os.environ.get("CI") and not options.names)
-    if options.jitter and options.sanitize:
-        parser.error("--jitter preloads a library, which AddressSanitizer does not allow")
+    if options.jitter and options.build:
+        parser.error("--jitter preloads a library, which the sanitizers do not allow")
     return options
 
 
@@ -67,20 +84,20 @@ def build(folder: str, *arguments: str) -> None:
         raise StepFailed(f"building {folder} (see {log})", log.read_text(errors="replace"))
 
 
-def configure(folder: str, sanitize: bool, bench: bool) -> None:
-    install(*(["sanitizer"] if sanitize else []), *(["bench"] if bench else []))
+def configure(kind: Build, bench: bool) -> None:
+    install(*(["sanitizer"] if kind.compiler == "clang" else []), *(["bench"] if bench else []))
     settings = {
-        "CMAKE_C_COMPILER": "clang" if sanitize else "gcc",
-        "CMAKE_BUILD_TYPE": "Debug" if sanitize else "Release",
+        "CMAKE_C_COMPILER": kind.compiler,
+        "CMAKE_BUILD_TYPE": "Debug" if kind.sanitizer else "Release",
         # Hundreds of programs are linked, and mold takes a twentieth of the usual linker's time.
         # With --no-fork it has finished when the build goes on to run one of them.
         "CMAKE_EXE_LINKER_FLAGS": "-fuse-ld=mold -Wl,--no-fork",
-        "FEDCAT_SANITIZE": "ON" if sanitize else "OFF",
+        **({kind.sanitizer: "ON"} if kind.sanitizer else {}),
         "FEDCAT_WERROR": "ON" if os.environ.get("CI") else "OFF",
         "FEDCAT_TESTS": "ON",
         **({"FEDCAT_BENCH": "ON"} if bench else {}),
     }
-    build(folder, *(f"-D{name}={value}" for name, value in settings.items()), "build.ninja")
+    build(kind.folder, *(f"-D{name}={value}" for name, value in settings.items()), "build.ninja")
 
 
 def select(tests: Tests, options: argparse.Namespace, everything: bool) -> Tests:
@@ -120,17 +137,17 @@ def add_jitter(suite: Suite, pause_ms: int) -> None:
     suite.environment["FEDCAT_JITTER"] = str(pause_ms)
 
 
-def run_suite(options: argparse.Namespace, sanitize: bool, data: str, results: Results) -> None:
-    suite = Suite("build-asan" if sanitize else "build-gcc", data, results)
+def run_suite(options: argparse.Namespace, kind: Build, data: str, results: Results) -> None:
+    suite = Suite(kind.folder, data, results)
     for report in [] if options.list else Path(suite.folder).glob("results-*.xml"):
         report.unlink()
     # The default suite goes first and alone, so that it cannot rely on a package or a target that
     # only --all installs or builds.
-    apart = options.all and not (sanitize or options.names or options.list)
+    apart = options.all and not (kind.sanitizer or options.names or options.list)
     done: Tests = {}
     for everything in (False, True) if apart else (options.all,):
         bench = everything or any(name.startswith(("bench", "lint")) for name in options.names)
-        configure(suite.folder, sanitize, bench and not sanitize)
+        configure(kind, bench and not kind.sanitizer)
         selected = select(suite.tests(), options, everything)
         tests = {name: labels for name, labels in selected.items() if name not in done}
         if options.list:
@@ -140,8 +157,8 @@ def run_suite(options: argparse.Namespace, sanitize: bool, data: str, results: R
             continue
         prepare(suite, tests)
         stage = "all" if everything else "default"
-        if sanitize:
-            suite.run(stage, exactly(tests), data, " [sanitizers]")
+        if kind.sanitizer:
+            suite.run(stage, exactly(tests), data, kind.suffix)
         else:
             if options.jitter > 0:
                 add_jitter(suite, options.jitter)
@@ -157,11 +174,11 @@ def main() -> int:
     data = find_data()
     os.environ["PATH"] = f"{Path('build-tools').resolve()}:{os.environ['PATH']}"
     os.environ.pop("CMOCKA_MESSAGE_OUTPUT", None)  # results.py reads the default format
-    both = options.all and not (options.names or options.list or options.sanitize)
+    every = options.all and not (options.names or options.list or options.build)
     results = Results()
-    for sanitize in (False, True) if both else (options.sanitize,):
+    for kind in (PLAIN, ADDRESSES, THREADS) if every else (options.build or PLAIN,):
         try:
-            run_suite(options, sanitize, data, results)
+            run_suite(options, kind, data, results)
         except StepFailed as failure:
             results.failed.append((failure.args[0], failure.args[1]))
     if results.failed or not options.list:

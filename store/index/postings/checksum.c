@@ -6,7 +6,6 @@
 #include "store/base/quick_hash.h"
 #include "store/base/splitmix.h"
 #include "store/index/postings/facet_columns.h"
-#include "store/index/postings/indexes.h"
 #include "store/index/postings/priv.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/verdict_rows.h"
@@ -134,8 +133,6 @@ enum fc_err fc_index_sum_expected(struct fc_replica *replica, struct fc_index_su
 {
     struct fc_replica_read read;
     *sums = (struct fc_index_sums){0};
-    if (fc_replica_index_state(replica) != FC_INDEX_READY)
-        return FC_E_MISSING;
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
@@ -501,8 +498,6 @@ enum fc_err fc_index_sum_actual(struct fc_replica *replica, struct fc_index_sums
     struct fc_kv_prefix_view side;
     struct auditing auditing = {.sums = sums};
     *sums = (struct fc_index_sums){0};
-    if (fc_replica_index_state(replica) != FC_INDEX_READY)
-        return FC_E_MISSING;
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;

@@ -6,7 +6,7 @@
 
 /* Sums over facts such as (entry, field, term); equal catalogues have equal sums regardless of
  * document numbering. `actual` is computed from the index rows, `expected` from the entries. Reads
- * everything. FC_E_CORRUPT for inconsistent rows: missing documents, or words whose tiers, chunks
+ * everything. The index must be ready. FC_E_CORRUPT for inconsistent rows: missing documents, or words whose tiers, chunks
  * or row count differ in the dictionary. */
 struct fc_index_sums {
     uint64_t terms, facets, places; /* sums of hashes */

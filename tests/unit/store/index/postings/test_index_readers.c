@@ -33,9 +33,8 @@ static int found(struct fc_replica *replica, const char *text)
 static struct fc_readers *begin(struct fc_test_case *test, struct fc_test_node *node)
 {
     struct fc_readers *readers;
-    *node = (struct fc_test_node){.dir = tempdir_create()};
-    node->path = tempdir_path(node->dir, "store");
-    const struct fc_kv_lmdb_config store = {.path = node->path, .create = true};
+    *node = (struct fc_test_node){.path = tempdir_create()};
+    const struct fc_kv_lmdb_config store = {.path = node->path, .create = true, .unsynced = true};
     struct fc_replica_config config = {.verifier = fc_verifier_plain(),
                                        .federation = test->fed.id,
                                        .create = true,
