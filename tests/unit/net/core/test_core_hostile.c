@@ -264,16 +264,18 @@ static void silence_is_noticed(void **state)
 static bool no_blocks(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)
 {
     struct fc_wire wire;
-    (void)ctx;
     (void)to;
-    return from != MALLORY || fc_wire_decode(fc_buf_span(message), &wire) != FC_OK ||
-           (wire.kind != FC_WIRE_BLOCK && wire.kind != FC_WIRE_CONTENTS);
+    bool passes = from != MALLORY || fc_wire_decode(fc_buf_span(message), &wire) != FC_OK ||
+                  (wire.kind != FC_WIRE_BLOCK && wire.kind != FC_WIRE_CONTENTS);
+    *(uint32_t *)ctx += !passes;
+    return passes;
 }
 
 static void withholding_only_delays(void **state)
 {
     (void)state;
-    struct fc_world_config config = {.seed = 8, .tamper = no_blocks};
+    uint32_t withheld = 0;
+    struct fc_world_config config = {.seed = 8, .ctx = &withheld, .tamper = no_blocks};
     struct fc_world *world = begin(&config);
     for (uint32_t i = 0; i < 3; i++)
         assert_int_equal(fc_world_put(world, i, "urn:offer:1", "{\"a\":1}"), FC_OK);
@@ -281,6 +283,7 @@ static void withholding_only_delays(void **state)
     uint32_t rome = fc_world_add(world, "rome", MALLORY, false);
     fc_world_admit(world, rome, PARIS);
     assert_true(fc_world_converge(world, 300 * second_us));
+    assert_true(withheld > 0);
     fc_world_destroy(world);
 }
 

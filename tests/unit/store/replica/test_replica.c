@@ -277,6 +277,50 @@ static void test_failed_delta_leaves_the_batch(void **state)
     fc_test_batch_finish(&batch);
 }
 
+/* Quotas are judged by the counts in a head, so those must be true, in a delta and in a full sync.
+ */
+static void test_understated_counts_are_refused(void **state)
+{
+    struct fc_test_case *test = *state;
+    struct fc_buf record = {0}, ops = {0};
+    struct fc_test_batch batch = {0};
+    bool has_ops;
+    fc_test_batch_put(&batch, "urn:one", "{\"a\":1}");
+    fc_test_batch_put(&batch, "urn:two", "{\"a\":2}");
+    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, NULL));
+    fc_test_batch_finish(&batch);
+    assert_ok(fc_replica_head(test->a.replica, &test->acme.id, &record, &ops, &has_ops));
+    for (int in_bytes = 0; in_bytes < 2; in_bytes++) {
+        struct fc_buf bytes = {0}, false_record = {0}, items = {0}, frames = {0};
+        struct fc_delta delta;
+        struct fc_resume at = {0};
+        struct fc_load *load;
+        uint32_t bad;
+        bool done;
+        assert_ok(fc_delta_write(fc_buf_span(&record), fc_buf_span(&ops), &bytes));
+        assert_ok(fc_delta_parse(fc_buf_span(&bytes), &delta));
+        *(in_bytes ? &delta.head.bytes : &delta.head.entries) -= 1;
+        fc_test_head(&test->acme, &delta.head, &false_record);
+        assert_ok(fc_record_parse(fc_buf_span(&false_record), &delta.record));
+        assert_ok(fc_replica_begin(test->b.replica));
+        assert_int_equal(fc_replica_apply(test->b.replica, &delta, NULL, 0, FC_TEST_NOW_MS, &bad),
+                         FC_E_ROOT);
+        assert_ok(fc_replica_read_changes(test->a.replica, &test->acme.id, 0, &at, FC_BLOCK_BYTES,
+                                          &items, &frames, &done));
+        assert_ok(fc_load_begin(test->b.replica, &test->acme.id, FC_LOAD_WHOLE, &load));
+        assert_ok(fc_load_add(load, fc_buf_span(&items), fc_buf_span(&frames)));
+        assert_int_equal(fc_load_finish(load, &delta.record, FC_TEST_NOW_MS), FC_E_ROOT);
+        fc_load_abort(load);
+        fc_replica_abort(test->b.replica);
+        fc_buf_finish(&bytes);
+        fc_buf_finish(&false_record);
+        fc_buf_finish(&items);
+        fc_buf_finish(&frames);
+    }
+    fc_buf_finish(&record);
+    fc_buf_finish(&ops);
+}
+
 /* A head over a root its operations do not lead to, properly signed, is never held. */
 static void test_unreachable_root_is_never_held(void **state)
 {
@@ -722,6 +766,7 @@ int main(void)
         FC_TEST_BOTH(test_heartbeat_has_no_operations),
         FC_TEST_BOTH(test_author_refuses_and_changes_nothing),
         FC_TEST_BOTH(test_failed_delta_leaves_the_batch),
+        FC_TEST_BOTH(test_understated_counts_are_refused),
         FC_TEST_BOTH(test_unreachable_root_is_never_held),
         FC_TEST_BOTH(test_every_failing_write_undoes_all),
         FC_TEST_BOTH(test_every_failing_write_of_a_record_undoes_it),
