@@ -72,7 +72,8 @@ if(FEDCAT_SANITIZE)
                            -gline-tables-only)
     target_link_options(fc_options INTERFACE -fsanitize=address,undefined)
 elseif(FEDCAT_TSAN)
-    target_compile_options(fc_options INTERFACE -fsanitize=thread -O1 -g1)
+    # At -O1 GCC takes more variables for uninitialised than in the release build, which is checked.
+    target_compile_options(fc_options INTERFACE -fsanitize=thread -O1 -g1 -Wno-maybe-uninitialized)
     target_link_options(fc_options INTERFACE -fsanitize=thread)
 endif()
 

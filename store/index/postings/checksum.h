@@ -6,8 +6,8 @@
 
 /* Sums over facts such as (entry, field, term); equal catalogues have equal sums regardless of
  * document numbering. `actual` is computed from the index rows, `expected` from the entries. Reads
- * everything. The index must be ready. FC_E_CORRUPT for inconsistent rows: missing documents, or words whose tiers, chunks
- * or row count differ in the dictionary. */
+ * everything. The index must be ready. FC_E_CORRUPT for inconsistent rows: missing documents, or
+ * words whose tiers, chunks or row count differ in the dictionary. */
 struct fc_index_sums {
     uint64_t terms, facets, places; /* sums of hashes */
     uint64_t term_count, facet_count, documents;
