@@ -52,7 +52,7 @@ struct fc_replica_observer {
     void (*sync_paused)(struct fc_replica *replica, uint32_t generation);
     enum fc_err (*sync_received)(struct fc_replica *replica);
 
-    /* There is time for upkeep of at most `rows_max` rows. `*more`: some is left. */
+    /* There is time to merge at most `rows_max` rows. `*more`: some is left. */
     enum fc_err (*idle)(struct fc_replica *replica, uint32_t rows_max, bool *more);
 
     /* Verification. `check` only reads; FC_E_CORRUPT: the rows do not match the entries. After a
