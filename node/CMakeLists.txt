@@ -1,5 +1,6 @@
 # The program fedcat. Everything but its main is a library, so that tests reach it.
-file(GLOB sources CONFIGURE_DEPENDS */*.c */*/*.c)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.c)
+list(FILTER sources EXCLUDE REGEX "/node/main\\.c$")
 add_library(fc_node STATIC ${sources})
 set(openapi ${CMAKE_CURRENT_SOURCE_DIR}/http/v1/openapi.json)
 set_source_files_properties(http/v1/openapi.c PROPERTIES OBJECT_DEPENDS ${openapi}

@@ -1,4 +1,4 @@
-#include "node/cmd/general/commands.h"
+#include "node/cmd/commands.h"
 
 int main(int argc, char **argv)
 {

@@ -27,7 +27,7 @@ install(FILES protocols/fedcat_module.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} 
 file(GLOB world_sources CONFIGURE_DEPENDS world/*.c light/*.c network/*.c)
 list(REMOVE_ITEM sources ${world_sources})
 add_library(fc_world STATIC ${world_sources})
-target_link_libraries(fc_world PUBLIC fc_core PRIVATE fc_lmdb m)
+target_link_libraries(fc_world PUBLIC fc_core fc_verify PRIVATE fc_lmdb m)
 add_library(fc_sim STATIC ${sources})
 # Fused multiply-add would make traces differ between processors: see network/sample.h.
 target_compile_options(fc_world PRIVATE -ffp-contract=off)

@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "sim/cli/cli.h"
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 /* What jemalloc(3) looks for: a million small rows, read here and there by one thread, are found
  * sooner in large pages, and are all given back at the end. */

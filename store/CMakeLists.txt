@@ -6,46 +6,47 @@ function(add_folders library)
     add_library(${library} STATIC ${sources})
 endfunction()
 
-add_folders(fc_base base os)
-set(dictionary ${CMAKE_CURRENT_SOURCE_DIR}/base/dictionary_1.zdict)
-set_source_files_properties(base/dictionary.c PROPERTIES OBJECT_DEPENDS ${dictionary}
+file(GLOB sources CONFIGURE_DEPENDS util/*.c util/os/*.c)
+add_library(fc_util STATIC ${sources})
+set(dictionary ${CMAKE_CURRENT_SOURCE_DIR}/util/dictionary_1.zdict)
+set_source_files_properties(util/dictionary.c PROPERTIES OBJECT_DEPENDS ${dictionary}
                             COMPILE_DEFINITIONS FC_DICTIONARY_1="${dictionary}")
-target_link_libraries(fc_base PUBLIC fc_options Threads::Threads
+target_link_libraries(fc_util PUBLIC fc_options Threads::Threads
                       PRIVATE PkgConfig::SODIUM PkgConfig::CRYPTO fc_msgpack PkgConfig::ZSTD)
 
 # The store's part of the core (net/CMakeLists.txt). It parses no document.
-add_folders(fc_replica kv/core record ledger proof memo replica rules verify)
-target_link_libraries(fc_replica PUBLIC fc_base)
+add_folders(fc_replica kv/core core)
+target_link_libraries(fc_replica PUBLIC fc_util)
 
 add_folders(fc_lmdb kv/journal kv/lmdb)
 target_link_libraries(fc_lmdb PUBLIC fc_replica PRIVATE PkgConfig::LMDB)
 
-add_folders(fc_config config)
-target_link_libraries(fc_config PUBLIC fc_base PRIVATE PkgConfig::YAML)
+add_folders(fc_config util/config)
+target_link_libraries(fc_config PUBLIC fc_util PRIVATE PkgConfig::YAML)
 
-add_folders(fc_json json)
-target_link_libraries(fc_json PUBLIC fc_base PRIVATE PkgConfig::JANSSON PkgConfig::SODIUM m)
+add_folders(fc_json util/json)
+target_link_libraries(fc_json PUBLIC fc_util PRIVATE PkgConfig::JANSSON PkgConfig::SODIUM m)
 
 add_folders(fc_rdf rdf)
 set(contexts ${CMAKE_CURRENT_SOURCE_DIR}/rdf/contexts/published.table)
 set_source_files_properties(rdf/contexts/published.c PROPERTIES OBJECT_DEPENDS ${contexts}
                             COMPILE_DEFINITIONS FC_CONTEXTS_TABLE="${contexts}")
-target_link_libraries(fc_rdf PUBLIC fc_json PRIVATE PkgConfig::EXPAT PkgConfig::CRYPTO m)
+target_link_libraries(fc_rdf PUBLIC fc_json PRIVATE PkgConfig::EXPAT PkgConfig::CRYPTO
+                      PkgConfig::ICU m)
 
 # Every document goes through these.
-file(GLOB readers CONFIGURE_DEPENDS json/*.c rdf/graph/*.c rdf/jsonld/*.c rdf/parse/*.c)
+file(GLOB readers CONFIGURE_DEPENDS util/json/*.c rdf/graph/*.c rdf/jsonld/*.c rdf/parse/*.c)
 set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 
-add_folders(fc_store text document codes vocabulary description index derived changelog verdict
-            shacl validation ruleset)
+add_folders(fc_store util/text model index derived)
 target_link_libraries(fc_store PUBLIC fc_replica fc_rdf
                       PRIVATE PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring ${STEMMER})
 
-# The tables of vocabulary/ are compiled into one hash table.
-file(GLOB vocabularies CONFIGURE_DEPENDS vocabulary/*.c)
+# The tables of model/vocabulary/ are compiled into one hash table.
+file(GLOB vocabularies CONFIGURE_DEPENDS model/vocabulary/*.c)
 list(FILTER vocabularies EXCLUDE REGEX "/lookup\\.c$")
 add_executable(fc-vocabularies ${vocabularies})
-target_link_libraries(fc-vocabularies PRIVATE fc_base)
+target_link_libraries(fc-vocabularies PRIVATE fc_util)
 add_custom_command(OUTPUT vocabularies.c COMMAND fc-vocabularies vocabularies.c
                    DEPENDS fc-vocabularies COMMENT "Compiling the vocabularies")
 target_sources(fc_store PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/vocabularies.c)
@@ -55,10 +56,10 @@ file(GLOB_RECURSE words CONFIGURE_DEPENDS index/thesaurus/words/*.yaml)
 set(stop_words ${CMAKE_CURRENT_SOURCE_DIR}/index/thesaurus/words/small.yaml) # must come first
 list(REMOVE_ITEM words ${stop_words})
 list(PREPEND words ${stop_words})
-add_executable(fc-concepts index/thesaurus/compile.c index/thesaurus/phrase.c document/stem.c
-               document/endings.c text/iso639.c document/country.c document/text.c text/words.c
-               text/theme.c text/name_list.c text/value_name.c)
-target_link_libraries(fc-concepts PRIVATE fc_base PkgConfig::UTF8PROC ${STEMMER})
+add_executable(fc-concepts index/thesaurus/compile.c index/thesaurus/phrase.c model/document/stem.c
+               model/document/endings.c util/text/iso639.c model/document/country.c model/document/text.c util/text/words.c
+               util/text/theme.c util/text/name_list.c util/text/value_name.c)
+target_link_libraries(fc-concepts PRIVATE fc_util PkgConfig::UTF8PROC ${STEMMER})
 set(concepts ${CMAKE_CURRENT_BINARY_DIR}/concepts.table)
 add_custom_command(OUTPUT ${concepts} ${concepts}.h COMMAND fc-concepts ${concepts} ${words}
                    DEPENDS fc-concepts ${words} COMMENT "Compiling the thesaurus")
@@ -66,18 +67,23 @@ set_source_files_properties(index/thesaurus/concepts.c PROPERTIES OBJECT_DEPENDS
     COMPILE_DEFINITIONS "FC_CONCEPTS_TABLE=\"${concepts}\";FC_CONCEPTS_HEADER=\"${concepts}.h\"")
 
 # So are the code lists.
-file(GLOB code_lists CONFIGURE_DEPENDS codes/lists/*.txt)
-add_executable(fc-codes codes/compile.c codes/key.c text/iso639.c text/words.c text/name_list.c
-               text/value_name.c)
-target_link_libraries(fc-codes PRIVATE fc_base PkgConfig::UTF8PROC)
+file(GLOB code_lists CONFIGURE_DEPENDS model/codes/lists/*.txt)
+add_executable(fc-codes model/codes/compile.c model/codes/key.c util/text/iso639.c util/text/words.c util/text/name_list.c
+               util/text/value_name.c)
+target_link_libraries(fc-codes PRIVATE fc_util PkgConfig::UTF8PROC)
 set(codes ${CMAKE_CURRENT_BINARY_DIR}/codes.table.h)
-add_custom_command(OUTPUT ${codes} COMMAND fc-codes ${codes} ${CMAKE_CURRENT_SOURCE_DIR}/codes/lists
+add_custom_command(OUTPUT ${codes} COMMAND fc-codes ${codes} ${CMAKE_CURRENT_SOURCE_DIR}/model/codes/lists
                    DEPENDS fc-codes ${code_lists} COMMENT "Compiling the code lists")
-set_source_files_properties(codes/codes.c PROPERTIES OBJECT_DEPENDS ${codes}
+set_source_files_properties(model/codes/codes.c PROPERTIES OBJECT_DEPENDS ${codes}
                             COMPILE_DEFINITIONS "FC_CODES_TABLE=\"${codes}\"")
 
 add_folders(fc_search search)
 target_link_libraries(fc_search PUBLIC fc_store)
 
-add_folders(fc_scrub scrub)
-target_link_libraries(fc_scrub PUBLIC fc_store fc_lmdb)
+# The core's tests check their stores with fc_verify, so it links no more than the core.
+file(GLOB sources CONFIGURE_DEPENDS maintenance/*.c)
+list(FILTER sources EXCLUDE REGEX "/scrub\\.c$")
+add_library(fc_verify STATIC ${sources})
+target_link_libraries(fc_verify PUBLIC fc_replica)
+add_library(fc_scrub STATIC maintenance/scrub.c)
+target_link_libraries(fc_scrub PUBLIC fc_verify fc_store fc_lmdb)

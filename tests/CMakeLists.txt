@@ -29,7 +29,7 @@ endif()
 foreach(source ${units})
     get_filename_component(name ${source} NAME_WE)
     add_executable(${name} ${source})
-    if(source MATCHES "/unit/(net|store/(kv|record|ledger|proof|memo|replica|rules|verify))/")
+    if(source MATCHES "/unit/(net|store/(kv|core))/")
         target_link_libraries(${name} PRIVATE fc_test_helpers) # the core's tests link only the core
     else()
         target_link_libraries(${name} PRIVATE fc_test_support)
@@ -61,8 +61,8 @@ target_link_libraries(note_names PRIVATE fc_options)
 # Every object of the core links, also those that no test calls.
 add_executable(core_alone tools/core_alone.c)
 target_link_libraries(core_alone PRIVATE fc_options
-                      $<LINK_LIBRARY:WHOLE_ARCHIVE,fc_core,fc_replica,fc_base>)
-set_target_properties(core_alone PROPERTIES LINK_LIBRARY_OVERRIDE "WHOLE_ARCHIVE,fc_replica,fc_base")
+                      $<LINK_LIBRARY:WHOLE_ARCHIVE,fc_core,fc_replica,fc_util>)
+set_target_properties(core_alone PROPERTIES LINK_LIBRARY_OVERRIDE "WHOLE_ARCHIVE,fc_replica,fc_util")
 fc_add_test(core_alone COMMAND core_alone)
 
 # fuzz/fuzz_*.c replays its corpus as a test, and is a libFuzzer program with FEDCAT_FUZZ.

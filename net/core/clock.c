@@ -1,7 +1,7 @@
 #include "net/core/clock.h"
 
 #include "net/session/session.h"
-#include "store/replica/checkpoint.h"
+#include "store/core/replica/checkpoint.h"
 
 /* The latest times signed by two operators; zero if there are fewer. */
 struct latest {

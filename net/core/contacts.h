@@ -3,7 +3,7 @@
 #define FC_NET_CONTACTS_H
 
 #include "net/core/core.h"
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 
 /* Up to `max` dialable nodes other than `self`: recently reached ones first, and one per
  * participant before a second of any. Spans point into the ledger. `core` NULL: none was reached.

@@ -25,7 +25,7 @@
 #include "net/session/peer.h"
 #include "net/session/state.h"
 #include "net/session/table.h"
-#include "store/base/thread.h"
+#include "store/util/thread.h"
 
 enum { TIDY_ROWS = 512, TIDY_US = 20000 };
 

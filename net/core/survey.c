@@ -8,7 +8,7 @@
 #include "net/session/peer.h"
 #include "net/session/pending.h"
 #include "net/view/registry.h"
-#include "store/base/splitmix.h"
+#include "store/util/splitmix.h"
 
 enum {
     LOOK_US = FC_SECOND_US / 10,

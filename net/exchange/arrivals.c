@@ -5,8 +5,8 @@
 #include "net/exchange/best_head.h"
 #include "net/exchange/witness.h"
 #include "net/session/cursor.h"
-#include "store/base/list.h"
-#include "store/record/rule.h"
+#include "store/core/record/rule.h"
+#include "store/util/list.h"
 
 struct fc_relayed {
     struct fc_hash participant;

@@ -2,7 +2,7 @@
 
 #include <inttypes.h>
 
-#include "store/ledger/frozen.h"
+#include "store/core/ledger/frozen.h"
 
 /* Whether the held head, or the lack of one, may lose to a head that is no newer. */
 static bool is_open_to_older(struct fc_core *core, const struct fc_hash *participant)

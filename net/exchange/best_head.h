@@ -1,5 +1,5 @@
 /* Feeds whose newest head is not always the best one: frozen feeds, and those that a recovery
- * rolled back (store/ledger/frozen.h). Announcements and cursors assume that a higher version
+ * rolled back (store/core/ledger/frozen.h). Announcements and cursors assume that a higher version
  * replaces a lower one, so these functions name the cases that need a sync or a comparison. */
 #ifndef FC_NET_BEST_HEAD_H
 #define FC_NET_BEST_HEAD_H

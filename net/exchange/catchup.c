@@ -9,8 +9,8 @@
 #include "net/exchange/best_head.h"
 #include "net/exchange/want.h"
 #include "net/session/peer.h"
-#include "store/replica/load_saved.h"
-#include "store/replica/load_together.h"
+#include "store/core/replica/load_saved.h"
+#include "store/core/replica/load_together.h"
 
 enum { RESTARTS_MAX = 4 }; /* of a walk, when the feed moves on meanwhile */
 

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 static struct fc_backoff *find(const struct fc_core *core, const struct fc_hash *participant)
 {

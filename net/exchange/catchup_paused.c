@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "net/session/pending.h"
-#include "store/replica/load_saved.h"
+#include "store/core/replica/load_saved.h"
 
 /* Keeps them in arrival order. */
 static void take_out(struct fc_core *core, uint32_t place)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "net/session/state.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 static struct fc_doubt *find(struct fc_core *core, const struct fc_key *node_key)
 {

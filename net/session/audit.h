@@ -2,7 +2,7 @@
 #ifndef FC_NET_AUDIT_H
 #define FC_NET_AUDIT_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 /* Full comparisons with a peer, independent of sync cursors (net/session/cursor.h): on connection,
  * and periodically with a neighbour. */

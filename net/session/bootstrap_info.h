@@ -2,7 +2,7 @@
 #ifndef FC_NET_BOOTSTRAP_INFO_H
 #define FC_NET_BOOTSTRAP_INFO_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 /* The outcome of the last contact. */
 enum fc_bootstrap_state {

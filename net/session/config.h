@@ -4,7 +4,7 @@
 
 #include "net/spread/spread.h"
 #include "net/view/view.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 /* Observer callbacks, for measuring what a node receives. Called within a step; all may be NULL.
  */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 static struct fc_effect *add(struct fc_effects *effects, enum fc_effect_kind kind)
 {

@@ -4,7 +4,7 @@
 #ifndef FC_NET_HISTORY_H
 #define FC_NET_HISTORY_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum { FC_HISTORY_MAX = 256 };
 struct fc_moment {

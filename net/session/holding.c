@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
-#include "store/base/sorted.h"
-#include "store/ledger/frozen.h"
+#include "store/core/ledger/frozen.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
 
 enum { VERSION_AT = FC_HOLDING_TAG_BYTES, HASH_AT = VERSION_AT + 8 };
 

@@ -10,7 +10,7 @@
 #define FC_NET_HOLDING_H
 
 #include "net/wire/riblt.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 enum { FC_HOLDING_TAG_BYTES = 6 }; /* items that begin alike are heads of one feed */
 struct fc_riblt_item fc_holding_head(const struct fc_sip_key *key,
@@ -46,8 +46,8 @@ FC_MUST_USE enum fc_err fc_holding_make(struct fc_replica *replica, const struct
                                         struct fc_holding *out);
 void fc_holding_finish(struct fc_holding *holding);
 /* Sorts items and keeps those that are not held here, nor something better of the same feed: a
- * newer head, or what store/ledger/frozen.h prefers; nor heads of feeds that were removed. Returns
- * how many; `*here` is how many were held. FC_E_NOMEM comes back in `*err`. */
+ * newer head, or what store/core/ledger/frozen.h prefers; nor heads of feeds that were removed.
+ * Returns how many; `*here` is how many were held. FC_E_NOMEM comes back in `*err`. */
 uint32_t fc_holding_lacking(const struct fc_holding *holding, struct fc_riblt_item *items,
                             uint32_t count, uint32_t *here, enum fc_err *err);
 /* What a comparison has told about a peer. */

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 static struct fc_listed *find(struct fc_listed *list, uint32_t count, const struct fc_key *key)
 {

@@ -2,7 +2,7 @@
 #ifndef FC_NET_NAMED_HUB_H
 #define FC_NET_NAMED_HUB_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 /* The numbers are sent to the command line: add new ones at the end. */
 enum fc_named_hub_state {

@@ -5,7 +5,7 @@
 
 #include "net/session/listed.h"
 #include "net/session/session.h"
-#include "store/base/sorted.h"
+#include "store/util/sorted.h"
 
 /* Place of `key` in the sorted list, or where it would be. */
 static uint32_t place_of(const struct fc_core *core, const struct fc_key *key)

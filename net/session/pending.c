@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "net/session/cursor.h"
-#include "store/base/list.h"
-#include "store/ledger/frozen.h"
+#include "store/core/ledger/frozen.h"
+#include "store/util/list.h"
 
 bool fc_pending_has_room(const struct fc_session *session)
 {

@@ -7,7 +7,7 @@
 #include "net/session/listed.h"
 #include "net/session/peer.h"
 #include "net/session/table.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 struct fc_session *fc_session_create(struct fc_core *core, fc_link link, const struct fc_key *key,
                                      bool inbound)

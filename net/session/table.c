@@ -1,7 +1,7 @@
 #include "net/session/table.h"
 
-#include "store/base/list.h"
-#include "store/base/sorted.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
 
 static uint32_t link_place(const struct fc_core *core, fc_link link)
 {

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "net/spread/spread.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 struct fc_spread {
     struct fc_spread_host host;

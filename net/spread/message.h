@@ -4,7 +4,7 @@
 #define FC_NET_SPREAD_MESSAGE_H
 
 #include "net/spread/spread.h"
-#include "store/base/pack.h"
+#include "store/util/pack.h"
 
 enum {
     FC_SPREAD_NEWS_MAX = 512,    /* in an announcement */

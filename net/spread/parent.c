@@ -1,7 +1,7 @@
 #include <stdlib.h>
 
 #include "net/spread/plumtree_priv.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 /* Choosing among neighbours by what they say is safe from loops while one is chosen only if it is
  * closer to the source than this node has been since the last news: the feasibility condition of

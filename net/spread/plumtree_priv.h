@@ -6,7 +6,7 @@
 #include "net/spread/message.h"
 #include "net/spread/plumtree.h"
 #include "net/spread/recent.h"
-#include "store/base/hash_table.h"
+#include "store/util/hash_table.h"
 
 #define FC_TREE_NEVER UINT64_MAX
 enum {

@@ -14,7 +14,7 @@ void fc_recents_finish(struct fc_recents *recents)
     *recents = (struct fc_recents){0};
 }
 
-/* These chains are faster than store/base/hash_table.h, whose removal reinserts a cluster: see
+/* These chains are faster than store/util/hash_table.h, whose removal reinserts a cluster: see
  * table_recent_ns in tests/bench/bench_tables.c. */
 static uint16_t *chain_of(const struct fc_recents *recents, uint64_t id)
 {

@@ -19,7 +19,7 @@
 #ifndef FC_NET_SPREAD_H
 #define FC_NET_SPREAD_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_spread;
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <sys/resource.h>
 
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 enum { PENDING_MIN = 16, PENDING_MAX = 1024 };
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "net/transport/priv.h"
-#include "store/base/text.h"
+#include "store/util/text.h"
 
 /* The share of the handshake timeout that one address gets while others remain: enough to survive a
  * lost first packet. */

@@ -2,7 +2,7 @@
 #ifndef FC_NET_TRANSPORT_ENDPOINT_H
 #define FC_NET_TRANSPORT_ENDPOINT_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum {
     FC_HOST_BYTES_MAX = 253,

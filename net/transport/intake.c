@@ -10,8 +10,8 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-#include "store/base/list.h"
-#include "store/base/thread.h"
+#include "store/util/list.h"
+#include "store/util/thread.h"
 
 enum { LOOK_MS = 100 };
 

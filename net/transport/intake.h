@@ -7,8 +7,8 @@
 
 #include <sys/socket.h>
 
-#include "store/base/bytes.h"
-#include "store/base/err.h"
+#include "store/util/bytes.h"
+#include "store/util/err.h"
 
 /* A connection. ZeroMQ closes descriptors itself, so this one may have been reused. */
 struct fc_far_end {

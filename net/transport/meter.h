@@ -5,7 +5,7 @@
 
 #include <stdatomic.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_meter {
     atomic_size_t bytes;

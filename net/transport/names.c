@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "store/base/thread.h"
+#include "store/util/thread.h"
 
 enum {
     FOUND_MAX = 64,     /* per lookup; with fewer, one family could crowd out the other */

@@ -5,8 +5,8 @@
 #define FC_NET_TRANSPORT_SOCKET_H
 
 #include "net/transport/meter.h"
-#include "store/base/crypto.h"
-#include "store/base/limits.h"
+#include "store/util/crypto.h"
+#include "store/util/limits.h"
 
 /* -- the library's context --------------------------------------------------------------------- */
 

@@ -8,7 +8,7 @@
 
 #include "net/transport/lookup.h"
 #include "net/wire/event.h"
-#include "store/base/limits.h"
+#include "store/util/limits.h"
 
 struct fc_transport_config {
     struct fc_box_key secret;

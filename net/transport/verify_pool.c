@@ -3,7 +3,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 
-#include "store/base/thread_pool.h"
+#include "store/util/thread_pool.h"
 
 enum { INLINE_MAX = 3 }; /* waking a thread costs about as much as one signature */
 

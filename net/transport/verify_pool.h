@@ -2,7 +2,7 @@
 #ifndef FC_NET_VERIFY_POOL_H
 #define FC_NET_VERIFY_POOL_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 struct fc_verify_pool;
 /* `threads` 0: one per online core. FC_E_NOMEM. */

@@ -3,7 +3,7 @@
 
 #include "net/view/pick.h"
 #include "net/view/view.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 /* Of a pair the node with the lower key dials at once; the other only when that has not led to a
  * link, since it may be the one that can be reached or the one that cannot. */

@@ -2,7 +2,7 @@
 
 #include "net/view/output.h"
 #include "net/view/registry_priv.h"
-#include "store/base/splitmix.h"
+#include "store/util/splitmix.h"
 
 enum {
     RANKED = 512,                     /* hubs compared in one search; a random sample of more */

@@ -3,7 +3,7 @@
 #define FC_NET_VIEW_LEDGER_H
 
 #include "net/view/view.h"
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 
 bool fc_view_ledger_find(const struct fc_ledger *ledger, const struct fc_key *key,
                          struct fc_view_node *out);

@@ -4,8 +4,8 @@
 #ifndef FC_NET_VIEW_MESSAGE_H
 #define FC_NET_VIEW_MESSAGE_H
 
-#include "store/base/crypto.h"
-#include "store/base/pack.h"
+#include "store/util/crypto.h"
+#include "store/util/pack.h"
 
 enum {
     FC_VIEW_WALK_MAX = 32, /* steps of a random walk */

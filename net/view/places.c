@@ -1,7 +1,7 @@
 /* The table of a registry view's links with reachable nodes. */
 #include "net/view/output.h"
 #include "net/view/registry_priv.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc_key *key)
 {

@@ -2,8 +2,8 @@
 
 #include "net/view/output.h"
 #include "net/view/registry_priv.h"
-#include "store/base/list.h"
-#include "store/base/sorted.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
 
 void fc_served_init(struct fc_served *served, const struct fc_view_host *host)
 {

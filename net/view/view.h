@@ -4,8 +4,8 @@
 #ifndef FC_NET_VIEW_H
 #define FC_NET_VIEW_H
 
-#include "store/base/crypto.h"
-#include "store/base/limits.h"
+#include "store/util/crypto.h"
+#include "store/util/limits.h"
 
 struct fc_view;
 

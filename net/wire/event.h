@@ -2,7 +2,7 @@
 #ifndef FC_NET_WIRE_EVENT_H
 #define FC_NET_WIRE_EVENT_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 typedef uint32_t fc_link; /* a connection to one peer, numbered by the driver; never 0 */
 

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
-#include "store/base/splitmix.h"
+#include "store/util/list.h"
+#include "store/util/splitmix.h"
 
 static uint64_t hash_of(const struct fc_sip_key *key, const struct fc_riblt_item *item)
 {

@@ -10,7 +10,7 @@
 #ifndef FC_NET_RIBLT_H
 #define FC_NET_RIBLT_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum {
     FC_RIBLT_ITEM_BYTES = 16,

@@ -1,6 +1,6 @@
 #include "net/wire/rng.h"
 
-#include "store/base/splitmix.h"
+#include "store/util/splitmix.h"
 
 /* SplitMix64 between the seed and the state, so that a seed of zeros is as good as any. */
 void fc_rng_init(struct fc_rng *rng, const uint8_t seed[32])

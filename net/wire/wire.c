@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/base/field_table.h"
+#include "store/util/field_table.h"
 
 /* -- members ----------------------------------------------------------------------------------- */
 

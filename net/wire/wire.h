@@ -6,10 +6,10 @@
 #define FC_NET_WIRE_H
 
 #include "net/wire/riblt.h"
-#include "store/base/content.h"
-#include "store/base/pack.h"
-#include "store/proof/tree.h"
-#include "store/record/delta.h"
+#include "store/core/proof/tree.h"
+#include "store/core/record/delta.h"
+#include "store/util/content.h"
+#include "store/util/pack.h"
 
 enum {
     FC_WIRE_VERSION = 1,      /* that all nodes speak */

@@ -3,8 +3,8 @@
 #ifndef FC_NODE_OS_CALL_QUEUE_H
 #define FC_NODE_OS_CALL_QUEUE_H
 
-#include "store/base/bytes.h"
-#include "store/base/thread.h"
+#include "store/util/bytes.h"
+#include "store/util/thread.h"
 
 struct fc_call_kind {
     const char *name; /* of the thread while it runs the call */

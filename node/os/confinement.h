@@ -6,7 +6,7 @@
 
 #include <sys/socket.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_confinement {
     char *const *networks; /* private ones that are allowed, in CIDR notation */

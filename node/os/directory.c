@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 static int is_member(const struct dirent *entry)
 {

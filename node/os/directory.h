@@ -2,7 +2,7 @@
 #ifndef FC_NODE_OS_DIRECTORY_H
 #define FC_NODE_OS_DIRECTORY_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* The sorted names in a directory, without "." and ".."; none if it does not exist or on failure.
  * The caller frees each name and the list. FC_E_IO, FC_E_NOMEM. */

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_OS_DNS_H
 #define FC_NODE_OS_DNS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_DNS_NAME_BYTES = 254 };
 

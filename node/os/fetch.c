@@ -14,7 +14,7 @@
 #include "node/os/clock.h"
 #include "node/os/confinement.h"
 #include "node/os/outbound_proxy.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 enum { REDIRECTS_MAX = 5, CONNECT_MS = 15 * 1000, STALL_BYTES = 16 };
 enum { TRICKLE_BYTES = 256 }; /* per second, on average over `stall_ms` */

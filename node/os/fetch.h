@@ -5,7 +5,7 @@
 #include <stdatomic.h>
 #include <stdio.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_fetch_setup {
     uint64_t timeout_ms; /* for one request, redirects included */

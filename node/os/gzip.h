@@ -3,7 +3,7 @@
 #ifndef FC_NODE_OS_GZIP_H
 #define FC_NODE_OS_GZIP_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Appends `plain` compressed, fast level. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_gzip_pack(struct fc_span plain, struct fc_buf *out);

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "node/os/clock.h"
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum { POLL_MS = 10 };
 

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_OS_PROGRAM_H
 #define FC_NODE_OS_PROGRAM_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* `line` is split into words at blanks; single or double quotes keep blanks in a word, and nothing
  * else is special. The program is looked up in PATH and runs in "/" with no input, and its standard

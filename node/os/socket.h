@@ -2,7 +2,7 @@
 #ifndef FC_NODE_OS_SOCKET_H
 #define FC_NODE_OS_SOCKET_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Binds and listens at `path` with mode 0600; a socket nobody listens on is replaced. FC_E_LOCKED
  * somebody does; FC_E_BOUND the path is too long; FC_E_IO. */

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "node/os/clock.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 enum { NICE_VALUE = 10, POLL_MS = 5 };
 

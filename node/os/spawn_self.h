@@ -4,7 +4,7 @@
 
 #include <sys/types.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* `arguments` begins with the program's name and ends with NULL. The child runs at a low priority,
  * inherits no descriptors, and its output is discarded. Returns its id, or 0 on failure. */

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Prints text from a record or a peer. Control characters and invalid UTF-8 become '?', and
  * bidirectional controls are dropped. Prints up to `columns` characters, padded to that width if

@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_batch {
     uint32_t count;   /* jobs, numbered from 0 */

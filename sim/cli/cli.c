@@ -13,8 +13,8 @@
 #include "sim/results/wording.h"
 #include "sim/run/check.h"
 #include "sim/scenario/text.h"
-#include "store/base/append.h"
-#include "store/base/list.h"
+#include "store/util/append.h"
+#include "store/util/list.h"
 
 int fc_cli_dispatch(const char *program, const char *about, const char *examples,
                     const struct fc_cli_command *commands, int argc, char **argv)

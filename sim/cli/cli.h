@@ -5,7 +5,7 @@
 #include "sim/cli/commands.h"
 #include "sim/cli/scratch.h"
 #include "sim/run/run.h"
-#include "store/config/option.h"
+#include "store/util/config/option.h"
 
 enum { FC_EXIT_FAILED = 1, FC_EXIT_USAGE = 2 };
 

@@ -7,7 +7,7 @@
 #include "sim/cli/batch.h"
 #include "sim/cli/cli.h"
 #include "sim/run/check.h"
-#include "store/config/quantity.h"
+#include "store/util/config/quantity.h"
 
 struct input {
     uint64_t first, count, for_s, workers;

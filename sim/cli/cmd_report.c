@@ -6,7 +6,7 @@
 #include "sim/report/report.h"
 #include "sim/sweep/fail.h"
 #include "sim/sweep/rows.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 struct input {
     char **paths;

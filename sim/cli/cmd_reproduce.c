@@ -13,9 +13,9 @@
 #include "sim/sweep/eta.h"
 #include "sim/sweep/fail.h"
 #include "sim/sweep/sweep.h"
-#include "store/base/append.h"
-#include "store/base/text.h"
-#include "store/os/path.h"
+#include "store/util/append.h"
+#include "store/util/os/path.h"
+#include "store/util/text.h"
 
 enum { EXIT_DIFFERENT = 3, EXIT_DIFFERENT_BUILD = 4 };
 

@@ -5,7 +5,7 @@
 
 #include "sim/cli/cli.h"
 #include "sim/import/import.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 enum { SETTINGS_MAX = 64 };
 

@@ -3,7 +3,7 @@
 #define FC_SIM_CLI_FIGURE_OPTIONS_H
 
 #include "sim/figure/figure.h"
-#include "store/config/option.h"
+#include "store/util/config/option.h"
 
 /* clang-format off */
 #define FC_CLI_FIGURE_OPTIONS                                                                      \

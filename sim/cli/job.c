@@ -4,8 +4,8 @@
 
 #include "sim/sweep/checksum.h"
 #include "sim/sweep/fail.h"
-#include "store/os/file.h"
-#include "store/os/path.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
 
 bool fc_job_run(struct fc_run_config config, bool want_files, struct fc_job *job)
 {

@@ -12,7 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 enum { OPEN_MAX_FDS = 16, PATH_BYTES_MAX = 4096 };
 

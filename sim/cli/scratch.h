@@ -5,7 +5,7 @@
 
 #include <sys/types.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_scratch { /* all zero: none */
     char *path;

@@ -9,7 +9,7 @@
 #include "sim/sweep/fail.h"
 #include "sim/sweep/means.h"
 #include "sim/sweep/rows.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 struct runner {
     const struct fc_sweep *sweep;

@@ -11,8 +11,8 @@
 #include "sim/results/csv.h"
 #include "sim/scenario/text.h"
 #include "sim/sweep/fail.h"
-#include "store/base/list.h"
-#include "store/os/file.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
 
 enum { TEXT_SIZE = 512, LOG_X_RATIO = 16, LOG_Y_RATIO = 50 };
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "sim/figure/axis.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 /* Pixels. Scaled to one column of a paper (85 mm), the text is about 7.5 points. */
 enum { WIDTH = 420, PLOT_HEIGHT = 240, FONT = 13, ROW = 18, INSET = 12, SAMPLE = 28, MARGIN = 8 };

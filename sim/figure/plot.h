@@ -2,7 +2,7 @@
 #ifndef FC_SIM_STUDY_PLOT_H
 #define FC_SIM_STUDY_PLOT_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum fc_plot_scale {
     FC_PLOT_LINEAR, /* includes zero */

@@ -6,8 +6,8 @@
 #include "sim/results/summary.h"
 #include "sim/sweep/fail.h"
 #include "sim/sweep/rows.h"
-#include "store/base/append.h"
-#include "store/base/list.h"
+#include "store/util/append.h"
+#include "store/util/list.h"
 
 struct reader {
     const struct fc_figure_spec *spec;

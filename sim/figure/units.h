@@ -2,7 +2,7 @@
 #ifndef FC_SIM_STUDY_UNITS_H
 #define FC_SIM_STUDY_UNITS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_axis_unit {
     double size;      /* in the base unit */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "store/base/ascii.h"
+#include "store/util/ascii.h"
 
 #define COUNT(array) (sizeof(array) / sizeof(array)[0])
 enum { WORDS_SIZE = 200 };

@@ -5,10 +5,10 @@
 #include <stdio.h>
 
 #include "sim/topology/priv.h"
-#include "store/base/ascii.h"
-#include "store/base/list.h"
-#include "store/base/pack.h"
-#include "store/config/quantity.h"
+#include "store/util/ascii.h"
+#include "store/util/config/quantity.h"
+#include "store/util/list.h"
+#include "store/util/pack.h"
 
 enum { RESTORED_NOTES_MAX = 64 }; /* more than there are kinds of notes */
 

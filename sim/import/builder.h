@@ -7,8 +7,8 @@
 
 #include "sim/import/import.h"
 #include "sim/topology/graph.h"
-#include "store/base/arena.h"
-#include "store/base/hash_map.h"
+#include "store/util/arena.h"
+#include "store/util/hash_map.h"
 
 enum fc_format {
     FC_FORMAT_AUTO,

@@ -5,8 +5,8 @@
 
 #include "sim/import/builder.h"
 #include "sim/import/rows.h"
-#include "store/base/ascii.h"
-#include "store/base/list.h"
+#include "store/util/ascii.h"
+#include "store/util/list.h"
 
 struct columns {
     size_t from, to;      /* the columns of an edge's ends */

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "store/base/append.h"
-#include "store/base/ascii.h"
-#include "store/base/decode.h"
+#include "store/util/append.h"
+#include "store/util/ascii.h"
+#include "store/util/decode.h"
 
 /* GML writes characters outside ASCII as "&#233;", which igraph leaves as they are. */
 static struct fc_span decode_references(const char *text, struct fc_buf *out)

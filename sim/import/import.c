@@ -6,7 +6,7 @@
 #include "sim/import/input.h"
 #include "sim/import/rows.h"
 #include "sim/topology/priv.h"
-#include "store/base/ascii.h"
+#include "store/util/ascii.h"
 
 /* The text after white space and # comments. */
 static struct fc_span content_of(struct fc_span text)

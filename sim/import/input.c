@@ -9,9 +9,9 @@
 
 #include "sim/import/rows.h"
 #include "sim/topology/priv.h"
-#include "store/base/ascii.h"
-#include "store/base/decode.h"
-#include "store/base/pack.h"
+#include "store/util/ascii.h"
+#include "store/util/decode.h"
+#include "store/util/pack.h"
 
 enum { CHUNK = 1 << 16 };
 

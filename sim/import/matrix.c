@@ -7,7 +7,7 @@
 
 #include "sim/import/builder.h"
 #include "sim/import/rows.h"
-#include "store/base/ascii.h"
+#include "store/util/ascii.h"
 
 struct shape {
     size_t rows, columns; /* of values */

@@ -10,7 +10,7 @@
 
 #include "sim/import/builder.h"
 #include "sim/import/rows.h"
-#include "store/base/ascii.h"
+#include "store/util/ascii.h"
 
 static bool is_router(const struct fc_rows *row)
 {

@@ -1,8 +1,8 @@
 #include "sim/import/rows.h"
 
 #include "sim/import/builder.h"
-#include "store/base/ascii.h"
-#include "store/base/list.h"
+#include "store/util/ascii.h"
+#include "store/util/list.h"
 
 void fc_rows_finish(struct fc_rows *table)
 {

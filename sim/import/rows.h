@@ -3,7 +3,7 @@
 #ifndef FC_SIM_IMPORT_ROWS_H
 #define FC_SIM_IMPORT_ROWS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Detection looks at so many rows. */
 enum { FC_SAMPLE_ROWS = 200 };

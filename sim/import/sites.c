@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "store/base/ascii.h"
-#include "store/base/text.h"
-#include "store/document/country.h"
+#include "store/model/document/country.h"
+#include "store/util/ascii.h"
+#include "store/util/text.h"
 
 static const char *text_of(const struct fc_builder *builder, size_t node, enum fc_role role)
 {

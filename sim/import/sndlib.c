@@ -5,7 +5,7 @@
 
 #include "sim/import/builder.h"
 #include "sim/import/rows.h"
-#include "store/base/ascii.h"
+#include "store/util/ascii.h"
 
 static void set(struct fc_builder *builder, enum fc_graph_element element, const char *name,
                 uint32_t index, struct fc_span text)

@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "sim/light/light_priv.h"
-#include "store/base/list.h"
-#include "store/base/sorted.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
 
 #define NEVER UINT64_MAX
 enum { DIAL_MIN_US = 1000000, DIAL_MAX_US = 60000000, ATTEMPTS_MAX = 6 };

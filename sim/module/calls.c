@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "sim/module/internal.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 void fc_module_fail(struct fc_module_node *node, const char *format, ...)
 {

@@ -2,7 +2,7 @@
 
 #include "sim/module/crash.h"
 #include "sim/module/internal.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 enum { ENDLESS_TIMERS = 1000000 }; /* at one node and one moment */
 

@@ -3,7 +3,7 @@
 #define FC_SIM_MODULE_MODULE_H
 
 #include "sim/protocols/fedcat_module.h"
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum {
     FC_MODULE_NAME_BYTES = 24, /* of a module, parameter or counter, with the NUL */

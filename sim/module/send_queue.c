@@ -2,7 +2,7 @@
 
 #include <assert.h>
 
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 #define ANY UINT32_MAX
 

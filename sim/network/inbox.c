@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "sim/network/priv.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 static bool can_arrive(const struct fc_network *network, const struct fc_happening *message)
 {

@@ -20,7 +20,7 @@
 #define FC_SIM_NETWORK_H
 
 #include "sim/network/jitter.h"
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum {
     FC_NETWORK_NODES_MAX = 0x7fffffff,

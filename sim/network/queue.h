@@ -8,7 +8,7 @@
 #ifndef FC_SIM_QUEUE_H
 #define FC_SIM_QUEUE_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* What the fields but the time mean is the caller's affair. */
 struct fc_happening {

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 #define NEVER UINT64_MAX
 struct link {

@@ -1,7 +1,7 @@
 #include <stdlib.h>
 
 #include "sim/network/priv.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 enum { BELOW = 4 };
 

@@ -2,7 +2,7 @@
 #ifndef FC_SIM_TRAFFIC_H
 #define FC_SIM_TRAFFIC_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum fc_traffic {                        /* classes of message */
                   FC_TRAFFIC_PAYLOAD,    /* deltas on their way live, and contents */

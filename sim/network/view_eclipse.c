@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "net/view/message.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 enum {
     POLL_US = 1000000,      /* between searches for new targets */

@@ -4,7 +4,7 @@
 
 #include "net/view/message.h"
 #include "net/view/pick.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 #define NEVER UINT64_MAX
 enum {

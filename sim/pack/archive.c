@@ -10,9 +10,9 @@
 
 #include "sim/sweep/checksum.h"
 #include "sim/sweep/fail.h"
-#include "store/base/append.h"
-#include "store/os/file.h"
-#include "store/os/path.h"
+#include "store/util/append.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
 
 struct fc_archive {
     const char *path;

@@ -2,7 +2,7 @@
 #ifndef FC_SIM_STUDY_ARCHIVE_H
 #define FC_SIM_STUDY_ARCHIVE_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_ARCHIVE_FORMAT = 1, FC_ARCHIVE_FILES_MAX = 200000 };
 

@@ -1,6 +1,6 @@
 #include "sim/pack/compare.h"
 
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 static const char *const ignored[] = {"name",
                                       "about",

@@ -3,7 +3,7 @@
 #ifndef FC_SIM_STUDY_COMPARE_H
 #define FC_SIM_STUDY_COMPARE_H
 
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 /* Compares the trace hash and all results in two summaries. Ignores what depends on the machine
  * (wall-clock time, CPU time, memory), what describes the run (names, paths, warnings), and what

@@ -7,10 +7,10 @@
 #include "sim/pack/pack_scenario.h"
 #include "sim/scenario/scenario.h"
 #include "sim/sweep/fail.h"
-#include "store/base/append.h"
-#include "store/base/list.h"
-#include "store/os/file.h"
-#include "store/os/path.h"
+#include "store/util/append.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
 
 struct kept_row {
     uint32_t sweep, run;

@@ -7,8 +7,8 @@
 #include "sim/sweep/checksum.h"
 #include "sim/sweep/fail.h"
 #include "sim/sweep/inputs.h"
-#include "store/os/file.h"
-#include "store/os/path.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
 
 struct packer {
     struct fc_archive *archive;

@@ -7,9 +7,9 @@
 #include "sim/sweep/fail.h"
 #include "sim/sweep/inputs.h"
 #include "sim/sweep/rows.h"
-#include "store/base/list.h"
-#include "store/os/file.h"
-#include "store/os/path.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
 
 enum { NAME_AT = 66 }; /* in a line of SHA256SUMS */
 

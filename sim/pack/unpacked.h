@@ -3,7 +3,7 @@
 #define FC_SIM_STUDY_UNPACKED_H
 
 #include "sim/scenario/scenario.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 struct fc_unpacked {
     const char *folder; /* borrowed */

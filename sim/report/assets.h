@@ -2,7 +2,7 @@
 #ifndef FC_SIM_ASSETS_H
 #define FC_SIM_ASSETS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_span fc_asset_page_css(void);
 struct fc_span fc_asset_page_html(void); /* within <body> */

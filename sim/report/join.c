@@ -6,7 +6,7 @@
 
 #include "sim/report/labels.h"
 #include "sim/results/csv.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 /* -- Student's t ------------------------------------------------------------------------------ */
 

@@ -2,7 +2,7 @@
 #ifndef FC_SIM_LABELS_H
 #define FC_SIM_LABELS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_LABEL_SIZE = 192 };
 struct fc_label {

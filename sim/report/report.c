@@ -11,7 +11,7 @@
 #include "sim/report/join.h"
 #include "sim/report/labels.h"
 #include "sim/results/results.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 /* What a file may take up in the page. Tables of more have every nth row shown; a list of changes
  * would say something else then, and is left out. */

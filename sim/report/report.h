@@ -3,7 +3,7 @@
 #ifndef FC_SIM_REPORT_H
 #define FC_SIM_REPORT_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* `paths`: one directory that fc_results_write wrote, or files of JSON lines that are joined. `out`
  * "-" is standard output. On failure one line for people in `error`. */

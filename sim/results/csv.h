@@ -4,7 +4,7 @@
 #ifndef FC_SIM_CSV_H
 #define FC_SIM_CSV_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Appends a field; fc_csv_end ends the row. */
 void fc_csv_text(struct fc_buf *out, const char *text);

@@ -6,7 +6,7 @@
 
 #include "sim/results/histogram.h"
 #include "sim/results/results.h"
-#include "store/base/hash_map.h"
+#include "store/util/hash_map.h"
 
 enum {
     FC_HOPS_UNKNOWN = 0xffff, /* came by catch-up, or from one whose hops are unknown */

@@ -5,7 +5,7 @@
 
 #include "sim/results/class_summary.h"
 #include "sim/results/warnings.h"
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* name, unit (of an integer; "real" ones have "1", a plain number), what it says. Latencies are
  * from publication to acceptance by a node that was up all the while; percentiles are of deltas

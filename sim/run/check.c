@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "net/wire/rng.h"
-#include "store/config/quantity.h"
+#include "store/util/config/quantity.h"
 
 static uint64_t between(struct fc_rng *rng, uint64_t low, uint64_t high)
 {

@@ -7,7 +7,7 @@
 
 #include "sim/network/sample.h"
 #include "sim/run/priv.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 #define LONGEST_US (UINT64_C(1) << 56) /* outlasts any run, and cannot overflow the clock */
 

@@ -4,7 +4,7 @@
 #include "net/wire/wire.h"
 #include "sim/network/view_eclipse.h"
 #include "sim/run/bootstrap.h"
-#include "store/base/sorted.h"
+#include "store/util/sorted.h"
 
 static bool colludes(const struct fc_run *run, uint32_t node)
 {

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/run/priv.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 enum { RANDOM_LIVE_MAX = 1024 };
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/run/priv.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 enum { TRACE_ROWS_MAX = 10000000 };
 

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 
 #include "sim/run/priv.h"
-#include "store/os/path.h"
+#include "store/util/os/path.h"
 
 /* With the latencies that it got when it was read. */
 static enum fc_err write_topology(const struct fc_run *run, const char *name)

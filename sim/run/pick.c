@@ -6,7 +6,7 @@
 #include "sim/run/priv.h"
 #include "sim/topology/europe.h"
 #include "sim/underlay/sites.h"
-#include "store/base/sorted.h"
+#include "store/util/sorted.h"
 
 uint64_t fc_run_wait_us(struct fc_run *run, uint64_t mean_us)
 {

@@ -6,8 +6,8 @@
 #include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 #include "sim/run/reach.h"
-#include "store/base/list.h"
-#include "store/ledger/frozen.h"
+#include "store/core/ledger/frozen.h"
+#include "store/util/list.h"
 
 enum { VERIFIED_MAX = 16 }; /* replicas that are recomputed whole at the end */
 

@@ -8,7 +8,7 @@
 #include "sim/network/traffic.h"
 #include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
-#include "store/replica/checkpoint.h"
+#include "store/core/replica/checkpoint.h"
 
 enum {
     SECOND_US = 1000000,

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "sim/run/priv.h"
-#include "store/base/list.h"
-#include "store/base/sorted.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
 
 enum { HOST_TRIES = 32, KEY_BYTES = 48 };
 

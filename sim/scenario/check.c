@@ -6,7 +6,7 @@
 #include "sim/scenario/fields.h"
 #include "sim/scenario/module_load.h"
 #include "sim/topology/europe.h"
-#include "store/base/limits.h"
+#include "store/util/limits.h"
 
 enum { DELTA_CONTENT_BYTES_MAX = 64 * 1024 * 1024 };
 

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "sim/scenario/fields.h"
-#include "store/base/field_table.h"
-#include "store/base/sorted.h"
+#include "store/util/field_table.h"
+#include "store/util/sorted.h"
 
 /* -- messages -----------------------------------------------------------------------------------
  */

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/scenario/modules.h"
-#include "store/base/limits.h"
+#include "store/util/limits.h"
 
 #define AT(type, member)                                                                           \
     .offset = offsetof(struct type, member), .bytes = sizeof(((struct type *)0)->member)

@@ -6,8 +6,8 @@
 
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/text.h"
-#include "store/config/quantity.h"
-#include "store/config/yaml.h"
+#include "store/util/config/quantity.h"
+#include "store/util/config/yaml.h"
 
 enum fc_field_kind {
     FC_FIELD_QUANTITY,  /* uint32_t, uint64_t or int64_t */

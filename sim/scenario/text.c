@@ -2,10 +2,10 @@
 
 #include <string.h>
 
-#include "store/record/record.h"
+#include "store/core/record/record.h"
 
-#include "store/base/pack.h"
-#include "store/base/text.h"
+#include "store/util/pack.h"
+#include "store/util/text.h"
 
 void fc_buf_quoted(struct fc_buf *out, const char *text)
 {

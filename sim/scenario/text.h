@@ -2,7 +2,7 @@
 #ifndef FC_SIM_TEXT_H
 #define FC_SIM_TEXT_H
 
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 /* Appends text as a double-quoted YAML scalar. */
 void fc_buf_quoted(struct fc_buf *out, const char *text);

@@ -1,7 +1,7 @@
 #include "sim/sweep/checksum.h"
 
-#include "store/base/crypto.h"
-#include "store/os/file.h"
+#include "store/util/crypto.h"
+#include "store/util/os/file.h"
 
 struct fc_checksum fc_checksum_of(struct fc_span bytes)
 {

@@ -2,7 +2,7 @@
 #ifndef FC_SIM_STUDY_CHECKSUM_H
 #define FC_SIM_STUDY_CHECKSUM_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_STUDY_FILE_BYTES_MAX = 1 << 30 }; /* of an input file, or any file in an archive */
 struct fc_checksum {

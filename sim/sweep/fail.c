@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <stdarg.h>
 
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 bool fc_fail(const char *format, ...)
 {

@@ -2,7 +2,7 @@
 #ifndef FC_SIM_STUDY_FAIL_H
 #define FC_SIM_STUDY_FAIL_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Prints "fedcat-sim: " and the message as a line on stderr. Returns false. */
 bool fc_fail(const char *format, ...) __attribute__((format(printf, 1, 2)));

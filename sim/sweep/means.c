@@ -3,7 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 static const struct column {
     const char *title;

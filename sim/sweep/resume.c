@@ -8,10 +8,10 @@
 #include "sim/results/build.h"
 #include "sim/sweep/fail.h"
 #include "sim/sweep/rows.h"
-#include "store/base/append.h"
-#include "store/base/list.h"
-#include "store/os/file.h"
-#include "store/os/path.h"
+#include "store/util/append.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
 
 struct range { /* of bytes in a file */
     uint64_t offset, len;

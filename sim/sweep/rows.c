@@ -5,9 +5,9 @@
 #include <sys/stat.h>
 
 #include "sim/sweep/fail.h"
-#include "store/base/list.h"
-#include "store/os/file.h"
-#include "store/os/path.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
 
 static bool read_position(struct fc_run_row *row)
 {

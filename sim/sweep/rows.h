@@ -3,7 +3,7 @@
 #ifndef FC_SIM_STUDY_ROWS_H
 #define FC_SIM_STUDY_ROWS_H
 
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 struct fc_run_row { /* valid during the call of `visit` */
     const char *path;

@@ -6,7 +6,7 @@
 #include "sim/sweep/fail.h"
 #include "sim/sweep/inputs.h"
 #include "sim/sweep/rows.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 bool fc_sweep_in_shard(const struct fc_sweep *sweep, uint32_t number)
 {

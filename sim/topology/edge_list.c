@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/topology/priv.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 static void put_name(struct fc_buf *out, const char *name)
 {

@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "sim/topology/priv.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 enum { MATRIX_NODES_MAX = 5000 };
 

@@ -5,7 +5,7 @@
 
 #include "sim/topology/graph.h"
 #include "sim/topology/priv.h"
-#include "store/base/hash_map.h"
+#include "store/util/hash_map.h"
 
 enum { TRIES = 100 };
 

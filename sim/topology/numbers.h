@@ -4,7 +4,7 @@
 
 #include <assert.h>
 
-#include "store/base/hash_map.h"
+#include "store/util/hash_map.h"
 
 enum { FC_NUMBERS_NONE = 0xffffffff };
 

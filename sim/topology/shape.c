@@ -2,7 +2,7 @@
 
 #include "sim/topology/graph.h"
 #include "sim/topology/priv.h"
-#include "store/base/sorted.h"
+#include "store/util/sorted.h"
 
 /* Nodes and ends of edges that are walked over, some seconds' worth. */
 enum { STEPS_MAX = 40000000, SOURCES_MIN = 20, PAIRS_SEEN_MAX = 4000000 };

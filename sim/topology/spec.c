@@ -5,7 +5,7 @@
 
 #include "sim/topology/europe.h"
 #include "sim/topology/priv.h"
-#include "store/config/quantity.h"
+#include "store/util/config/quantity.h"
 
 static const struct {
     const char *name, *summary;

@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "sim/topology/priv.h"
-#include "store/base/ascii.h"
-#include "store/base/hash_map.h"
-#include "store/base/pack.h"
-#include "store/base/sorted.h"
+#include "store/util/ascii.h"
+#include "store/util/hash_map.h"
+#include "store/util/pack.h"
+#include "store/util/sorted.h"
 
 enum fc_err fc_topology_fail(struct fc_topology_fault *fault, enum fc_err err, const char *format,
                              ...)

@@ -12,8 +12,8 @@
 #define FC_SIM_TOPOLOGY_H
 
 #include "sim/topology/distance.h"
-#include "store/base/bytes.h"
-#include "store/base/crypto.h"
+#include "store/util/bytes.h"
+#include "store/util/crypto.h"
 
 enum {
     FC_TOPOLOGY_NODES_MAX = 1000000,

@@ -3,7 +3,7 @@
 #define FC_SIM_UNDERLAY_INTERNAL_H
 
 #include "sim/underlay/underlay.h"
-#include "store/base/hash_map.h"
+#include "store/util/hash_map.h"
 
 struct fc_volume {
     uint64_t bytes, messages;

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/underlay/internal.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 enum {
     CACHED_PAIRS_MAX = 1 << 21, /* then the cache is flushed and starts again */

@@ -4,7 +4,7 @@
 
 #include "net/wire/rng.h"
 #include "sim/scenario/scenario.h"
-#include "store/base/hash_map.h"
+#include "store/util/hash_map.h"
 
 struct fc_sites {
     const struct fc_topology *topology; /* borrowed */

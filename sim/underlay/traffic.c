@@ -9,7 +9,7 @@
 #include "sim/results/results.h"
 #include "sim/scenario/text.h"
 #include "sim/underlay/internal.h"
-#include "store/os/path.h"
+#include "store/util/os/path.h"
 
 enum { CHUNK_BYTES = 1 << 16 };
 

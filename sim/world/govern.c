@@ -3,10 +3,10 @@
 #include <string.h>
 
 #include "sim/world/priv.h"
-#include "store/base/list.h"
-#include "store/base/merkle.h"
-#include "store/ledger/restart.h"
-#include "store/replica/checkpoint.h"
+#include "store/core/ledger/restart.h"
+#include "store/core/replica/checkpoint.h"
+#include "store/util/list.h"
+#include "store/util/merkle.h"
 
 enum { FAR_MS = 10 };
 

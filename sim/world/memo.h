@@ -3,8 +3,8 @@
 #ifndef FC_SIM_MEMO_H
 #define FC_SIM_MEMO_H
 
-#include "store/base/crypto.h"
-#include "store/base/hash_map.h"
+#include "store/util/crypto.h"
+#include "store/util/hash_map.h"
 
 struct fc_memo {
     struct fc_hash_map verdicts; /* digest of key, hash and signature -> bool */

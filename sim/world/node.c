@@ -5,9 +5,9 @@
 
 #include "net/core/contacts.h"
 #include "sim/world/priv.h"
-#include "store/base/list.h"
 #include "store/kv/core/mem.h"
 #include "store/kv/lmdb/lmdb.h"
+#include "store/util/list.h"
 
 /* -- making nodes ----------------------------------------------------------------------------- */
 

@@ -3,8 +3,8 @@
 #ifndef FC_SIM_TRACE_H
 #define FC_SIM_TRACE_H
 
-#include "store/base/bytes.h"
-#include "store/base/crypto.h"
+#include "store/util/bytes.h"
+#include "store/util/crypto.h"
 
 enum { FC_TRACE_NAME_MAX = 24 };
 /* Who is meant: both write a name, or leave it as it is. */

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "store/base/err.h"
+#include "store/util/err.h"
 
 double bench_now_s(void)
 {

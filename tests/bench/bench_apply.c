@@ -1,6 +1,6 @@
 /* How many operations per second a replica on disk takes in from signed deltas of a thousand, every
  * one checked, hashed into the state tree, and synced. */
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/fixture.h"
 #include "tests/bench/limits.h"

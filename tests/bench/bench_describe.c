@@ -2,9 +2,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "store/base/append.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 #include "store/rdf/write/write.h"
+#include "store/util/append.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/offers.h"
 

@@ -7,10 +7,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "store/base/crypto.h"
-#include "store/base/sorted.h"
 #include "store/kv/core/scan.h"
 #include "store/kv/lmdb/lmdb.h"
+#include "store/util/crypto.h"
+#include "store/util/sorted.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/fixture.h"
 

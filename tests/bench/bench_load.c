@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/core/replica/replica.h"
 #include "store/kv/lmdb/lmdb.h"
-#include "store/replica/replica.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/fixture.h"
 #include "tests/bench/limits.h"

@@ -11,10 +11,10 @@
 #include <yajl/yajl_parse.h>
 
 #include "node/formats/vc_proofs/graph.h"
-#include "store/json/base64.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/nquads.h"
 #include "store/rdf/parse/read.h"
+#include "store/util/json/base64.h"
 #include "tests/bench/bench.h"
 #include "tests/support/memory.h"
 

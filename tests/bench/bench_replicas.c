@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "node/os/clock.h"
-#include "store/base/pack.h"
+#include "store/util/pack.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/daemons.h"
 #include "tests/bench/limits.h"

@@ -11,9 +11,9 @@
 
 #include "node/formats/restricted/group.h"
 #include "node/formats/restricted/offer.h"
-#include "node/state/views/views.h"
-#include "store/base/splitmix.h"
+#include "node/state/restricted/views.h"
 #include "store/search/run/query.h"
+#include "store/util/splitmix.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/catalogue.h"
 #include "tests/bench/fixture.h"

@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/scrub/scrub.h"
+#include "store/maintenance/scrub.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/fixture.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 #include "store/search/run/query.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/catalogue.h"

@@ -1,14 +1,14 @@
-/* Each special hash table beside store/base/hash_table.h doing the same job. A ratio below 1 is the
+/* Each special hash table beside store/util/hash_table.h doing the same job. A ratio below 1 is the
  * reason to keep the special one. */
 #include <stdio.h>
 
 #include "net/spread/recent.h"
-#include "store/base/hash_table.h"
 #include "store/rdf/graph/terms.h"
+#include "store/util/hash_table.h"
 #include "tests/bench/bench.h"
 
 enum { ROUNDS = 5, ADDS = 200000, LOOKUPS_PER_ADD = 5, NAME_BYTES = 48 };
-static const char common[] = "store/base/hash_table.h";
+static const char common[] = "store/util/hash_table.h";
 
 static void require(bool condition)
 {

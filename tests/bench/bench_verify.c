@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "net/transport/verify_pool.h"
-#include "store/base/pack.h"
+#include "store/util/pack.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/limits.h"
 #include "tests/support/keys.h"

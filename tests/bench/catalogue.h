@@ -4,7 +4,7 @@
 #ifndef FC_BENCH_CATALOGUE_H
 #define FC_BENCH_CATALOGUE_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 #define CATALOGUE_COMMON "daten" /* in nine of ten */
 

@@ -2,7 +2,7 @@
 #ifndef FC_BENCH_FIXTURE_H
 #define FC_BENCH_FIXTURE_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 #include "tests/support/keys.h"
 
 struct fixture {

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 #include "tests/bench/bench.h"
 
 static const char usage[] =

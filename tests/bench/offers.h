@@ -4,7 +4,7 @@
 #ifndef FC_BENCH_OFFERS_H
 #define FC_BENCH_OFFERS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Appends offer `number` of revision `revision` as JSON. Its id is the same in all revisions. */
 void offer_write(uint64_t number, uint32_t revision, struct fc_buf *out);

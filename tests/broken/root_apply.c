@@ -1,5 +1,5 @@
 /* A delta may lead to anything. */
-#include "store/replica/priv.h"
+#include "store/core/replica/priv.h"
 
 #define FC_E_ROOT FC_OK
-#include "store/replica/apply.c"
+#include "store/core/replica/apply.c"

@@ -1,5 +1,5 @@
 /* A feed that was caught up may hash to anything. */
-#include "store/replica/priv.h"
+#include "store/core/replica/priv.h"
 
 #define FC_E_ROOT FC_OK
-#include "store/replica/load.c"
+#include "store/core/replica/load.c"

@@ -1,5 +1,5 @@
 /* Takedowns are kept, and nothing comes of them. */
-#include "store/replica/priv.h"
+#include "store/core/replica/priv.h"
 
 #define FC_RECORD_TAKEDOWN 0
-#include "store/replica/record.c" // NOLINT(bugprone-suspicious-include): another build of it
+#include "store/core/replica/record.c" // NOLINT(bugprone-suspicious-include): another build of it

@@ -1,5 +1,5 @@
 /* Whoever holds a head that a later incarnation took back keeps it until a newer one comes. */
-#include "store/ledger/frozen.h"
+#include "store/core/ledger/frozen.h"
 
 bool __real_fc_frozen_by(const struct fc_ledger *ledger, const struct fc_hash *participant,
                          fc_version held, struct fc_freeze *out);

@@ -1,7 +1,7 @@
 /* Frames of contents and blocks: the first byte picks which; any bytes end within the bound. */
 #include <stdlib.h>
 
-#include "store/base/content.h"
+#include "store/util/content.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "node/formats/dsp/dataset.h"
-#include "node/formats/events/ces_event.h"
+#include "node/formats/input/ces_event.h"
 
 static void read_event(struct fc_span bytes)
 {

@@ -1,7 +1,7 @@
 /* A token from anyone: what is read is written back the same. */
 #include <stdlib.h>
 
-#include "node/formats/events/ces_event.h"
+#include "node/formats/input/ces_event.h"
 #include "node/http/dsp/token.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -2,7 +2,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "store/record/entry.h"
+#include "store/core/record/entry.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -1,7 +1,7 @@
 #include <stdlib.h>
 
-#include "node/formats/iso/record.h"
-#include "node/ingest/csw/response.h"
+#include "node/formats/convert/iso/record.h"
+#include "node/ingest/harvesters/csw_response.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

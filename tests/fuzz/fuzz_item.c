@@ -1,7 +1,7 @@
 /* Catch-up items and walk nodes: refused, or written back byte for byte. */
 #include <stdlib.h>
 
-#include "store/proof/item.h"
+#include "store/core/proof/item.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

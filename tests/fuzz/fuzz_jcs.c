@@ -1,7 +1,7 @@
 /* JSON of anyone: refused in words, or canonical, which is its own canonical form. */
 #include <assert.h>
 
-#include "store/json/jcs.h"
+#include "store/util/json/jcs.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -2,9 +2,9 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "store/base/crypto.h"
 #include "store/kv/journal/changes.h"
 #include "store/kv/journal/records.h"
+#include "store/util/crypto.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

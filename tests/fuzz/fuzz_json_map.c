@@ -2,9 +2,9 @@
  * graph or an error with a message. */
 #include <assert.h>
 
-#include "node/formats/ckan/package.h"
-#include "node/formats/ogc_records/record.h"
-#include "node/ingest/portals/portals.h"
+#include "node/formats/convert/ckan_package.h"
+#include "node/formats/convert/ogc_record.h"
+#include "node/ingest/harvesters/portals.h"
 
 static void convert(const struct fc_converter *converter, struct fc_span bytes)
 {

@@ -7,7 +7,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 #include "tests/support/keys.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/proof/item.h"
-#include "store/replica/priv.h"
+#include "store/core/proof/item.h"
+#include "store/core/replica/priv.h"
 #include "tests/support/replica.h"
 #include "tests/support/rng.h"
 

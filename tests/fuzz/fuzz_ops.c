@@ -2,7 +2,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "store/record/delta.h"
+#include "store/core/record/delta.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

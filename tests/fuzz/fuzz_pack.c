@@ -1,7 +1,7 @@
 /* The cursor under every other decoder: what it steps over is written back byte for byte. */
 #include <assert.h>
 
-#include "store/base/pack.h"
+#include "store/util/pack.h"
 #include "tests/support/repack.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

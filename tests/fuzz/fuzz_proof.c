@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/proof/proof.h"
+#include "store/core/proof/proof.h"
 #include "tests/support/keys.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

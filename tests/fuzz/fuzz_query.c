@@ -2,9 +2,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/pack.h"
 #include "store/index/postings/priv.h"
 #include "store/search/run/query.h"
+#include "store/util/pack.h"
 #include "tests/support/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -9,11 +9,11 @@
 #include "node/formats/dcat_import/pages.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/dcat_import/subject.h"
-#include "store/description/document.h"
+#include "store/core/record/part.h"
+#include "store/model/description/document.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
-#include "store/record/part.h"
 #include "tests/support/require.h"
 #include "tests/support/written.h"
 

@@ -2,8 +2,8 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "store/record/rule.h"
-#include "store/rules/section.h"
+#include "store/core/record/rule.h"
+#include "store/core/rules/section.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

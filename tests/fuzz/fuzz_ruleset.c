@@ -2,8 +2,8 @@
  * judges a document; one that does not says why. */
 #include <stdlib.h>
 
-#include "store/ruleset/judge.h"
-#include "store/ruleset/summary.h"
+#include "store/derived/rules/judge.h"
+#include "store/derived/rules/summary.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

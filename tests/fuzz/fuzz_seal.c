@@ -1,7 +1,7 @@
 /* Sealed secrets: the form is checked before the passphrase is worked on. */
 #include <assert.h>
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -4,8 +4,8 @@
 
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
-#include "store/shacl/fields.h"
-#include "store/shacl/validator.h"
+#include "store/rdf/shacl/fields.h"
+#include "store/rdf/shacl/validator.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -3,7 +3,7 @@
 
 #include "node/formats/sheet/sheet.h"
 #include "node/formats/table/package.h"
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -2,8 +2,8 @@
  * yields a JWT that a fixed key verifies, or a name with a line break. */
 #include <stdlib.h>
 
-#include "node/http/oidc/claims.h"
-#include "node/http/oidc/jws.h"
+#include "node/http/auth/claims.h"
+#include "node/http/auth/jws.h"
 #include "node/http/server/browser.h"
 
 static void read_claims(const struct fc_json_view *claims)

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "node/http/ckan/solr.h"
-#include "store/base/pack.h"
+#include "store/util/pack.h"
 #include "tests/support/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

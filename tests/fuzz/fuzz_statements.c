@@ -2,8 +2,8 @@
  * document's contexts are already cached. */
 #include <string.h>
 
-#include "store/document/statements.h"
-#include "store/json/view.h"
+#include "store/model/document/statements.h"
+#include "store/util/json/view.h"
 #include "tests/support/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/proof/tree.h"
+#include "store/core/proof/tree.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -13,8 +13,8 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "node/cmd/general/commands.h"
-#include "store/os/file.h"
+#include "node/cmd/commands.h"
+#include "store/util/os/file.h"
 #include "tests/support/require.h"
 #include "tests/support/tempdir.h"
 

@@ -2,7 +2,7 @@
 #ifndef TESTS_SUPPORT_CSV_H
 #define TESTS_SUPPORT_CSV_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_CSV_COLUMNS_MAX = 128, FC_CSV_LINE_MAX = 64 * 1024 };
 struct fc_csv { /* reads; init with the whole text */

@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Whether `path`, from the source's root, holds `text`. If not, the first line that differs is
  * shown, with the three before it. With FEDCAT_GOLDEN_WRITE=1 the file is written anew instead. */

@@ -5,7 +5,7 @@
 #include <jansson.h>
 #include <stdlib.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 static inline json_t *hex(struct fc_span bytes)
 {

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/merkle.h"
-#include "store/base/sorted.h"
+#include "store/util/merkle.h"
+#include "store/util/sorted.h"
 
 static void must(enum fc_err err)
 {

@@ -12,7 +12,7 @@
 #ifndef FC_TESTS_SUPPORT_KEYS_H
 #define FC_TESTS_SUPPORT_KEYS_H
 
-#include "store/record/delta.h"
+#include "store/core/record/delta.h"
 
 #define FC_TEST_NOW_MS 1790000000000u /* a date in 2026 */
 

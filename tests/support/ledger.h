@@ -3,7 +3,7 @@
 #ifndef FC_TESTS_SUPPORT_LEDGER_H
 #define FC_TESTS_SUPPORT_LEDGER_H
 
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 #include "tests/support/keys.h"
 
 struct fc_ledger *fc_test_ledger(const struct fc_test_federation *fed);

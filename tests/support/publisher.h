@@ -3,7 +3,7 @@
 #ifndef FC_TESTS_SUPPORT_PUBLISHER_H
 #define FC_TESTS_SUPPORT_PUBLISHER_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 #include "tests/support/keys.h"
 
 struct publisher {

@@ -2,7 +2,7 @@
 #ifndef FC_TESTS_SUPPORT_REPACK_H
 #define FC_TESTS_SUPPORT_REPACK_H
 
-#include "store/base/pack.h"
+#include "store/util/pack.h"
 
 /* Writes what it reads: the other half of "nothing that is not canonical is accepted". */
 /* NOLINTNEXTLINE(misc-no-recursion) */

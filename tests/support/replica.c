@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/core/replica/priv.h"
 #include "store/kv/core/mem.h"
 #include "store/kv/lmdb/lmdb.h"
-#include "store/replica/priv.h"
 #include "tests/support/tempdir.h"
 
 static void must(enum fc_err err)

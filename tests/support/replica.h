@@ -3,8 +3,8 @@
 #ifndef FC_TESTS_SUPPORT_REPLICA_H
 #define FC_TESTS_SUPPORT_REPLICA_H
 
+#include "store/core/replica/replica.h"
 #include "store/index/postings/indexes.h"
-#include "store/replica/replica.h"
 #include "tests/support/keys.h"
 #include "tests/support/kv_fault.h"
 

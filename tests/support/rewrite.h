@@ -2,7 +2,7 @@
 #ifndef FC_TESTS_SUPPORT_REWRITE_H
 #define FC_TESTS_SUPPORT_REWRITE_H
 
-#include "store/record/record.h"
+#include "store/core/record/record.h"
 
 /* False when the bytes are refused; true when they are a record that is written back byte for byte,
  * signatures and all; aborts when they are taken and come back otherwise. */

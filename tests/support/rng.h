@@ -2,7 +2,7 @@
 #ifndef FC_TESTS_RNG_H
 #define FC_TESTS_RNG_H
 
-#include "store/base/splitmix.h"
+#include "store/util/splitmix.h"
 
 static inline uint64_t test_rng(uint64_t *state)
 {

@@ -10,8 +10,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "store/os/file.h"
-#include "store/record/record.h"
+#include "store/core/record/record.h"
+#include "store/util/os/file.h"
 #include "tests/support/require.h"
 #include "tests/support/tempdir.h"
 

@@ -2,8 +2,8 @@
 #ifndef FC_TESTS_SUPPORT_SEARCH_WORLD_H
 #define FC_TESTS_SUPPORT_SEARCH_WORLD_H
 
+#include "store/core/replica/priv.h"
 #include "store/index/postings/indexes.h"
-#include "store/replica/priv.h"
 #include "tests/support/replica_case.h"
 
 struct world {

@@ -3,7 +3,7 @@
 #ifndef FC_TESTS_TREE_MODEL_H
 #define FC_TESTS_TREE_MODEL_H
 
-#include "store/proof/tree.h"
+#include "store/core/proof/tree.h"
 
 /* An entry whose every field follows from the two numbers. */
 struct fc_entry test_tree_entry(const struct fc_hash *key_hash, uint64_t version);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/formats/dcat_export/written.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 

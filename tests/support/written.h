@@ -2,7 +2,7 @@
 #ifndef FC_TESTS_WRITTEN_H
 #define FC_TESTS_WRITTEN_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Whether node/formats/dcat_export/written.h reads a document; NULL in `fault` when it says what
  * JSON-LD says and keeps its other promises, else what is wrong. */

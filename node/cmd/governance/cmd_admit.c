@@ -1,6 +1,6 @@
-#include "node/cmd/checks/duplicates.h"
-#include "node/cmd/quorum/admission.h"
-#include "node/cmd/quorum/governance.h"
+#include "node/cmd/review/quorum/admission.h"
+#include "node/cmd/review/quorum/duplicates.h"
+#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 
 /* `admit`: a governor turns applications into certificates. */

@@ -7,8 +7,8 @@
 #include "node/os/clock.h"
 #include "node/state/home/applications.h"
 #include "node/state/pending/dropping.h"
-#include "store/base/date.h"
-#include "store/os/file.h"
+#include "store/util/date.h"
+#include "store/util/os/file.h"
 
 struct input {
     const char *verb, *out;

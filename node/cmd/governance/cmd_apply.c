@@ -1,12 +1,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/quorum/application.h"
-#include "node/cmd/quorum/governance.h"
+#include "node/cmd/review/quorum/application.h"
+#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/output.h"
 #include "node/state/config/public_address.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 /* `apply`: a request for a certificate, signed by the keys it names, as a file for governors. */
 struct input {

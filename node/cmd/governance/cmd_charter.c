@@ -1,13 +1,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/quorum/governance.h"
-#include "node/cmd/quorum/next_charter.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/next_charter.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "store/base/merkle.h"
-#include "store/ledger/lapse.h"
-#include "store/os/file.h"
+#include "store/core/ledger/lapse.h"
+#include "store/util/merkle.h"
+#include "store/util/os/file.h"
 
 /* `charter sign|show|rotate|refresh|pin`. */
 struct input {

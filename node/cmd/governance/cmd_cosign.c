@@ -1,4 +1,4 @@
-#include "node/cmd/quorum/governance.h"
+#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 
 struct input {

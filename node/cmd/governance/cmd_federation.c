@@ -1,7 +1,7 @@
 #include <string.h>
 
-#include "node/cmd/quorum/founding.h"
-#include "node/cmd/quorum/governance.h"
+#include "node/cmd/review/quorum/founding.h"
+#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 
 /* `federation new`: the first charter, whose hash is the federation's id for ever. */

@@ -3,13 +3,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/quorum/application.h"
-#include "node/cmd/quorum/governance.h"
-#include "node/cmd/quorum/hosted.h"
+#include "node/cmd/review/quorum/application.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/hosted.h"
 #include "node/control/cli/output.h"
 #include "node/control/cli/passphrase.h"
 #include "node/formats/sheet/headings.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 struct input {
     const char *encoding;

@@ -1,10 +1,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "node/cmd/quorum/governance.h"
+#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 /* `log`: who signed what, in the order it arrived here. */
 struct input {

@@ -1,13 +1,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/quorum/governance.h"
+#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/record_text.h"
 #include "node/os/clock.h"
 #include "node/state/pending/work.h"
-#include "store/ledger/restart.h"
+#include "store/core/ledger/restart.h"
 
 /* `revoke`: ends or freezes a participant's feed, at the last version that is to count. */
 struct input {

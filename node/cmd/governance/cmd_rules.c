@@ -1,18 +1,18 @@
 /* `fedcat rules`: the rule set for validation, and other sections of the federation's rules. */
 #include <limits.h>
 
-#include "node/cmd/privacy/privacy_report.h"
-#include "node/cmd/quorum/governance.h"
-#include "node/cmd/rules/takedowns.h"
-#include "node/cmd/ruleset/ruleset_list.h"
-#include "node/cmd/ruleset/ruleset_trial.h"
+#include "node/cmd/governance/privacy_report.h"
+#include "node/cmd/governance/ruleset_list.h"
+#include "node/cmd/governance/ruleset_trial.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/takedowns.h"
 #include "node/control/cli/rules_client.h"
-#include "node/control/encryption/forbidden.h"
+#include "node/control/restricted/forbidden.h"
 #include "node/ingest/publish/publisher.h"
-#include "store/base/append.h"
-#include "store/ledger/rules.h"
-#include "store/os/file.h"
-#include "store/rules/section.h"
+#include "store/core/ledger/rules.h"
+#include "store/core/rules/section.h"
+#include "store/util/append.h"
+#include "store/util/os/file.h"
 
 enum action { ADD, REMOVE, TRY, LIST, EXPORT, PRIVATE, RESTRICTED, SET, GET };
 static const char *const actions[] = {"add",     "remove",     "try", "list", "export",

@@ -1,11 +1,11 @@
 #include <string.h>
 
-#include "node/cmd/quorum/governance.h"
-#include "node/cmd/quorum/summary.h"
-#include "node/cmd/rules/entry_preview.h"
+#include "node/cmd/review/quorum/entry_preview.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/summary.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 /* `show FILE`: what a file of records says, and who signed. */
 struct input {

@@ -1,11 +1,11 @@
 #include <stdlib.h>
 
-#include "node/cmd/quorum/rotation_guard.h"
-#include "node/cmd/quorum/summary.h"
+#include "node/cmd/review/quorum/rotation_guard.h"
+#include "node/cmd/review/quorum/summary.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 /* `submit FILE...`: hands records and signed deltas to this node, which passes them on. */
 struct input {

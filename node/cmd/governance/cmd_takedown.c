@@ -1,10 +1,10 @@
 #include <string.h>
 
-#include "node/cmd/quorum/governance.h"
-#include "node/cmd/rules/takedowns.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/takedowns.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "store/ledger/rules.h"
+#include "store/core/ledger/rules.h"
 
 /* `takedown`: one content dropped and refused, everywhere by governors or on this node alone. */
 struct input {

@@ -1,6 +1,6 @@
 #include "node/cmd/review/review_declines.h"
 
-#include "node/cmd/quorum/signing.h"
+#include "node/cmd/review/quorum/signing.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "node/state/pending/progress.h"

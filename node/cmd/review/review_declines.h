@@ -2,8 +2,8 @@
 #ifndef FC_NODE_CMD_REVIEW_REVIEW_DECLINES_H
 #define FC_NODE_CMD_REVIEW_REVIEW_DECLINES_H
 
-#include "node/cmd/quorum/own_keys.h"
-#include "node/cmd/quorum/review.h"
+#include "node/cmd/review/quorum/own_keys.h"
+#include "node/cmd/review/quorum/review.h"
 
 /* Declines the chosen items with these keys, and leaves none chosen. Prints any error. */
 enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own,

@@ -1,10 +1,10 @@
 #include "node/cmd/review/review_json.h"
 
-#include "node/cmd/membership/review_warnings.h"
+#include "node/cmd/review/quorum/entry_preview.h"
 #include "node/cmd/review/review_declines.h"
-#include "node/cmd/rules/entry_preview.h"
+#include "node/cmd/review/review_warnings.h"
 #include "node/control/render/record_text.h"
-#include "store/record/rule.h"
+#include "store/core/record/rule.h"
 
 static void put_participant(struct fc_json *json, const struct fc_ledger *ledger,
                             const struct fc_hash *id)

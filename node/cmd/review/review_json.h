@@ -3,7 +3,7 @@
 #ifndef FC_NODE_CMD_REVIEW_REVIEW_JSON_H
 #define FC_NODE_CMD_REVIEW_REVIEW_JSON_H
 
-#include "node/cmd/quorum/review.h"
+#include "node/cmd/review/quorum/review.h"
 
 /* `file` has the records that need more signatures; NULL: none was written. */
 enum fc_exit fc_review_print_json(struct fc_cli *cli, const struct fc_review *review,

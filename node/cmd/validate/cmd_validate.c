@@ -3,10 +3,10 @@
 
 #include "node/cmd/validate/scheduler.h"
 #include "node/control/cli/ruleset_client.h"
-#include "node/formats/shapes/shape_paths.h"
+#include "node/formats/input/shape_paths.h"
 #include "node/ingest/publish/context_folder.h"
-#include "store/document/text.h"
-#include "store/validation/shape_mistakes.h"
+#include "store/model/document/text.h"
+#include "store/rdf/shacl/report/shape_mistakes.h"
 
 enum { OPTION_FILES = 256 }; /* given with --shapes, and with --import */
 

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 
 #include "node/formats/vc_jwt/data_model.h"
-#include "store/base/append.h"
-#include "store/base/limits.h"
-#include "store/document/envelope.h"
+#include "store/model/document/envelope.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/append.h"
+#include "store/util/limits.h"
 
 static const char *keep_name(struct fc_validate_data *data, const char *file, unsigned line)
 {

@@ -4,7 +4,7 @@
 
 #include "node/cmd/validate/inputs.h"
 #include "node/cmd/validate/outcome.h"
-#include "node/formats/files/catalogue_file.h"
+#include "node/formats/input/catalogue_file.h"
 
 struct fc_validate_data { /* all zero is empty; it must not move once it is used */
     struct fc_catalogue catalogue;

@@ -2,10 +2,10 @@
 
 #include <inttypes.h>
 
-#include "store/base/append.h"
-#include "store/base/list.h"
-#include "store/base/quick_hash.h"
 #include "store/rdf/graph/fault.h"
+#include "store/util/append.h"
+#include "store/util/list.h"
+#include "store/util/quick_hash.h"
 
 enum { SHOWN = 10 };
 

@@ -2,8 +2,8 @@
 #ifndef FC_NODE_CMD_VALIDATE_FREQUENT_H
 #define FC_NODE_CMD_VALIDATE_FREQUENT_H
 
-#include "store/base/hash_table.h"
-#include "store/validation/violation.h"
+#include "store/rdf/shacl/report/violation.h"
+#include "store/util/hash_table.h"
 
 struct fc_validate_frequent { /* all zero is empty */
     struct fc_validate_kind {

@@ -8,10 +8,10 @@
 #include "node/formats/input/elements.h"
 #include "node/formats/input/split.h"
 #include "node/os/directory.h"
-#include "store/base/ascii.h"
-#include "store/base/decode.h"
-#include "store/os/spill.h"
 #include "store/rdf/parse/read.h"
+#include "store/util/ascii.h"
+#include "store/util/decode.h"
+#include "store/util/os/spill.h"
 
 enum { FOLDER_LEVELS = 32 };
 

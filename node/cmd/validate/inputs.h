@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CMD_VALIDATE_INPUTS_H
 #define FC_NODE_CMD_VALIDATE_INPUTS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_validate_unit { /* borrowed for the call */
     const char *file;

@@ -3,9 +3,9 @@
 #include <inttypes.h>
 #include <stdarg.h>
 
-#include "store/base/list.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/fault.h"
+#include "store/util/list.h"
 
 void fc_validate_fail(struct fc_validate_outcome *outcome, enum fc_err err)
 {

@@ -4,7 +4,7 @@
 #define FC_NODE_CMD_VALIDATE_OUTCOME_H
 
 #include "store/rdf/parse/lines.h"
-#include "store/validation/violation.h"
+#include "store/rdf/shacl/report/violation.h"
 
 struct fc_validate_entry { /* each may be NULL */
     const char *iri, *title, *class_name;

@@ -1,8 +1,8 @@
 #include "node/cmd/validate/owners.h"
 
 #include "node/formats/dcat_import/kinds.h"
-#include "store/os/spill.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/os/spill.h"
 
 enum { REFERRED = 128, OWN_RIGHT = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
 

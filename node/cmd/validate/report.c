@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "node/cmd/validate/report_turtle.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 enum {
     NOTICES_SHOWN = 25, /* of each kind, except for unreadable inputs; the others are counted */

@@ -6,7 +6,7 @@
 #include "node/cmd/validate/frequent.h"
 #include "node/cmd/validate/outcome.h"
 #include "node/control/cli/cli.h"
-#include "store/validation/phrases.h"
+#include "store/rdf/shacl/report/phrases.h"
 
 enum fc_validate_format { FC_VALIDATE_TEXT, FC_VALIDATE_TURTLE, FC_VALIDATE_JSON };
 

@@ -2,9 +2,9 @@
 
 #include <inttypes.h>
 
-#include "store/base/append.h"
 #include "store/rdf/graph/fault.h"
 #include "store/rdf/graph/nquads.h"
+#include "store/util/append.h"
 
 static void put_iri(struct fc_buf *out, struct fc_span iri)
 {

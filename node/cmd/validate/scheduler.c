@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "node/cmd/validate/with_rules.h"
-#include "node/formats/files/packed.h"
-#include "store/base/thread_pool.h"
+#include "node/formats/input/packed.h"
+#include "store/util/thread_pool.h"
 
 enum {
     SMALL_BYTES = 256 * 1024,

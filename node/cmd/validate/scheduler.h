@@ -5,7 +5,7 @@
 
 #include "node/cmd/validate/report.h"
 #include "node/cmd/validate/with_shapes.h"
-#include "store/ruleset/ruleset.h"
+#include "store/derived/rules/ruleset.h"
 
 struct fc_validate_plan {
     char *const *paths;

@@ -3,15 +3,15 @@
 #include <inttypes.h>
 
 #include "node/cmd/validate/locate.h"
+#include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/formats/files/cause.h"
-#include "node/formats/schema_org/to_dcat.h"
-#include "store/base/append.h"
-#include "store/base/decode.h"
-#include "store/base/list.h"
-#include "store/document/statements.h"
+#include "node/formats/input/cause.h"
+#include "store/core/record/part.h"
+#include "store/model/document/statements.h"
 #include "store/rdf/graph/names.h"
-#include "store/record/part.h"
+#include "store/util/append.h"
+#include "store/util/decode.h"
+#include "store/util/list.h"
 
 struct part {
     char *key;

@@ -4,7 +4,7 @@
 #define FC_NODE_CMD_VALIDATE_WITH_RULES_H
 
 #include "node/cmd/validate/data.h"
-#include "store/ruleset/judge.h"
+#include "store/derived/rules/judge.h"
 
 /* `judge` belongs to the calling thread. */
 void fc_validate_unit_with_rules(struct fc_judge *judge, const struct fc_validate_reading *reading,

@@ -4,12 +4,12 @@
 
 #include "node/cmd/validate/owners.h"
 #include "node/cmd/validate/report_turtle.h"
-#include "node/formats/schema_org/to_dcat.h"
-#include "store/base/thread_pool.h"
-#include "store/os/spill.h"
+#include "node/formats/convert/schema_org.h"
 #include "store/rdf/graph/names.h"
-#include "store/shacl/fields.h"
-#include "store/validation/phrases.h"
+#include "store/rdf/shacl/fields.h"
+#include "store/rdf/shacl/report/phrases.h"
+#include "store/util/os/spill.h"
+#include "store/util/thread_pool.h"
 
 enum {
     CLASSES_NAMED = 4,

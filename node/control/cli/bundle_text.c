@@ -4,7 +4,7 @@
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/os/terminal.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 /* What a bundle holds, for whoever is about to sign it or wants to know what was signed. */
 struct shown {

@@ -1,7 +1,7 @@
 #include "node/control/cli/cli.h"
 #include "node/os/terminal.h"
 #include "node/state/home/protected.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 #include <errno.h>
 #include <stdarg.h>

@@ -8,10 +8,10 @@
 #include <stdio.h>
 
 #include "node/state/home/home.h"
-#include "store/base/crypto.h"
-#include "store/config/option.h"
-#include "store/json/json.h"
-#include "store/record/record.h"
+#include "store/core/record/record.h"
+#include "store/util/config/option.h"
+#include "store/util/crypto.h"
+#include "store/util/json/json.h"
 
 enum fc_exit {
     FC_EXIT_OK = 0,

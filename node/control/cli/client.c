@@ -6,21 +6,21 @@
 #include <unistd.h>
 
 #include "node/control/cli/journal_error.h"
-#include "node/control/encryption/checks.h"
+#include "node/control/restricted/checks.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
 #include "node/os/terminal.h"
 #include "node/state/config/config.h"
 #include "node/state/config/thesaurus_files.h"
 #include "node/state/home/keyfile.h"
-#include "node/state/views/views.h"
+#include "node/state/restricted/views.h"
 #include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/lmdb.h"
-#include "store/os/entropy.h"
-#include "store/os/file.h"
 #include "store/rdf/contexts/snapshot.h"
 #include "store/search/thesaurus/slot.h"
+#include "store/util/os/entropy.h"
+#include "store/util/os/file.h"
 
 enum {
     BUSY_WAIT_MS = 20000,

@@ -102,8 +102,8 @@ FC_MUST_USE enum fc_err fc_client_participants(
 FC_MUST_USE enum fc_err fc_client_entries_all(
     struct fc_client *client, const struct fc_hash *participant,
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
-/* The same without restricted offers, groups and reading keys (store/record/restricted.h), which
- * exports must not contain and imports must not delete. */
+/* The same without restricted offers, groups and reading keys (store/core/record/restricted.h),
+ * which exports must not contain and imports must not delete. */
 FC_MUST_USE enum fc_err fc_client_entries(
     struct fc_client *client, const struct fc_hash *participant,
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);

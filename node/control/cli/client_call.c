@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "node/control/cli/client.h"
-#include "store/record/restricted.h"
+#include "store/core/record/restricted.h"
 
 enum { PAGE_ITEMS = 1000 };
 

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 bool fc_faults_add(struct fc_faults *faults, const char *place, const char *text)
 {

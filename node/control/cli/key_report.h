@@ -4,7 +4,7 @@
 
 #include "node/control/cli/client.h"
 #include "node/state/home/key_problems.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 /* Appends the node's report, or nothing if the daemon is too old to make one. */
 void fc_key_report_fetch(struct fc_client *client, struct fc_buf *report);

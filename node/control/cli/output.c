@@ -6,8 +6,8 @@
 #include "node/os/terminal.h"
 #include "node/state/home/protected.h"
 #include "node/state/home/record_file.h"
-#include "store/base/append.h"
-#include "store/os/file.h"
+#include "store/util/append.h"
+#include "store/util/os/file.h"
 
 static bool has_signatures_of(const struct fc_record *copy, const struct fc_record *old)
 {

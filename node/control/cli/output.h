@@ -3,8 +3,8 @@
 #define FC_NODE_CONTROL_CLI_OUTPUT_H
 
 #include "node/control/cli/cli.h"
-#include "store/ledger/ledger.h"
-#include "store/os/file.h"
+#include "store/core/ledger/ledger.h"
+#include "store/util/os/file.h"
 
 /* Call before `path` is replaced by `next`. If it has governors' signatures or applications that
  * neither `next` nor `ledger` (may be NULL) has, it is copied to PATH.HASH.bak, with a warning.

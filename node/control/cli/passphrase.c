@@ -12,8 +12,8 @@
 #include <unistd.h>
 
 #include "node/state/home/keyfile.h"
-#include "store/os/entropy.h"
-#include "store/os/file.h"
+#include "store/util/os/entropy.h"
+#include "store/util/os/file.h"
 
 enum { PASSPHRASE_BYTES_MAX = 1024 };
 

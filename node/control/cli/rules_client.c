@@ -1,6 +1,6 @@
 #include "node/control/cli/rules_client.h"
 
-#include "store/rules/section.h"
+#include "store/core/rules/section.h"
 
 /* A node of an earlier release refuses a verb that it does not know. */
 static bool is_unknown_verb(enum fc_err err)

@@ -3,7 +3,7 @@
 #define FC_NODE_CONTROL_CLI_RULESET_CLIENT_H
 
 #include "node/control/cli/client.h"
-#include "store/ruleset/ruleset.h"
+#include "store/derived/rules/ruleset.h"
 
 /* The rule set with this hash, or with NULL the one in force. Errors as for fc_ruleset_in_force,
  * and those of the call; all of them set the fault. A node of an earlier release has none. */

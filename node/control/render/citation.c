@@ -4,8 +4,8 @@
 #include <strings.h>
 
 #include "node/control/render/files.h"
-#include "store/base/append.h"
-#include "store/base/limits.h"
+#include "store/util/append.h"
+#include "store/util/limits.h"
 
 static const char *text_for(const struct fc_description *about, const char *reader,
                             struct fc_desc_texts texts)

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_CONTROL_RENDER_CITATION_H
 #define FC_NODE_CONTROL_RENDER_CITATION_H
 
-#include "store/description/description.h"
+#include "store/model/description/description.h"
 
 /* Appends plain text in the reader's language (may be NULL), else in the document's own; nothing
  * unless it is a dataset with a title. The identifier is its DOI, else its web address, else `key`.

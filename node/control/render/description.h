@@ -1,10 +1,10 @@
-/* An entry's description (store/description/description.h) as JSON and as text. The JSON is the
- * schema "Description" of openapi.json; what the document does not say is left out. */
+/* An entry's description (store/model/description/description.h) as JSON and as text. The JSON is
+ * the schema "Description" of openapi.json; what the document does not say is left out. */
 #ifndef FC_NODE_CONTROL_RENDER_DESCRIPTION_H
 #define FC_NODE_CONTROL_RENDER_DESCRIPTION_H
 
 #include "node/control/render/files.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 /* All of these return the errors of fc_files_list. */
 

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "node/os/terminal.h"
-#include "store/base/limits.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
+#include "store/util/limits.h"
 
 static const struct {
     const char *name;

@@ -1,11 +1,11 @@
-/* Rendering of an offer's key facts (store/description/facts.h) as JSON and as text. */
+/* Rendering of an offer's key facts (store/model/description/facts.h) as JSON and as text. */
 #ifndef FC_NODE_CONTROL_RENDER_FACTS_H
 #define FC_NODE_CONTROL_RENDER_FACTS_H
 
 #include <stdio.h>
 
-#include "store/description/document.h"
-#include "store/json/json.h"
+#include "store/model/description/document.h"
+#include "store/util/json/json.h"
 
 /* Writes members of an open JSON object: "price": "49", "labels": ["..."], "free": true, "names":
  * {"de": "..."}. Facts of the same field must be adjacent. */

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/record/part.h"
+#include "store/core/record/part.h"
 
 enum { PARTS_PER_PAGE = 4 }; /* limits the work of one request */
 

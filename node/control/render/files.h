@@ -1,10 +1,10 @@
 /* The files and services of a dataset, including those that an import moved into parts
- * (store/record/part.h). Parts are read one at a time. */
+ * (store/core/record/part.h). Parts are read one at a time. */
 #ifndef FC_NODE_CONTROL_RENDER_FILES_H
 #define FC_NODE_CONTROL_RENDER_FILES_H
 
-#include "store/description/document.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
+#include "store/model/description/document.h"
 
 struct fc_files_position { /* all zero: the first file */
     uint32_t part;         /* 0: the entry itself; n: its nth part */

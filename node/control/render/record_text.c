@@ -7,13 +7,13 @@
 
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
-#include "store/base/date.h"
-#include "store/base/text.h"
-#include "store/ledger/cut_off.h"
-#include "store/record/body.h"
-#include "store/record/node_tag.h"
-#include "store/record/rule.h"
-#include "store/rules/privacy.h"
+#include "store/core/ledger/cut_off.h"
+#include "store/core/record/body.h"
+#include "store/core/record/node_tag.h"
+#include "store/core/record/rule.h"
+#include "store/core/rules/privacy.h"
+#include "store/util/date.h"
+#include "store/util/text.h"
 
 /* Where the walk puts what it meets: lines to `out`, or members to `json`. */
 struct shown {

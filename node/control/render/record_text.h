@@ -2,8 +2,8 @@
 #ifndef FC_NODE_CONTROL_RENDER_RECORD_TEXT_H
 #define FC_NODE_CONTROL_RENDER_RECORD_TEXT_H
 
-#include "store/json/json.h"
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
+#include "store/util/json/json.h"
 
 /* Prints a record's fields and signers. If `ledger` is not NULL, governors' names are shown beside
  * their keys. */

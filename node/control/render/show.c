@@ -8,8 +8,8 @@
 #include "node/control/render/record_text.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
-#include "store/description/document.h"
-#include "store/record/restricted.h"
+#include "store/core/record/restricted.h"
+#include "store/model/description/document.h"
 
 static void add_word(char out[FC_SHOW_STATE_BYTES], const char *word)
 {

@@ -6,7 +6,7 @@
 
 #include "node/control/render/files.h"
 #include "node/control/rpc/message.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 /* Marks a restricted offer, group or reading key in an open JSON object; nothing for other keys. */
 void fc_show_restricted_json(struct fc_json *json, struct fc_span key);
@@ -53,8 +53,8 @@ void fc_show_status_members(struct fc_json *json, const struct fc_message_status
 void fc_show_peer_members(struct fc_json *json, const struct fc_message_peer *peer);
 void fc_show_peer_json(struct fc_json *json, const struct fc_message_peer *peer);
 
-/* What a document says of itself (store/description/document.h), as a JSON object; null when it
- * says nothing.
+/* What a document says of itself (store/model/description/document.h), as a JSON object; null when
+ * it says nothing.
  */
 void fc_show_document_json(struct fc_json *json, const char *key, struct fc_span content);
 /* Writes that as "about", and the whole description as "description", into an open object. This

@@ -4,7 +4,7 @@
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/expiring.h"
 #include "node/control/rpc/withheld.h"
-#include "store/ledger/rules.h"
+#include "store/core/ledger/rules.h"
 
 struct listing {
     struct fc_replica *replica;

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CONTROL_RPC_CALL_H
 #define FC_NODE_CONTROL_RPC_CALL_H
 
-#include "node/control/encryption/context.h"
+#include "node/control/restricted/context.h"
 #include "node/control/rpc/message.h"
 #include "node/control/rpc/service.h"
 

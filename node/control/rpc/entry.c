@@ -5,7 +5,7 @@
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/precedence.h"
 #include "node/control/rpc/withheld.h"
-#include "store/proof/proof.h"
+#include "store/core/proof/proof.h"
 
 struct listing {
     struct fc_page page;

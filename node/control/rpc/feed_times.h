@@ -2,9 +2,9 @@
 #ifndef FC_NODE_CONTROL_RPC_FEED_TIMES_H
 #define FC_NODE_CONTROL_RPC_FEED_TIMES_H
 
-#include "store/base/limits.h"
-#include "store/record/record.h"
-#include "store/replica/replica.h"
+#include "store/core/record/record.h"
+#include "store/core/replica/replica.h"
+#include "store/util/limits.h"
 
 struct fc_feed_times {
     fc_version versions[FC_HEADS_KEPT]; /* the newest first */

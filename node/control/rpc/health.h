@@ -3,8 +3,8 @@
 #ifndef FC_NODE_CONTROL_RPC_HEALTH_H
 #define FC_NODE_CONTROL_RPC_HEALTH_H
 
-#include "store/base/pack.h"
-#include "store/verdict/verdict.h"
+#include "store/derived/rules/verdict.h"
+#include "store/util/pack.h"
 
 /* The numbers are sent over the control socket. */
 enum fc_membership {

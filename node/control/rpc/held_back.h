@@ -3,7 +3,7 @@
 #ifndef FC_NODE_CONTROL_RPC_HELD_BACK_H
 #define FC_NODE_CONTROL_RPC_HELD_BACK_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_held_back {
     uint32_t feeds;

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/field_table.h"
+#include "store/util/field_table.h"
 
 #define MEMBER(kind, member, max) FC_MEMBER_OF(kind, struct OF, member, max)
 #define NUMBER(member, max)       MEMBER(FC_MEMBER_UINT, member, max)

@@ -6,8 +6,8 @@
 #include "net/core/core.h"
 #include "node/control/rpc/health.h"
 #include "node/control/rpc/held_back.h"
-#include "store/base/pack.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
+#include "store/util/pack.h"
 
 void fc_message_put_hash(struct fc_buf *out, const struct fc_hash *hash);
 struct fc_hash fc_message_get_hash(struct fc_unpack *in);

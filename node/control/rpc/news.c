@@ -3,10 +3,10 @@
 #include <string.h>
 
 #include "node/control/rpc/call.h"
+#include "store/core/record/part.h"
+#include "store/core/record/restricted.h"
+#include "store/core/replica/news.h"
 #include "store/index/postings/indexes.h"
-#include "store/record/part.h"
-#include "store/record/restricted.h"
-#include "store/replica/news.h"
 #include "store/search/run/query.h"
 
 enum {

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
-#include "store/record/part.h"
+#include "store/core/record/part.h"
+#include "store/util/list.h"
 
 struct adding {
     struct fc_replica *replica;

@@ -1,8 +1,9 @@
-/* Cascading deletes: deleting a multi-part entry (store/record/part.h) also deletes its parts. */
+/* Cascading deletes: deleting a multi-part entry (store/core/record/part.h) also deletes its parts.
+ */
 #ifndef FC_NODE_CONTROL_RPC_PARTS_H
 #define FC_NODE_CONTROL_RPC_PARTS_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_service_parts {
     struct fc_op *ops; /* owned, keys too: the requested ones, then those added */

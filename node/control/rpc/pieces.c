@@ -1,5 +1,5 @@
 /* Handlers for PIECE and KEEP_PIECE: the data of the rules' sections. */
-#include "store/rules/pieces.h"
+#include "store/core/rules/pieces.h"
 
 #include "node/control/rpc/call.h"
 

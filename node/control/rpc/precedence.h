@@ -5,7 +5,7 @@
 #ifndef FC_NODE_CONTROL_RPC_PRECEDENCE_H
 #define FC_NODE_CONTROL_RPC_PRECEDENCE_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_precedence {
     struct fc_hash participant;

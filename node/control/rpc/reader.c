@@ -5,8 +5,8 @@
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/precedence.h"
 #include "node/os/clock.h"
-#include "node/state/views/views.h"
-#include "store/verdict/verdict.h"
+#include "node/state/restricted/views.h"
+#include "store/derived/rules/verdict.h"
 
 enum { PREPARE_US = 30 * 1000 }; /* that a running node spends before it asks for patience */
 

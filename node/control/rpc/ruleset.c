@@ -1,6 +1,6 @@
 /* Handler for RULESET: which rule set is in force. */
 #include "node/control/rpc/call.h"
-#include "store/ruleset/cache.h"
+#include "store/derived/rules/cache.h"
 
 enum fc_err fc_service_ruleset(struct fc_call *call)
 {

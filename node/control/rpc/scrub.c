@@ -2,8 +2,8 @@
 #include <stdio.h>
 
 #include "node/control/rpc/call.h"
-#include "node/state/views/views.h"
-#include "store/scrub/scrub.h"
+#include "node/state/restricted/views.h"
+#include "store/maintenance/scrub.h"
 
 enum fc_err fc_service_scrub(struct fc_call *call)
 {

@@ -2,8 +2,8 @@
 #ifndef FC_NODE_CONTROL_RPC_SEARCH_REASONS_H
 #define FC_NODE_CONTROL_RPC_SEARCH_REASONS_H
 
-#include "store/base/pack.h"
 #include "store/search/read/result.h"
+#include "store/util/pack.h"
 
 void fc_reasons_pack(struct fc_buf *out, const struct fc_query_reason *reasons, uint32_t count);
 void fc_filters_pack(struct fc_buf *out, const struct fc_query_filter *filters, uint32_t count);

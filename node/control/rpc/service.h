@@ -12,8 +12,8 @@
 #include "net/core/core.h"
 #include "net/transport/transport.h"
 #include "node/state/home/author.h"
-#include "store/json/json.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
+#include "store/util/json/json.h"
 
 enum { FC_SERVICE_FORMAT = 1, FC_SERVICE_PAGE_BYTES = 512 * 1024 };
 enum {
@@ -56,7 +56,7 @@ enum {
     X(TAKEDOWN_LOCAL, takedown_local, 20, true) /* [participant, H(key), reason, on] -> [] */      \
     X(PIN, pin, 21, true)                       /* [charter hash] -> [] */                         \
     X(VERIFY, verify, 22, true)                 /* [repair], or [1, part, participant or zero] of  \
-                                                   store/verify/parts.h -> [[[text, participant,   \
+                                                   store/maintenance/parts.h -> [[[text, participant,   \
                                                    H(key), repaired]...], n] */                    \
     X(BACKUP, backup, 23, false)                /* [absolute path] -> [] */                        \
     X(SEARCH, search, 24, false)                /* [query, limit, facets, cursor] -> [total, at    \
@@ -159,7 +159,7 @@ struct fc_service {
     /* Starts or polls a background pass; FC_E_AGAIN until it is done. NULL unless the node runs. */
     enum fc_err (*scrub)(void *ctx, uint64_t *ticket);
     void *scrub_ctx;
-    struct fc_private_views *private_views; /* node/state/views/views.h; or NULL */
+    struct fc_private_views *private_views; /* node/state/restricted/views.h; or NULL */
 };
 
 /* Writes a request around packed arguments. Appends. */

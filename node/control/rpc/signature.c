@@ -5,7 +5,7 @@
 #include "node/control/rpc/status_cache.h"
 #include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 #include "store/search/run/query.h"
 
 /* -- entries under a key ----------------------------------------------------------------------- */

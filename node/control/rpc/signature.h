@@ -5,7 +5,7 @@
 
 #include "node/formats/vc_jwt/did_choice.h"
 #include "node/formats/vc_proofs/credential_status.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_query_result;
 
@@ -33,7 +33,7 @@ struct fc_signature_setup { /* inputs other than the replica */
     struct fc_credential_asked asked; /* what is required of the presenter */
 };
 /* fc_credential_check plus the status list check. A reader's replica is sufficient
- * (store/replica/reader.h). Errors: FC_E_NOMEM, the store's. */
+ * (store/core/replica/reader.h). Errors: FC_E_NOMEM, the store's. */
 FC_MUST_USE enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span content,
                                                 const struct fc_signature_setup *setup,
                                                 struct fc_credential *out);

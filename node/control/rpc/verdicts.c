@@ -4,7 +4,7 @@
 
 #include "node/control/rpc/call.h"
 #include "node/state/sources/published.h"
-#include "store/verdict/batch.h"
+#include "store/derived/rules/batch.h"
 
 enum fc_err fc_source_violations(struct fc_replica *replica, const struct fc_home *home,
                                  const struct fc_source *source, uint32_t rows, bool wait,

@@ -1,10 +1,11 @@
-/* Verdicts and reports of violations (store/verdict), for commands and for the HTTP server. */
+/* Verdicts and reports of violations (store/derived/rules), for commands and for the HTTP server.
+ */
 #ifndef FC_NODE_CONTROL_RPC_VERDICTS_H
 #define FC_NODE_CONTROL_RPC_VERDICTS_H
 
 #include "node/control/rpc/service.h"
 #include "node/state/sources/source.h"
-#include "store/verdict/report.h"
+#include "store/derived/rules/report.h"
 
 /* fc_verdict_report on the entries that a source has published. FC_E_MISSING: its participant is
  * not known. Errors of fc_source_keys. */

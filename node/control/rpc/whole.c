@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "node/control/rpc/call.h"
-#include "store/verify/parts.h"
+#include "store/maintenance/parts.h"
 
 static void say(struct fc_call *call, const char *text)
 {

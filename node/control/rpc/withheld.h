@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CONTROL_RPC_WITHHELD_H
 #define FC_NODE_CONTROL_RPC_WITHHELD_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_withheld {
     bool known;            /* false: the takedown is not held here, or no longer */

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/encryption/encrypt.h"
+#include "node/control/restricted/encrypt.h"
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/held_back.h"
 #include "node/control/rpc/parts.h"
@@ -12,8 +12,8 @@
 #include "node/state/home/author.h"
 #include "node/state/home/expiry.h"
 #include "node/state/pending/outbox.h"
-#include "store/base/date.h"
-#include "store/record/restricted.h"
+#include "store/core/record/restricted.h"
+#include "store/util/date.h"
 
 static void say(struct fc_call *call, const char *text)
 {

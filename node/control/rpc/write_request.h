@@ -3,7 +3,7 @@
 #ifndef FC_NODE_CONTROL_RPC_WRITE_REQUEST_H
 #define FC_NODE_CONTROL_RPC_WRITE_REQUEST_H
 
-#include "node/control/encryption/audience.h"
+#include "node/control/restricted/audience.h"
 #include "node/control/rpc/message.h"
 #include "node/control/rpc/service.h"
 

@@ -7,7 +7,7 @@
 
 #include "node/os/call_queue.h"
 #include "node/state/pending/summary.h"
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum { FC_DELIVERY_REQUESTS = 64 };
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/state/pending/hash_folder.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 enum { RETRY_FIRST_MS = 1000, RETRY_LONGEST_MS = 5 * 60 * 1000, RETRY_DOUBLINGS = 16 };
 

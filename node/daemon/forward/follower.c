@@ -7,7 +7,7 @@
 #include "node/os/call_queue.h"
 #include "node/os/clock.h"
 #include "node/os/fetch.h"
-#include "node/state/hosting/hosting.h"
+#include "node/state/access/hosting.h"
 #include "node/state/pending/hash_folder.h"
 
 enum {

@@ -7,7 +7,7 @@
 #include "node/daemon/forward/follower.h"
 #include "node/daemon/forward/round.h"
 #include "node/state/pending/hash_folder.h"
-#include "store/base/pack.h"
+#include "store/util/pack.h"
 
 enum {
     LOOK_US = 500 * 1000,       /* between looks for changes */

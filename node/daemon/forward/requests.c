@@ -6,7 +6,7 @@
 
 #include "node/control/render/record_text.h"
 #include "node/state/home/keyfile.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 enum { QUERY_BYTES = 400 };
 

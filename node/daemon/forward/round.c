@@ -6,7 +6,7 @@
 
 #include "node/os/clock.h"
 #include "node/state/pending/hash_folder.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 enum {
     /* `review` saves a record before it submits it, and should be the one to report that. */

@@ -9,9 +9,9 @@
 #include "node/os/call_queue.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
-#include "store/base/pack.h"
 #include "store/kv/lmdb/lmdb.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
+#include "store/util/pack.h"
 
 enum { PLACES = 4, PART_BYTES = 256 * 1024, STUCK_S = 60 };
 /* Limits on the map space reserved for a job. */

@@ -5,7 +5,7 @@
 #define FC_NODE_DAEMON_LOOP_BACKGROUND_JOB_H
 
 #include "node/control/rpc/service.h"
-#include "store/replica/reader.h"
+#include "store/core/replica/reader.h"
 
 struct fc_background_job;
 /* Copies the service's current view of the node; the replica comes from `readers`. */

@@ -5,7 +5,7 @@
 
 #include <poll.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_CLIENTS_MAX = 64 };
 

@@ -2,7 +2,7 @@
 
 #include <sys/resource.h>
 
-#include "store/base/limits.h"
+#include "store/util/limits.h"
 
 enum {
     WANTED = 131072, /* as in the systemd unit: HTTP clients need descriptors too */

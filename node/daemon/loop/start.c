@@ -19,12 +19,12 @@
 #include "node/os/clock.h"
 #include "node/os/socket.h"
 #include "node/state/home/keyfile.h"
+#include "store/core/ledger/rules.h"
 #include "store/index/postings/indexes.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/kv/lmdb/lmdb.h"
-#include "store/ledger/rules.h"
-#include "store/os/entropy.h"
 #include "store/rdf/contexts/snapshot.h"
+#include "store/util/os/entropy.h"
 
 enum { LOCK_WAIT_MS = 10000 };
 

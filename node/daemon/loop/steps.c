@@ -1,7 +1,7 @@
 #include "node/daemon/loop/steps.h"
 
 #include "node/os/clock.h"
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 static void stamp(struct fc_event *event)
 {

@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "node/os/directory.h"
-#include "store/base/decode.h"
-#include "store/os/file.h"
+#include "store/util/decode.h"
+#include "store/util/os/file.h"
 
 enum { CERTIFICATE_BYTES = 64 * 1024 };
 

@@ -9,7 +9,7 @@
 #include "node/daemon/notify/listener.h"
 #include "node/daemon/notify/stream.h"
 #include "node/os/clock.h"
-#include "store/base/thread.h"
+#include "store/util/thread.h"
 
 enum {
     IDLE_US = 50 * 1000,       /* between looks at the log */

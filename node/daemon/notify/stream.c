@@ -2,10 +2,10 @@
 
 #include "node/control/render/record_text.h"
 #include "node/http/v1/cursor.h"
-#include "store/base/list.h"
-#include "store/changelog/tail.h"
-#include "store/json/json.h"
-#include "store/os/entropy.h"
+#include "store/derived/changelog/tail.h"
+#include "store/util/json/json.h"
+#include "store/util/list.h"
+#include "store/util/os/entropy.h"
 
 enum { BATCH = 256, ID_CHARS = 64 };
 

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_DAEMON_NOTIFY_STREAM_H
 #define FC_NODE_DAEMON_NOTIFY_STREAM_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 enum { FC_STREAM_WATCHED_MAX = 2048 }; /* participants whose own heartbeats are subscribed to */
 

@@ -2,10 +2,10 @@
 
 #include <stdlib.h>
 
-#include "store/base/append.h"
-#include "store/base/text.h"
-#include "store/os/file.h"
 #include "store/rdf/graph/characters.h"
+#include "store/util/append.h"
+#include "store/util/os/file.h"
+#include "store/util/text.h"
 
 enum {
     SECRET_BYTES = 16 * 1024,

@@ -3,11 +3,11 @@
 #include <stdlib.h>
 
 #include "node/formats/dcat_export/entry.h"
-#include "store/base/append.h"
+#include "store/core/record/part.h"
+#include "store/core/replica/taken_down.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/nquads.h"
-#include "store/record/part.h"
-#include "store/replica/taken_down.h"
+#include "store/util/append.h"
 
 static bool is_public(const struct fc_replica *replica, const struct fc_hash *participant,
                       const struct fc_entry *entry)

@@ -4,7 +4,7 @@
 #define FC_NODE_DAEMON_SPARQL_GRAPHS_H
 
 #include "node/state/config/config.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 enum { FC_SPARQL_SHARDS = 256, FC_SPARQL_NAME_BYTES = FC_CONFIG_GRAPH_PREFIX_BYTES + 160 };
 

@@ -4,7 +4,7 @@
 
 #include "node/daemon/sparql/worker.h"
 #include "node/state/sparql/status.h"
-#include "store/base/thread.h"
+#include "store/util/thread.h"
 
 struct fc_sparql_mirror {
     struct fc_sparql_setup setup;

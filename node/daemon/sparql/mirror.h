@@ -5,7 +5,7 @@
 
 #include "node/state/access/privacy_state.h"
 #include "node/state/config/log.h"
-#include "store/replica/reader.h"
+#include "store/core/replica/reader.h"
 
 struct fc_sparql_mirror;
 /* The arguments are borrowed. FC_E_NOMEM. */

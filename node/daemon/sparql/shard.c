@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 /* Virtuoso compiles an update, in a time that grows faster than its size. */
 enum { BATCH_GRAPHS = 50, BATCH_TRIPLES = 500, BATCH_BYTES = 512 * 1024 };

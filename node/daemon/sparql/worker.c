@@ -6,7 +6,7 @@
 
 #include "node/daemon/sparql/shard.h"
 #include "node/os/clock.h"
-#include "store/rules/privacy.h"
+#include "store/core/rules/privacy.h"
 
 enum {
     POLL_MS = 50,     /* between looks at the replica */

@@ -8,7 +8,7 @@
 #include "node/state/home/key_set.h"
 #include "node/state/home/lapsed.h"
 #include "node/state/home/revocation.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 enum { RUN_US = 1000 * 1000, BEHIND_AGAIN_US = 60 * RUN_US, ROOM_BYTES = 1024 * 1024 };
 

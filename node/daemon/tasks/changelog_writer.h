@@ -1,10 +1,10 @@
-/* Changelog writer: keeps the change log (store/changelog/log.h) up to date with the catalogue, one
- * batch per event loop iteration and using a small share of the time. */
+/* Changelog writer: keeps the change log (store/derived/changelog/log.h) up to date with the
+ * catalogue, one batch per event loop iteration and using a small share of the time. */
 #ifndef FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 #define FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 
 #include "node/http/interop/interop.h"
-#include "store/changelog/follow.h"
+#include "store/derived/changelog/follow.h"
 
 struct fc_changelog_writer {
     struct fc_replica *replica;

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "node/control/encryption/owner.h"
-#include "node/control/encryption/roster.h"
+#include "node/control/restricted/owner.h"
+#include "node/control/restricted/roster.h"
 #include "node/control/rpc/message.h"
 #include "node/control/rpc/write_request.h"
 #include "node/state/access/grant.h"

@@ -4,7 +4,7 @@
 #ifndef FC_NODE_DAEMON_TASKS_GROUP_KEEPER_H
 #define FC_NODE_DAEMON_TASKS_GROUP_KEEPER_H
 
-#include "node/control/encryption/checks.h"
+#include "node/control/restricted/checks.h"
 #include "node/control/rpc/service.h"
 #include "node/state/config/log.h"
 

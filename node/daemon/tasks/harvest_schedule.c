@@ -13,8 +13,8 @@
 #include "node/os/spawn_self.h"
 #include "node/state/home/restored.h"
 #include "node/state/sources/source.h"
-#include "store/base/quick_hash.h"
-#include "store/base/thread.h"
+#include "store/util/quick_hash.h"
+#include "store/util/thread.h"
 
 enum {
     LOOK_MS = 2000,           /* between checks for due sources */

@@ -4,7 +4,7 @@
 #define FC_NODE_DAEMON_TASKS_INDEXING_H
 
 #include "node/state/config/log.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_indexing {
     struct fc_replica *replica;

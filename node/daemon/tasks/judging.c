@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "node/os/clock.h"
-#include "store/base/thread.h"
-#include "store/verdict/batch.h"
+#include "store/derived/rules/batch.h"
+#include "store/util/thread.h"
 
 enum {
     BATCH_US = 250 * 1000,      /* of judging, between two commits */

@@ -1,10 +1,11 @@
-/* Background judging of entries under the federation's rules (store/verdict/batch.h): a thread
- * judges one batch at a time, and the event loop stores it. Without rules there is no thread. */
+/* Background judging of entries under the federation's rules (store/derived/rules/batch.h): a
+ * thread judges one batch at a time, and the event loop stores it. Without rules there is no
+ * thread. */
 #ifndef FC_NODE_DAEMON_TASKS_JUDGING_H
 #define FC_NODE_DAEMON_TASKS_JUDGING_H
 
 #include "node/state/config/log.h"
-#include "store/replica/reader.h"
+#include "store/core/replica/reader.h"
 
 struct fc_judging;
 /* The arguments are borrowed. FC_E_NOMEM. */

@@ -2,7 +2,7 @@
 
 #include "net/core/core.h"
 #include "node/state/home/restored.h"
-#include "store/rules/privacy.h"
+#include "store/core/rules/privacy.h"
 
 enum { RETRY_US = 10 * 1000 * 1000 };
 

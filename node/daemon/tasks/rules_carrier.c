@@ -1,7 +1,7 @@
 #include "node/daemon/tasks/rules_carrier.h"
 
 #include "node/control/rpc/write_request.h"
-#include "store/rules/pieces.h"
+#include "store/core/rules/pieces.h"
 
 enum { PIECES_PER_RUN = 8, RUNS_PER_TURN = 2, TURNS = 60 };
 

@@ -1,11 +1,11 @@
-/* Background scrubbing of the store (store/scrub/scrub.h): a check of its pages on another thread,
- * then one short step of the pass per event loop iteration. */
+/* Background scrubbing of the store (store/maintenance/scrub.h): a check of its pages on another
+ * thread, then one short step of the pass per event loop iteration. */
 #ifndef FC_NODE_DAEMON_TASKS_SCRUBBING_H
 #define FC_NODE_DAEMON_TASKS_SCRUBBING_H
 
 #include "node/os/call_queue.h"
 #include "node/state/config/log.h"
-#include "store/scrub/scrub.h"
+#include "store/maintenance/scrub.h"
 
 struct fc_scrubbing { /* set the first two members, and zero the others */
     struct fc_replica *replica;

@@ -8,7 +8,7 @@
 #include "node/control/render/record_text.h"
 #include "node/control/rpc/held_back.h"
 #include "node/os/clock.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 enum {
     RUN_US = 1000 * 1000,

@@ -10,8 +10,8 @@
 #include "node/state/home/author.h"
 #include "node/state/home/expiry.h"
 #include "node/state/home/keyfile.h"
-#include "store/record/node_tag.h"
-#include "store/replica/checkpoint.h"
+#include "store/core/record/node_tag.h"
+#include "store/core/replica/checkpoint.h"
 
 enum {
     CHECK_MS = 1000,

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "node/state/views/pool.h"
-#include "store/derived/derived.h"
+#include "node/state/restricted/pool.h"
+#include "store/derived/views/derived.h"
 
 enum { WAIT_US = 20 * 1000 };
 

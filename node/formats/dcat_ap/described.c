@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/base/hash_map.h"
-#include "store/base/quick_hash.h"
+#include "store/util/hash_map.h"
+#include "store/util/quick_hash.h"
 
 /* 128 bits of the digest of an IRI: a national portal has a million IRIs. */
 struct name {

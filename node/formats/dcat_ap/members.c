@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
-#include "store/document/text.h"
-#include "store/text/domain.h"
+#include "store/model/document/text.h"
+#include "store/util/list.h"
+#include "store/util/text/domain.h"
 
 void fc_dcat_members_finish(struct fc_dcat_members *members)
 {

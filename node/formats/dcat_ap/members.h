@@ -4,7 +4,7 @@
 #ifndef FC_NODE_FORMATS_DCAT_AP_MEMBERS_H
 #define FC_NODE_FORMATS_DCAT_AP_MEMBERS_H
 
-#include "store/record/record.h"
+#include "store/core/record/record.h"
 
 struct fc_dcat_member {
     struct fc_hash id;

@@ -4,11 +4,11 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/date.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/read.h"
+#include "store/util/date.h"
 
 static const char digits[] = "0123456789";
 

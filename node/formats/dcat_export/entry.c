@@ -6,7 +6,7 @@
 #include "node/formats/dcat_export/mapping.h"
 #include "node/formats/dcat_export/reassemble.h"
 #include "node/formats/dcat_export/written.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/read.h"

@@ -6,10 +6,10 @@
 
 #include "node/formats/dcat_export/agents.h"
 #include "node/formats/dcat_export/entry.h"
-#include "store/base/date.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
+#include "store/util/date.h"
 
 struct fc_dcat_export {
     enum fc_dcat_syntax syntax;

@@ -16,8 +16,8 @@
 
 #include "node/formats/dcat_ap/conform.h"
 #include "node/formats/dcat_ap/described.h"
+#include "store/core/record/record.h"
 #include "store/rdf/contexts/contexts.h"
-#include "store/record/record.h"
 
 struct fc_dcat_catalog { /* texts are borrowed until the end */
     const char *iri, *title, *description;

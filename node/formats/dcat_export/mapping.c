@@ -4,11 +4,11 @@
 #include <stdio.h>
 
 #include "node/formats/dcat_export/say.h"
-#include "store/base/date.h"
-#include "store/base/percent.h"
-#include "store/document/contact.h"
-#include "store/document/text.h"
+#include "store/model/document/contact.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/date.h"
+#include "store/util/percent.h"
 
 #define DCAT_AP    "http://data.europa.eu/r5r/"
 #define RDFS_LABEL "http://www.w3.org/2000/01/rdf-schema#label"

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_FORMATS_DCAT_EXPORT_MAPPING_H
 #define FC_NODE_FORMATS_DCAT_EXPORT_MAPPING_H
 
-#include "store/description/description.h"
+#include "store/model/description/description.h"
 #include "store/rdf/graph/rdf.h"
 
 /* Both add statements about `key`, and leave out values that RDF cannot express. FC_E_NOMEM. */

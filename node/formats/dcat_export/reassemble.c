@@ -2,11 +2,11 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
+#include "store/core/record/part.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/read.h"
-#include "store/record/part.h"
+#include "store/util/list.h"
 
 struct keys {
     char **list; /* owned */

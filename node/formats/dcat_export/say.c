@@ -1,6 +1,6 @@
 #include "node/formats/dcat_export/say.h"
 
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 
 static struct fc_rdf_term node(const char *name)

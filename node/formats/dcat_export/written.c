@@ -2,14 +2,14 @@
 
 #include <string.h>
 
-#include "store/base/limits.h"
-#include "store/base/pack.h"
-#include "store/json/parser.h"
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/take.h"
 #include "store/rdf/write/write.h"
+#include "store/util/json/parser.h"
+#include "store/util/limits.h"
+#include "store/util/pack.h"
 
 enum {
     BYTES_MAX = 128 * 1024, /* too small to exceed the document reader's limit on values */

@@ -9,7 +9,7 @@
 /* Reads an entry's statements into an empty graph and sorts it; the result and its order are the
  * same as with store/rdf/parse/read.h. `*read` false: the document has another layout or is
  * unusually large, and the graph stays empty. If it is true, the document reader
- * (store/description/document.h) would accept the document as DCAT. FC_E_NOMEM. */
+ * (store/model/description/document.h) would accept the document as DCAT. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key,
                                              struct fc_span document, bool *read);
 /* Whether a property, in any vocabulary, marks its subject as a credential or presentation. */

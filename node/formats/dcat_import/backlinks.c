@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "node/formats/dcat_import/kinds.h"
-#include "store/base/list.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/list.h"
 
 enum {
     SHORT_LIST_MAX = 100,  /* members of a list that are examined one by one */

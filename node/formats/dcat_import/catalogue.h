@@ -5,11 +5,11 @@
 #include "node/formats/dcat_import/inventory.h"
 #include "node/formats/dcat_import/pages.h"
 #include "node/formats/dcat_import/unnamed.h"
-#include "store/base/arena.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/lines.h"
 #include "store/rdf/parse/read.h"
+#include "store/util/arena.h"
 
 struct fc_catalogue {            /* all zero is empty */
     struct fc_contexts contexts; /* set before the first page is added */
@@ -30,7 +30,7 @@ struct fc_catalogue {            /* all zero is empty */
 FC_MUST_USE enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                                          enum fc_rdf_syntax syntax, struct fc_span bytes,
                                          const char *base, struct fc_rdf_fault *fault);
-/* Call after the last page: prepares the graph for node/ingest/import/harvest.h. FC_E_BOUND,
+/* Call after the last page: prepares the graph for node/ingest/import/import.h. FC_E_BOUND,
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue);
 /* Whether a context was unavailable, so that entries may seem absent only because they were not

@@ -2,10 +2,10 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
+#include "store/core/record/part.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
-#include "store/record/part.h"
+#include "store/util/list.h"
 
 enum {
     STEPS_MAX = 2,        /* depth for nodes with an IRI */

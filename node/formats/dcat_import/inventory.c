@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
-#include "store/record/record.h"
+#include "store/core/record/record.h"
+#include "store/util/list.h"
 
 void fc_inventory_total(struct fc_inventory *inventory, uint64_t total)
 {

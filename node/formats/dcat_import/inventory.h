@@ -4,7 +4,7 @@
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_INVENTORY_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_INVENTORY_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 struct fc_inventory_record {
     struct fc_hash id, key; /* both by fc_key_hash; `key` is all zero if there is none */

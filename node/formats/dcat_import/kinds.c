@@ -1,8 +1,8 @@
 #include "node/formats/dcat_import/kinds.h"
 
-#include "store/os/spill.h"
+#include "store/core/record/part.h"
 #include "store/rdf/graph/names.h"
-#include "store/record/part.h"
+#include "store/util/os/spill.h"
 
 #define SKOS "http://www.w3.org/2004/02/skos/core#"
 

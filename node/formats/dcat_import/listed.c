@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
-#include "store/os/spill.h"
+#include "store/core/record/part.h"
 #include "store/rdf/graph/names.h"
-#include "store/record/part.h"
+#include "store/util/list.h"
+#include "store/util/os/spill.h"
 
 bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id)
 {

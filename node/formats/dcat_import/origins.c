@@ -6,8 +6,8 @@
 
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/split.h"
-#include "store/base/list.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/list.h"
 
 static const char urn[] = "urn:fedcat:federation:";
 enum { URN = sizeof urn - 1 };

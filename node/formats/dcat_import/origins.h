@@ -9,12 +9,13 @@
  * handling: each federation follows its own source.
  *
  * A catalogue names its federation in its records (node/formats/dcat_export/export.h), a stream in
- * its own description (node/http/ldes/stream.h). An entry can state only its own origins. */
+ * its own description (node/http/interop/ldes_stream.h). An entry can state only its own origins.
+ */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_ORIGINS_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_ORIGINS_H
 
-#include "store/base/crypto.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/crypto.h"
 
 enum { FC_DCAT_ORIGIN_BYTES = 96 };
 /* "urn:fedcat:federation:..."; returns `out`. */

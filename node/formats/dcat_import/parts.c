@@ -5,11 +5,11 @@
 
 #include "node/formats/dcat_export/entry.h"
 #include "node/formats/dcat_import/words.h"
-#include "store/base/limits.h"
-#include "store/base/list.h"
+#include "store/core/record/part.h"
 #include "store/rdf/graph/fault.h"
 #include "store/rdf/graph/names.h"
-#include "store/record/part.h"
+#include "store/util/limits.h"
+#include "store/util/list.h"
 
 enum {
     FEW = 64,            /* up to this many values of a property stay in the entry */

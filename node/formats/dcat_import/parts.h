@@ -6,8 +6,8 @@
  * starting with the bits 01 go into part "01", or into "010" and "011" if there are too many.
  * Adding, changing or removing a distribution therefore affects only its own part. The entry lists
  * all parts (dct:hasPart), each with the hash of its document, so that the entry changes with them,
- * and with the words it contains, so that searches find the entry. See store/record/part.h for how
- * parts are identified. */
+ * and with the words it contains, so that searches find the entry. See store/core/record/part.h for
+ * how parts are identified. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_PARTS_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_PARTS_H
 

@@ -8,13 +8,13 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/parts.h"
 #include "node/formats/dcat_import/subject.h"
-#include "store/base/limits.h"
-#include "store/base/list.h"
-#include "store/base/thread_pool.h"
-#include "store/os/resident.h"
-#include "store/os/spill.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
+#include "store/util/limits.h"
+#include "store/util/list.h"
+#include "store/util/os/resident.h"
+#include "store/util/os/spill.h"
+#include "store/util/thread_pool.h"
 
 enum {
     SURELY_LARGE = 4 * FC_CONTENT_BYTES_MAX, /* as it is measured: no such document fits */

@@ -3,8 +3,8 @@
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_SPLIT_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_SPLIT_H
 
-#include "store/base/limits.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/limits.h"
 
 /* Raised when the same statements make other documents than before. */
 #define FC_DCAT_DOCUMENTS "1"

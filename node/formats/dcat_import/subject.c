@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "node/formats/dcat_export/written.h"
-#include "store/base/limits.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/limits.h"
 
 #define SKOS "http://www.w3.org/2004/02/skos/core#"
 #define ADMS "http://www.w3.org/ns/adms#"

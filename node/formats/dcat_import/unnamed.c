@@ -6,10 +6,10 @@
 
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/split.h"
-#include "store/base/crypto.h"
-#include "store/base/list.h"
-#include "store/os/spill.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/crypto.h"
+#include "store/util/list.h"
+#include "store/util/os/spill.h"
 
 enum { DEPTH = 4, ALIKE_MAX = 1000 };
 

@@ -3,12 +3,12 @@
 #include <stdlib.h>
 
 #include "node/formats/dcat_export/entry.h"
-#include "store/base/crypto.h"
-#include "store/base/hash_map.h"
-#include "store/base/list.h"
+#include "store/core/record/part.h"
 #include "store/rdf/graph/names.h"
-#include "store/record/part.h"
-#include "store/text/words.h"
+#include "store/util/crypto.h"
+#include "store/util/hash_map.h"
+#include "store/util/list.h"
+#include "store/util/text/words.h"
 
 struct word {
     struct fc_span language, text; /* original spelling */

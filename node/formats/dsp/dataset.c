@@ -6,7 +6,7 @@
 #include "node/formats/dsp/form.h"
 #include "node/formats/dsp/upstream.h"
 #include "node/formats/dsp/writing.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 
 enum { REST_BYTES_MAX = 32 * 1024 }; /* of what a dataset carries beside the protocol's own */

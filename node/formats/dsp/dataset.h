@@ -7,7 +7,7 @@
 
 #include "node/formats/dsp/policy.h"
 #include "node/formats/dsp/services.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 
 enum fc_dsp_outcome {
     FC_DSP_DATASET,     /* it is one */

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "node/formats/dsp/policy.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 enum { FILE_BYTES_MAX = 64 * 1024 };
 

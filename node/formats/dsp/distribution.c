@@ -7,7 +7,7 @@
 
 #include "node/formats/dsp/form.h"
 #include "node/formats/dsp/writing.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 
 enum { DISTRIBUTIONS_MAX = 256, FORMAT_BYTES_MAX = 256, DESCRIBED_BYTES_MAX = 1024 * 1024 };

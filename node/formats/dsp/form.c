@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "node/formats/dsp/vocabulary.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 
 /* -- terms ------------------------------------------------------------------------------------- */
@@ -126,7 +126,7 @@ static const char *fault_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_
 
 const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
 {
-    enum { LEVELS_MAX = 16 }; /* the limit of store/json/json.h */
+    enum { LEVELS_MAX = 16 }; /* the limit of store/util/json/json.h */
     return !value->unknown && fc_dsp_levels(value) > LEVELS_MAX
                ? "it is nested too deeply to be written (the limit is 16 levels)"
                : fault_of(scratch, value);

@@ -5,7 +5,7 @@
 #define FC_NODE_FORMATS_DSP_FORM_H
 
 #include "node/formats/dsp/frame.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 /* The protocol's term for an ODRL IRI; any other IRI is returned unchanged. */
 const char *fc_dsp_form_word(const char *iri);

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 
 const struct fc_json_value *fc_dsp_member(const struct fc_json_value *object, const char *name)
 {

@@ -1,10 +1,10 @@
 /* Accessors for protocol messages, whose schema is fixed. Connectors send them compacted or
  * expanded, so names are compared without their prefix or namespace. Not for entries: those are
- * read by store/document/statements.h. */
+ * read by store/model/document/statements.h. */
 #ifndef FC_NODE_FORMATS_DSP_MESSAGE_H
 #define FC_NODE_FORMATS_DSP_MESSAGE_H
 
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 /* A member by its name or its local name; NULL if there is none. */
 const struct fc_json_value *fc_dsp_member(const struct fc_json_value *object, const char *name);

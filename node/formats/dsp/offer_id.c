@@ -3,7 +3,7 @@
 
 #include "node/formats/dsp/policy.h"
 #include "node/formats/dsp/upstream.h"
-#include "store/json/base64.h"
+#include "store/util/json/base64.h"
 
 enum { DIGITS = 32, UUID_BYTES = 36 };
 

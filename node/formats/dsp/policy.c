@@ -5,7 +5,7 @@
 
 #include "node/formats/dsp/form.h"
 #include "node/formats/dsp/vocabulary.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 
 struct writing {
     struct fc_dsp_scratch *scratch;

@@ -6,7 +6,7 @@
 #define FC_NODE_FORMATS_DSP_POLICY_H
 
 #include "node/formats/dsp/frame.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 enum {
     FC_DSP_POLICIES_MAX = 16,        /* of one document */

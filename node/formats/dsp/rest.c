@@ -5,7 +5,7 @@
 #include "node/formats/dsp/form.h"
 #include "node/formats/dsp/vocabulary.h"
 #include "node/formats/dsp/writing.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 
 enum { LEFT_OUT_MAX = 16 }; /* omitted properties that are reported */

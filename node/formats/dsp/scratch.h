@@ -2,7 +2,7 @@
 #ifndef FC_NODE_FORMATS_DSP_SCRATCH_H
 #define FC_NODE_FORMATS_DSP_SCRATCH_H
 
-#include "store/base/arena.h"
+#include "store/util/arena.h"
 
 struct fc_dsp_scratch { /* all zero is empty */
     struct fc_arena arena;

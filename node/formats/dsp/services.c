@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
+#include "store/util/list.h"
 
 static bool is_listed(const struct fc_dsp_services *services, const struct fc_hash *hash)
 {

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_DSP_SERVICES_H
 #define FC_NODE_FORMATS_DSP_SERVICES_H
 
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 enum { FC_DSP_SERVICES_MAX = 1000 }; /* per page; each dataset still names its own */
 

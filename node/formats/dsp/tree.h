@@ -3,8 +3,8 @@
 #ifndef FC_NODE_FORMATS_DSP_TREE_H
 #define FC_NODE_FORMATS_DSP_TREE_H
 
-#include "store/base/crypto.h"
-#include "store/document/statements.h"
+#include "store/model/document/statements.h"
+#include "store/util/crypto.h"
 
 enum fc_dsp_kind { FC_DSP_LITERAL, FC_DSP_NODE, FC_DSP_LIST };
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/formats/dsp/vocabulary.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 
 bool fc_dsp_upstream_is_key(const char *id)
 {

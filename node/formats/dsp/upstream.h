@@ -1,4 +1,4 @@
-/* Upstream ids: datasets harvested from other connectors (node/ingest/protocols/dataspace.c) keep
+/* Upstream ids: datasets harvested from other connectors (node/ingest/harvesters/dataspace.c) keep
  * their original ids, so that a user who finds one here can negotiate for it there.
  *
  * An entry's key is an IRI, but a connector's id can be any string: an EDC asset may be "my-asset",
@@ -14,7 +14,7 @@
 #ifndef FC_NODE_FORMATS_DSP_UPSTREAM_H
 #define FC_NODE_FORMATS_DSP_UPSTREAM_H
 
-#include "store/document/statements.h"
+#include "store/model/document/statements.h"
 
 /* Whether an id is globally unique and can be used as a key unchanged. */
 bool fc_dsp_upstream_is_key(const char *id);

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_DSP_VOCABULARY_H
 #define FC_NODE_FORMATS_DSP_VOCABULARY_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 #define FC_ODRL "http://www.w3.org/ns/odrl/2/"
 #define FC_EDC  "https://w3id.org/edc/v0.0.1/ns/"

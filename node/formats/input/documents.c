@@ -10,9 +10,9 @@
 #include "node/formats/input/split.h"
 #include "node/formats/sheet/sheet.h"
 #include "node/formats/table/workbook.h"
-#include "store/base/decode.h"
-#include "store/base/limits.h"
-#include "store/os/file.h"
+#include "store/util/decode.h"
+#include "store/util/limits.h"
+#include "store/util/os/file.h"
 
 static bool ends_with(const char *name, const char *const *endings, size_t count)
 {

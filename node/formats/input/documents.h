@@ -1,10 +1,10 @@
 /* The documents a person names: files, directories (sorted, recursively), standard input ("-"), and
  * NDJSON, one document a line. A file may hold several (node/formats/input/split.h), and is read as
- * programs save it (store/base/decode.h). */
+ * programs save it (store/util/decode.h). */
 #ifndef FC_NODE_FORMATS_INPUT_DOCUMENTS_H
 #define FC_NODE_FORMATS_INPUT_DOCUMENTS_H
 
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 
 enum { FC_DOCUMENTS_BYTES_MAX = 512 * 1024 * 1024 }; /* a file that is not NDJSON */
 

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "store/base/ascii.h"
-#include "store/json/scan.h"
+#include "store/util/ascii.h"
+#include "store/util/json/scan.h"
 
 size_t fc_elements_skip_blanks(struct fc_span text, size_t pos)
 {

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_INPUT_ELEMENTS_H
 #define FC_NODE_FORMATS_INPUT_ELEMENTS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Skips white space and the byte order marks between concatenated files. */
 size_t fc_elements_skip_blanks(struct fc_span text, size_t pos);

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "node/formats/input/elements.h"
-#include "store/base/limits.h"
-#include "store/base/sorted.h"
-#include "store/document/members.h"
+#include "store/model/document/members.h"
+#include "store/util/limits.h"
+#include "store/util/sorted.h"
 
 enum { STEPS_MAX = 1 << 20 }; /* references followed, over all subjects */
 

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_INPUT_GRAPH_H
 #define FC_NODE_FORMATS_INPUT_GRAPH_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 typedef enum fc_err fc_split_each(void *ctx, const uint8_t *begins, struct fc_span document);
 /* If all elements are nodes of expanded JSON-LD, emits a document per subject; otherwise `*taken`

@@ -2,7 +2,7 @@
 
 #include "node/formats/input/elements.h"
 #include "node/formats/input/graph.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 
 /* -- positions --------------------------------------------------------------------------------- */
 

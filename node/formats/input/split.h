@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_INPUT_SPLIT_H
 #define FC_NODE_FORMATS_INPUT_SPLIT_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_split {
     void *ctx;

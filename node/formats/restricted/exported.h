@@ -6,7 +6,7 @@
 #define FC_NODE_FORMATS_RESTRICTED_EXPORTED_H
 
 #include "node/formats/restricted/offer.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 struct fc_exported_offer {
     struct fc_restricted_offer offer;

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "node/formats/restricted/plaintext.h"
-#include "store/base/limits.h"
-#include "store/base/text.h"
+#include "store/util/limits.h"
+#include "store/util/text.h"
 
 enum {
     FIELDS = 2,

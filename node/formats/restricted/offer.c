@@ -1,8 +1,8 @@
 #include "node/formats/restricted/offer.h"
 
 #include "node/formats/restricted/plaintext.h"
-#include "store/base/limits.h"
-#include "store/base/text.h"
+#include "store/util/limits.h"
+#include "store/util/text.h"
 
 enum {
     FIELDS = 4,

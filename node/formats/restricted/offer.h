@@ -3,7 +3,7 @@
 #define FC_NODE_FORMATS_RESTRICTED_OFFER_H
 
 #include "node/formats/restricted/restricted.h"
-#include "store/record/delta.h"
+#include "store/core/record/delta.h"
 
 /* The entry that readers see. Its document is not examined here. */
 struct fc_restricted_offer {

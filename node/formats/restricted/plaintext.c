@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "store/base/limits.h"
+#include "store/util/limits.h"
 
 enum { VERSION = 1, PLACE_FIELDS = 3 };
 

@@ -3,9 +3,9 @@
 #ifndef FC_NODE_FORMATS_RESTRICTED_PLAINTEXT_H
 #define FC_NODE_FORMATS_RESTRICTED_PLAINTEXT_H
 
-#include "node/formats/jwe/jwe.h"
+#include "node/formats/restricted/jwe.h"
 #include "node/formats/restricted/restricted.h"
-#include "store/base/pack.h"
+#include "store/util/pack.h"
 
 /* Makes room in the empty `plain`, so that it never moves and leaves a copy behind. */
 void fc_plaintext_reserve(struct fc_buf *plain, size_t bytes);

@@ -1,8 +1,8 @@
 #include "node/formats/restricted/reading_key.h"
 
-#include "node/formats/jwe/jwk.h"
+#include "node/formats/restricted/jwk.h"
 #include "node/formats/restricted/plaintext.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 enum fc_err fc_reading_key_entry_write(const struct fc_key *key, struct fc_buf *out)
 {

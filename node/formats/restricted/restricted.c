@@ -2,8 +2,8 @@
 
 #include <assert.h>
 
-#include "store/base/append.h"
-#include "store/json/base64.h"
+#include "store/util/append.h"
+#include "store/util/json/base64.h"
 
 enum { ID_BYTES = 16 };
 _Static_assert((4 * ID_BYTES + 2) / 3 == FC_RESTRICTED_ID_CHARS, "an id in base64url");

@@ -10,8 +10,8 @@
 #ifndef FC_NODE_FORMATS_RESTRICTED_RESTRICTED_H
 #define FC_NODE_FORMATS_RESTRICTED_RESTRICTED_H
 
-#include "store/base/crypto.h"
-#include "store/record/restricted.h"
+#include "store/core/record/restricted.h"
+#include "store/util/crypto.h"
 
 enum {
     FC_RESTRICTED_MEMBERS_MAX = 4096, /* of a group, including its provider */

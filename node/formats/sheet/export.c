@@ -5,8 +5,8 @@
 
 #include "node/formats/sheet/reading.h"
 #include "node/formats/table/writer.h"
-#include "store/base/append.h"
-#include "store/base/list.h"
+#include "store/util/append.h"
+#include "store/util/list.h"
 
 enum { END_OF_ROW = 0xffff, END_OF_ENTRY = 0xfffe };
 

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_FORMATS_SHEET_FIELDS_H
 #define FC_NODE_FORMATS_SHEET_FIELDS_H
 
-#include "store/codes/codes.h"
+#include "store/model/codes/codes.h"
 
 /* In the order of the template's columns, and of the names in heading_names.c. Tokens
  * hold these numbers, so add new fields at the end. */

@@ -1,7 +1,7 @@
 /* Matches an offer's rows to its files (distributions) and applies them, with the licence, which
  * may belong to a file or to the whole offer. */
 #include "node/formats/sheet/reading.h"
-#include "store/base/quick_hash.h"
+#include "store/util/quick_hash.h"
 
 /* What identifies a file, from the surest on: all its cells, its download URL, its access URL. */
 enum { BY_ALL, BY_DOWNLOAD, BY_ACCESS, SIGNATURES };

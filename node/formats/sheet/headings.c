@@ -5,10 +5,10 @@
 #include <stdio.h>
 
 #include "node/formats/table/workbook.h"
-#include "store/base/ascii.h"
-#include "store/base/quick_hash.h"
 #include "store/rdf/graph/rdf.h"
-#include "store/text/words.h"
+#include "store/util/ascii.h"
+#include "store/util/quick_hash.h"
+#include "store/util/text/words.h"
 
 enum { SLOTS = 8192 };
 

@@ -7,11 +7,11 @@
 #include <strings.h>
 
 #include "node/formats/sheet/reading.h"
-#include "store/base/crypto.h"
-#include "store/base/hash_map.h"
-#include "store/base/percent.h"
-#include "store/base/quick_hash.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
+#include "store/util/crypto.h"
+#include "store/util/hash_map.h"
+#include "store/util/percent.h"
+#include "store/util/quick_hash.h"
 
 #define DEFAULT_BASE "urn:fedcat:sheet:"
 #define TITLE_PART   "title:" /* no ID gives this, because its colon would be encoded */

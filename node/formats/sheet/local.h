@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_SHEET_LOCAL_H
 #define FC_NODE_FORMATS_SHEET_LOCAL_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_LOCAL_BYTES = 64 };
 

@@ -3,10 +3,10 @@
 #include <stdlib.h>
 
 #include "node/formats/sheet/local.h"
-#include "store/base/ascii.h"
-#include "store/base/date.h"
 #include "store/rdf/graph/names.h"
-#include "store/text/words.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+#include "store/util/text/words.h"
 
 enum { MONTHS = 12 };
 

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "node/formats/sheet/local.h"
-#include "store/base/ascii.h"
-#include "store/text/words.h"
+#include "store/util/ascii.h"
+#include "store/util/text/words.h"
 
 /* Folded phrases, each between bars. */
 static const char free_of_charge[] =

@@ -4,7 +4,7 @@
 #include "node/formats/dcat_export/written.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/sheet/sheet.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/read.h"

@@ -4,8 +4,8 @@
 #define FC_NODE_FORMATS_SHEET_MODEL_H
 
 #include "node/formats/sheet/fields.h"
-#include "store/base/arena.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/arena.h"
 
 struct fc_sheet_statement {
     struct fc_sheet_statement *next;

@@ -2,10 +2,10 @@
 #include <strings.h>
 
 #include "node/formats/sheet/reading.h"
-#include "store/description/document.h"
-#include "store/document/text.h"
+#include "store/model/description/document.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
-#include "store/text/value_name.h"
+#include "store/util/text/value_name.h"
 
 static void append_cell(struct fc_sheet_model *model, struct fc_sheet_cell **list,
                         struct fc_sheet_cell cell)

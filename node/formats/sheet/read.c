@@ -2,8 +2,8 @@
 #include <stdlib.h>
 
 #include "node/formats/sheet/reading.h"
-#include "store/base/ascii.h"
-#include "store/os/resident.h"
+#include "store/util/ascii.h"
+#include "store/util/os/resident.h"
 
 enum { SAMPLE_BYTES = 64 * 1024 };
 

@@ -2,7 +2,7 @@
 #include <stdarg.h>
 
 #include "node/formats/sheet/reading.h"
-#include "store/base/text.h"
+#include "store/util/text.h"
 
 enum {
     VALUE_BYTES = 120,

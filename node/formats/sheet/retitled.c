@@ -2,7 +2,7 @@
 #include <strings.h>
 
 #include "node/formats/sheet/reading.h"
-#include "store/text/words.h"
+#include "store/util/text/words.h"
 
 enum { TITLE_BYTES = 256, TITLE_WORDS = 32, TYPO_WORD_BYTES = 5 };
 

@@ -3,12 +3,12 @@
 #include <strings.h>
 
 #include "node/formats/table/workbook.h"
-#include "store/base/ascii.h"
-#include "store/base/text.h"
-#include "store/document/country.h"
-#include "store/document/text.h"
+#include "store/model/document/country.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
-#include "store/text/theme.h"
+#include "store/util/ascii.h"
+#include "store/util/text.h"
+#include "store/util/text/theme.h"
 
 struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
                                               const char *predicate)

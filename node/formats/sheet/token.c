@@ -9,9 +9,9 @@
 #include <stdlib.h>
 
 #include "node/formats/sheet/reading.h"
-#include "store/base/append.h"
-#include "store/base/crypto.h"
-#include "store/base/quick_hash.h"
+#include "store/util/append.h"
+#include "store/util/crypto.h"
+#include "store/util/quick_hash.h"
 
 enum {
     OWNER_CHARS = sizeof "fc1-12345678-" - 1,

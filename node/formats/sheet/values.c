@@ -3,13 +3,13 @@
 #include <strings.h>
 
 #include "node/formats/sheet/reading.h"
-#include "store/base/ascii.h"
-#include "store/base/date.h"
-#include "store/document/contact.h"
-#include "store/document/country.h"
-#include "store/document/text.h"
+#include "store/model/document/contact.h"
+#include "store/model/document/country.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
-#include "store/text/theme.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+#include "store/util/text/theme.h"
 
 #define PREFERRED_LABEL "http://www.w3.org/2004/02/skos/core#prefLabel"
 #define LABEL           "http://www.w3.org/2000/01/rdf-schema#label"

@@ -4,9 +4,9 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
-#include "store/base/date.h"
-#include "store/os/resident.h"
-#include "store/text/compose.h"
+#include "store/util/date.h"
+#include "store/util/os/resident.h"
+#include "store/util/text/compose.h"
 
 void fc_table_builder_finish(struct fc_workbook_builder *builder)
 {

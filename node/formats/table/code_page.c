@@ -4,8 +4,8 @@
 #include <strings.h>
 #include <uchar.h>
 
-#include "store/base/ascii.h"
-#include "store/text/words.h"
+#include "store/util/ascii.h"
+#include "store/util/text/words.h"
 
 enum { WESTERN, CENTRAL, CYRILLIC, GREEK, BALTIC, LATIN_2, PAGES };
 static const struct fc_code_page pages[PAGES] = {

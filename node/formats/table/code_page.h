@@ -2,7 +2,7 @@
 #ifndef FC_NODE_FORMATS_TABLE_CODE_PAGE_H
 #define FC_NODE_FORMATS_TABLE_CODE_PAGE_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_code_page {
     const char *name;

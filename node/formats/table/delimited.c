@@ -4,9 +4,9 @@
 
 #include "node/formats/table/code_page.h"
 #include "node/formats/table/readers.h"
-#include "store/base/ascii.h"
-#include "store/base/decode.h"
-#include "store/base/pack.h"
+#include "store/util/ascii.h"
+#include "store/util/decode.h"
+#include "store/util/pack.h"
 
 enum { SAMPLE_BYTES = 64 * 1024 };
 

@@ -1,6 +1,6 @@
 #include "node/formats/table/problem.h"
 
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 void fc_sheet_problem_json(struct fc_json *json, const struct fc_sheet_problem *problem)
 {

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_FORMATS_TABLE_PROBLEM_H
 #define FC_NODE_FORMATS_TABLE_PROBLEM_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* The codes. Of the file: unreadable (damaged, encrypted, not a table), old_excel, too_large,
  * encoding, no_headings, rows_above. Of rows: skipped_row. Of a column: unknown_column,

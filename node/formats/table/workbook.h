@@ -1,10 +1,10 @@
 /* Spreadsheet reader: CSV in its usual dialects and encodings, XLSX and ODS, as rows of non-empty
- * cells. A large workbook is kept in file-backed memory (store/os/spill.h). */
+ * cells. A large workbook is kept in file-backed memory (store/util/os/spill.h). */
 #ifndef FC_NODE_FORMATS_TABLE_WORKBOOK_H
 #define FC_NODE_FORMATS_TABLE_WORKBOOK_H
 
 #include "node/formats/table/problem.h"
-#include "store/os/spill.h"
+#include "store/util/os/spill.h"
 
 enum {
     FC_WORKBOOK_BYTES_MAX = 512 * 1024 * 1024, /* unpacked; also the text of all cells together */

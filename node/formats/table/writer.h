@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_TABLE_WRITER_H
 #define FC_NODE_FORMATS_TABLE_WRITER_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_table_writer { /* set `separator` for CSV; the rest starts as zero */
     char separator;      /* 0: XLSX */

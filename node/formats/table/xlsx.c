@@ -4,10 +4,10 @@
 
 #include "node/formats/table/package.h"
 #include "node/formats/table/readers.h"
-#include "store/base/ascii.h"
-#include "store/base/crypto.h"
-#include "store/base/hash_map.h"
-#include "store/text/words.h"
+#include "store/util/ascii.h"
+#include "store/util/crypto.h"
+#include "store/util/hash_map.h"
+#include "store/util/text/words.h"
 
 enum {
     PATH_BYTES = 512,

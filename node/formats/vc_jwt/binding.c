@@ -5,7 +5,7 @@
 
 #include "node/formats/vc_jwt/signer.h"
 #include "node/formats/vc_jwt/verdict.h"
-#include "store/json/base64.h"
+#include "store/util/json/base64.h"
 
 /* Sets a verdict that names the invalid member. */
 static void refuse(struct fc_credential *one, enum fc_credential_state state, const char *member)

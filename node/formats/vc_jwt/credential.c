@@ -8,7 +8,7 @@
 #include "node/formats/vc_jwt/data_model.h"
 #include "node/formats/vc_jwt/token.h"
 #include "node/formats/vc_jwt/verdict.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 
 struct checking {
     const struct fc_credential_resolver *resolver; /* of the document itself */
@@ -96,7 +96,7 @@ static void judge_period(const struct period *period)
 
 /* -- finding them ------------------------------------------------------------------------------ */
 
-/* The ways of store/document/envelope.c, but every statement counts. */
+/* The ways of store/model/document/envelope.c, but every statement counts. */
 static void visit(struct checking *c, const struct fc_json_view *value, unsigned wraps);
 
 static void visit_members(struct checking *c, const struct fc_json_view *object, unsigned wraps)

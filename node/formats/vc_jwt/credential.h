@@ -6,8 +6,8 @@
 #ifndef FC_NODE_FORMATS_VC_JWT_CREDENTIAL_H
 #define FC_NODE_FORMATS_VC_JWT_CREDENTIAL_H
 
-#include "store/base/crypto.h"
-#include "store/base/limits.h"
+#include "store/util/crypto.h"
+#include "store/util/limits.h"
 
 enum fc_credential_state {
     FC_CREDENTIAL_UNSIGNED,       /* bears no signature of its own */

@@ -5,7 +5,7 @@
 
 #include "node/formats/vc_jwt/data_model_terms.h"
 #include "node/formats/vc_jwt/token.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 #define CONTEXT_V1   "https://www.w3.org/2018/credentials/v1"
 #define CONTEXT_V2   "https://www.w3.org/ns/credentials/v2"

@@ -8,7 +8,7 @@
 #ifndef FC_NODE_FORMATS_VC_JWT_DATA_MODEL_H
 #define FC_NODE_FORMATS_VC_JWT_DATA_MODEL_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_data_model_problem { /* valid during the callback */
     /* JSON Pointer to the member, which may be missing. It continues inside a JWT as if the

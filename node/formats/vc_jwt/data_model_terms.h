@@ -2,7 +2,7 @@
 #ifndef FC_NODE_FORMATS_VC_JWT_DATA_MODEL_TERMS_H
 #define FC_NODE_FORMATS_VC_JWT_DATA_MODEL_TERMS_H
 
-#include "store/json/view_load.h"
+#include "store/util/json/view_load.h"
 
 /* Checks the definitions that a credential's @context makes inline. It passes if it makes none, or
  * if it also names a context that is not built in. `types` may be NULL. FC_E_FORMAT: they are not

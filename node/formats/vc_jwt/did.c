@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "node/formats/vc_jwt/multibase.h"
-#include "store/document/text.h"
-#include "store/json/base64.h"
+#include "store/model/document/text.h"
+#include "store/util/json/base64.h"
 
 enum {
     JWK_BYTES_MAX = 16 * 1024,

@@ -3,8 +3,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/ascii.h"
-#include "store/base/limits.h"
+#include "store/util/ascii.h"
+#include "store/util/limits.h"
 
 enum { HTTPS_PORT = 443, HOST_BYTES_MAX = 253 };
 

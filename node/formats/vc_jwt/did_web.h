@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_VC_JWT_DID_WEB_H
 #define FC_NODE_FORMATS_VC_JWT_DID_WEB_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Whether the owner of `url` also controls the DID's document. An https URL without a path covers
  * every DID on that host and port. One with a path covers only the DID of that path, and may be

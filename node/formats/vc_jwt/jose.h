@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_VC_JWT_JOSE_H
 #define FC_NODE_FORMATS_VC_JWT_JOSE_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum fc_jose_alg {
     FC_JOSE_EDDSA = 1, /* also by the name "Ed25519" */

@@ -6,8 +6,8 @@
 
 #include "node/formats/vc_jwt/signer.h"
 #include "node/formats/vc_jwt/verdict.h"
-#include "store/document/sd_jwt.h"
-#include "store/json/base64.h"
+#include "store/model/document/sd_jwt.h"
+#include "store/util/json/base64.h"
 
 /* -- parsing ----------------------------------------------------------------------------------- */
 

@@ -4,8 +4,8 @@
 #define FC_NODE_FORMATS_VC_JWT_TOKEN_H
 
 #include "node/formats/vc_jwt/credential.h"
-#include "store/document/members.h"
-#include "store/document/text.h"
+#include "store/model/document/members.h"
+#include "store/model/document/text.h"
 
 struct fc_token {
     struct fc_jwt jwt;
@@ -18,7 +18,7 @@ struct fc_token {
     const char *key_id;
 };
 /* FC_E_JSON, FC_E_FORMAT, FC_E_BOUND: it cannot be parsed; FC_E_DENIED, FC_E_UNKNOWN: invalid
- * disclosures (store/document/sd_jwt.h); FC_E_NOMEM. Close the token even on error. */
+ * disclosures (store/model/document/sd_jwt.h); FC_E_NOMEM. Close the token even on error. */
 FC_MUST_USE enum fc_err fc_token_open(struct fc_span text, struct fc_token *token);
 void fc_token_close(struct fc_token *token);
 

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/base/text.h"
+#include "store/util/text.h"
 
 const char *fc_credential_state_name(enum fc_credential_state state)
 {

@@ -6,10 +6,11 @@
 
 #include "node/formats/vc_jwt/verdict.h"
 #include "node/formats/vc_proofs/status_list.h"
-#include "store/description/document.h"
-#include "store/description/status.h"
+#include "store/model/description/document.h"
+#include "store/model/description/status.h"
 
-/* -- status entries, as store/description/status.c writes them ------------------------------------
+/* -- status entries, as store/model/description/status.c writes them
+ * ------------------------------------
  */
 
 struct place {

@@ -6,7 +6,7 @@
 #define FC_NODE_FORMATS_VC_PROOFS_CREDENTIAL_STATUS_H
 
 #include "node/formats/vc_jwt/credential.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 
 /* Where lists are looked up; all members are borrowed. */
 struct fc_standing_source {

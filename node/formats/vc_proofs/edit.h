@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_VC_PROOFS_EDIT_H
 #define FC_NODE_FORMATS_VC_PROOFS_EDIT_H
 
-#include "store/json/view.h"
+#include "store/util/json/view.h"
 
 /* All functions return NULL if the arena is full (fc_arena_fault) or if they are given NULL. */
 struct fc_json_view *fc_edit_without(struct fc_arena *arena, const struct fc_json_view *object,

@@ -2,8 +2,8 @@
 #ifndef FC_NODE_FORMATS_VC_PROOFS_GRAPH_H
 #define FC_NODE_FORMATS_VC_PROOFS_GRAPH_H
 
-#include "store/json/view.h"
 #include "store/rdf/graph/canon.h"
+#include "store/util/json/view.h"
 
 struct fc_graph_options {
     enum fc_canon_hash hash;

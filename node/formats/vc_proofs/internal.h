@@ -4,8 +4,8 @@
 
 #include "node/formats/vc_jwt/signer.h"
 #include "node/formats/vc_proofs/proofs.h"
-#include "store/json/view.h"
 #include "store/rdf/graph/fault.h"
+#include "store/util/json/view.h"
 
 struct fc_proofs { /* a parsed document */
     struct fc_arena arena;

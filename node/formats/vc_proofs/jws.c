@@ -10,9 +10,9 @@
 
 #include "node/formats/vc_jwt/verdict.h"
 #include "node/formats/vc_proofs/internal.h"
-#include "store/document/members.h"
-#include "store/document/text.h"
-#include "store/json/base64.h"
+#include "store/model/document/members.h"
+#include "store/model/document/text.h"
+#include "store/util/json/base64.h"
 
 struct detached {
     struct fc_span header; /* the signed bytes */

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 enum { FILE_BYTES_MAX = 4 * 1024 * 1024 };
 

@@ -5,8 +5,8 @@
 #include "node/formats/vc_jwt/did.h"
 #include "node/formats/vc_jwt/token.h"
 #include "node/os/gzip.h"
-#include "store/document/text.h"
-#include "store/json/base64.h"
+#include "store/model/document/text.h"
+#include "store/util/json/base64.h"
 
 enum {
     BITS_BYTES_MIN = 16 * 1024,       /* for holder privacy (BSL, section 2.2) */

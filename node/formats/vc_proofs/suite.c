@@ -1,9 +1,9 @@
 #include "node/formats/vc_proofs/edit.h"
 #include "node/formats/vc_proofs/graph.h"
 #include "node/formats/vc_proofs/internal.h"
-#include "store/base/crypto.h"
-#include "store/base/sha384.h"
-#include "store/json/jcs.h"
+#include "store/util/crypto.h"
+#include "store/util/json/jcs.h"
+#include "store/util/sha384.h"
 
 enum { GRAPH_STEPS_MAX = 100 * 1000 }; /* for all proofs of a document; readers wait */
 

@@ -3,8 +3,8 @@
 #include "node/formats/vc_jwt/multibase.h"
 #include "node/formats/vc_jwt/verdict.h"
 #include "node/formats/vc_proofs/internal.h"
-#include "store/base/date.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
+#include "store/util/date.h"
 
 static const char *text_of(struct fc_proofs *of, const struct fc_json_view *proof, const char *name)
 {

@@ -3,14 +3,14 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "store/base/ascii.h"
-#include "store/base/date.h"
-#include "store/base/hash_table.h"
-#include "store/base/quick_hash.h"
-#include "store/document/text.h"
 #include "store/index/analyser/analyser.h"
-#include "store/text/theme.h"
-#include "store/text/words.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+#include "store/util/hash_table.h"
+#include "store/util/quick_hash.h"
+#include "store/util/text/theme.h"
+#include "store/util/text/words.h"
 
 struct fc_ckan_id fc_ckan_id(const struct fc_hash *scope, struct fc_span name)
 {

@@ -2,9 +2,9 @@
 #ifndef FC_NODE_HTTP_CKAN_PACKAGE_H
 #define FC_NODE_HTTP_CKAN_PACKAGE_H
 
-#include "store/description/document.h"
-#include "store/json/json.h"
+#include "store/model/description/document.h"
 #include "store/search/read/key_order.h"
+#include "store/util/json/json.h"
 
 enum { FC_CKAN_ID_BYTES = 37, FC_CKAN_NAME_BYTES = 101 };
 

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 
 #include "node/http/server/text.h"
-#include "store/base/ascii.h"
-#include "store/base/pack.h"
-#include "store/base/percent.h"
-#include "store/json/view.h"
+#include "store/util/ascii.h"
+#include "store/util/json/view.h"
+#include "store/util/pack.h"
+#include "store/util/percent.h"
 
 enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error error,
                            const char *culprit, const char *format, ...)

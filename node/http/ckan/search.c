@@ -4,8 +4,8 @@
 #include "node/http/ckan/actions.h"
 #include "node/http/ckan/filter.h"
 #include "node/os/clock.h"
-#include "store/base/ascii.h"
-#include "store/base/list.h"
+#include "store/util/ascii.h"
+#include "store/util/list.h"
 
 #define SEPARATORS ", \t"
 

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "store/base/ascii.h"
-#include "store/base/date.h"
-#include "store/base/pack.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+#include "store/util/pack.h"
 
 #define BLANKS " \t\r\n"
 

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_CKAN_SOLR_H
 #define FC_NODE_HTTP_CKAN_SOLR_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum {
     FC_SOLR_BYTES_MAX = 8192,

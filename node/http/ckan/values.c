@@ -4,9 +4,9 @@
 
 #include "node/http/ckan/actions.h"
 #include "node/http/ckan/filter.h"
-#include "store/base/ascii.h"
-#include "store/base/reserve.h"
 #include "store/index/analyser/filter_values.h"
+#include "store/util/ascii.h"
+#include "store/util/reserve.h"
 
 struct fc_ckan_value {
     enum fc_ckan_facet facet;

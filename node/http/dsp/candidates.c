@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "node/formats/dsp/upstream.h"
-#include "store/base/sorted.h"
-#include "store/document/text.h"
 #include "store/index/postings/index.h"
-#include "store/text/words.h"
+#include "store/model/document/text.h"
+#include "store/util/sorted.h"
+#include "store/util/text/words.h"
 
 /* -- the question ------------------------------------------------------------------------------ */
 

@@ -9,9 +9,9 @@
 #include "node/http/interop/interop.h"
 #include "node/http/server/http.h"
 #include "node/http/server/text.h"
-#include "node/http/views/views.h"
+#include "node/http/server/views.h"
 #include "node/os/clock.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 enum {
     BODY_BYTES_MAX = 256 * 1024,

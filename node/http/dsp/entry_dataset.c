@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/record/restricted.h"
+#include "store/core/record/restricted.h"
 
 /* Whether an entry is on offer: not hidden, not ended, and its content is stored here. */
 static bool is_on_offer(struct fc_replica *replica, const struct fc_hash *participant,

@@ -4,8 +4,8 @@
 #define FC_NODE_HTTP_DSP_ENTRY_DATASET_H
 
 #include "node/http/dsp/query.h"
-#include "node/http/views/readable.h"
-#include "store/replica/replica.h"
+#include "node/http/server/readable.h"
+#include "store/core/replica/replica.h"
 
 struct fc_dsp_look {
     struct fc_replica *replica; /* has the entry */

@@ -6,7 +6,7 @@
 
 #include "node/http/dsp/policy_names.h"
 #include "node/http/dsp/query.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 
 /* -- strings ----------------------------------------------------------------------------------- */
 

@@ -4,7 +4,7 @@
 #define FC_NODE_HTTP_DSP_NEGOTIATION_H
 
 #include "node/http/interop/interop.h"
-#include "node/http/views/readable.h"
+#include "node/http/server/readable.h"
 
 /* Appends a JSON object with "connector" (the protocol endpoint), "participant_id" (null if
  * unknown), "asset_id" and "offer_ids". Appends nothing if the entry is not a protocol dataset, has

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "node/formats/dsp/vocabulary.h"
-#include "store/base/append.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/append.h"
 
 #define DSPACE "https://w3id.org/dspace/2025/1/"
 

@@ -4,7 +4,7 @@
 #ifndef FC_NODE_HTTP_DSP_OPERAND_H
 #define FC_NODE_HTTP_DSP_OPERAND_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Fields that the index has for every entry, whatever its vocabulary. */
 enum fc_dsp_field {

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum { DEPTH_MAX = 2 }; /* object nesting: policies, also inside a "@set" */
 

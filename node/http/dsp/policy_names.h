@@ -4,7 +4,7 @@
 #ifndef FC_NODE_HTTP_DSP_POLICY_NAMES_H
 #define FC_NODE_HTTP_DSP_POLICY_NAMES_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_POLICY_FORMS = 2 };
 /* The forms of an identifier: the whole, and the suffix that every abbreviation keeps. */

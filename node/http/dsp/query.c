@@ -7,8 +7,8 @@
 #include <strings.h>
 
 #include "node/formats/dsp/message.h"
-#include "store/base/list.h"
-#include "store/document/text.h"
+#include "store/model/document/text.h"
+#include "store/util/list.h"
 
 struct reading {
     struct fc_dsp_query *out;

@@ -7,7 +7,7 @@
 #include "node/http/dsp/candidates.h"
 #include "node/http/dsp/sharing.h"
 #include "node/http/dsp/tally.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_dsp_scan {
     /* what is looked for: set before the first slice */

@@ -6,7 +6,7 @@
 #define FC_NODE_HTTP_DSP_SHARING_H
 
 #include "node/http/interop/name_index.h"
-#include "node/http/views/readable.h"
+#include "node/http/server/readable.h"
 
 struct fc_dsp_sharing {
     struct fc_name_index *index; /* fc_interop_policy_index; NULL: no detection */

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
-#include "store/base/sorted.h"
-#include "store/derived/source.h"
+#include "store/derived/views/source.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
 
 enum {
     BUCKET_ENTRIES = 4, /* on average, at most, when a tally is started */

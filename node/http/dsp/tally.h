@@ -8,7 +8,7 @@
 #define FC_NODE_HTTP_DSP_TALLY_H
 
 #include "node/formats/dsp/dataset.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 enum { FC_DSP_TALLIES_KEPT = 32 }; /* filters; the least recently used is dropped */
 

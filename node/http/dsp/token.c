@@ -1,8 +1,8 @@
 #include "node/http/dsp/token.h"
 
-#include "store/base/pack.h"
-#include "store/document/text.h"
-#include "store/json/base64.h"
+#include "store/model/document/text.h"
+#include "store/util/json/base64.h"
+#include "store/util/pack.h"
 
 enum { FORMAT = 1, FORMAT_HASHED = 2, TEXT_BYTES_MAX = 2 * FC_DSP_TOKEN_FILTER_BYTES_MAX };
 

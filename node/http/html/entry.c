@@ -12,8 +12,8 @@
 #include "node/http/html/title.h"
 #include "node/http/html/verdicts.h"
 #include "node/http/i18n/names.h"
-#include "node/http/views/views.h"
-#include "store/record/restricted.h"
+#include "node/http/server/views.h"
+#include "store/core/record/restricted.h"
 #include "store/search/run/query.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data

@@ -4,8 +4,8 @@
 #define FC_NODE_HTTP_HTML_FACTS_H
 
 #include "node/http/html/layout.h"
-#include "store/description/description.h"
-#include "store/json/json.h"
+#include "store/model/description/description.h"
+#include "store/util/json/json.h"
 
 /* A dataset's licence, dates and coverage; else the price, certifications and location. */
 void fc_page_key_facts(struct fc_page *page, const struct fc_description *about);

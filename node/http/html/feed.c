@@ -9,10 +9,10 @@
 #include "node/http/html/times.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/search_form.h"
-#include "store/base/date.h"
-#include "store/base/percent.h"
-#include "store/record/restricted.h"
-#include "store/replica/news.h"
+#include "store/core/record/restricted.h"
+#include "store/core/replica/news.h"
+#include "store/util/date.h"
+#include "store/util/percent.h"
 
 enum {
     ITEMS_DEFAULT = 50,

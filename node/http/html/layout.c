@@ -7,8 +7,8 @@
 #include "node/http/i18n/files.h"
 #include "node/http/server/privacy.h"
 #include "node/http/server/site.h"
-#include "store/base/append.h"
-#include "store/base/crypto.h"
+#include "store/util/append.h"
+#include "store/util/crypto.h"
 
 enum { ABOUT_BYTES = 300 }; /* for the description; previews show less */
 

@@ -6,8 +6,8 @@
 #include "node/http/html/title.h"
 #include "node/http/html/verdicts.h"
 #include "node/http/i18n/names.h"
-#include "store/base/append.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
+#include "store/util/append.h"
 
 enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
 #define TEXT(span) (int)(span).len, (const char *)(span).data

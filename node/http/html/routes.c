@@ -2,7 +2,7 @@
  * describe themselves and ask for JavaScript. */
 #include "node/http/html/branding.h"
 #include "node/http/html/pages.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 /* Sends a view that only describes itself and asks for JavaScript. */
 static void reply_view(struct fc_http_call *call, const char *path, const char *title,

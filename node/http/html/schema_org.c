@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 static bool is_link(const char *text)
 {

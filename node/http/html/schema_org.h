@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_HTML_SCHEMA_ORG_H
 #define FC_NODE_HTTP_HTML_SCHEMA_ORG_H
 
-#include "store/description/description.h"
+#include "store/model/description/description.h"
 
 struct fc_schema_org {
     const struct fc_description *about;

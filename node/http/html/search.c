@@ -14,10 +14,10 @@
 #include "node/http/html/verdicts.h"
 #include "node/http/i18n/names.h"
 #include "node/http/server/text.h"
-#include "node/http/views/views.h"
-#include "store/base/append.h"
-#include "store/base/percent.h"
+#include "node/http/server/views.h"
 #include "store/search/read/card.h"
+#include "store/util/append.h"
+#include "store/util/percent.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 

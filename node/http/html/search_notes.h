@@ -3,7 +3,7 @@
 #define FC_NODE_HTTP_HTML_SEARCH_NOTES_H
 
 #include "node/http/html/pages.h"
-#include "node/http/views/readable.h"
+#include "node/http/server/readable.h"
 #include "store/search/run/query.h"
 
 /* For an empty result, names the filters without which there would be hits. Also says how many

@@ -4,7 +4,7 @@
 
 #include "node/http/html/pages.h"
 #include "node/http/html/times.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 enum {
     ADDRESSES_MAX = 50000, /* URLs per list, and lists in the index */

@@ -7,8 +7,8 @@
 #include "node/http/html/pages.h"
 #include "node/http/html/verdicts.h"
 #include "node/http/v1/sources.h"
-#include "store/base/append.h"
-#include "store/base/date.h"
+#include "store/util/append.h"
+#include "store/util/date.h"
 
 static const char *const results[] = {
 #define RESULT(id, name) "source." name,

@@ -3,7 +3,7 @@
 #define FC_NODE_HTTP_HTML_TIMES_H
 
 #include "node/control/rpc/feed_times.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_entry_times { /* zero-initialise; caches the last feed used */
     struct fc_hash participant;

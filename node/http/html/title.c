@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/record/restricted.h"
+#include "store/core/record/restricted.h"
 
 struct fc_span fc_title_host(struct fc_span id)
 {

@@ -4,7 +4,7 @@
 #define FC_NODE_HTTP_HTML_VALUES_H
 
 #include "node/http/i18n/markup.h"
-#include "store/description/description.h"
+#include "store/model/description/description.h"
 
 struct fc_value_writer {
     struct fc_buf *out;

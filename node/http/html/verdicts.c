@@ -5,7 +5,7 @@
 
 #include "node/control/rpc/verdicts.h"
 #include "node/http/i18n/violation.h"
-#include "store/ruleset/cache.h"
+#include "store/derived/rules/cache.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 

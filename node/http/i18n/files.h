@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_I18N_FILES_H
 #define FC_NODE_HTTP_I18N_FILES_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* The HTML template of all pages, with "{key}" placeholders (node/http/html/layout.c). */
 struct fc_span fc_page_document(void);

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_I18N_LAZY_JSON_H
 #define FC_NODE_HTTP_I18N_LAZY_JSON_H
 
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 struct fc_lazy_json {
     struct fc_span bytes;

@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "store/base/text.h"
+#include "store/util/text.h"
 
 /* The length of the next character if it must be dropped (controls, U+202A to U+202E, U+2066 to
  * U+2069, U+FFFE and U+FFFF), else 0. */

@@ -6,7 +6,7 @@
 
 #include "node/http/i18n/files.h"
 #include "node/http/i18n/lazy_json.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 /* Read once for the whole process, and never freed. */
 enum { LANGUAGES_MAX = 64 };

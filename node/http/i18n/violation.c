@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 static const struct remedy {
     const char *code, *problem, *fix, *sign;

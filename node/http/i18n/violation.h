@@ -4,7 +4,7 @@
 #define FC_NODE_HTTP_I18N_VIOLATION_H
 
 #include "node/http/i18n/words.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 struct fc_violation_words { /* plain text */
     struct fc_buf subject, problem, fix;

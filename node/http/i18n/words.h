@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_I18N_WORDS_H
 #define FC_NODE_HTTP_I18N_WORDS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_words; /* the messages of one language; never freed */
 

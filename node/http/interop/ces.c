@@ -3,14 +3,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/events/ces_event.h"
+#include "node/formats/input/ces_event.h"
 #include "node/formats/input/documents.h"
 #include "node/http/interop/interop_publish.h"
 #include "node/http/interop/news_of_kind.h"
-#include "node/http/rules/rules.h"
+#include "node/http/server/rules.h"
 #include "node/os/clock.h"
-#include "store/record/part.h"
-#include "store/record/restricted.h"
+#include "store/core/record/part.h"
+#include "store/core/record/restricted.h"
 
 enum {
     PAGE_DEFAULT = 20,

@@ -14,7 +14,7 @@
 #include "node/http/server/http.h"
 #include "node/http/server/text.h"
 #include "node/os/clock.h"
-#include "store/record/part.h"
+#include "store/core/record/part.h"
 
 enum {
     PAGE_CONTENT_BYTES = 512 * 1024, /* about 50 ms to convert; the page ends after so many */

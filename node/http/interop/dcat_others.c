@@ -1,7 +1,7 @@
 #include "node/http/interop/dcat_others.h"
 
+#include "store/core/record/restricted.h"
 #include "store/index/postings/indexes.h"
-#include "store/record/restricted.h"
 
 enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others, struct fc_replica *replica)
 {

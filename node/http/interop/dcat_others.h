@@ -4,7 +4,7 @@
 
 #include "node/formats/dcat_ap/described.h"
 #include "node/http/interop/asset_index.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_dcat_http_others {
     struct fc_replica *replica;

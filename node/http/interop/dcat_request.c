@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/date.h"
-#include "store/base/percent.h"
+#include "store/util/date.h"
+#include "store/util/percent.h"
 
 enum { PAGE_ENTRIES_DEFAULT = 100, PAGE_ENTRIES_MAX = 1000 };
 

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "node/http/interop/dcat_others.h"
-#include "store/changelog/log.h"
-#include "store/changelog/selection.h"
-#include "store/changelog/tail.h"
+#include "store/derived/changelog/log.h"
+#include "store/derived/changelog/selection.h"
+#include "store/derived/changelog/tail.h"
 #include "store/search/run/query.h"
 
 enum { PASSED_PER_PAGE = 3000 }; /* entries that do not qualify: about 15 ms of look-ups */

@@ -7,7 +7,7 @@
 #ifndef FC_NODE_HTTP_INTEROP_DCAT_SELECTION_H
 #define FC_NODE_HTTP_INTEROP_DCAT_SELECTION_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 #include "store/search/parse/question.h"
 
 struct fc_dcat_selection {

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/record/restricted.h"
-#include "store/replica/taken_down.h"
+#include "store/core/record/restricted.h"
+#include "store/core/replica/taken_down.h"
 #include "store/search/run/query.h"
 
 enum fc_err fc_entry_count_query(struct fc_query *query, unsigned statuses)

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_INTEROP_ENTRY_COUNT_H
 #define FC_NODE_HTTP_INTEROP_ENTRY_COUNT_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 /* Counts the visible entries with one of these statuses (a mask of 1 << enum fc_status; 0: any).
  * FC_E_MISSING: the index is incomplete. */

@@ -5,7 +5,7 @@
 #define FC_NODE_HTTP_INTEROP_INTEROP_H
 
 #include "node/http/interop/name_index.h"
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 
 struct fc_interop_setup {
     struct fc_key node_key;

@@ -3,7 +3,7 @@
 #define FC_NODE_HTTP_INTEROP_INTEROP_PUBLISH_H
 
 #include "node/http/server/write.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 
 /* The participant whose feed is meant: the one that "participant" names in the query, else the
  * caller's only one, or the node's operator for a token that is valid for all. FC_E_DENIED: the

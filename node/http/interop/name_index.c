@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "node/os/clock.h"
-#include "store/base/hash_table.h"
-#include "store/base/list.h"
-#include "store/base/quick_hash.h"
-#include "store/os/entropy.h"
-#include "store/replica/news.h"
+#include "store/core/replica/news.h"
+#include "store/util/hash_table.h"
+#include "store/util/list.h"
+#include "store/util/os/entropy.h"
+#include "store/util/quick_hash.h"
 
 /* How far a feed has been indexed. */
 struct progress {

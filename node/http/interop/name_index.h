@@ -3,8 +3,8 @@
 #ifndef FC_NODE_HTTP_INTEROP_NAME_INDEX_H
 #define FC_NODE_HTTP_INTEROP_NAME_INDEX_H
 
-#include "store/base/crypto.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
+#include "store/util/crypto.h"
 
 enum { FC_NAMES_MAX = 8 * 1024 * 1024 }; /* at most 40 bytes each */
 

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "node/formats/events/ces_event.h"
+#include "node/formats/input/ces_event.h"
 #include "store/search/read/key_order.h"
 #include "store/search/run/identifiers.h"
 #include "store/search/run/query.h"

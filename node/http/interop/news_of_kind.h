@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_INTEROP_NEWS_OF_KIND_H
 #define FC_NODE_HTTP_INTEROP_NEWS_OF_KIND_H
 
-#include "store/replica/news.h"
+#include "store/core/replica/news.h"
 
 struct fc_news_search {
     struct fc_span type; /* of an event; empty: any */

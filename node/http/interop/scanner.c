@@ -5,7 +5,7 @@
 #include <time.h>
 
 #include "node/os/clock.h"
-#include "store/base/thread.h"
+#include "store/util/thread.h"
 
 enum {
     SLICE_US = 25 * 1000,

@@ -4,7 +4,7 @@
 #ifndef FC_NODE_HTTP_INTEROP_SCANNER_H
 #define FC_NODE_HTTP_INTEROP_SCANNER_H
 
-#include "store/replica/reader.h"
+#include "store/core/replica/reader.h"
 
 enum { FC_SCANNER_TASKS_MAX = 32 };
 

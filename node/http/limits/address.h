@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_LIMITS_ADDRESS_H
 #define FC_NODE_HTTP_LIMITS_ADDRESS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct sockaddr;
 

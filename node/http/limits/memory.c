@@ -4,7 +4,7 @@
 #include <search.h>
 #include <stdlib.h>
 
-#include "store/base/sorted.h"
+#include "store/util/sorted.h"
 
 struct fc_memory_account {
     struct fc_hash caller; /* first: the key of the tree */

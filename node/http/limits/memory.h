@@ -4,7 +4,7 @@
 #ifndef FC_NODE_HTTP_LIMITS_MEMORY_H
 #define FC_NODE_HTTP_LIMITS_MEMORY_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum {
     FC_MEMORY_BYTES_MAX = 128 * 1024 * 1024,          /* all requests and responses */

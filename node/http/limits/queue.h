@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_LIMITS_QUEUE_H
 #define FC_NODE_HTTP_LIMITS_QUEUE_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_HTTP_QUEUE_MAX = 256, FC_HTTP_QUEUE_BYTES_MAX = 64 * 1024 * 1024 };
 

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_LIMITS_RATE_H
 #define FC_NODE_HTTP_LIMITS_RATE_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 struct fc_http_rate;
 struct fc_http_rate_setup {

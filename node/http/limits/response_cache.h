@@ -5,7 +5,7 @@
 #ifndef FC_NODE_HTTP_LIMITS_RESPONSE_CACHE_H
 #define FC_NODE_HTTP_LIMITS_RESPONSE_CACHE_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum {
     FC_RESPONSE_CACHE_BYTES_MAX = 16 * 1024 * 1024,

@@ -6,7 +6,7 @@
 #include <time.h>
 
 #include "node/os/clock.h"
-#include "store/base/thread.h"
+#include "store/util/thread.h"
 
 enum { BEAT_US = 200 * 1000 };
 

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_LIMITS_WAITERS_H
 #define FC_NODE_HTTP_LIMITS_WAITERS_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 enum { FC_HTTP_WAITERS_MAX = 512 };
 

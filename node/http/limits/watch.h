@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "node/http/limits/address.h"
-#include "store/base/err.h"
+#include "store/util/err.h"
 
 struct fc_watches;
 struct fc_watch; /* one connection */

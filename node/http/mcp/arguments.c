@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/append.h"
-#include "store/base/text.h"
+#include "store/util/append.h"
+#include "store/util/text.h"
 
 enum { NUMBER_BYTES = 32, QUOTED_BYTES = 60 };
 

@@ -5,9 +5,9 @@
 #include "node/control/render/record_text.h"
 #include "node/http/mcp/tool.h"
 #include "node/http/v1/v1.h"
-#include "store/base/append.h"
-#include "store/base/percent.h"
-#include "store/json/base64.h"
+#include "store/util/append.h"
+#include "store/util/json/base64.h"
+#include "store/util/percent.h"
 
 enum { MCP_FILES_MAX = 100, MCP_PROOF_BYTES_MAX = 24 * 1024 };
 

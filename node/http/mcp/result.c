@@ -5,8 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/append.h"
-#include "store/base/text.h"
+#include "store/util/append.h"
+#include "store/util/text.h"
 
 enum { MCP_TEXT_BYTES_MAX = 4000, MCP_ITEM_TEXT_BYTES_MAX = 400, MCP_LIST_MAX = 25 };
 

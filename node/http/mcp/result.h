@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_MCP_RESULT_H
 #define FC_NODE_HTTP_MCP_RESULT_H
 
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 enum fc_mcp_field_type {
     FC_MCP_ID,    /* a string that is never cut */

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 void fc_mcp_tool_describe(struct fc_json *json, const struct fc_mcp_tool *tool)
 {

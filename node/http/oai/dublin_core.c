@@ -3,11 +3,11 @@
 
 #include "node/http/i18n/markup.h"
 #include "node/http/oai/metadata.h"
-#include "store/base/hash_map.h"
-#include "store/base/pack.h"
-#include "store/description/document.h"
+#include "store/core/record/part.h"
+#include "store/model/description/document.h"
 #include "store/rdf/graph/rdf.h"
-#include "store/record/part.h"
+#include "store/util/hash_map.h"
+#include "store/util/pack.h"
 
 struct writer {
     struct fc_replica *replica;

@@ -2,7 +2,7 @@
 
 #include "node/http/i18n/markup.h"
 #include "node/http/oai/metadata.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 void fc_pmh_records_finish(struct fc_pmh_records *records)
 {

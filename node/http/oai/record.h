@@ -5,7 +5,7 @@
 #include "node/control/rpc/feed_times.h"
 #include "node/http/interop/dcat_others.h"
 #include "node/http/oai/request.h"
-#include "store/changelog/log.h"
+#include "store/derived/changelog/log.h"
 
 /* Writes records from one snapshot. Set the first four members and zero the rest. */
 struct fc_pmh_records {

@@ -7,13 +7,13 @@
 
 #include "node/http/i18n/markup.h"
 #include "node/http/server/text.h"
-#include "store/base/ascii.h"
-#include "store/base/date.h"
-#include "store/base/pack.h"
-#include "store/base/percent.h"
-#include "store/base/text.h"
-#include "store/document/text.h"
-#include "store/record/entry.h"
+#include "store/core/record/entry.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+#include "store/util/pack.h"
+#include "store/util/percent.h"
+#include "store/util/text.h"
 
 #define HASH_PREFIX "urn:fedcat:key:"
 #define END_S       UINT64_C(253402300800) /* the year 10000 */

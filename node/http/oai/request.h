@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_OAI_REQUEST_H
 #define FC_NODE_HTTP_OAI_REQUEST_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum fc_pmh_verb {
     FC_PMH_IDENTIFY,

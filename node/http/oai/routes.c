@@ -10,9 +10,9 @@
 #include "node/http/oai/record.h"
 #include "node/http/server/site.h"
 #include "node/os/clock.h"
-#include "store/base/date.h"
-#include "store/changelog/selection.h"
+#include "store/derived/changelog/selection.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/date.h"
 
 enum {
     PAGE_RECORDS = 100,

@@ -2,8 +2,8 @@
 
 #include <stdio.h>
 
-#include "store/base/append.h"
 #include "store/rdf/parse/read.h"
+#include "store/util/append.h"
 
 static const char prefixes[] = "@prefix sh: <http://www.w3.org/ns/shacl#> .\n"
                                "@prefix rdf: <http://www.w3.org/1999/02/22-rdf-syntax-ns#> .\n"

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_OFFERS_BUILT_IN_SHAPES_H
 #define FC_NODE_HTTP_OFFERS_BUILT_IN_SHAPES_H
 
-#include "store/shacl/shapes.h"
+#include "store/rdf/shacl/shapes.h"
 
 struct fc_built_in_shapes {
     struct fc_rdf *graph;

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "store/codes/codes.h"
-#include "store/text/theme.h"
+#include "store/model/codes/codes.h"
+#include "store/util/text/theme.h"
 
 #define DCT     "http://purl.org/dc/terms/"
 #define DCAT_AP "http://data.europa.eu/r5r/"

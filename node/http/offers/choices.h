@@ -2,8 +2,8 @@
 #ifndef FC_NODE_HTTP_OFFERS_CHOICES_H
 #define FC_NODE_HTTP_OFFERS_CHOICES_H
 
-#include "store/json/json.h"
-#include "store/shacl/fields.h"
+#include "store/rdf/shacl/fields.h"
+#include "store/util/json/json.h"
 
 struct fc_choice_source {
     const struct fc_shacl_shapes *shapes; /* of the rules; may be NULL */

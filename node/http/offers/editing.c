@@ -5,11 +5,11 @@
 #include "node/control/render/show.h"
 #include "node/http/offers/offers.h"
 #include "node/http/offers/outline.h"
-#include "node/http/rules/rules.h"
+#include "node/http/server/rules.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
 #include "node/state/sources/feed_sources.h"
-#include "store/record/part.h"
+#include "store/core/record/part.h"
 
 struct job {
     const struct fc_home *home;

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "node/http/offers/built_in_shapes.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 
 #define LANG_STRING "http://www.w3.org/1999/02/22-rdf-syntax-ns#langString"
 

@@ -5,7 +5,7 @@
 #include "node/http/offers/built_in_shapes.h"
 #include "node/http/offers/form.h"
 #include "node/http/offers/offers.h"
-#include "node/http/rules/rules.h"
+#include "node/http/server/rules.h"
 
 struct job {
     struct fc_ruleset *rules; /* NULL: none are in force */

@@ -3,7 +3,7 @@
 #define FC_NODE_HTTP_OFFERS_OFFERS_H
 
 #include "node/http/server/http.h"
-#include "store/record/record.h"
+#include "store/core/record/record.h"
 
 enum {
     FC_OFFERS_SHEET_BYTES_MAX = 8 * 1024 * 1024,

@@ -1,8 +1,8 @@
 #include "node/http/offers/outline.h"
 
-#include "store/base/list.h"
-#include "store/document/processor.h"
-#include "store/json/view_load.h"
+#include "store/model/document/processor.h"
+#include "store/util/json/view_load.h"
+#include "store/util/list.h"
 
 #include <stdlib.h>
 

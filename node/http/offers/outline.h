@@ -4,8 +4,8 @@
 #ifndef FC_NODE_HTTP_OFFERS_OUTLINE_H
 #define FC_NODE_HTTP_OFFERS_OUTLINE_H
 
-#include "store/json/json.h"
 #include "store/rdf/contexts/contexts.h"
+#include "store/util/json/json.h"
 
 /* Appends a JSON array with one object per occurrence of a node, inner nodes first:
  *   {"at", "id", "types": [IRI], "values": [VALUE]}

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/base/append.h"
-#include "store/base/list.h"
+#include "store/util/append.h"
+#include "store/util/list.h"
 
 /* All are counted, but only the first are described. */
 enum { PROBLEMS_LISTED = 200, JUDGEMENTS_LISTED = 50 };

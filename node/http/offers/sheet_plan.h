@@ -6,9 +6,9 @@
 #include "node/formats/sheet/sheet.h"
 #include "node/http/v1/own_offers.h"
 #include "node/state/sources/feed_sources.h"
-#include "store/base/arena.h"
-#include "store/replica/replica.h"
-#include "store/ruleset/judge.h"
+#include "store/core/replica/replica.h"
+#include "store/derived/rules/judge.h"
+#include "store/util/arena.h"
 
 enum {
     FC_PLAN_OFFERS_MAX = 5000,

@@ -5,12 +5,12 @@
 
 #include "node/http/offers/offers.h"
 #include "node/http/offers/sheet_plan.h"
-#include "node/http/rules/rules.h"
+#include "node/http/server/rules.h"
 #include "node/http/v1/v1.h"
 #include "node/os/clock.h"
-#include "store/base/pack.h"
-#include "store/base/text.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/pack.h"
+#include "store/util/text.h"
 
 enum {
     BATCH_OFFERS = 256,

@@ -12,7 +12,7 @@
 #include "node/os/confinement.h"
 #include "node/state/config/config.h"
 #include "node/state/sources/feed_sources.h"
-#include "store/base/ascii.h"
+#include "store/util/ascii.h"
 
 enum { EVERY_MS = 24 * 60 * 60 * 1000 };
 

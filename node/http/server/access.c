@@ -1,13 +1,13 @@
 /* Authorisation: the one check of a route's declared access against the caller's roles. */
 #include "node/http/server/access.h"
 
-#include "node/http/oidc/provider.h"
+#include "node/http/auth/provider.h"
 #include "node/http/server/browser.h"
 #include "node/http/server/inside.h"
 #include "node/http/server/privacy.h"
 #include "node/os/clock.h"
-#include "store/base/append.h"
-#include "store/base/percent.h"
+#include "store/util/append.h"
+#include "store/util/percent.h"
 
 enum { RETURN_ADDRESS_BYTES = 2000 };
 

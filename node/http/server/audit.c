@@ -4,7 +4,7 @@
 #include "node/http/server/access.h"
 #include "node/http/server/inside.h"
 #include "node/state/access/audit_log.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 static bool read_hash(struct fc_span text, struct fc_hash *out)
 {

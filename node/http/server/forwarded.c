@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/ascii.h"
+#include "store/util/ascii.h"
 
 struct fc_span fc_forwarded_last(struct fc_span list)
 {

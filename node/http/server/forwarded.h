@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_SERVER_FORWARDED_H
 #define FC_NODE_HTTP_SERVER_FORWARDED_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* The last element of a comma-separated list, trimmed: the value that the nearest proxy added. */
 struct fc_span fc_forwarded_last(struct fc_span list);

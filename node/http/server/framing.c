@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/base/ascii.h"
+#include "store/util/ascii.h"
 
 enum { LINE_END_BYTES = 2 };
 

@@ -5,7 +5,7 @@
 #ifndef FC_NODE_HTTP_SERVER_FRAMING_H
 #define FC_NODE_HTTP_SERVER_FRAMING_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_http_framing {
     struct fc_span at; /* what was looked at last; no data: where lines end is not looked at */

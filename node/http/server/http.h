@@ -13,8 +13,8 @@
 #include "node/control/rpc/service.h"
 #include "node/state/access/caller.h"
 #include "node/state/config/config_sign_in.h"
-#include "store/json/json.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
+#include "store/util/json/json.h"
 
 enum fc_http_method {
     FC_HTTP_GET = 1, /* and HEAD */
@@ -43,7 +43,7 @@ enum {
     FC_HTTP_NO_CHANGE = 0x80,    /* not a GET, but changes nothing: left out of the audit log */
     FC_HTTP_MONITORING = 0x8000, /* shows no entry: open while a new node waits for the rules */
     FC_HTTP_SECRET_BODY = 0x100, /* the server wipes its copies of the body */
-    FC_HTTP_VIEWS = 0x1000,      /* may show restricted offers: node/http/views/views.h */
+    FC_HTTP_VIEWS = 0x1000,      /* may show restricted offers: node/http/server/views.h */
 };
 
 struct fc_http_call; /* one request and its answer */
@@ -145,7 +145,7 @@ bool fc_http_query_only(struct fc_http_call *call, const char *const names[]);
 /* -- what there is to tell --------------------------------------------------------------------- */
 
 /* The replica at the last commit, the same for the whole of this handler, and gone after it; of
- * replica.h what store/replica/reader.h lists. NULL: it cannot be had and the call has been
+ * replica.h what store/core/replica/reader.h lists. NULL: it cannot be had and the call has been
  * answered. */
 struct fc_replica *fc_http_replica(struct fc_http_call *call);
 /* The same for a handler that can do without: NULL leaves the call unanswered. */

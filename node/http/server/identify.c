@@ -1,5 +1,5 @@
 /* Authentication: from a bearer token, a bearer JWT or a session cookie to the caller. */
-#include "node/http/oidc/provider.h"
+#include "node/http/auth/provider.h"
 #include "node/http/server/access.h"
 #include "node/http/server/browser.h"
 #include "node/http/server/inside.h"

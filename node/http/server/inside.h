@@ -20,7 +20,7 @@
 #include "node/http/server/write.h"
 #include "node/os/call_queue.h"
 #include "node/state/home/token.h"
-#include "node/state/views/views.h"
+#include "node/state/restricted/views.h"
 
 enum { FC_HTTP_FIELDS_MAX = 32, FC_HTTP_HEADERS_MAX = 16 };
 

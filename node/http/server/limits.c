@@ -1,7 +1,7 @@
 /* Per-client rate and memory limits, and their accounting. */
 #include "node/http/server/inside.h"
 #include "node/os/clock.h"
-#include "store/os/entropy.h"
+#include "store/util/os/entropy.h"
 
 enum {
     SHARE_BURST = 16,

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "node/http/limits/address.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 enum { PEM_BYTES_MAX = 1024 * 1024, BACKLOG = 4096 /* the system has its own bound */ };
 

@@ -12,8 +12,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "store/base/list.h"
-#include "store/base/thread.h"
+#include "store/util/list.h"
+#include "store/util/thread.h"
 
 enum { FILES_MS = 100 }; /* delay before retrying accept() after running out of descriptors */
 

@@ -14,7 +14,7 @@
 
 #include <stdint.h>
 
-#include "store/base/err.h"
+#include "store/util/err.h"
 
 struct fc_http_loops;
 struct fc_http_loop; /* a thread with its own MHD daemon */

@@ -2,7 +2,7 @@
 
 #include "node/http/server/inside.h"
 #include "node/state/access/privacy_state.h"
-#include "store/rules/privacy.h"
+#include "store/core/rules/privacy.h"
 
 enum fc_http_privacy fc_http_privacy(struct fc_http_call *call)
 {

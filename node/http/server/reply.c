@@ -8,10 +8,10 @@
 
 #include "node/http/server/inside.h"
 #include "node/os/gzip.h"
-#include "store/base/append.h"
-#include "store/base/pack.h"
-#include "store/base/percent.h"
 #include "store/index/postings/rebuild.h"
+#include "store/util/append.h"
+#include "store/util/pack.h"
+#include "store/util/percent.h"
 
 enum { WORTH_PACKING_BYTES = 1024 }; /* below, it is one packet either way */
 

@@ -5,7 +5,7 @@
 
 #include "node/state/config/config.h"
 #include "node/state/config/log.h"
-#include "store/replica/reader.h"
+#include "store/core/replica/reader.h"
 
 struct fc_http;
 struct fc_http_group;

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "node/http/server/inside.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 static bool has_at(struct fc_span bytes, size_t at, const char *magic)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/ascii.h"
+#include "store/util/ascii.h"
 
 /* -- queries and paths ------------------------------------------------------------------------- */
 

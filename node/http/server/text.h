@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_SERVER_TEXT_H
 #define FC_NODE_HTTP_SERVER_TEXT_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* The next name and value of a query, both still encoded; `*rest` moves on. False at its end. */
 bool fc_query_next(struct fc_span *rest, struct fc_span *name, struct fc_span *value);

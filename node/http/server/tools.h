@@ -3,8 +3,8 @@
 #ifndef FC_NODE_HTTP_SERVER_TOOLS_H
 #define FC_NODE_HTTP_SERVER_TOOLS_H
 
-#include "store/base/content.h"
-#include "store/replica/reader.h"
+#include "store/core/replica/reader.h"
+#include "store/util/content.h"
 
 struct fc_http_tools {
     struct fc_reader *reader;

@@ -3,8 +3,8 @@
 #include <stdio.h>
 
 #include "node/http/server/inside.h"
-#include "store/base/ascii.h"
-#include "store/text/words.h"
+#include "store/util/ascii.h"
+#include "store/util/text/words.h"
 
 static bool has_access(const struct fc_http_call *call, enum fc_http_access access)
 {

@@ -8,8 +8,8 @@
 #include "node/http/server/text.h"
 #include "node/http/v1/cursor.h"
 #include "node/http/v1/v1.h"
-#include "store/json/base64.h"
-#include "store/replica/news.h"
+#include "store/core/replica/news.h"
+#include "store/util/json/base64.h"
 
 enum { WAIT_SECONDS_MAX = 60, STREAM_PAGE = 100, SILENCE_MS = 15000 };
 enum { SIGNED_BYTES_MAX = 1 << 20 }; /* of a page, but for its last change */

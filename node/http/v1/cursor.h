@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 enum { FC_ARRIVAL_CURSOR_BYTES = 48 };
 

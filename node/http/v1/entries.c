@@ -2,10 +2,10 @@
 #include <string.h>
 
 #include "node/control/rpc/withheld.h"
+#include "node/http/server/views.h"
 #include "node/http/v1/v1.h"
-#include "node/http/views/views.h"
-#include "store/proof/proof.h"
-#include "store/record/restricted.h"
+#include "store/core/proof/proof.h"
+#include "store/core/record/restricted.h"
 
 /* -- one entry --------------------------------------------------------------------------------- */
 

@@ -1,7 +1,7 @@
 /* GET /v1/files: the files of a dataset, by its key. */
 #include "node/control/render/description.h"
+#include "node/http/server/views.h"
 #include "node/http/v1/v1.h"
-#include "node/http/views/views.h"
 
 enum { FILES_PAGE_MAX = 10000 };
 

@@ -3,7 +3,7 @@
 
 #include "node/http/server/privacy.h"
 #include "node/http/v1/v1.h"
-#include "store/base/sorted.h"
+#include "store/util/sorted.h"
 
 /* The ledger keeps one checkpoint for each node; here they stand by node key. */
 struct sightings {

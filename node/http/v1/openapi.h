@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_V1_OPENAPI_H
 #define FC_NODE_HTTP_V1_OPENAPI_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_span fc_openapi(void);
 

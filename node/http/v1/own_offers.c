@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "node/http/views/views.h"
+#include "node/http/server/views.h"
 
 enum { PAGE_OFFERS = 64 };
 

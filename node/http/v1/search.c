@@ -2,11 +2,11 @@
 #include <string.h>
 
 #include "node/control/rpc/signature.h"
+#include "node/http/server/views.h"
 #include "node/http/v1/search_body.h"
 #include "node/http/v1/search_filters.h"
 #include "node/http/v1/search_form.h"
 #include "node/http/v1/v1.h"
-#include "node/http/views/views.h"
 
 /* -- what is asked ----------------------------------------------------------------------------- */
 

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "node/http/v1/search_form.h"
-#include "store/json/json.h"
 #include "store/search/parse/days.h"
 #include "store/search/parse/fields.h"
+#include "store/util/json/json.h"
 
 struct reading {
     struct fc_search_body *out;

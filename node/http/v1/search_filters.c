@@ -2,11 +2,11 @@
 
 #include <stdio.h>
 
-#include "store/base/append.h"
-#include "store/base/percent.h"
-#include "store/base/text.h"
 #include "store/search/parse/days.h"
 #include "store/search/parse/ranges.h"
+#include "store/util/append.h"
+#include "store/util/percent.h"
+#include "store/util/text.h"
 
 struct reading {
     const struct fc_http_call *call;

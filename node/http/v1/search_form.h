@@ -3,8 +3,8 @@
 #define FC_NODE_HTTP_V1_SEARCH_FORM_H
 
 #include "node/http/server/http.h"
-#include "store/json/json.h"
 #include "store/search/run/query.h"
+#include "store/util/json/json.h"
 
 /* "kind,country", or "all", as bits of 1 << enum fc_facet added to `facets`; false: one is unknown.
  */

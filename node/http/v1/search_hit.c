@@ -8,8 +8,8 @@
 #include "node/control/render/show.h"
 #include "node/http/v1/search_form.h"
 #include "node/http/v1/v1.h"
-#include "store/base/date.h"
 #include "store/search/read/card.h"
+#include "store/util/date.h"
 
 /* Inlined, a literal has a constant length. */
 __attribute__((always_inline)) static inline struct fc_buf *put(struct fc_buf *out,

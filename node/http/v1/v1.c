@@ -11,10 +11,10 @@
 #include "node/control/rpc/withheld.h"
 #include "node/http/dsp/negotiation.h"
 #include "node/os/clock.h"
-#include "store/base/date.h"
-#include "store/record/restricted.h"
-#include "store/replica/news.h"
-#include "store/verdict/verdict.h"
+#include "store/core/record/restricted.h"
+#include "store/core/replica/news.h"
+#include "store/derived/rules/verdict.h"
+#include "store/util/date.h"
 
 void fc_api_note_feed(struct fc_http_call *call, struct fc_replica *replica,
                       const struct fc_feed *feed)

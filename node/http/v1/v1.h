@@ -4,7 +4,7 @@
 
 #include "node/control/rpc/message.h"
 #include "node/http/server/http.h"
-#include "node/http/views/readable.h"
+#include "node/http/server/readable.h"
 
 enum { FC_API_PAGE_DEFAULT = 100, FC_API_PAGE_MAX = 1000 };
 static const char fc_api_record_type[] = "application/vnd.fedcat.record";

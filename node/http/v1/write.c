@@ -10,11 +10,11 @@
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/formats/input/documents.h"
-#include "node/http/rules/rules.h"
+#include "node/http/server/rules.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
-#include "store/base/pack.h"
+#include "store/util/pack.h"
 
 /* -- one operation in a participant's feed ----------------------------------------------------- */
 

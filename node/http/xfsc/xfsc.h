@@ -6,7 +6,7 @@
 #include "node/http/interop/asset_index.h"
 #include "node/http/server/http.h"
 #include "node/http/xfsc/xfsc_map.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 
 /* {code, message}, as the document has errors. */
 void fc_xfsc_refuse(struct fc_http_call *call, unsigned status, const char *code,

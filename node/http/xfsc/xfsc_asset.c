@@ -5,10 +5,10 @@
 
 #include "node/control/rpc/precedence.h"
 #include "node/http/xfsc/xfsc.h"
-#include "store/base/list.h"
+#include "store/core/record/restricted.h"
+#include "store/core/replica/news.h"
 #include "store/index/postings/indexes.h"
-#include "store/record/restricted.h"
-#include "store/replica/news.h"
+#include "store/util/list.h"
 
 enum { READING_MS_MAX = 10 * 1000 }; /* well below the usual client timeout of 30 s */
 

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/replica/news.h"
+#include "store/core/replica/news.h"
 
 struct reading {
     struct fc_xfsc_history *out;

@@ -4,7 +4,7 @@
 #ifndef FC_NODE_HTTP_XFSC_XFSC_HISTORY_H
 #define FC_NODE_HTTP_XFSC_XFSC_HISTORY_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 enum { FC_XFSC_VERSIONS_MAX = FC_HEADS_KEPT };
 

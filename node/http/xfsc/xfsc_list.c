@@ -8,7 +8,7 @@
 #include "node/http/xfsc/xfsc.h"
 #include "node/http/xfsc/xfsc_issuers.h"
 #include "node/os/clock.h"
-#include "store/replica/news.h"
+#include "store/core/replica/news.h"
 #include "store/search/read/key_order.h"
 #include "store/search/run/query.h"
 

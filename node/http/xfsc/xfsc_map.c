@@ -4,9 +4,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/date.h"
-#include "store/description/document.h"
-#include "store/document/text.h"
+#include "store/model/description/document.h"
+#include "store/model/document/text.h"
+#include "store/util/date.h"
 
 static const struct {
     const char *name;

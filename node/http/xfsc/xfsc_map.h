@@ -3,8 +3,8 @@
 #define FC_NODE_HTTP_XFSC_XFSC_MAP_H
 
 #include "node/control/rpc/withheld.h"
-#include "store/json/json.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
+#include "store/util/json/json.h"
 
 struct fc_xfsc_asset {
     struct fc_hash participant;

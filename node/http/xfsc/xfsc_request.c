@@ -8,7 +8,7 @@
 #include "node/http/interop/interop_publish.h"
 #include "node/http/server/text.h"
 #include "node/http/xfsc/xfsc.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 enum { CLOCKS_DIFFER_MS = 60 * 1000 }; /* what was issued just now, by a clock that is ahead */
 

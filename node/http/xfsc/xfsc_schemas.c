@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "node/http/rules/rules.h"
+#include "node/http/server/rules.h"
+#include "store/derived/rules/source.h"
 #include "store/rdf/write/write.h"
-#include "store/ruleset/source.h"
 
 /* XFSC calls a SKOS code list a vocabulary, and other statements an ontology. */
 enum schema_type { ONTOLOGY, SHAPE, VOCABULARY, JSON_SCHEMA, XML_SCHEMA, TYPES };

@@ -1,7 +1,7 @@
 /* POST /assets/validate, and the verifySchema parameter. */
 #include <stdlib.h>
 
-#include "node/http/rules/rules.h"
+#include "node/http/server/rules.h"
 #include "node/http/xfsc/xfsc_schemas.h"
 
 enum { ASSETS = 20 }; /* in one request, as in XFSC */

@@ -6,10 +6,10 @@
 #include "node/control/rpc/signature.h"
 #include "node/formats/vc_jwt/data_model.h"
 #include "node/http/xfsc/xfsc_schemas.h"
-#include "store/base/date.h"
-#include "store/description/document.h"
-#include "store/description/status.h"
-#include "store/document/text.h"
+#include "store/model/description/document.h"
+#include "store/model/description/status.h"
+#include "store/model/document/text.h"
+#include "store/util/date.h"
 
 /* What there is to say of a document, however far it was checked. */
 struct findings {

@@ -8,7 +8,7 @@
 
 #include "node/http/interop/interop_publish.h"
 #include "node/http/xfsc/xfsc_history.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 
 enum { PAGE_SIZE_DEFAULT = 20, PAGE_SIZE_MAX = 100, NUMBER_BYTES = 24 };
 

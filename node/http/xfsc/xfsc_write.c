@@ -5,11 +5,11 @@
 #include "node/http/interop/interop.h"
 #include "node/http/interop/interop_publish.h"
 #include "node/http/server/text.h"
+#include "node/http/server/views.h"
 #include "node/http/v1/own_offers.h"
-#include "node/http/views/views.h"
 #include "node/http/xfsc/xfsc_schemas.h"
-#include "store/base/pack.h"
-#include "store/base/percent.h"
+#include "store/util/pack.h"
+#include "store/util/percent.h"
 
 enum what { ADD, UPDATE, JOIN, DELETE_HASH, DELETE_ID, REVOKE };
 

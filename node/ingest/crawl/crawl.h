@@ -10,7 +10,7 @@
 
 #include "node/ingest/crawl/credential.h"
 #include "node/state/sources/harvester.h"
-#include "store/os/spill.h"
+#include "store/util/os/spill.h"
 
 enum {
     FC_CRAWL_PAGES_MAX = 100000,

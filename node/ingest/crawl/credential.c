@@ -7,9 +7,9 @@
 #include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/token_service.h"
 #include "node/os/program.h"
-#include "store/base/append.h"
-#include "store/base/crypto.h"
-#include "store/os/file.h"
+#include "store/util/append.h"
+#include "store/util/crypto.h"
+#include "store/util/os/file.h"
 
 enum { CREDENTIAL_BYTES_MAX = 16 * 1024, COMMAND_MS = 30 * 1000 };
 

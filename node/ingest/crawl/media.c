@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "store/base/ascii.h"
-#include "store/base/list.h"
+#include "store/util/ascii.h"
+#include "store/util/list.h"
 
 enum { HEAD_BYTES = 1024 };
 

@@ -8,7 +8,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "store/base/sorted.h"
+#include "store/util/sorted.h"
 
 static char *path_of(const char *folder, unsigned file)
 {

@@ -3,7 +3,7 @@
 #define FC_NODE_INGEST_CRAWL_PAGE_FILES_H
 
 #include "node/ingest/crawl/crawl.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 /* File errors. */
 FC_MUST_USE enum fc_err fc_page_files_create(const char *folder);

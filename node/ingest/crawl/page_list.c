@@ -7,10 +7,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "store/base/list.h"
-#include "store/json/json.h"
-#include "store/os/file.h"
-#include "store/os/path.h"
+#include "store/util/json/json.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
 
 enum { LIST_BYTES_MAX = 256 * 1024 * 1024 };
 

@@ -5,10 +5,10 @@
 #include <strings.h>
 
 #include "node/os/fetch.h"
-#include "store/base/append.h"
-#include "store/base/crypto.h"
-#include "store/base/percent.h"
-#include "store/json/base64.h"
+#include "store/util/append.h"
+#include "store/util/crypto.h"
+#include "store/util/json/base64.h"
+#include "store/util/percent.h"
 
 enum { TIMEOUT_MS = 30 * 1000, TOKEN_RESPONSE_BYTES_MAX = 256 * 1024 };
 

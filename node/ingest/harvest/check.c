@@ -11,8 +11,8 @@
 #include "node/ingest/harvest/discover.h"
 #include "node/ingest/harvest/download.h"
 #include "node/ingest/harvest/run.h"
-#include "node/ingest/oai/sets.h"
-#include "store/record/part.h"
+#include "node/ingest/harvesters/oai/sets.h"
+#include "store/core/record/part.h"
 
 struct checking {
     struct fc_cli *cli;

@@ -4,7 +4,7 @@
 #define FC_NODE_INGEST_HARVEST_COVERAGE_H
 
 #include "node/ingest/harvest/download.h"
-#include "node/ingest/harvest/ledger.h"
+#include "node/ingest/harvest/state.h"
 
 enum {
     FC_COVERAGE_COMPLETE_EVERY_MS = 24 * 60 * 60 * 1000,

@@ -6,8 +6,8 @@
 #include "node/ingest/harvest/probe.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/publish/held.h"
-#include "store/base/list.h"
-#include "store/record/part.h"
+#include "store/core/record/part.h"
+#include "store/util/list.h"
 
 enum {
     ABSENCES_NEEDED = 2,

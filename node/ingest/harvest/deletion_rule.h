@@ -18,7 +18,7 @@
 #define FC_NODE_INGEST_HARVEST_DELETION_RULE_H
 
 #include "node/ingest/harvest/coverage.h"
-#include "node/ingest/import/harvest.h"
+#include "node/ingest/import/import.h"
 #include "node/state/sources/missing.h"
 
 struct fc_deletion_rule {

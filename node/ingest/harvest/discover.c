@@ -10,9 +10,9 @@
 #include "node/ingest/crawl/media.h"
 #include "node/ingest/harvest/front_page.h"
 #include "node/ingest/harvest/places.h"
-#include "node/ingest/portals/addresses.h"
+#include "node/ingest/harvesters/portal_addresses.h"
 #include "node/state/sources/source.h"
-#include "store/base/ascii.h"
+#include "store/util/ascii.h"
 
 enum {
     TIMEOUT_MS = 10 * 60 * 1000,

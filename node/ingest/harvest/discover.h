@@ -3,7 +3,7 @@
 #define FC_NODE_INGEST_HARVEST_DISCOVER_H
 
 #include "node/ingest/crawl/credential.h"
-#include "node/ingest/protocols/harvesters.h"
+#include "node/ingest/harvesters/harvesters.h"
 
 struct fc_find {
     /* The URL of the catalogue, of a web page that links to it, or of a portal or connector that

@@ -6,12 +6,12 @@
 #include <string.h>
 
 #include "node/control/cli/cli.h"
-#include "node/formats/schema_org/to_dcat.h"
+#include "node/formats/convert/schema_org.h"
 #include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvest/novelty.h"
 #include "node/ingest/harvest/redirected_pages.h"
-#include "node/ingest/protocols/listed_documents.h"
+#include "node/ingest/harvesters/listed_documents.h"
 
 struct work {
     struct fc_download *gather;
@@ -177,7 +177,7 @@ void fc_download_finish(struct fc_download *gather)
 
 enum fc_err fc_download_folder_create(char folder[PATH_MAX])
 {
-    const char *given = getenv("TMPDIR"); /* as in store/os/spill.h */
+    const char *given = getenv("TMPDIR"); /* as in store/util/os/spill.h */
     snprintf(folder, PATH_MAX, "%s/fedcat-check-XXXXXX", given && *given ? given : "/var/tmp");
     return mkdtemp(folder) ? FC_OK : FC_E_IO;
 }

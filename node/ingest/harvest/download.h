@@ -7,7 +7,7 @@
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/harvest/source_contexts.h"
-#include "node/ingest/protocols/harvesters.h"
+#include "node/ingest/harvesters/harvesters.h"
 
 struct fc_download {
     const struct fc_harvester *kind;

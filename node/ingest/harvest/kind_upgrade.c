@@ -6,9 +6,9 @@
 #include <strings.h>
 
 #include "node/ingest/crawl/crawl.h"
-#include "node/ingest/csw/csw.h"
-#include "node/ingest/csw/request.h"
 #include "node/ingest/harvest/discover.h"
+#include "node/ingest/harvesters/csw.h"
+#include "node/ingest/harvesters/csw_request.h"
 
 static bool asks_for_records(const char *url)
 {

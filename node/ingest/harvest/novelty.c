@@ -4,9 +4,9 @@
 #include <stdlib.h>
 
 #include "node/formats/dcat_ap/ldes_names.h"
-#include "node/ingest/protocols/harvesters.h"
-#include "store/base/quick_hash.h"
+#include "node/ingest/harvesters/harvesters.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/quick_hash.h"
 
 /* A larger response without entries may have records that are deleted or are not datasets. */
 enum { BARE_PAGE_BYTES = 2048 };

@@ -3,7 +3,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "node/ingest/protocols/harvesters.h"
+#include "node/ingest/harvesters/harvesters.h"
 
 /* The portal's own DCAT needs no conversion, and its native API has more than its exports for
  * other catalogues. "" stands for the harvesters that are not listed, and a path overrides the

@@ -10,8 +10,8 @@
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/crawl/newest.h"
 #include "node/ingest/harvest/folder_guard.h"
-#include "store/os/file.h"
-#include "store/record/part.h"
+#include "store/core/record/part.h"
+#include "store/util/os/file.h"
 
 enum { NAMED_MAX = 10 };
 

@@ -7,7 +7,7 @@
 #define FC_NODE_INGEST_HARVEST_PROBE_H
 
 #include "node/ingest/harvest/download.h"
-#include "node/ingest/harvest/ledger.h"
+#include "node/ingest/harvest/state.h"
 
 enum { FC_PROBES_MAX = 20 }; /* missing records per harvest */
 

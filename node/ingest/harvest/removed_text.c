@@ -7,7 +7,7 @@
 
 #include "node/control/cli/rules_client.h"
 #include "node/ingest/harvest/source_keys.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 static const char list_file[] = "published";
 static const char removed_mark[] = "pages/removed";

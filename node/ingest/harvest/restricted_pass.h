@@ -2,8 +2,8 @@
  * public. The source's folder keeps only hashes of these records:
  *
  *     restricted_keys     like `keys` (node/ingest/harvest/source_keys.h)
- *     restricted_ledger   like `ledger` (node/ingest/harvest/ledger.h)
- *     restricted_offers   a connector's offer ids (node/ingest/protocols/offer_ids.h)
+ *     restricted_ledger   like `ledger` (node/ingest/harvest/state.h)
+ *     restricted_offers   a connector's offer ids (node/ingest/harvesters/offer_ids.h)
  *
  * Messages that may quote a record are notes on the terminal; they never reach the report. */
 #ifndef FC_NODE_INGEST_HARVEST_RESTRICTED_PASS_H

@@ -12,7 +12,7 @@
 
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/formats/files/cause.h"
+#include "node/formats/input/cause.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/deletion_rule.h"
 #include "node/ingest/harvest/kind_upgrade.h"
@@ -22,15 +22,15 @@
 #include "node/ingest/harvest/restricted_pass.h"
 #include "node/ingest/harvest/source_keys.h"
 #include "node/ingest/harvest/unowned.h"
+#include "node/ingest/harvesters/signed.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/import_report.h"
 #include "node/ingest/import/unnamed_keys.h"
-#include "node/ingest/protocols/signed.h"
 #include "node/ingest/publish/context_folder.h"
 #include "node/os/clock.h"
 #include "node/state/home/restored.h"
 #include "node/state/sources/reading.h"
-#include "store/os/resident.h"
+#include "store/util/os/resident.h"
 
 enum { FAULTS_REPORTED = 500, PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
 /* Leaves room below 200 MB for the pages that are touched between two checks. */

@@ -5,11 +5,11 @@
 #include <time.h>
 
 #include "node/os/fetch.h"
-#include "store/base/append.h"
-#include "store/base/ascii.h"
-#include "store/os/file.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/fault.h"
+#include "store/util/append.h"
+#include "store/util/ascii.h"
+#include "store/util/os/file.h"
 
 enum { TIMEOUT_MS = 30 * 1000, FRESH_S = 24 * 60 * 60, NAME_BYTES = 16 };
 

@@ -5,8 +5,8 @@
 #ifndef FC_NODE_INGEST_HARVEST_SOURCE_CONTEXTS_H
 #define FC_NODE_INGEST_HARVEST_SOURCE_CONTEXTS_H
 
-#include "store/base/crypto.h"
 #include "store/rdf/graph/diagnostics.h"
+#include "store/util/crypto.h"
 
 enum { FC_SOURCE_CONTEXTS_MAX = 32 }; /* downloads in one harvest */
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/state/sources/published.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 static enum fc_err add_keys(const struct fc_home *home, const char *name, bool restricted,
                             struct fc_harvest_keys *keys)

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_SOURCE_KEYS_H
 #define FC_NODE_INGEST_HARVEST_SOURCE_KEYS_H
 
-#include "node/ingest/import/harvest.h"
+#include "node/ingest/import/import.h"
 #include "node/state/sources/source.h"
 
 /* Reads the keys of a source, and those of the other sources that publish to the same feed.

@@ -8,9 +8,9 @@
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/publish/held.h"
 #include "node/state/sources/source.h"
-#include "store/base/append.h"
-#include "store/os/file.h"
-#include "store/record/part.h"
+#include "store/core/record/part.h"
+#include "store/util/append.h"
+#include "store/util/os/file.h"
 
 struct finding {
     const struct fc_unowned *search;

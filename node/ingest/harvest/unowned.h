@@ -7,7 +7,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_UNOWNED_H
 #define FC_NODE_INGEST_HARVEST_UNOWNED_H
 
-#include "node/ingest/import/harvest.h"
+#include "node/ingest/import/import.h"
 
 struct fc_unowned {
     const struct fc_harvest *harvest; /* which has just run */

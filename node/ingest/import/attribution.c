@@ -9,9 +9,9 @@
 #include "node/ingest/import/unnamed_keys.h"
 #include "node/ingest/publish/held.h"
 #include "node/state/sources/feed_sources.h"
-#include "store/base/ascii.h"
-#include "store/base/hash_map.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+#include "store/util/hash_map.h"
 
 /* What entries can have in common. */
 enum trait { VERSION, HOST, FOLDER, PUBLISHER, TRAITS };

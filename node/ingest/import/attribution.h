@@ -13,7 +13,7 @@
 #ifndef FC_NODE_INGEST_IMPORT_ATTRIBUTION_H
 #define FC_NODE_INGEST_IMPORT_ATTRIBUTION_H
 
-#include "node/ingest/import/harvest.h"
+#include "node/ingest/import/import.h"
 
 /* Moves the keys that cannot be attributed to the catalogue from `gone` to `kept`. Errors of calls
  * to the node and of reading the sources' keys; FC_E_NOMEM. */

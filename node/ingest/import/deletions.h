@@ -2,7 +2,7 @@
 #ifndef FC_NODE_INGEST_IMPORT_DELETIONS_H
 #define FC_NODE_INGEST_IMPORT_DELETIONS_H
 
-#include "node/ingest/import/harvest.h"
+#include "node/ingest/import/import.h"
 
 /* Whether `gone` of `held` entries may be deleted. An empty or truncated catalogue deletes nothing
  * unless the user allows it. */

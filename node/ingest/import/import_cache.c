@@ -5,8 +5,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "store/os/file.h"
-#include "store/os/spill.h"
+#include "store/util/os/file.h"
+#include "store/util/os/spill.h"
 
 struct name {
     uint8_t b[16]; /* a truncated hash */

@@ -4,8 +4,8 @@
 
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/publish/conformity.h"
-#include "store/base/hash_map.h"
-#include "store/record/part.h"
+#include "store/core/record/part.h"
+#include "store/util/hash_map.h"
 
 enum { ENTRIES_SHOWN = 50 };
 

@@ -4,7 +4,7 @@
 
 #include "node/control/cli/faults.h"
 #include "node/formats/dcat_import/catalogue.h"
-#include "node/ingest/import/harvest.h"
+#include "node/ingest/import/import.h"
 
 struct fc_import_report {
     struct fc_cli *cli;

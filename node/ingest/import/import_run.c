@@ -8,7 +8,7 @@
 #include "node/formats/dcat_import/subject.h"
 #include "node/formats/restricted/restricted.h"
 #include "node/ingest/publish/held.h"
-#include "store/record/part.h"
+#include "store/core/record/part.h"
 
 bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key)
 {

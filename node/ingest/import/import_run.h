@@ -1,10 +1,10 @@
 /* State of a running harvest, and publication of its entries. Deletions are in
- * node/ingest/import/harvest.c. */
+ * node/ingest/import/import.c. */
 #ifndef FC_NODE_INGEST_IMPORT_IMPORT_RUN_H
 #define FC_NODE_INGEST_IMPORT_IMPORT_RUN_H
 
 #include "node/ingest/import/compare.h"
-#include "node/ingest/import/harvest.h"
+#include "node/ingest/import/import.h"
 #include "node/ingest/import/import_cache.h"
 #include "node/ingest/publish/batch.h"
 

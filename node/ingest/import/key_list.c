@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
-#include "store/base/sorted.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
 
 void fc_harvest_keys_sort(struct fc_harvest_keys *keys)
 {

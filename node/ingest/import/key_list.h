@@ -2,7 +2,7 @@
 #ifndef FC_NODE_INGEST_IMPORT_KEY_LIST_H
 #define FC_NODE_INGEST_IMPORT_KEY_LIST_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 /* A list of key hashes. */
 struct fc_harvest_keys {

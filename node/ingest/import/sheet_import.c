@@ -10,7 +10,7 @@
 #include "node/ingest/publish/audience_options.h"
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/held.h"
-#include "store/os/resident.h"
+#include "store/util/os/resident.h"
 
 enum {
     RESIDENT_BYTES = 48 * 1024 * 1024,

@@ -3,7 +3,7 @@
 #define FC_NODE_INGEST_IMPORT_SHEET_IMPORT_H
 
 #include "node/formats/sheet/sheet.h"
-#include "node/ingest/import/harvest.h"
+#include "node/ingest/import/import.h"
 
 struct fc_sheet_file {
     const char *path;

@@ -7,8 +7,8 @@
 #include "node/formats/dcat_import/traits.h"
 #include "node/ingest/import/import_run.h"
 #include "node/ingest/publish/held.h"
-#include "store/base/list.h"
-#include "store/os/spill.h"
+#include "store/util/list.h"
+#include "store/util/os/spill.h"
 
 struct key {
     char text[FC_DCAT_UNNAMED_BYTES];

@@ -3,7 +3,7 @@
 #define FC_NODE_INGEST_IMPORT_UNNAMED_KEYS_H
 
 #include "node/formats/dcat_import/catalogue.h"
-#include "node/ingest/import/harvest.h"
+#include "node/ingest/import/import.h"
 
 /* Call once, before fc_harvest_run. Each entry with a generated IRI that matches one of this
  * catalogue's entries in the feed (node/formats/dcat_import/traits.h) is renamed to that entry's

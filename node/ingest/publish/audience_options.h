@@ -3,7 +3,7 @@
 #define FC_NODE_INGEST_PUBLISH_AUDIENCE_OPTIONS_H
 
 #include "node/ingest/publish/publisher.h"
-#include "store/config/option_once.h"
+#include "store/util/config/option_once.h"
 
 /* For an option table whose `struct input` has a struct fc_audience named `audience`. */
 #define FC_AUDIENCE_OPTIONS                                                                        \

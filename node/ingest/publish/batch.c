@@ -8,9 +8,9 @@
 #include "node/ingest/publish/upload.h"
 #include "node/ingest/publish/warnings.h"
 #include "node/os/call_queue.h"
-#include "store/base/hash_map.h"
-#include "store/description/cache.h"
-#include "store/record/record.h"
+#include "store/core/record/record.h"
+#include "store/model/description/cache.h"
+#include "store/util/hash_map.h"
 
 enum {
     WINDOW_BYTES_MIN = 4 * FC_BATCH_DELTA_BYTES, /* of documents that are put in order together */

@@ -4,7 +4,7 @@
 
 #include "node/formats/restricted/offer.h"
 #include "node/ingest/publish/publisher.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 
 enum {
     FC_BATCH_DELTA_BYTES = 6 * 1024 * 1024

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "node/control/cli/ruleset_client.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 enum {
     SAMPLE = 10000, /* documents that are checked only for the sake of a warning */

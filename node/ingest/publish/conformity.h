@@ -3,7 +3,7 @@
 #define FC_NODE_INGEST_PUBLISH_CONFORMITY_H
 
 #include "node/control/cli/client.h"
-#include "store/ruleset/judge.h"
+#include "store/derived/rules/judge.h"
 
 struct fc_conformity {
     struct fc_cli *cli;

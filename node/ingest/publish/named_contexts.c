@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "node/ingest/publish/context_folder.h"
-#include "store/json/view.h"
 #include "store/rdf/contexts/contexts.h"
+#include "store/util/json/view.h"
 
 static void note_one(struct fc_named_contexts *contexts, const struct fc_json_view *address)
 {

@@ -13,7 +13,7 @@
 #include "node/state/config/config.h"
 #include "node/state/home/expiry.h"
 #include "node/state/home/key_name.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 static enum fc_err fail(struct fc_cli *cli, enum fc_err err, const char *what)
 {

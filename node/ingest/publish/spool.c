@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
-#include "store/os/resident.h"
-#include "store/os/spill.h"
+#include "store/util/list.h"
+#include "store/util/os/resident.h"
+#include "store/util/os/spill.h"
 
-/* The first block is small and in memory; later ones are file-backed (store/os/spill.h). */
+/* The first block is small and in memory; later ones are file-backed (store/util/os/spill.h). */
 enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 1, BLOCK_BYTES_LARGE = 2 * FC_SPILL_BYTES };
 
 /* Locates a document: a `struct head`, its three strings, then its bytes. */

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_INGEST_PUBLISH_SPOOL_H
 #define FC_NODE_INGEST_PUBLISH_SPOOL_H
 
-#include "store/record/delta.h"
+#include "store/core/record/delta.h"
 
 struct fc_spool;
 

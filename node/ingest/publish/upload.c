@@ -5,7 +5,7 @@
 
 #include "node/ingest/publish/pace.h"
 #include "node/os/clock.h"
-#include "store/os/resident.h"
+#include "store/util/os/resident.h"
 
 enum {
     OPS_BYTES_DELTA = FC_OPS_BYTES_MAX * 9 / 10,

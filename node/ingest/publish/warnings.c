@@ -2,7 +2,7 @@
 
 #include <inttypes.h>
 
-#include "store/base/text.h"
+#include "store/util/text.h"
 
 static void copy(char out[FC_WARNING_BYTES], const char *text)
 {

@@ -3,7 +3,7 @@
 #define FC_NODE_INGEST_PUBLISH_WARNINGS_H
 
 #include "node/control/cli/cli.h"
-#include "store/description/description.h"
+#include "store/model/description/description.h"
 
 enum { FC_WARNING_KINDS = 20, FC_WARNING_BYTES = 400 };
 

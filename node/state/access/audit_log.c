@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/json/json.h"
-#include "store/os/file.h"
+#include "store/util/json/json.h"
+#include "store/util/os/file.h"
 
 static const char *const series_names[] = {"signed-in", "anonymous"};
 

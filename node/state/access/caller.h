@@ -3,7 +3,7 @@
 #ifndef FC_NODE_STATE_ACCESS_CALLER_H
 #define FC_NODE_STATE_ACCESS_CALLER_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum { FC_CALLER_PARTICIPANTS_MAX = 64, FC_CALLER_TEXT_BYTES = 256 };
 

@@ -6,9 +6,9 @@
 #include <unistd.h>
 
 #include "node/state/pending/hash_folder.h"
-#include "store/base/list.h"
-#include "store/json/json.h"
-#include "store/os/file.h"
+#include "store/util/json/json.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
 
 enum { FOLDER_BYTES = sizeof "grants/" + 64 };
 

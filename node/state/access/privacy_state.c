@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/json/json.h"
-#include "store/os/file.h"
+#include "store/util/json/json.h"
+#include "store/util/os/file.h"
 
 enum { FILE_BYTES = 4096 };
 static const char file_name[] = "privacy.json";

@@ -7,7 +7,7 @@
 #include "node/state/home/home.h"
 
 struct fc_privacy_state {
-    uint64_t on_serial; /* store/rules/privacy.h */
+    uint64_t on_serial; /* store/core/rules/privacy.h */
     bool waiting;       /* the store is new, and may lack rules that its peers have */
     uint64_t epoch;     /* of that store's arrival log */
     /* For `fedcat status`: */

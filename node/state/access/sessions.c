@@ -3,7 +3,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 
-#include "store/os/entropy.h"
+#include "store/util/os/entropy.h"
 
 struct slot {
     struct fc_hash name; /* derived from the secret, so that the time of a search reveals nothing */

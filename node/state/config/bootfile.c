@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "node/state/config/config.h"
-#include "store/base/list.h"
-#include "store/base/text.h"
-#include "store/os/file.h"
-#include "store/record/record.h"
+#include "store/core/record/record.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+#include "store/util/text.h"
 
 void fc_bootfile_finish(struct fc_bootfile *file)
 {

@@ -12,9 +12,9 @@
 
 #include "node/state/config/seed_address.h"
 #include "node/state/home/home.h"
-#include "store/base/crypto.h"
-#include "store/base/limits.h"
-#include "store/json/json.h"
+#include "store/util/crypto.h"
+#include "store/util/json/json.h"
+#include "store/util/limits.h"
 
 enum {
     FC_BOOTFILE_NODES_MAX = 64,

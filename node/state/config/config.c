@@ -6,7 +6,7 @@
 
 #include "net/transport/endpoint.h"
 #include "node/state/config/config_priv.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 const char *const fc_config_formats[] = {
     [FC_LOG_TEXT] = "text", [FC_LOG_JSON] = "json", [FC_LOG_JSON + 1] = NULL};

@@ -8,7 +8,7 @@
 #include "node/state/config/bootfile.h"
 #include "node/state/config/config.h"
 #include "node/state/home/home.h"
-#include "store/base/text.h"
+#include "store/util/text.h"
 
 static bool can_be_dialled(const char *text)
 {

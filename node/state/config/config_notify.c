@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "net/transport/endpoint.h"
-#include "store/base/text.h"
+#include "store/util/text.h"
 
 enum reach { INVALID, LOCAL, NETWORK };
 

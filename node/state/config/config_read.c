@@ -8,9 +8,9 @@
 #include "node/state/config/bootfile.h"
 #include "node/state/config/config_form.h"
 #include "node/state/config/config_priv.h"
-#include "store/config/quantity.h"
-#include "store/config/yaml.h"
-#include "store/os/file.h"
+#include "store/util/config/quantity.h"
+#include "store/util/config/yaml.h"
+#include "store/util/os/file.h"
 
 enum {
     FILE_BYTES_MAX = 64 * 1024,

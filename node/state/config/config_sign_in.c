@@ -7,8 +7,8 @@
 #include <strings.h>
 
 #include "node/os/network.h"
-#include "store/config/quantity.h"
-#include "store/config/yaml.h"
+#include "store/util/config/quantity.h"
+#include "store/util/config/yaml.h"
 
 enum { SIGN_IN_VALUE_BYTES_MAX = 255, SESSION_SECONDS_MAX = 30 * 24 * 3600 };
 

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_STATE_CONFIG_CONFIG_SIGN_IN_H
 #define FC_NODE_STATE_CONFIG_CONFIG_SIGN_IN_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 /* Users whose `claim` has `value` get a role. */
 struct fc_config_role {

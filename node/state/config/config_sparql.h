@@ -2,7 +2,7 @@
 #ifndef FC_NODE_STATE_CONFIG_CONFIG_SPARQL_H
 #define FC_NODE_STATE_CONFIG_CONFIG_SPARQL_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_CONFIG_GRAPH_PREFIX_BYTES = 200 };
 

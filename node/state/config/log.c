@@ -7,8 +7,8 @@
 
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
-#include "store/base/date.h"
-#include "store/json/json.h"
+#include "store/util/date.h"
+#include "store/util/json/json.h"
 
 /* sd-daemon(3)'s priorities. */
 static const char *level_prefix(enum fc_log_level level)

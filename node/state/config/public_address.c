@@ -5,8 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/limits.h"
-#include "store/base/text.h"
+#include "store/util/limits.h"
+#include "store/util/text.h"
 
 enum { LABEL_BYTES = 63, FIRST_MULTICAST_OCTET = 224, HOST_BYTES = FC_TEXT_BYTES_MAX + 1 };
 

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_STATE_CONFIG_PUBLIC_ADDRESS_H
 #define FC_NODE_STATE_CONFIG_PUBLIC_ADDRESS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Whether the text means "no address": empty, "none", "no", "off", "-" and the like, in any case.
  */

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "node/state/config/config.h"
-#include "store/base/append.h"
-#include "store/base/text.h"
+#include "store/util/append.h"
+#include "store/util/text.h"
 
 static const char version[] = "v=fedcat1", blanks[] = " \t\r\n";
 

@@ -9,14 +9,14 @@
 #include <sys/stat.h>
 
 #include "node/os/gzip.h"
-#include "store/base/ascii.h"
-#include "store/base/list.h"
-#include "store/os/file.h"
-#include "store/os/spill.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 #include "store/search/thesaurus/skos.h"
 #include "store/search/thesaurus/snapshot.h"
+#include "store/util/ascii.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+#include "store/util/os/spill.h"
 
 enum { THESAURUS_UNPACKED_BYTES_MAX = 1024 * 1024 * 1024 };
 

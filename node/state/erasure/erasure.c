@@ -6,9 +6,9 @@
 
 #include "node/os/terminal.h"
 #include "node/state/config/config.h"
-#include "store/base/append.h"
-#include "store/base/date.h"
-#include "store/os/file.h"
+#include "store/util/append.h"
+#include "store/util/date.h"
+#include "store/util/os/file.h"
 
 enum { STATE_BYTES = 16 * 1024 };
 static const char state_file[] = "erasure.json";

@@ -6,7 +6,7 @@
 #define FC_NODE_STATE_ERASURE_ERASURE_H
 
 #include "node/state/home/home.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 struct fc_erasure {
     uint64_t since_ms;     /* when the schedule began; 0: it has not */

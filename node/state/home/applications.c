@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/base/list.h"
-#include "store/os/file.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
 
 static const char suffix[] = ".fcr";
 

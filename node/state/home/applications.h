@@ -5,7 +5,7 @@
 #define FC_NODE_STATE_HOME_APPLICATIONS_H
 
 #include "node/state/home/home.h"
-#include "store/record/record.h"
+#include "store/core/record/record.h"
 
 enum {
     FC_APPLICATIONS_MAX = 256,

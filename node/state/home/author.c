@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
-#include "store/base/pack.h"
+#include "store/util/list.h"
+#include "store/util/pack.h"
 
 struct fc_author_place {
     struct fc_key key;

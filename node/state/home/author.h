@@ -5,7 +5,7 @@
 #include "node/state/home/counter.h"
 #include "node/state/home/home.h"
 #include "node/state/home/keyfile.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 /* A feed key, opened with its counter. */
 struct fc_author_key {

@@ -4,7 +4,7 @@
 #define FC_NODE_STATE_HOME_COSIGNED_H
 
 #include "node/state/home/home.h"
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 
 /* Appends one record with the signatures of both copies. Errors: FC_E_ARG if they are different
  * records; FC_E_NOMEM. */

@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/base/pack.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
+#include "store/util/pack.h"
 
 /* A file: length of what follows (4, big-endian), a canonical array [format, key, serial,
  * participant, version, head hash, head record, ops, [[H(key), salt, compressed, bytes], ...]],

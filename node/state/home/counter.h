@@ -8,7 +8,7 @@
 #ifndef FC_NODE_STATE_HOME_COUNTER_H
 #define FC_NODE_STATE_HOME_COUNTER_H
 
-#include "store/record/delta.h"
+#include "store/core/record/delta.h"
 
 struct fc_counter; /* open and locked against every other process */
 

@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/base/list.h"
-#include "store/os/path.h"
+#include "store/util/list.h"
+#include "store/util/os/path.h"
 
 static const char system_home[] = "/var/lib/fedcat";
 

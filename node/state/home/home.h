@@ -19,7 +19,7 @@
 #ifndef FC_NODE_STATE_HOME_HOME_H
 #define FC_NODE_STATE_HOME_HOME_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_home {
     char *path;  /* owned */

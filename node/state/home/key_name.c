@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/record/record.h"
+#include "store/core/record/record.h"
 
 enum { HASH_DIGITS = 12 };
 

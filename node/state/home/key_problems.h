@@ -3,7 +3,7 @@
 #define FC_NODE_STATE_HOME_KEY_PROBLEMS_H
 
 #include "node/state/home/home.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 /* The numbers are sent over the control socket. */
 enum fc_key_reason {

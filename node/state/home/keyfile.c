@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "node/state/home/counter.h"
-#include "store/os/entropy.h"
-#include "store/os/file.h"
+#include "store/util/os/entropy.h"
+#include "store/util/os/file.h"
 
 enum { FILE_BYTES_MAX = 4096, SECRET_BYTES = 32 };
 

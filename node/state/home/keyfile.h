@@ -3,12 +3,12 @@
  *     fedcat-key 1
  *     kind feed
  *     public <64 hexadecimal digits>
- *     secret <64 hexadecimal digits>        or: sealed <hexadecimal, store/base/crypto.h's fc_seal>
+ *     secret <64 hexadecimal digits>        or: sealed <hexadecimal, store/util/crypto.h's fc_seal>
  */
 #ifndef FC_NODE_STATE_HOME_KEYFILE_H
 #define FC_NODE_STATE_HOME_KEYFILE_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum fc_key_kind { FC_KEY_NODE = 1, FC_KEY_FEED, FC_KEY_RECOVERY, FC_KEY_GOVERNOR, FC_KEY_READING };
 /* "node", "feed", "recovery", "governor", "reading"; NULL for none. */

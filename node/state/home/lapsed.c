@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/state/home/record_file.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 static enum fc_err read_text(const char *path, struct fc_buf *text)
 {

@@ -1,10 +1,11 @@
-/* The lapsed decisions that await this node's governors: those of the ledger (store/ledger/lapse.h)
- * that were not dismissed here. HOME/dismissed holds the hashes of dismissed ones, one a line. */
+/* The lapsed decisions that await this node's governors: those of the ledger
+ * (store/core/ledger/lapse.h) that were not dismissed here. HOME/dismissed holds the hashes of
+ * dismissed ones, one a line. */
 #ifndef FC_NODE_STATE_HOME_LAPSED_H
 #define FC_NODE_STATE_HOME_LAPSED_H
 
 #include "node/state/home/home.h"
-#include "store/ledger/lapse.h"
+#include "store/core/ledger/lapse.h"
 
 /* Reads the dismissed hashes, 32 bytes each and ascending, for fc_carry_lists. A missing file is
  * an empty list. FC_E_IO, FC_E_BOUND, FC_E_NOMEM. */

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 static char *path_of(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
 {

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_STATE_HOME_NODE_OPERATOR_H
 #define FC_NODE_STATE_HOME_NODE_OPERATOR_H
 
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 
 /* The participant that runs the node, or else one that has a descriptor for it: the node was then
  * retired or exceeds the quota. False if there is none. */

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
-#include "store/base/pack.h"
-#include "store/os/file.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+#include "store/util/pack.h"
 
 static enum fc_err append(struct fc_record_file *file, struct fc_span bytes)
 {

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_STATE_HOME_RECORD_FILE_H
 #define FC_NODE_STATE_HOME_RECORD_FILE_H
 
-#include "store/record/record.h"
+#include "store/core/record/record.h"
 
 struct fc_record_file {
     struct fc_buf bytes;

@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 static const char pending[] = "restored", accepted[] = "caught-up";
 

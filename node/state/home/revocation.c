@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum { PREFIX_DIGITS = 8 }; /* of a key or id in `hubs`, at least */
 

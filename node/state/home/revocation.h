@@ -2,7 +2,7 @@
 #ifndef FC_NODE_STATE_HOME_REVOCATION_H
 #define FC_NODE_STATE_HOME_REVOCATION_H
 
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 
 #define FC_REVOKED_TEXT   "the governors have revoked this node's operator, so peers refuse this node"
 #define FC_REVOKED_REMEDY "ask the governors to admit the operator again, or stop this node"

@@ -11,9 +11,9 @@
 #include <unistd.h>
 
 #include "node/os/clock.h"
-#include "store/base/list.h"
-#include "store/os/entropy.h"
-#include "store/os/file.h"
+#include "store/util/list.h"
+#include "store/util/os/entropy.h"
+#include "store/util/os/file.h"
 
 enum { FILE_BYTES_MAX = 1024, SECRET_BYTES = 32, UNUSED_MS = 1000, NOTED_MS = 60000 };
 static const char lead[] = "fedcat_", suffix[] = ".token", reads_mark[] = ",reads:";

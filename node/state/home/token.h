@@ -4,7 +4,7 @@
 #define FC_NODE_STATE_HOME_TOKEN_H
 
 #include "node/state/home/home.h"
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum { FC_TOKENS_MAX = 50000, FC_TOKEN_TEXT_BYTES = 72 };
 

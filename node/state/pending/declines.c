@@ -5,7 +5,7 @@
 
 #include "node/state/home/applications.h"
 #include "node/state/pending/hash_folder.h"
-#include "store/proof/proof.h"
+#include "store/core/proof/proof.h"
 
 static const uint64_t lifetime_ms = FC_APPLICATION_DAYS * 24ULL * 3600000;
 

@@ -5,8 +5,8 @@
 #define FC_NODE_STATE_PENDING_DECLINES_H
 
 #include "node/state/home/home.h"
-#include "store/json/json.h"
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
+#include "store/util/json/json.h"
 
 struct fc_decline {
     struct fc_hash subject;

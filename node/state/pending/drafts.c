@@ -5,8 +5,8 @@
 
 #include "node/state/home/record_file.h"
 #include "node/state/pending/hash_folder.h"
-#include "store/base/append.h"
-#include "store/base/merkle.h"
+#include "store/util/append.h"
+#include "store/util/merkle.h"
 
 struct draft {
     struct fc_record_file file;

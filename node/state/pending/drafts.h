@@ -5,7 +5,7 @@
 #define FC_NODE_STATE_PENDING_DRAFTS_H
 
 #include "node/state/home/home.h"
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 
 enum {
     FC_CHARTER_DRAFTS_MAX = 128,

@@ -7,9 +7,9 @@
 #include "node/state/home/record_file.h"
 #include "node/state/pending/hash_folder.h"
 #include "node/state/pending/work.h"
-#include "store/base/append.h"
-#include "store/base/list.h"
-#include "store/os/file.h"
+#include "store/util/append.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
 
 /* One pending record; a record may be listed more than once. */
 struct entry {

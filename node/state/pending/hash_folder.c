@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "node/state/home/record_file.h"
-#include "store/base/list.h"
-#include "store/os/file.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
 
 const struct fc_hash_folder fc_folder_applications = {"applications", ".fcr"},
                             fc_folder_receipts = {"forwarding/receipts", ".json"},

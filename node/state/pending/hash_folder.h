@@ -3,8 +3,8 @@
 #define FC_NODE_STATE_PENDING_HASH_FOLDER_H
 
 #include "node/state/home/home.h"
-#include "store/base/crypto.h"
-#include "store/json/json.h"
+#include "store/util/crypto.h"
+#include "store/util/json/json.h"
 
 struct fc_hash_folder {
     const char *path, *suffix; /* `path` is relative to the home */

@@ -5,7 +5,7 @@
 
 #include "node/state/config/config.h"
 #include "node/state/pending/hash_folder.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 static const char sponsor_file[] = "forwarding/applied-at";
 

@@ -4,7 +4,7 @@
 #define FC_NODE_STATE_PENDING_OUTBOX_H
 
 #include "node/state/home/home.h"
-#include "store/record/record.h"
+#include "store/core/record/record.h"
 
 enum { FC_FINISHED_QUEUED_MAX = 1024, FC_OUTBOX_URL_BYTES = 512 };
 

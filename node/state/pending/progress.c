@@ -7,8 +7,8 @@
 #include "node/state/home/record_file.h"
 #include "node/state/pending/dropping.h"
 #include "node/state/pending/intake.h"
-#include "store/base/append.h"
-#include "store/base/list.h"
+#include "store/util/append.h"
+#include "store/util/list.h"
 
 void fc_pending_records_finish(struct fc_pending_records *records)
 {

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "node/state/pending/hash_folder.h"
-#include "store/json/json.h"
-#include "store/ledger/restart.h"
+#include "store/core/ledger/restart.h"
+#include "store/util/json/json.h"
 
 enum { TEXT_BYTES = 96 };
 

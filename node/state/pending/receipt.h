@@ -5,7 +5,7 @@
 #define FC_NODE_STATE_PENDING_RECEIPT_H
 
 #include "node/state/home/home.h"
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 
 struct fc_receipt {
     uint64_t received_ms;

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "node/state/pending/hash_folder.h"
-#include "store/base/append.h"
-#include "store/os/file.h"
+#include "store/util/append.h"
+#include "store/util/os/file.h"
 
 enum { SUMMARY_BYTES = 64 * 1024 };
 static const char summary_file[] = "forwarding/summary.json";

@@ -5,7 +5,7 @@
 
 #include "node/state/config/config.h"
 #include "node/state/pending/outbox.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 enum { FC_PENDING_ERROR_BYTES = 256 };
 

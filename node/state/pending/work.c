@@ -9,9 +9,9 @@
 #include "node/state/home/record_file.h"
 #include "node/state/pending/drafts.h"
 #include "node/state/pending/hash_folder.h"
-#include "store/base/append.h"
-#include "store/base/list.h"
-#include "store/ledger/effect.h"
+#include "store/core/ledger/effect.h"
+#include "store/util/append.h"
+#include "store/util/list.h"
 
 static const uint64_t hour_ms = 3600000, lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600000;
 

@@ -1,6 +1,6 @@
 /* Harvester interface, one per source protocol: recognises a response, parses its pages and finds
  * the next ones. Each harvester is a constant defined next to its format;
- * node/ingest/protocols/harvesters.c lists them. A harvester never deletes: it reports totals,
+ * node/ingest/harvesters/harvesters.c lists them. A harvester never deletes: it reports totals,
  * records and deletions in the catalogue's inventory (node/formats/dcat_import/inventory.h). */
 #ifndef FC_NODE_STATE_SOURCES_HARVESTER_H
 #define FC_NODE_STATE_SOURCES_HARVESTER_H
@@ -68,7 +68,7 @@ struct fc_harvester {
     bool reads_errors;
     /* Whether a page is immutable even though its server does not mark it so. */
     bool (*is_finished)(const struct fc_source_page *page);
-    /* The source has documents to publish unchanged (node/ingest/protocols/signed.h), not
+    /* The source has documents to publish unchanged (node/ingest/harvesters/signed.h), not
      * statements. */
     bool documents;
     /* Appends the POST body for a page's URL; if it appends nothing, the page is fetched with GET.

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/json/base64.h"
+#include "store/util/json/base64.h"
 
 struct fc_span fc_login_in(const char *url)
 {

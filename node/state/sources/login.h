@@ -3,7 +3,7 @@
 #ifndef FC_NODE_STATE_SOURCES_LOGIN_H
 #define FC_NODE_STATE_SOURCES_LOGIN_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_LOGIN_BYTES = 2800 }; /* "Basic " and the Base64 of the longest URL */
 

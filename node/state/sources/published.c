@@ -6,7 +6,7 @@
 
 #include "node/state/config/config.h"
 #include "node/state/home/keyfile.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 enum { ENTRIES_MAX = 10 * 1000 * 1000, ID_PREFIX_DIGITS = 8 };
 

@@ -3,7 +3,7 @@
 #define FC_NODE_STATE_SOURCES_PUBLISHED_H
 
 #include "node/state/sources/source.h"
-#include "store/ledger/ledger.h"
+#include "store/core/ledger/ledger.h"
 
 /* Appends H(key) of each entry; nothing before the first harvest. FC_E_IO, FC_E_NOMEM;
  * FC_E_FORMAT: the file is damaged. */

@@ -3,7 +3,7 @@
 
 #include "node/os/directory.h"
 #include "node/state/sources/source.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 enum { REPORT_BYTES_MAX = 16 * 1024 * 1024 };
 

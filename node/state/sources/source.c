@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "node/state/sources/reading.h"
-#include "store/base/list.h"
-#include "store/os/file.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
 
 enum {
     FILE_BYTES_MAX = 64 * 1024,

@@ -12,7 +12,7 @@
 #include "node/state/home/home.h"
 #include "node/state/sources/login.h"
 #include "node/state/sources/token_supply.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 enum {
     FC_SOURCES_MAX = 10000,

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "store/base/append.h"
-#include "store/os/file.h"
+#include "store/util/append.h"
+#include "store/util/os/file.h"
 
 enum { FILE_BYTES = 256 * 1024, REFUSALS_PRINTED = 5 };
 static const char file_name[] = "sparql.json";

@@ -4,7 +4,7 @@
 #define FC_NODE_STATE_SPARQL_STATUS_H
 
 #include "node/state/config/config.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 enum { FC_SPARQL_TEXT_BYTES = 320, FC_SPARQL_REFUSALS_LISTED = 20 };
 

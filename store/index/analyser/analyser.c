@@ -1,16 +1,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/ascii.h"
-#include "store/base/quick_hash.h"
-#include "store/base/text.h"
-#include "store/description/document.h"
-#include "store/document/text.h"
 #include "store/index/analyser/analyser.h"
 #include "store/index/analyser/filter_terms.h"
 #include "store/index/analyser/identifier_terms.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/index/thesaurus/language.h"
+#include "store/model/description/document.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+#include "store/util/quick_hash.h"
+#include "store/util/text.h"
 
 enum { MORE_MAX = 512 };    /* items beside terms of text: the provider and the key's words */
 enum { SLOTS_KEPT = 2048 }; /* a larger table is freed, not cleared, for the next document */

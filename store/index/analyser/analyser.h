@@ -3,15 +3,15 @@
 #ifndef FC_STORE_INDEX_ANALYSER_ANALYSER_H
 #define FC_STORE_INDEX_ANALYSER_ANALYSER_H
 
-#include "store/base/content.h"
-#include "store/base/hash_table.h"
-#include "store/description/cache.h"
-#include "store/description/document.h"
-#include "store/document/stem.h"
 #include "store/index/analyser/terms.h"
 #include "store/index/analyser/word_terms.h"
 #include "store/index/thesaurus/pairs.h"
-#include "store/text/words.h"
+#include "store/model/description/cache.h"
+#include "store/model/description/document.h"
+#include "store/model/document/stem.h"
+#include "store/util/content.h"
+#include "store/util/hash_table.h"
+#include "store/util/text/words.h"
 
 /* Cache of normalised facet values, which repeat often in catalogues. */
 enum { FC_FACET_VALUES = 128, FC_FACET_SAID_BYTES = 48 };

@@ -2,15 +2,15 @@
 
 #include <string.h>
 
-#include "store/base/ascii.h"
-#include "store/base/pack.h"
-#include "store/base/percent.h"
-#include "store/base/quick_hash.h"
-#include "store/codes/gazetteer.h"
-#include "store/document/country.h"
-#include "store/document/text.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/index/analyser/range_terms.h"
+#include "store/model/codes/gazetteer.h"
+#include "store/model/document/country.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+#include "store/util/pack.h"
+#include "store/util/percent.h"
+#include "store/util/quick_hash.h"
 
 /* Appends an item unless the document has it. Returns whether it was new. */
 static bool add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_span bytes)

@@ -4,10 +4,10 @@
 #include <float.h>
 #include <string.h>
 
-#include "store/base/ascii.h"
-#include "store/base/crypto.h"
-#include "store/base/text.h"
 #include "store/index/analyser/analyser.h"
+#include "store/util/ascii.h"
+#include "store/util/crypto.h"
+#include "store/util/text.h"
 
 struct fc_filter_item fc_filter_item(unsigned kind, struct fc_span value)
 {

@@ -2,8 +2,8 @@
 #ifndef FC_STORE_INDEX_ANALYSER_FILTER_VALUES_H
 #define FC_STORE_INDEX_ANALYSER_FILTER_VALUES_H
 
-#include "store/codes/codes.h"
 #include "store/index/analyser/terms.h"
+#include "store/model/codes/codes.h"
 
 /* The first byte of an FC_TAG_FILTER item is a facet, followed by another name for one of its
  * values, or one of these. */

@@ -4,8 +4,8 @@
 #ifndef FC_STORE_INDEX_ANALYSER_IDENTIFIER_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_IDENTIFIER_TERMS_H
 
-#include "store/description/document.h"
 #include "store/index/analyser/filter_values.h"
+#include "store/model/description/document.h"
 
 /* Column values; never 0. */
 uint32_t fc_column_of_sha256(const struct fc_hash *sha256);

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/date.h"
 #include "store/index/analyser/filter_values.h"
+#include "store/util/date.h"
 
 struct days { /* + FC_DAY_ZERO, both included */
     uint32_t first, last;

@@ -2,7 +2,7 @@
 #ifndef FC_STORE_INDEX_ANALYSER_RANGE_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_RANGE_TERMS_H
 
-#include "store/description/description.h"
+#include "store/model/description/description.h"
 
 /* Appends them to `terms`, which records a failed allocation. */
 void fc_range_terms_add(struct fc_buf *terms, const struct fc_description *about);

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/thread_pool.h"
+#include "store/util/thread_pool.h"
 
 enum {
     BATCH_ENTRIES = 32,

@@ -2,8 +2,8 @@
 #ifndef FC_STORE_INDEX_ANALYSER_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_TERMS_H
 
+#include "store/core/record/entry.h"
 #include "store/index/analyser/facets.h"
-#include "store/record/entry.h"
 
 /* The facets, by which results are counted. */
 enum fc_facet {

@@ -1,13 +1,13 @@
 /* Normalisation of document values for the index. */
 #include <string.h>
 
-#include "store/base/date.h"
-#include "store/base/quick_hash.h"
-#include "store/document/country.h"
 #include "store/index/analyser/analyser.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/index/thesaurus/concepts.h"
-#include "store/text/theme.h"
+#include "store/model/document/country.h"
+#include "store/util/date.h"
+#include "store/util/quick_hash.h"
+#include "store/util/text/theme.h"
 
 void fc_index_equal_term(struct fc_span value, uint8_t out[FC_INDEX_EQUAL_BYTES])
 {

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "store/base/quick_hash.h"
 #include "store/index/thesaurus/concepts.h"
+#include "store/util/quick_hash.h"
 
 static size_t put(struct fc_word_terms *out, size_t count, struct fc_span stem, char marker)
 {

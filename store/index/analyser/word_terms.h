@@ -3,7 +3,7 @@
 #define FC_STORE_INDEX_ANALYSER_WORD_TERMS_H
 
 #include "store/index/thesaurus/compounds.h"
-#include "store/text/words.h"
+#include "store/util/text/words.h"
 
 /* Appended to the stem of a part ("haus" in "Parkhaus"), so that exact word searches do not match
  * it. */

@@ -2,11 +2,11 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
-#include "store/base/sorted.h"
 #include "store/index/postings/bulk.h"
 #include "store/index/postings/doc_pages.h"
 #include "store/index/postings/purge_rows.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
 
 /* Documents of one generation: those in `gone` after the previous run, up to `end`. */
 struct run {

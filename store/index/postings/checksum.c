@@ -3,14 +3,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/quick_hash.h"
-#include "store/base/splitmix.h"
+#include "store/core/replica/priv.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/priv.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/verdict_rows.h"
 #include "store/index/postings/word_prefixes.h"
-#include "store/replica/priv.h"
+#include "store/util/quick_hash.h"
+#include "store/util/splitmix.h"
 
 /* Facts are hashed with the entry they are of, not with its number, and added up: the order in
  * which they are met does not matter. */

@@ -2,7 +2,7 @@
 #ifndef FC_STORE_INDEX_POSTINGS_CHECKSUM_H
 #define FC_STORE_INDEX_POSTINGS_CHECKSUM_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 /* Sums over facts such as (entry, field, term); equal catalogues have equal sums regardless of
  * document numbering. `actual` is computed from the index rows, `expected` from the entries. Reads

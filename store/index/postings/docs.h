@@ -4,7 +4,7 @@
 #ifndef FC_STORE_INDEX_POSTINGS_DOCS_H
 #define FC_STORE_INDEX_POSTINGS_DOCS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_DOCS_CHUNK_BITS = 16 };
 #define FC_DOCS_CHUNK (1u << FC_DOCS_CHUNK_BITS)

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/reserve.h"
 #include "store/index/postings/merge_priv.h"
+#include "store/util/reserve.h"
 
 enum { UNIT = 8, SCALES = 20 };
 _Static_assert(FC_FACET_COLUMNS_DOCS *FC_FACETS_INDEXED <= FC_FACET_COLUMNS_FAR,

@@ -7,10 +7,10 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
-#include "store/base/thread_pool.h"
 #include "store/index/postings/bulk.h"
 #include "store/index/postings/merge_priv.h"
 #include "store/index/postings/word_prefixes.h"
+#include "store/util/thread_pool.h"
 
 enum { SLICE_ENTRIES = 64 };
 /* How many of these take about as long as one entry. */

@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "store/core/record/part.h"
+#include "store/core/record/restricted.h"
 #include "store/index/analyser/preanalysis.h"
 #include "store/index/postings/changes.h"
 #include "store/index/postings/doc_pages.h"
@@ -12,8 +14,6 @@
 #include "store/index/postings/word_prefixes.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/rdf/contexts/snapshot.h"
-#include "store/record/part.h"
-#include "store/record/restricted.h"
 
 static uint32_t fingerprint(struct fc_stemmer *stemmer)
 {

@@ -12,13 +12,13 @@
 #ifndef FC_STORE_INDEX_POSTINGS_INDEX_H
 #define FC_STORE_INDEX_POSTINGS_INDEX_H
 
+#include "store/core/ledger/ledger.h"
+#include "store/core/record/entry.h"
+#include "store/core/record/part.h"
+#include "store/core/record/restricted.h"
+#include "store/core/replica/observer.h"
 #include "store/index/analyser/terms.h"
 #include "store/kv/core/kv.h"
-#include "store/ledger/ledger.h"
-#include "store/record/entry.h"
-#include "store/record/part.h"
-#include "store/record/restricted.h"
-#include "store/replica/observer.h"
 
 enum {
     FC_INDEX_LAYOUT = 20,       /* and extraction; see fc_index_version */

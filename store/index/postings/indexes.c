@@ -2,9 +2,9 @@
 
 #include <assert.h>
 
+#include "store/core/replica/load_priv.h"
 #include "store/index/postings/checksum.h"
 #include "store/index/postings/priv.h"
-#include "store/replica/load_priv.h"
 
 static void drop_second(struct fc_replica *replica)
 {

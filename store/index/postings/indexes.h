@@ -3,7 +3,7 @@
 #ifndef FC_STORE_INDEX_POSTINGS_INDEXES_H
 #define FC_STORE_INDEX_POSTINGS_INDEXES_H
 
-#include "store/replica/observer.h"
+#include "store/core/replica/observer.h"
 
 extern const struct fc_replica_observer fc_search_index;
 

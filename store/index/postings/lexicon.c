@@ -4,13 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/hash_table.h"
-#include "store/base/quick_hash.h"
-#include "store/base/reserve.h"
-#include "store/base/thread_pool.h"
-#include "store/base/wide.h"
 #include "store/index/analyser/analyser.h"
 #include "store/index/postings/docs.h"
+#include "store/util/hash_table.h"
+#include "store/util/quick_hash.h"
+#include "store/util/reserve.h"
+#include "store/util/thread_pool.h"
+#include "store/util/wide.h"
 
 enum {
     WAITING_MAX = 64,

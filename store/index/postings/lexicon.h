@@ -8,9 +8,9 @@
 #ifndef FC_STORE_INDEX_POSTINGS_LEXICON_H
 #define FC_STORE_INDEX_POSTINGS_LEXICON_H
 
-#include "store/description/document.h"
-#include "store/document/stem.h"
-#include "store/text/words.h"
+#include "store/model/description/document.h"
+#include "store/model/document/stem.h"
+#include "store/util/text/words.h"
 
 enum { FC_LEXICON_ITEMS_MAX = 16 * 1024 * 1024 }; /* words of all documents together, about */
 

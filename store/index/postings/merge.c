@@ -1,14 +1,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/quick_hash.h"
-#include "store/base/reserve.h"
-#include "store/base/wide.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/merge_priv.h"
 #include "store/index/postings/purge_rows.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/word_prefixes.h"
+#include "store/util/quick_hash.h"
+#include "store/util/reserve.h"
+#include "store/util/wide.h"
 
 enum {
     ITEMS_MAX = 16 * 1024 * 1024, /* in one pass, about */

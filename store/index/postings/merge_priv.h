@@ -3,8 +3,8 @@
 #ifndef FC_STORE_INDEX_POSTINGS_MERGE_PRIV_H
 #define FC_STORE_INDEX_POSTINGS_MERGE_PRIV_H
 
-#include "store/base/hash_table.h"
 #include "store/index/postings/priv.h"
+#include "store/util/hash_table.h"
 
 enum {
     FC_MERGE_ROWS_MAX = FC_DOCS_CHUNK, /* of one pass */

@@ -3,11 +3,11 @@
 
 #include <assert.h>
 
+#include "store/core/replica/load_priv.h"
+#include "store/core/replica/priv.h"
 #include "store/index/postings/fill.h"
 #include "store/index/postings/indexes.h"
 #include "store/index/postings/priv.h"
-#include "store/replica/load_priv.h"
-#include "store/replica/priv.h"
 
 enum {
     ENTRIES_MAX = FC_DOCS_CHUNK,   /* with so many at once each row is written once */

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/record/part.h"
+#include "store/core/record/part.h"
 
 enum { CHUNK_BYTES = 2, SET_BYTES = 3, VIOLATION_BYTES = 6 + FC_VIOLATION_ID_BYTES };
 

@@ -1,6 +1,6 @@
-/* The index rows that hold verdicts (store/verdict), as sets of documents. A document's content
- * never changes, so an update needs no invalidation: its new document is in no set. The index only
- * removes from these rows.
+/* The index rows that hold verdicts (store/derived/rules), as sets of documents. A document's
+ * content never changes, so an update needs no invalidation: its new document is in no set. The
+ * index only removes from these rows.
  *
  * 'J' 0 -> the stamp of the rules and the program that the other rows were made with
  * 'J' 1 verdict chunk -> documents
@@ -22,7 +22,8 @@ struct fc_index_key fc_verdict_key_set(unsigned verdict);
 struct fc_index_key fc_verdict_key_violation(uint32_t generation, const uint8_t *id);
 struct fc_index_key fc_verdict_key_chunk(struct fc_index_key prefix, uint32_t chunk);
 
-/* [w] A part (store/record/part.h) changes, so the verdict on its main entry no longer holds. */
+/* [w] A part (store/core/record/part.h) changes, so the verdict on its main entry no longer holds.
+ */
 FC_MUST_USE enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
                                                struct fc_span part_key);
 /* [w] Deletes rows with this prefix in key order, while *left > 0, and counts them off. */

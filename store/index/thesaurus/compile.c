@@ -15,13 +15,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/document/country.h"
-#include "store/document/stem.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/index/thesaurus/table.h"
-#include "store/text/theme.h"
-#include "store/text/value_name.h"
-#include "store/text/words.h"
+#include "store/model/document/country.h"
+#include "store/model/document/stem.h"
+#include "store/util/text/theme.h"
+#include "store/util/text/value_name.h"
+#include "store/util/text/words.h"
 
 /* Limits of the table's fields; see store/index/thesaurus/table.h. */
 enum {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/index/thesaurus/concepts.h"
-#include "store/text/words.h"
+#include "store/util/text/words.h"
 
 enum { SHORTEST = 3, SHORTEST_REST = 4, SHORTEST_END = 5 };
 

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_INDEX_THESAURUS_COMPOUNDS_H
 #define FC_STORE_INDEX_THESAURUS_COMPOUNDS_H
 
-#include "store/document/stem.h"
+#include "store/model/document/stem.h"
 
 enum { FC_COMPOUND_PARTS_MAX = 3, FC_COMPOUND_BYTES_MIN = 8 };
 

@@ -2,7 +2,7 @@
 
 #include "store/index/thesaurus/table.h"
 
-/* The build supplies the table's path, as for store/base/dictionary.c, and a header with its sizes
+/* The build supplies the table's path, as for store/util/dictionary.c, and a header with its sizes
  * and checksum, so that a compiler cache notices when the table changes. */
 #include FC_CONCEPTS_HEADER
 __asm__("# " FC_CONCEPTS_TABLE_SUM "\n"

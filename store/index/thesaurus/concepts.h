@@ -75,8 +75,8 @@ struct fc_known_word fc_known_word_take(uint64_t asked);
 /* The same language sets for its prefixes of `from` to `to` bytes, by length. */
 void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t languages[]);
 /* Fast filter: whether a text may name a country, theme, language or kind
- * (store/document/country.h, store/text/theme.h, value_name.h). Most do not, and those lookups are
- * slower. */
+ * (store/model/document/country.h, store/util/text/theme.h, value_name.h). Most do not, and those
+ * lookups are slower. */
 bool fc_may_be_named(struct fc_span text);
 
 #endif

@@ -1,7 +1,7 @@
 #include "store/index/thesaurus/language.h"
 
 #include "store/index/thesaurus/concepts.h"
-#include "store/text/words.h"
+#include "store/util/text/words.h"
 
 enum { WORDS_READ_MAX = 100, KNOWN = 12, RARE = 12 };
 

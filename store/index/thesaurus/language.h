@@ -2,7 +2,7 @@
 #ifndef FC_STORE_INDEX_THESAURUS_LANGUAGE_H
 #define FC_STORE_INDEX_THESAURUS_LANGUAGE_H
 
-#include "store/document/stem.h"
+#include "store/model/document/stem.h"
 
 struct fc_language_guess { /* all zero: nothing was read */
     uint32_t scores[FC_STEM_LANGUAGES];

@@ -4,7 +4,7 @@
 #ifndef FC_STORE_INDEX_THESAURUS_PAIRS_H
 #define FC_STORE_INDEX_THESAURUS_PAIRS_H
 
-#include "store/text/words.h"
+#include "store/util/text/words.h"
 
 enum {
     FC_PAIR_BITS = 17, /* log2 of the size of each language's Bloom filter */

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "store/base/text.h"
-#include "store/text/words.h"
+#include "store/util/text.h"
+#include "store/util/text/words.h"
 
 static bool add_stem(struct fc_phrase_stems *out, struct fc_span stem)
 {

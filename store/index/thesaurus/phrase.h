@@ -3,8 +3,8 @@
 #ifndef FC_STORE_INDEX_THESAURUS_PHRASE_H
 #define FC_STORE_INDEX_THESAURUS_PHRASE_H
 
-#include "store/document/stem.h"
 #include "store/index/thesaurus/pairs.h"
+#include "store/model/document/stem.h"
 
 enum { FC_PHRASE_BYTES_MAX = 255, FC_PHRASE_HALVES = 8 };
 

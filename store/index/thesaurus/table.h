@@ -5,9 +5,9 @@
 #ifndef FC_STORE_INDEX_THESAURUS_TABLE_H
 #define FC_STORE_INDEX_THESAURUS_TABLE_H
 
-#include "store/base/bytes.h"
-#include "store/base/quick_hash.h"
-#include "store/text/words.h"
+#include "store/util/bytes.h"
+#include "store/util/quick_hash.h"
+#include "store/util/text/words.h"
 
 enum fc_concepts_part {
     FC_CONCEPTS_ROWS,  /* name (3), first word (3), words (1), field and, in the highest bits,

@@ -1,7 +1,7 @@
 #include <assert.h>
 
-#include "store/base/reserve.h"
 #include "store/kv/core/btree_priv.h"
+#include "store/util/reserve.h"
 
 enum { SPARE_NOTES_MAX = 1024, SPARE_SLOTS_MAX = 64 * 1024 };
 

@@ -6,7 +6,7 @@
 #ifndef FC_STORE_KV_CORE_KV_H
 #define FC_STORE_KV_CORE_KV_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum fc_table {
     FC_TABLE_META,    /* name -> value */
@@ -22,7 +22,7 @@ enum fc_table {
     FC_TABLE_TREE,    /* generation, depth, prefix -> counts and hashes of children */
     FC_TABLE_LOCAL,   /* what this node alone decided: local takedowns, pins */
     FC_TABLE_INDEX,   /* for the search index */
-    FC_TABLE_STEP,    /* arrivals of a feed's last heads; see store/replica/news.c */
+    FC_TABLE_STEP,    /* arrivals of a feed's last heads; see store/core/replica/news.c */
     FC_TABLE_COUNT,
 };
 enum {

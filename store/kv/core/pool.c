@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/hash_table.h"
-#include "store/base/list.h"
-#include "store/base/quick_hash.h"
 #include "store/kv/core/btree_priv.h"
+#include "store/util/hash_table.h"
+#include "store/util/list.h"
+#include "store/util/quick_hash.h"
 
 /* What stands before a row of the pool's. */
 struct entry {

@@ -2,7 +2,7 @@
 #ifndef FC_STORE_KV_CORE_POOL_H
 #define FC_STORE_KV_CORE_POOL_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_pool;
 

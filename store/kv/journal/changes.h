@@ -2,7 +2,7 @@
 #ifndef FC_STORE_KV_JOURNAL_CHANGES_H
 #define FC_STORE_KV_JOURNAL_CHANGES_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Per transaction. A larger one writes mostly contiguous pages and gains nothing from the journal.
  */

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "store/kv/journal/syncer.h"
-#include "store/os/path.h"
+#include "store/util/os/path.h"
 
 /* The file is extended with zeros: syncs are fastest on blocks that were written before. */
 enum { GROWTH_BYTES = 128 * 1024 };

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/arena.h"
+#include "store/util/arena.h"
 
 enum { LEVELS = 8 }; /* each has a quarter of the nodes of the one below */
 

@@ -1,6 +1,6 @@
 #include "store/kv/journal/records.h"
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum {
     FRONT_BYTES = 16,

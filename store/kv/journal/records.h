@@ -14,7 +14,7 @@
 #ifndef FC_STORE_KV_JOURNAL_RECORDS_H
 #define FC_STORE_KV_JOURNAL_RECORDS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum {
     FC_JOURNAL_BLOCK_BYTES = 4096,

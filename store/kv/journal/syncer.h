@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "store/base/thread.h"
+#include "store/util/thread.h"
 
 struct fc_syncer {
     int fd;

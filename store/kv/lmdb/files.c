@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/os/path.h"
+#include "store/util/os/path.h"
 
 enum fc_err fc_lmdb_errno(int number)
 {

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_KV_LMDB_FILES_H
 #define FC_STORE_KV_LMDB_FILES_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* What is in a store's directory. */
 #define FC_LMDB_DATA   "data.mdb"

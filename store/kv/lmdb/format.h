@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { HEADER_BYTES = 16, DEPTH_MAX = 32 };
 #define NO_PAGE UINT64_MAX

@@ -19,7 +19,7 @@
 #include "store/kv/lmdb/prefetch.h"
 #include "store/kv/lmdb/spare.h"
 #include "store/kv/lmdb/writeback.h"
-#include "store/os/path.h"
+#include "store/util/os/path.h"
 
 enum { FORMAT = 1, READERS_MAX = 1024, LARGE_COMMIT_CHANGES = 4096 };
 enum {

@@ -3,8 +3,8 @@
 #ifndef FC_STORE_KV_LMDB_PAGES_H
 #define FC_STORE_KV_LMDB_PAGES_H
 
-#include "store/base/bytes.h"
 #include "store/kv/journal/journal.h"
+#include "store/util/bytes.h"
 
 enum fc_lmdb_pages_depth {
     FC_LMDB_PAGES_HEAD, /* metas, free lists, table roots and some branches: cheap */

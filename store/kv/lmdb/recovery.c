@@ -8,7 +8,7 @@
 #include "store/kv/journal/changes.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/pages.h"
-#include "store/os/path.h"
+#include "store/util/os/path.h"
 
 static enum fc_err sync_data(const struct fc_lmdb_recovery *recovery)
 {

@@ -8,7 +8,7 @@
 
 #include "store/kv/lmdb/lmdb.h"
 #include "store/kv/lmdb/spare.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 
 enum {
     ROW_COST_BYTES = 64,              /* so that a step of small rows takes no longer than others */

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "store/kv/lmdb/files.h"
-#include "store/os/path.h"
+#include "store/util/os/path.h"
 
 #define LOCK_FILE  (FC_LMDB_DATA "-lock")
 #define SPARE_DATA FC_LMDB_SPARE "/" FC_LMDB_DATA

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_KV_LMDB_SPARE_H
 #define FC_STORE_KV_LMDB_SPARE_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 #define FC_LMDB_SPARE "rewrite"
 

@@ -7,7 +7,7 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 
-#include "store/base/thread.h"
+#include "store/util/thread.h"
 
 struct fc_lmdb_writeback { /* all zero: not running */
     int fd;

@@ -3,9 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/json/view.h"
 #include "store/rdf/contexts/published.h"
 #include "store/rdf/contexts/snapshot.h"
+#include "store/util/json/view.h"
 
 /* The part of a URL that names a file: without scheme, fragment and trailing slash. Empty if it is
  * not a URL or would escape the folder. */

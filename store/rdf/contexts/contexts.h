@@ -4,7 +4,7 @@
 #ifndef FC_STORE_RDF_CONTEXTS_CONTEXTS_H
 #define FC_STORE_RDF_CONTEXTS_CONTEXTS_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum { FC_CONTEXT_BYTES_MAX = 4 * 1024 * 1024 };
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/append.h"
+#include "store/util/append.h"
 
 __asm__(".pushsection .rodata\n"
         "fc_contexts_first:\n"

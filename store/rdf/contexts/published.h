@@ -3,7 +3,7 @@
 #ifndef FC_STORE_RDF_CONTEXTS_PUBLISHED_H
 #define FC_STORE_RDF_CONTEXTS_PUBLISHED_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Appends the context for a URL as a JSON-LD document. `exact`: only if it is an exact copy of
  * the published one, not an approximation. FC_E_MISSING: not built in; FC_E_NOMEM. */

@@ -8,10 +8,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "store/base/decode.h"
-#include "store/base/list.h"
-#include "store/os/file.h"
 #include "store/rdf/contexts/contexts.h"
+#include "store/util/decode.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
 
 enum { PATH_BYTES = 1024 };
 

@@ -4,7 +4,7 @@
 #ifndef FC_STORE_RDF_CONTEXTS_SNAPSHOT_H
 #define FC_STORE_RDF_CONTEXTS_SNAPSHOT_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum {
     FC_CONTEXT_FILES_MAX = 10000, /* files and folders */

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/crypto.h"
-#include "store/os/spill.h"
+#include "store/util/crypto.h"
+#include "store/util/os/spill.h"
 
 /* In all; then nodes that are alike keep their order of arrival. */
 enum {

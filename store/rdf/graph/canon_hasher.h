@@ -3,7 +3,7 @@
 #ifndef FC_STORE_RDF_GRAPH_CANON_HASHER_H
 #define FC_STORE_RDF_GRAPH_CANON_HASHER_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_canon_hasher;
 struct fc_canon_hasher *fc_canon_hasher_create(bool sha384);  /* NULL: out of memory */

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/append.h"
 #include "store/rdf/graph/canon_state.h"
 #include "store/rdf/graph/nquads.h"
+#include "store/util/append.h"
 
 /* Amounts of work that cost about one step, so that the step count limits the time. */
 enum { STEP_HASHED_BYTES = 128, STEP_RENAMED_NODES = 8 };

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/append.h"
-#include "store/base/sorted.h"
 #include "store/rdf/graph/nquads.h"
+#include "store/util/append.h"
+#include "store/util/sorted.h"
 
 struct fc_canon_digest fc_canon_digest(struct fc_canon_state *c, struct fc_span bytes)
 {

@@ -2,8 +2,8 @@
 #ifndef FC_STORE_RDF_GRAPH_CHARACTERS_H
 #define FC_STORE_RDF_GRAPH_CHARACTERS_H
 
-#include "store/base/ascii.h"
-#include "store/base/bytes.h"
+#include "store/util/ascii.h"
+#include "store/util/bytes.h"
 
 /* Byte classes, for scanning text byte by byte. */
 enum {

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_RDF_GRAPH_DIAGNOSTICS_H
 #define FC_STORE_RDF_GRAPH_DIAGNOSTICS_H
 
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 
 /* Columns: the name in JSON; whether a value was changed or dropped; the message text before the
  * value, after it, and after its replacement. */

@@ -3,8 +3,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/append.h"
-#include "store/base/ascii.h"
+#include "store/util/append.h"
+#include "store/util/ascii.h"
 
 /* The length of the scheme, including its colon; 0: there is none. */
 static size_t scheme_len(struct fc_span text)

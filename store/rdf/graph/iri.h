@@ -2,7 +2,7 @@
 #ifndef FC_STORE_RDF_GRAPH_IRI_H
 #define FC_STORE_RDF_GRAPH_IRI_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* Whether it starts with a scheme and a colon; otherwise it is relative. */
 bool fc_iri_is_absolute(struct fc_span text);

@@ -2,7 +2,7 @@
 #ifndef FC_STORE_RDF_GRAPH_NAMES_H
 #define FC_STORE_RDF_GRAPH_NAMES_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 #define FC_RDF_NS   "http://www.w3.org/1999/02/22-rdf-syntax-ns#"
 #define FC_RDF_TYPE FC_RDF_NS "type"

@@ -1,10 +1,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/thread_pool.h"
-#include "store/os/spill.h"
 #include "store/rdf/graph/internal.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/os/spill.h"
+#include "store/util/thread_pool.h"
 
 enum { FEW = 4096 }; /* up to this many statements are sorted directly and need no index */
 

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/os/spill.h"
 #include "store/rdf/graph/internal.h"
+#include "store/util/os/spill.h"
 
 struct fc_rdf_term fc_rdf_iri(const char *iri)
 {

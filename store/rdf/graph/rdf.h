@@ -1,11 +1,11 @@
 /* RDF statements (RDF 1.1 Concepts), for catalogues of others: terms are held once, and statements
- * are triples of their numbers. They may be more than there is memory for (store/os/spill.h).
+ * are triples of their numbers. They may be more than there is memory for (store/util/os/spill.h).
  * Some may stand in graphs that have names; all functions that do not say so speak of the default
  * graph, which has none. */
 #ifndef FC_STORE_RDF_GRAPH_RDF_H
 #define FC_STORE_RDF_GRAPH_RDF_H
 
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum { FC_RDF_TERM_BYTES_MAX = 1024 * 1024 };
 #define FC_RDF_TERMS_MAX                                                                           \

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/pack.h"
-#include "store/base/quick_hash.h"
-#include "store/os/entropy.h"
-#include "store/os/spill.h"
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/os/entropy.h"
+#include "store/util/os/spill.h"
+#include "store/util/pack.h"
+#include "store/util/quick_hash.h"
 
 enum { SLOTS_MIN = 256, CHUNK_BYTES = 64 * 1024 };
 
@@ -43,7 +43,7 @@ static struct sought seek(const struct fc_rdf_terms *terms, const struct fc_rdf_
 
 /* -- the table --------------------------------------------------------------------------------- */
 
-/* This table is not store/base/hash_table.h: it takes 5 bytes a slot instead of 8, in file-backed
+/* This table is not store/util/hash_table.h: it takes 5 bytes a slot instead of 8, in file-backed
  * memory, because a graph can be larger than RAM. See table_terms_bytes in
  * tests/bench/bench_tables.c. */
 

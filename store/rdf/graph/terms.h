@@ -3,8 +3,8 @@
 #ifndef FC_STORE_RDF_GRAPH_TERMS_H
 #define FC_STORE_RDF_GRAPH_TERMS_H
 
-#include "store/base/arena.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/arena.h"
 
 struct fc_rdf_held { /* followed by its NUL-terminated strings */
     uint32_t hash;

@@ -4,8 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/sorted.h"
 #include "store/rdf/jsonld/compact.h"
+#include "store/util/sorted.h"
 
 #define BIT(name) FC_LD_BIT(FC_LD_AT_##name)
 

@@ -1,6 +1,6 @@
 /* What lossless mode makes of members that no context defines. */
-#include "store/base/ascii.h"
 #include "store/rdf/jsonld/object.h"
+#include "store/util/ascii.h"
 
 static bool is_text_or_texts(const struct fc_json_view *value)
 {

@@ -6,9 +6,9 @@
 
 #include <string.h>
 
-#include "store/base/hash_table.h"
 #include "store/rdf/jsonld/jsonld.h"
 #include "store/rdf/jsonld/plain.h"
+#include "store/util/hash_table.h"
 
 /* -- spelling.c -------------------------------------------------------------------------------- */
 

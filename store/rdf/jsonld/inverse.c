@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/ascii.h"
 #include "store/rdf/jsonld/compact.h"
+#include "store/util/ascii.h"
 
 /* Shorter terms first, then lexicographic order. */
 static int by_length(const void *a, const void *b)

@@ -4,8 +4,8 @@
 #ifndef FC_STORE_RDF_JSONLD_JSONLD_H
 #define FC_STORE_RDF_JSONLD_JSONLD_H
 
-#include "store/json/view.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/json/view.h"
 
 /* Hard limits, enforced even in lenient mode, that keep time and memory proportional to the input
  * size. */

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/json/jcs.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/internal.h"
 #include "store/rdf/jsonld/number.h"
+#include "store/util/json/jcs.h"
 
 enum { NUMBER_BYTES = FC_LD_NUMBER_BYTES };
 

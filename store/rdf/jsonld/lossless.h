@@ -28,7 +28,7 @@ struct fc_ld_lossless {
 /* Begins a document of this size, which may consist of several JSON texts. The reader needs the
  * `odd` option, and cannot be used in other modes afterwards. `mode` must outlive the document. */
 void fc_ld_lossless_begin(struct fc_ld *ld, const struct fc_ld_lossless *mode, size_t bytes);
-/* Expands a value from store/json/view_load.h. The items are valid until the next document.
+/* Expands a value from store/util/json/view_load.h. The items are valid until the next document.
  * FC_E_BOUND, FC_E_NOMEM, errors from the callbacks; after any error, destroy the reader. */
 FC_MUST_USE enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *value,
                                               struct fc_ld_items *items);

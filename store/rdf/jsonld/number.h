@@ -2,7 +2,7 @@
 #ifndef FC_STORE_RDF_JSONLD_NUMBER_H
 #define FC_STORE_RDF_JSONLD_NUMBER_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 enum { FC_LD_NUMBER_BYTES = 64 };
 

@@ -1,9 +1,9 @@
 /* JSON output builder for compaction. */
 #include <string.h>
 
-#include "store/base/append.h"
-#include "store/json/inside.h"
 #include "store/rdf/jsonld/compact.h"
+#include "store/util/append.h"
+#include "store/util/json/inside.h"
 
 struct fc_ld_out *fc_ld_out_new(struct fc_ld *ld, enum fc_ld_out_kind kind)
 {

@@ -2,9 +2,9 @@
  * only one part needs to be in memory at a time. */
 #include <string.h>
 
-#include "store/base/pack.h"
-#include "store/json/scan.h"
 #include "store/rdf/jsonld/object.h"
+#include "store/util/json/scan.h"
+#include "store/util/pack.h"
 
 enum { PART_BYTES = 32 * 1024 }; /* minimum size of a part, which ends at the end of a node */
 

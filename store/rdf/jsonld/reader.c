@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/text.h"
-#include "store/os/spill.h"
 #include "store/rdf/jsonld/internal.h"
+#include "store/util/os/spill.h"
+#include "store/util/text.h"
 
 const char *fc_ld_code_text(enum fc_ld_code code)
 {

@@ -1,9 +1,9 @@
 /* Lexical tests: keywords, IRIs and compact IRIs. */
 #include <string.h>
 
-#include "store/base/ascii.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/jsonld/internal.h"
+#include "store/util/ascii.h"
 
 static const struct fc_span keywords[FC_LD_KEYWORDS] = {
 #define FC_LD_KEYWORD_ROW(name, text)                                                              \

@@ -3,13 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/hash_table.h"
-#include "store/base/list.h"
-#include "store/base/quick_hash.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/jsonld.h"
 #include "store/rdf/parse/take.h"
+#include "store/util/hash_table.h"
+#include "store/util/list.h"
+#include "store/util/quick_hash.h"
 
 /* Terms that something may be odd about, by where their text lies: the same node or word is told
  * once. */

@@ -1,7 +1,7 @@
 #include "store/rdf/parse/lines.h"
 
-#include "store/base/list.h"
-#include "store/os/spill.h"
+#include "store/util/list.h"
+#include "store/util/os/spill.h"
 
 void fc_rdf_lines_finish(struct fc_rdf_lines *lines)
 {

@@ -3,12 +3,12 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/ascii.h"
-#include "store/base/decode.h"
-#include "store/base/pack.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/take.h"
 #include "store/rdf/parse/xml_text.h"
+#include "store/util/ascii.h"
+#include "store/util/decode.h"
+#include "store/util/pack.h"
 
 static const struct {
     const char *name;

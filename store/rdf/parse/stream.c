@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/pack.h"
+#include "store/util/pack.h"
 
 enum { LINE_BYTES_MAX = 4 * 1024 * 1024 };
 

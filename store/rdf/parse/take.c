@@ -3,11 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/date.h"
-#include "store/base/pack.h"
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/date.h"
+#include "store/util/pack.h"
 
 /* Label prefix of blank nodes that replace a node whose IRI is unknown; labels in a document never
  * have it. */

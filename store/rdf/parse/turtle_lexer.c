@@ -3,9 +3,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/ascii.h"
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
 
 /* Positions. */
 

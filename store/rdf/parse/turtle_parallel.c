@@ -5,7 +5,7 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "store/base/thread_pool.h"
+#include "store/util/thread_pool.h"
 
 enum {
     TEXT_BYTES_MIN = 32 * 1024 * 1024,

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/list.h"
 
 enum {
     PREFIXES_MAX = 16384,

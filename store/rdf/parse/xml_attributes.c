@@ -4,8 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/list.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/list.h"
 
 enum fc_err fc_xml_odd(struct fc_rdf_reader *reader, const char *name, const char *what)
 {

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/sorted.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/sorted.h"
 
 void fc_xml_literal_finish(struct fc_xml_literal *literal)
 {

@@ -2,7 +2,7 @@
 #ifndef FC_STORE_RDF_PARSE_XML_NAMES_H
 #define FC_STORE_RDF_PARSE_XML_NAMES_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 struct fc_xml_binding {
     char *prefix, *iri; /* owned */

@@ -2,8 +2,8 @@
  * elsewhere. It fetches nothing, so that they would be empty and the text around them short. */
 #include <string.h>
 
-#include "store/base/ascii.h"
 #include "store/rdf/parse/read.h"
+#include "store/util/ascii.h"
 
 struct scan {
     struct fc_span bytes;

@@ -2,8 +2,8 @@
 #ifndef FC_STORE_RDF_PARSE_XML_TEXT_H
 #define FC_STORE_RDF_PARSE_XML_TEXT_H
 
-#include "store/os/spill.h"
 #include "store/rdf/parse/take.h"
+#include "store/util/os/spill.h"
 
 /* Appends the repaired text, with the same line count; nothing if it needs no repair. Each repair
  * is reported. FC_E_NOMEM. */

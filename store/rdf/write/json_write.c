@@ -1,10 +1,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/os/spill.h"
 #include "store/rdf/graph/blank.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
+#include "store/util/os/spill.h"
 
 #define CONTEXT_MEMBER(prefix, ns) ",\"" prefix "\":\"" ns "\""
 static const char members[] = FC_RDF_PREFIX_TABLE(CONTEXT_MEMBER); /* and a comma before them */

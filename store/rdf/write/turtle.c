@@ -1,10 +1,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/append.h"
 #include "store/rdf/graph/blank.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
+#include "store/util/append.h"
 
 struct fc_rdf_turtle {
     FILE *out;

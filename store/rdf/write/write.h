@@ -4,8 +4,8 @@
 
 #include <stdio.h>
 
-#include "store/json/json.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/json/json.h"
 
 struct fc_rdf_diagnostics; /* store/rdf/graph/diagnostics.h */
 

@@ -3,8 +3,8 @@
 #ifndef FC_STORE_SEARCH_CACHE_ENTRY_CACHE_H
 #define FC_STORE_SEARCH_CACHE_ENTRY_CACHE_H
 
+#include "store/core/record/entry.h"
 #include "store/index/postings/priv.h"
-#include "store/record/entry.h"
 
 struct fc_entry_cache;
 struct fc_entry_cache *fc_entry_cache_create(void);        /* NULL without memory */

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "store/base/quick_hash.h"
+#include "store/util/quick_hash.h"
 
 enum { SETS = 512, WAYS = 4 };
 

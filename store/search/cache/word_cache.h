@@ -4,8 +4,8 @@
 #ifndef FC_STORE_SEARCH_CACHE_WORD_CACHE_H
 #define FC_STORE_SEARCH_CACHE_WORD_CACHE_H
 
-#include "store/description/document.h"
 #include "store/index/postings/docs.h"
+#include "store/model/description/document.h"
 
 enum { FC_WORD_CACHE_BYTES_MAX = 4 * 1024 * 1024 };
 

@@ -1,6 +1,6 @@
 #include "store/search/parse/days.h"
 
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 enum { PARTS_MAX = 3, YEAR_DIGITS = 4, ISO_LEN = 10 };
 

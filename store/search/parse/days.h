@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_PARSE_DAYS_H
 #define FC_STORE_SEARCH_PARSE_DAYS_H
 
-#include "store/base/bytes.h"
+#include "store/util/bytes.h"
 
 /* The first and last day of the period, since 1970-01-01; a time after an ISO date is ignored.
  * False: not a date. */

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "store/base/text.h"
 #include "store/index/thesaurus/language.h"
+#include "store/util/text.h"
 
 enum { CANDIDATES_MAX = 8 };
 

@@ -4,9 +4,9 @@
 #ifndef FC_STORE_SEARCH_PARSE_EXPANSION_H
 #define FC_STORE_SEARCH_PARSE_EXPANSION_H
 
-#include "store/document/stem.h"
 #include "store/index/thesaurus/concepts.h"
-#include "store/text/words.h"
+#include "store/model/document/stem.h"
+#include "store/util/text/words.h"
 
 enum { FC_EXPANSION_WORDS_MAX = 64, FC_EXPANSION_OTHERS = 3 };
 

@@ -1,17 +1,17 @@
 #include <string.h>
 
-#include "store/base/pack.h"
-#include "store/base/text.h"
-#include "store/document/country.h"
+#include "store/derived/rules/verdict.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/index/postings/priv.h"
+#include "store/model/document/country.h"
 #include "store/search/parse/fields.h"
 #include "store/search/parse/ranges.h"
 #include "store/search/parse/shown_names.h"
-#include "store/text/iso639.h"
-#include "store/text/value_name.h"
-#include "store/text/words.h"
-#include "store/verdict/verdict.h"
+#include "store/util/pack.h"
+#include "store/util/text.h"
+#include "store/util/text/iso639.h"
+#include "store/util/text/value_name.h"
+#include "store/util/text/words.h"
 
 #define FIELD_NAME(id, name, ...)         [FC_QUERY_##id] = name,
 #define FIELD_OTHER(id, name, other, ...) {other, FC_QUERY_##id},

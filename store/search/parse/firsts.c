@@ -1,6 +1,6 @@
 #include "store/search/parse/firsts.h"
 
-#include "store/document/stem.h"
+#include "store/model/document/stem.h"
 
 void fc_firsts_add(struct fc_firsts *firsts, uint8_t first)
 {

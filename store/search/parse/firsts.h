@@ -2,8 +2,8 @@
 #ifndef FC_STORE_SEARCH_PARSE_FIRSTS_H
 #define FC_STORE_SEARCH_PARSE_FIRSTS_H
 
-#include "store/base/simd.h"
-#include "store/text/words.h"
+#include "store/util/simd.h"
+#include "store/util/text/words.h"
 
 enum { FC_FIRSTS_VECTORS = 10 }; /* with more letters, texts are read byte by byte */
 

@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/base/pack.h"
 #include "store/index/postings/priv.h"
 #include "store/search/parse/fields.h"
 #include "store/search/parse/ranges.h"
 #include "store/search/parse/shown_names.h"
+#include "store/util/pack.h"
 
 struct parser {
     struct fc_query *query;

@@ -7,8 +7,8 @@
 #ifndef FC_STORE_SEARCH_PARSE_QUESTION_H
 #define FC_STORE_SEARCH_PARSE_QUESTION_H
 
-#include "store/description/document.h"
 #include "store/index/postings/index.h"
+#include "store/model/description/document.h"
 
 enum {
     FC_QUERY_TEXT_BYTES_MAX = 3072, /* of all its values together */
@@ -45,7 +45,7 @@ enum fc_query_field {
     /* EQUAL, with a value as it is typed; dates also take RANGE, and a place takes WORD. */
     FC_FACET_DESCRIPTION_TABLE(FC_QUERY_ENUM) FC_FILTER_TABLE(FC_QUERY_ENUM)
 #undef FC_QUERY_ENUM
-        FC_QUERY_CONFORMS, /* a verdict (store/verdict/verdict.h) */
+        FC_QUERY_CONFORMS, /* a verdict (store/derived/rules/verdict.h) */
     FC_QUERY_RESTRICTED,   /* yes: from a private view; no: public */
 };
 enum { FC_QUERY_FIELDS = FC_QUERY_RESTRICTED + 1 };

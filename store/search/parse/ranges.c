@@ -2,9 +2,9 @@
 
 #include <string.h>
 
-#include "store/base/ascii.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/search/parse/days.h"
+#include "store/util/ascii.h"
 
 struct ends { /* an empty one is open */
     struct fc_span low, high;

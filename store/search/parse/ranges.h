@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_PARSE_RANGES_H
 #define FC_STORE_SEARCH_PARSE_RANGES_H
 
-#include "store/codes/codes.h"
+#include "store/model/codes/codes.h"
 
 enum { FC_DAYS_BEFORE_ALL = INT32_MIN / 2, FC_DAYS_AFTER_ALL = INT32_MAX / 2 };
 

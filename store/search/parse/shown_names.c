@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/text/name_list.h"
+#include "store/util/text/name_list.h"
 
 /* `facet.name.*` and `field.*` from node/web/i18n, if they are a single word. */
 static const struct {

@@ -2,8 +2,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
 #include "store/search/read/by_name.h"
+#include "store/util/list.h"
 
 enum {
     NAMES_CACHED = 2 * 1024 * 1024, /* 8 MB for each direction */

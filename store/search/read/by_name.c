@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/text.h"
 #include "store/search/read/name_order.h"
 #include "store/search/read/parts.h"
+#include "store/util/text.h"
 
 enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc, struct fc_name_cursor *cursor)
 {

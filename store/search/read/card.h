@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_READ_CARD_H
 #define FC_STORE_SEARCH_READ_CARD_H
 
-#include "store/description/description.h"
+#include "store/model/description/description.h"
 
 enum fc_card_field { FC_CARD_MODIFIED = 1, FC_CARD_LICENSE, FC_CARD_FORMAT };
 

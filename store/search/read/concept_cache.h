@@ -4,8 +4,8 @@
 #ifndef FC_STORE_SEARCH_READ_CONCEPT_CACHE_H
 #define FC_STORE_SEARCH_READ_CONCEPT_CACHE_H
 
-#include "store/description/document.h"
 #include "store/index/postings/docs.h"
+#include "store/model/description/document.h"
 
 enum { FC_CONCEPT_CACHE_BYTES_MAX = 8 * 1024 * 1024 };
 

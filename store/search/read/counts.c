@@ -2,9 +2,9 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
 #include "store/index/postings/indexes.h"
 #include "store/search/read/run.h"
+#include "store/util/list.h"
 
 struct fc_search_counts {
     struct fc_replica *replica;

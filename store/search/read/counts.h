@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_READ_COUNTS_H
 #define FC_STORE_SEARCH_READ_COUNTS_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_search_counts;
 

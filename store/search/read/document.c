@@ -1,8 +1,8 @@
 /* Reading the documents of hits, through the hit cache. */
 #include <string.h>
 
-#include "store/base/simd.h"
 #include "store/search/read/parts.h"
+#include "store/util/simd.h"
 
 /* -- reading from the store -------------------------------------------------------------------- */
 

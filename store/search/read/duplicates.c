@@ -2,10 +2,10 @@
 
 #include <string.h>
 
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 #include "store/search/read/names.h"
 #include "store/search/read/parts.h"
-#include "store/text/domain.h"
+#include "store/util/text/domain.h"
 
 enum { SOURCES_MAX = 8 }; /* examined for each document */
 

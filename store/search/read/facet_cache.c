@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/hash_table.h"
-#include "store/base/list.h"
-#include "store/base/quick_hash.h"
 #include "store/index/postings/facet_columns.h"
+#include "store/util/hash_table.h"
+#include "store/util/list.h"
+#include "store/util/quick_hash.h"
 
 enum {
     FEW_HITS = 256,                  /* in a chunk: up to here the stored columns are as fast */

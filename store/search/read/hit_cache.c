@@ -3,12 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/date.h"
-#include "store/description/cache.h"
-#include "store/description/document.h"
-#include "store/document/stem.h"
-#include "store/document/text.h"
+#include "store/model/description/cache.h"
+#include "store/model/description/document.h"
+#include "store/model/document/stem.h"
+#include "store/model/document/text.h"
 #include "store/search/read/card.h"
+#include "store/util/date.h"
 
 enum { SETS = 4096, WAYS = 4 }; /* where a hit may stand: one of four places */
 

@@ -3,8 +3,8 @@
 #ifndef FC_STORE_SEARCH_READ_HIT_CACHE_H
 #define FC_STORE_SEARCH_READ_HIT_CACHE_H
 
-#include "store/base/crypto.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
+#include "store/util/crypto.h"
 
 enum {
     FC_HIT_CACHE_BYTES_MAX = 16 * 1024 * 1024,

@@ -2,9 +2,9 @@
 
 #include <stdlib.h>
 
-#include "store/base/reserve.h"
-#include "store/replica/news.h"
+#include "store/core/replica/news.h"
 #include "store/search/read/key_ranges.h"
+#include "store/util/reserve.h"
 
 enum {
     BACKWARD_COST = 8, /* of a step back by key hash, in steps forward */

@@ -1,12 +1,12 @@
 /* Pages and ranges of a set of documents, in the two orders that the store's keys have: by
  * participant and key hash, and by the time when this node received an entry's last change
- * (store/replica/news.h). A short way is walked in the store; beyond that, cached sort keys are
- * used (store/search/read/key_columns.h). All return store errors and FC_E_NOMEM. */
+ * (store/core/replica/news.h). A short way is walked in the store; beyond that, cached sort keys
+ * are used (store/search/read/key_columns.h). All return store errors and FC_E_NOMEM. */
 #ifndef FC_STORE_SEARCH_READ_KEY_ORDER_H
 #define FC_STORE_SEARCH_READ_KEY_ORDER_H
 
+#include "store/core/replica/news.h"
 #include "store/index/postings/docs.h"
-#include "store/replica/news.h"
 #include "store/search/read/matches.h"
 
 enum { FC_KEY_ORDER_FEW = 4096 }; /* so many documents are read and sorted instead */

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/base/reserve.h"
 #include "store/search/read/name_order.h"
+#include "store/util/reserve.h"
 
 enum { BATCH = 512 };
 

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_READ_MATCHES_H
 #define FC_STORE_SEARCH_READ_MATCHES_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 struct fc_run;
 struct fc_query_matches {

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/base/sorted.h"
 #include "store/search/read/parts.h"
+#include "store/util/sorted.h"
 
 struct fc_members {
     uint64_t number;   /* of the commit they were compared with last; 0: of that run alone */

@@ -2,7 +2,7 @@
 #ifndef FC_STORE_SEARCH_READ_NAMES_H
 #define FC_STORE_SEARCH_READ_NAMES_H
 
-#include "store/document/collation.h"
+#include "store/model/document/collation.h"
 #include "store/search/read/run.h"
 
 /* Borrowed from the store; empty if the document has no name. FC_E_MISSING: it was deleted. */

@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/list.h"
-#include "store/base/quick_hash.h"
-#include "store/base/sorted.h"
 #include "store/search/read/parts.h"
+#include "store/util/list.h"
+#include "store/util/quick_hash.h"
+#include "store/util/sorted.h"
 
 /* Identifiers that were looked for: what a page and its facets ask, they ask again. */
 enum { ASKED = 4096 };

@@ -2,10 +2,10 @@
 #ifndef FC_STORE_SEARCH_READ_RESULT_H
 #define FC_STORE_SEARCH_READ_RESULT_H
 
-#include "store/description/document.h"
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
+#include "store/derived/rules/verdict.h"
+#include "store/model/description/document.h"
 #include "store/search/parse/question.h"
-#include "store/verdict/verdict.h"
 
 struct fc_query_mark { /* what matched, in a text of the hit */
     uint16_t at, len;
@@ -75,7 +75,7 @@ struct fc_query_hit {
      * unknown. */
     struct fc_hash provider_participant, provider_key_hash;
     uint64_t valid_until_ms; /* from the document or its credential; 0: neither has it */
-    const struct fc_document_fact *facts; /* key facts (store/description/facts.h) */
+    const struct fc_document_fact *facts; /* key facts (store/model/description/facts.h) */
     uint32_t fact_count;
     struct fc_span card; /* modification date, licences and formats (store/search/read/card.h) */
     const struct fc_query_origin

@@ -2,8 +2,9 @@
 #ifndef FC_STORE_SEARCH_READ_RUN_H
 #define FC_STORE_SEARCH_READ_RUN_H
 
+#include "store/core/replica/priv.h"
+#include "store/derived/rules/sets.h"
 #include "store/index/postings/priv.h"
-#include "store/replica/priv.h"
 #include "store/search/cache/entry_cache.h"
 #include "store/search/cache/word_cache.h"
 #include "store/search/parse/expansion.h"
@@ -11,7 +12,6 @@
 #include "store/search/read/concept_cache.h"
 #include "store/search/read/hit_cache.h"
 #include "store/search/read/result.h"
-#include "store/verdict/sets.h"
 
 enum {
     FC_UNITS_MAX = 8,              /* words that affect ranking; others only have to match */

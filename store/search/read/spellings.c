@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/quick_hash.h"
-#include "store/document/text.h"
 #include "store/index/analyser/filter_values.h"
+#include "store/model/document/text.h"
+#include "store/util/quick_hash.h"
 
 enum {
     DOCUMENTS = 8, /* sampled, newest first */

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
-#include "store/base/quick_hash.h"
+#include "store/util/list.h"
+#include "store/util/quick_hash.h"
 
 static uint32_t hash_of(const struct fc_counted *value)
 {

@@ -3,8 +3,8 @@
 #ifndef FC_STORE_SEARCH_READ_TALLY_H
 #define FC_STORE_SEARCH_READ_TALLY_H
 
-#include "store/base/bytes.h"
-#include "store/base/hash_table.h"
+#include "store/util/bytes.h"
+#include "store/util/hash_table.h"
 
 struct fc_counted {
     uint64_t count;

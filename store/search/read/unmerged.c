@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/base/hash_table.h"
-#include "store/base/quick_hash.h"
+#include "store/util/hash_table.h"
+#include "store/util/quick_hash.h"
 
 enum { NONE = UINT32_MAX };
 

@@ -1,10 +1,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/hash_table.h"
-#include "store/description/document.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/index/postings/facet_columns.h"
+#include "store/model/description/document.h"
 #include "store/search/read/facet_cache.h"
 #include "store/search/read/places.h"
 #include "store/search/read/spellings.h"
@@ -12,7 +11,8 @@
 #include "store/search/read/values.h"
 #include "store/search/run/priv.h"
 #include "store/search/run/verdicts.h"
-#include "store/text/theme.h"
+#include "store/util/hash_table.h"
+#include "store/util/text/theme.h"
 
 enum {
     VALUES_READ_MAX = 4096, /* of one facet and chunk: a feed that makes values up without end slows

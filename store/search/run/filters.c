@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "store/document/country.h"
 #include "store/index/analyser/filter_values.h"
+#include "store/model/document/country.h"
 #include "store/search/parse/ranges.h"
 #include "store/search/run/columns.h"
 

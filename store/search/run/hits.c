@@ -1,13 +1,13 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/base/quick_hash.h"
-#include "store/description/document.h"
-#include "store/document/stem.h"
+#include "store/model/description/document.h"
+#include "store/model/document/stem.h"
 #include "store/search/read/members.h"
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"
 #include "store/search/run/verdicts.h"
+#include "store/util/quick_hash.h"
 
 /* -- words that match -------------------------------------------------------------------------- */
 

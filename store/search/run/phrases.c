@@ -1,7 +1,7 @@
 /* Phrase matching. The index has no word positions, so candidate texts are read. */
 #include <string.h>
 
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 #include "store/search/read/members.h"
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"

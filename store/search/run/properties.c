@@ -3,11 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/document/country.h"
+#include "store/model/document/country.h"
 #include "store/search/run/partial.h"
 #include "store/search/run/priv.h"
-#include "store/text/theme.h"
-#include "store/text/value_name.h"
+#include "store/util/text/theme.h"
+#include "store/util/text/value_name.h"
 
 /* Concepts that stand for a value; an empty value is any. */
 static const struct {

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_RUN_QUERY_H
 #define FC_STORE_SEARCH_RUN_QUERY_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 #include "store/search/parse/question.h"
 #include "store/search/read/matches.h"
 #include "store/search/read/result.h"

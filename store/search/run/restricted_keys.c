@@ -1,6 +1,6 @@
 #include "store/search/run/restricted_keys.h"
 
-#include "store/record/restricted.h"
+#include "store/core/record/restricted.h"
 
 static struct fc_span only_value(const struct fc_query *query, const struct fc_query_clause *clause)
 {

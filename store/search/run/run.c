@@ -2,8 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/reserve.h"
-#include "store/derived/derived.h"
+#include "store/derived/views/derived.h"
 #include "store/index/postings/indexes.h"
 #include "store/search/read/by_name.h"
 #include "store/search/read/members.h"
@@ -19,6 +18,7 @@
 #include "store/search/run/verdicts.h"
 #include "store/search/thesaurus/slot.h"
 #include "store/search/views/copies.h"
+#include "store/util/reserve.h"
 
 static enum fc_err add_pending(struct fc_run *run, uint32_t doc, struct fc_span row)
 {

@@ -1,9 +1,9 @@
 /* Spelling correction for words that occur in no document. */
 #include <string.h>
 
-#include "store/base/ascii.h"
 #include "store/search/read/unmerged.h"
 #include "store/search/run/priv.h"
+#include "store/util/ascii.h"
 
 enum { SHORTEST = 4, LONG = 8, LETTER_MAX = 4 };
 

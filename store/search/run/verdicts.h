@@ -1,4 +1,5 @@
-/* The facet `conforms`, whose values are the stored verdicts (store/verdict) and not terms. */
+/* The facet `conforms`, whose values are the stored verdicts (store/derived/rules) and not terms.
+ */
 #ifndef FC_STORE_SEARCH_RUN_VERDICTS_H
 #define FC_STORE_SEARCH_RUN_VERDICTS_H
 

@@ -1,7 +1,7 @@
 #include "store/search/thesaurus/match.h"
 
-#include "store/base/text.h"
 #include "store/index/thesaurus/language.h"
+#include "store/util/text.h"
 
 enum {
     LANGUAGES = FC_LABEL_UNTAGGED + 1,

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_THESAURUS_SLOT_H
 #define FC_STORE_SEARCH_THESAURUS_SLOT_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 #include "store/search/thesaurus/thesaurus.h"
 
 struct fc_thesaurus_slot;

@@ -1,8 +1,8 @@
 #include "store/search/thesaurus/snapshot.h"
 
-#include "store/base/crypto.h"
 #include "store/search/thesaurus/internal.h"
-#include "store/text/words.h"
+#include "store/util/crypto.h"
+#include "store/util/text/words.h"
 
 enum { FORMAT = 1 }; /* raise it when the tables or the reading of labels change */
 

@@ -1,9 +1,9 @@
 #include "store/search/thesaurus/thesaurus.h"
 
-#include "store/base/list.h"
-#include "store/base/text.h"
 #include "store/index/thesaurus/table.h"
 #include "store/search/thesaurus/internal.h"
+#include "store/util/list.h"
+#include "store/util/text.h"
 
 _Static_assert(FC_LABEL_UNTAGGED < 31, "a set of languages is a value of a hash table");
 

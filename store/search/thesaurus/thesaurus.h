@@ -4,8 +4,8 @@
 #ifndef FC_STORE_SEARCH_THESAURUS_THESAURUS_H
 #define FC_STORE_SEARCH_THESAURUS_THESAURUS_H
 
-#include "store/base/hash_table.h"
 #include "store/index/thesaurus/concepts.h"
+#include "store/util/hash_table.h"
 
 enum {
     FC_LABEL_WORDS_MAX = 12,

@@ -4,7 +4,7 @@
 #ifndef FC_STORE_SEARCH_VIEWS_ARRIVAL_H
 #define FC_STORE_SEARCH_VIEWS_ARRIVAL_H
 
-#include "store/replica/replica.h"
+#include "store/core/replica/replica.h"
 
 /* [w] Records that the entries which were added to `view` since the last call came after all that
  * `replica` has now. Entries without a record count as the newest; those that were recorded

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "store/base/list.h"
 #include "store/search/read/parts.h"
+#include "store/util/list.h"
 
 enum { OWN, OTHER, SIDES };
 

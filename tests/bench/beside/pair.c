@@ -16,8 +16,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "store/base/crypto.h"
-#include "store/base/pack.h"
+#include "store/util/crypto.h"
+#include "store/util/pack.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/daemons.h"
 #include "tests/bench/offers.h"

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "store/search/run/query.h"
-#include "store/text/words.h"
+#include "store/util/text/words.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/fixture.h"
 #include "tests/bench/fts.h"

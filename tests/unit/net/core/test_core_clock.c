@@ -8,7 +8,7 @@
 
 #include "net/core/clock.h"
 #include "sim/world/priv.h"
-#include "store/ledger/restart.h"
+#include "store/core/ledger/restart.h"
 #include "tests/support/inside.h"
 
 enum { PARIS, BERLIN, OSLO, NODES };

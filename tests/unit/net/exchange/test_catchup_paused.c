@@ -9,8 +9,8 @@
 #include <cmocka.h>
 
 #include "net/exchange/catchup.h"
+#include "store/core/replica/load_saved.h"
 #include "store/kv/core/scan.h"
-#include "store/replica/load_saved.h"
 #include "tests/support/inside.h"
 #include "tests/support/rng.h"
 

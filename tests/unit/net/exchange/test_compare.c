@@ -10,7 +10,7 @@
 
 #include "net/session/cursor.h"
 #include "net/session/peer.h"
-#include "store/replica/priv.h"
+#include "store/core/replica/priv.h"
 #include "tests/support/inside.h"
 #include "tests/support/rng.h"
 

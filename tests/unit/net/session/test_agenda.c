@@ -7,7 +7,7 @@
 
 #include "net/session/agenda.h"
 #include "net/wire/rng.h"
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 enum { PLACES = 300, TIMES = 1000 };
 

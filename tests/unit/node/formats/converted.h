@@ -4,9 +4,9 @@
 
 #include <stdlib.h>
 
+#include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/formats/files/catalogue_file.h"
-#include "node/formats/schema_org/to_dcat.h"
+#include "node/formats/input/catalogue_file.h"
 
 struct converted {
     enum fc_err err;

@@ -8,7 +8,7 @@
 #include <time.h>
 
 #include "node/os/clock.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 static void times_are_for_people(void **state)
 {

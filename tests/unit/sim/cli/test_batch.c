@@ -10,7 +10,7 @@
 
 #include "sim/cli/batch.h"
 #include "sim/topology/numbers.h"
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 struct told {
     uint32_t count, stop_at;

@@ -11,7 +11,7 @@
 
 #include "sim/import/import.h"
 #include "sim/topology/priv.h"
-#include "store/base/append.h"
+#include "store/util/append.h"
 #include "tests/support/data.h"
 #include "tests/support/topology.h"
 

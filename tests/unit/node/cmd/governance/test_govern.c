@@ -14,7 +14,7 @@
 #include "node/control/cli/cli.h"
 #include "node/os/clock.h"
 #include "node/state/home/applications.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 #include "tests/support/command.h"
 #include "tests/support/tempdir.h"
 

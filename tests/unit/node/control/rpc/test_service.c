@@ -12,7 +12,7 @@
 
 #include "node/control/cli/bundle.h"
 #include "node/state/home/author.h"
-#include "store/proof/proof.h"
+#include "store/core/proof/proof.h"
 #include "tests/support/home.h"
 #include "tests/support/tempdir.h"
 

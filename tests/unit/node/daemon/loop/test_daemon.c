@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 
 #include "node/control/cli/cli.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 #include "tests/support/command.h"
 #include "tests/support/lose_row.h"
 #include "tests/support/running.h"

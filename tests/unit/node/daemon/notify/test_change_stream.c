@@ -7,8 +7,8 @@
 #include "node/daemon/notify/stream.h"
 #include "node/http/v1/cursor.h"
 #include "node/state/config/config.h"
-#include "store/changelog/follow.h"
-#include "store/json/json.h"
+#include "store/derived/changelog/follow.h"
+#include "store/util/json/json.h"
 
 static const uint64_t day_us = 24ull * 3600 * 1000000;
 

@@ -8,9 +8,9 @@
 #include <cmocka.h>
 
 #include "node/formats/dcat_export/entry.h"
-#include "store/base/splitmix.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
+#include "store/util/splitmix.h"
 #include "tests/support/written.h"
 
 #define KEY         "http://e.example/1"

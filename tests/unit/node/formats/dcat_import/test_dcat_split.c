@@ -12,7 +12,7 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/pages.h"
 #include "node/formats/dcat_import/split.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/read.h"
 

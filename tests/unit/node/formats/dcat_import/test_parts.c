@@ -11,11 +11,11 @@
 
 #include "node/formats/dcat_export/entry.h"
 #include "node/formats/dcat_import/split.h"
-#include "store/base/limits.h"
-#include "store/description/document.h"
+#include "store/core/record/part.h"
+#include "store/model/description/document.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/read.h"
-#include "store/record/part.h"
+#include "store/util/limits.h"
 
 enum { DISTRIBUTIONS = 3000, GIVEN_MAX = 64, CHANGED = 1234 };
 #define KEY "https://data.example/set/1"

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "node/formats/dsp/dataset.h"
-#include "store/json/jcs.h"
+#include "store/util/json/jcs.h"
 
 /* The dataset as canonical JSON, or why there is none. Documents have ' for ". Free it. */
 static char *dataset_of(const char *document)

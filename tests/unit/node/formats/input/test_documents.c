@@ -13,8 +13,8 @@
 #include <string.h>
 
 #include "node/formats/input/documents.h"
-#include "store/json/json.h"
-#include "store/os/file.h"
+#include "store/util/json/json.h"
+#include "store/util/os/file.h"
 #include "tests/support/tempdir.h"
 
 /* What was handed on, a line each: "place document" and "place! fault". */

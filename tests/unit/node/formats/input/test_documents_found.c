@@ -12,8 +12,8 @@
 #include <sys/stat.h>
 
 #include "node/formats/input/documents.h"
-#include "store/base/limits.h"
-#include "store/os/file.h"
+#include "store/util/limits.h"
+#include "store/util/os/file.h"
 #include "tests/support/tempdir.h"
 
 struct seen {

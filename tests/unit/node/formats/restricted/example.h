@@ -2,8 +2,8 @@
 #ifndef FC_TESTS_UNIT_NODE_FORMATS_RESTRICTED_EXAMPLE_H
 #define FC_TESTS_UNIT_NODE_FORMATS_RESTRICTED_EXAMPLE_H
 
-#include "node/formats/jwe/jwe.h"
 #include "node/formats/restricted/group.h"
+#include "node/formats/restricted/jwe.h"
 #include "node/formats/restricted/offer.h"
 #include "node/formats/restricted/reading_key.h"
 

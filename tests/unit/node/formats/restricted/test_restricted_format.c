@@ -8,7 +8,7 @@
 #include <jansson.h>
 #include <stdlib.h>
 
-#include "store/base/limits.h"
+#include "store/util/limits.h"
 #include "tests/unit/node/formats/restricted/example.h"
 
 static struct example e;

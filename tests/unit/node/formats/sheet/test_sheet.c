@@ -10,7 +10,7 @@
 
 #include "node/formats/sheet/reading.h"
 #include "node/formats/table/package.h"
-#include "store/base/crypto.h"
+#include "store/util/crypto.h"
 
 /* A feed of one entry, and a log of what a sheet did to it. */
 static char *key, *document, log_text[1000];

@@ -11,9 +11,9 @@
 #include "node/formats/vc_jwt/credential.h"
 #include "node/formats/vc_jwt/did.h"
 #include "node/formats/vc_jwt/did_choice.h"
-#include "store/base/date.h"
-#include "store/document/text.h"
-#include "store/json/base64.h"
+#include "store/model/document/text.h"
+#include "store/util/date.h"
+#include "store/util/json/base64.h"
 #include "tests/support/data.h"
 
 #define NOW_MS 1790000000000u /* 2026-09-21 */

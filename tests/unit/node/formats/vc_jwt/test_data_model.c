@@ -9,7 +9,7 @@
 
 #include "node/formats/vc_jwt/credential.h"
 #include "node/formats/vc_jwt/data_model.h"
-#include "store/json/base64.h"
+#include "store/util/json/base64.h"
 
 #define V2               "'https://www.w3.org/ns/credentials/v2'"
 #define V1               "'https://www.w3.org/2018/credentials/v1'"

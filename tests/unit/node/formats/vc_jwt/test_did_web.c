@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "node/formats/vc_jwt/did_choice.h"
-#include "store/base/limits.h"
+#include "store/util/limits.h"
 
 struct pair {
     const char *did, *url;

@@ -8,7 +8,7 @@
 #include <stdio.h>
 
 #include "node/http/ckan/solr.h"
-#include "store/base/date.h"
+#include "store/util/date.h"
 
 static struct fc_solr solr;
 

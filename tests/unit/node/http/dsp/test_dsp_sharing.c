@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "node/http/dsp/scan.h"
-#include "store/json/json.h"
+#include "store/util/json/json.h"
 #include "tests/support/replica.h"
 
 #define POLICY "https://acme.example/policies/7"

@@ -6,7 +6,7 @@
 #include <cmocka.h>
 
 #include "node/http/html/schema_org.h"
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 
 /* The markup for a description, NUL-terminated. */
 static const char *markup_of(const struct fc_description *about, struct fc_buf *out)

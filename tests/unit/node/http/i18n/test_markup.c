@@ -10,8 +10,8 @@
 
 #include "node/http/html/title.h"
 #include "node/http/i18n/markup.h"
-#include "store/base/crypto.h"
-#include "store/base/date.h"
+#include "store/util/crypto.h"
+#include "store/util/date.h"
 
 static void assert_text(struct fc_buf *out, const char *wanted)
 {

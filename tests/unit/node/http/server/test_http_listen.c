@@ -14,7 +14,7 @@
 #include <poll.h>
 
 #include "node/http/server/listen.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 #include "tests/support/tempdir.h"
 
 static enum fc_err listen_on(const char *address, bool given, int *fd, char fault[200])

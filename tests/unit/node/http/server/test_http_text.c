@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "node/http/server/text.h"
-#include "store/base/percent.h"
+#include "store/util/percent.h"
 
 static void decodes(const char *text, bool plus, const char *expected)
 {

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "store/description/facts.h"
+#include "store/model/description/facts.h"
 #include "tests/support/golden.h"
 
 #define TYPE_TEXT "            \"type\": \"string\",\n"

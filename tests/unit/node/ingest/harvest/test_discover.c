@@ -12,7 +12,7 @@
 #include "node/ingest/crawl/media.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvest/discover.h"
-#include "node/ingest/protocols/harvesters.h"
+#include "node/ingest/harvesters/harvesters.h"
 
 static void a_page_names_its_catalogue(void **state)
 {

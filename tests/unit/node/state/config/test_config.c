@@ -13,7 +13,7 @@
 
 #include "node/state/config/bootfile.h"
 #include "node/state/config/config.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 #include "tests/support/keys.h"
 #include "tests/support/tempdir.h"
 

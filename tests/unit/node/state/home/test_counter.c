@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "node/state/home/counter.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 #include "tests/support/child.h"
 #include "tests/support/keys.h"
 #include "tests/support/tempdir.h"

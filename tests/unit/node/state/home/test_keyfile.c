@@ -12,7 +12,7 @@
 
 #include "node/state/home/counter.h"
 #include "node/state/home/keyfile.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 #include "tests/support/keys.h"
 #include "tests/support/tempdir.h"
 

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "node/state/home/record_file.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 #include "tests/support/keys.h"
 #include "tests/support/tempdir.h"
 

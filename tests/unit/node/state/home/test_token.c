@@ -17,7 +17,7 @@
 #include "node/state/access/caller.h"
 #include "node/state/home/applications.h"
 #include "node/state/home/token.h"
-#include "store/os/file.h"
+#include "store/util/os/file.h"
 #include "tests/support/keys.h"
 #include "tests/support/tempdir.h"
 

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/content.h"
 #include "store/index/analyser/preanalysis.h"
+#include "store/util/content.h"
 
 enum { ENTRIES = 5000, GENERATIONS = 3 };
 

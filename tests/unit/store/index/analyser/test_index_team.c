@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/content.h"
 #include "store/index/analyser/team.h"
+#include "store/util/content.h"
 #include "tests/support/rng.h"
 
 enum { ENTRIES = 9000 };

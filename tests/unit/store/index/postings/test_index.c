@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/core/replica/priv.h"
+#include "store/core/replica/reader.h"
 #include "store/index/postings/checksum.h"
 #include "store/index/postings/indexes.h"
 #include "store/index/postings/priv.h"
@@ -13,8 +15,6 @@
 #include "store/index/postings/tails.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/kv/lmdb/lmdb.h"
-#include "store/replica/priv.h"
-#include "store/replica/reader.h"
 #include "store/search/read/by_name.h"
 #include "store/search/run/query.h"
 #include "tests/support/rng.h"

@@ -9,9 +9,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "store/core/replica/priv.h"
 #include "store/index/postings/checksum.h"
 #include "store/index/postings/priv.h"
-#include "store/replica/priv.h"
 #include "store/search/run/query.h"
 #include "tests/support/replica.h"
 

@@ -3,11 +3,11 @@
 
 #include <stdatomic.h>
 
-#include "store/base/thread.h"
+#include "store/core/replica/reader.h"
 #include "store/index/postings/rebuild.h"
 #include "store/kv/lmdb/lmdb.h"
-#include "store/replica/reader.h"
 #include "store/search/run/query.h"
+#include "store/util/thread.h"
 #include "tests/support/tempdir.h"
 
 enum { RENEWALS = 20, SEARCHERS = 2 };

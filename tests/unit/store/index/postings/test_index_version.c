@@ -10,10 +10,10 @@
 
 #include <cmocka.h>
 
-#include "store/document/endings.h"
+#include "store/core/replica/priv.h"
 #include "store/index/postings/rebuild.h"
 #include "store/index/thesaurus/concepts.h"
-#include "store/replica/priv.h"
+#include "store/model/document/endings.h"
 #include "tests/support/replica.h"
 
 #define OK(call) assert_int_equal(call, FC_OK)

@@ -2,7 +2,7 @@
 
 #include <stdio.h>
 
-#include "store/replica/load_together.h"
+#include "store/core/replica/load_together.h"
 #include "store/search/run/query.h"
 
 enum { ENTRIES = 200 }; /* in each of two feeds: only together are they indexed as a batch */

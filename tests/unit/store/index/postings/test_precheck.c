@@ -11,7 +11,7 @@
 #include <string.h>
 #include <sys/resource.h>
 
-#include "store/replica/workers.h"
+#include "store/core/replica/workers.h"
 #include "tests/support/replica.h"
 #include "tests/support/rng.h"
 

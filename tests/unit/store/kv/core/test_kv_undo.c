@@ -8,12 +8,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/base/crypto.h"
 #include "store/kv/core/mem.h"
 #include "store/kv/core/undo.h"
 #include "store/kv/journal/changes.h"
 #include "store/kv/journal/journal.h"
 #include "store/kv/lmdb/lmdb.h"
+#include "store/util/crypto.h"
 #include "tests/support/kv_fault.h"
 #include "tests/support/rng.h"
 #include "tests/support/tempdir.h"

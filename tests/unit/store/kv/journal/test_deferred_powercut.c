@@ -13,9 +13,9 @@
 
 #include <cmocka.h>
 
-#include "store/base/crypto.h"
 #include "store/kv/journal/changes.h"
 #include "store/kv/lmdb/lmdb.h"
+#include "store/util/crypto.h"
 #include "tests/support/iolog.h"
 #include "tests/support/numbered.h"
 #include "tests/support/powercut.h"

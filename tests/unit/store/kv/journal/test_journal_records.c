@@ -6,9 +6,9 @@
 
 #include <cmocka.h>
 
-#include "store/base/crypto.h"
 #include "store/kv/journal/changes.h"
 #include "store/kv/journal/records.h"
+#include "store/util/crypto.h"
 
 static uint8_t text[3 * FC_JOURNAL_BLOCK_BYTES];
 

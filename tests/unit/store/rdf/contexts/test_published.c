@@ -10,11 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/append.h"
-#include "store/json/jcs.h"
-#include "store/os/file.h"
 #include "store/rdf/contexts/published.h"
 #include "store/rdf/jsonld/jsonld.h"
+#include "store/util/append.h"
+#include "store/util/json/jcs.h"
+#include "store/util/os/file.h"
 #include "tests/support/data.h"
 #include "tests/support/golden.h"
 

@@ -8,10 +8,10 @@
 #include <cmocka.h>
 
 #include "net/wire/rng.h"
-#include "store/json/json.h"
-#include "store/os/file.h"
 #include "store/rdf/graph/canon.h"
 #include "store/rdf/parse/read.h"
+#include "store/util/json/json.h"
+#include "store/util/os/file.h"
 #include "tests/support/data.h"
 
 enum { TEXT_MAX = 4 * 1024 * 1024 };

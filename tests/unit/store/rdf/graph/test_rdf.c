@@ -8,11 +8,11 @@
 #include <cmocka.h>
 
 #include "node/formats/dcat_import/split.h"
-#include "store/base/limits.h"
 #include "store/rdf/graph/blank.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
+#include "store/util/limits.h"
 #include "tests/support/rdf.h"
 
 static struct fc_rdf *read_as(enum fc_rdf_syntax syntax, const char *text)

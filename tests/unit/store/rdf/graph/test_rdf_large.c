@@ -10,8 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/os/spill.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/os/spill.h"
 #include "tests/support/memory.h"
 
 static void texts_are_on_disk(void **state)

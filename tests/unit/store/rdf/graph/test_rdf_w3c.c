@@ -10,10 +10,10 @@
 
 #include <cmocka.h>
 
-#include "store/os/file.h"
 #include "store/rdf/graph/canon.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/read.h"
+#include "store/util/os/file.h"
 #include "tests/support/data.h"
 
 #define MF   "http://www.w3.org/2001/sw/DataAccess/tests/test-manifest#"

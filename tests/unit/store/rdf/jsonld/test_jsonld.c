@@ -11,8 +11,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "store/base/append.h"
 #include "store/rdf/jsonld/jsonld.h"
+#include "store/util/append.h"
 
 #define V         "https://v.example/"
 #define CONTEXT   "{\"@context\":{\"@vocab\":\"" V "\"},\"@id\":\"u:1\","

@@ -10,11 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/json/json.h"
-#include "store/os/file.h"
 #include "store/rdf/jsonld/jsonld.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
+#include "store/util/json/json.h"
+#include "store/util/os/file.h"
 #include "tests/support/data.h"
 
 enum { TEXT_MAX = 1024 * 1024, SAID_BYTES = 8192 };

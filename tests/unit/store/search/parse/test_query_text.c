@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "store/base/append.h"
+#include "store/core/replica/priv.h"
 #include "store/index/postings/indexes.h"
-#include "store/replica/priv.h"
 #include "store/search/run/query.h"
-#include "store/text/words.h"
+#include "store/util/append.h"
+#include "store/util/text/words.h"
 #include "tests/support/rng.h"
 
 /* -- what is understood ------------------------------------------------------------------------ */

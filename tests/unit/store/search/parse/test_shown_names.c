@@ -8,10 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/document/country.h"
+#include "store/model/document/country.h"
 #include "store/search/parse/shown_names.h"
-#include "store/text/theme.h"
-#include "store/text/words.h"
+#include "store/util/text/theme.h"
+#include "store/util/text/words.h"
 #include "tests/support/golden.h"
 
 static const char *const page_languages[] = {"bg", "cs", "da", "de", "el", "en", "es", "et",

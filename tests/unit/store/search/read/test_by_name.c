@@ -5,12 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/core/replica/priv.h"
 #include "store/index/postings/indexes.h"
 #include "store/index/postings/priv.h"
-#include "store/replica/priv.h"
 #include "store/search/read/by_name.h"
 #include "store/search/run/query.h"
-#include "store/text/words.h"
+#include "store/util/text/words.h"
 
 /* In the order of their own language. */
 static const struct {

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/document/stem.h"
+#include "store/model/document/stem.h"
 #include "store/search/read/hit_cache.h"
 #include "tests/support/rng.h"
 

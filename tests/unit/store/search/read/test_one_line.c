@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "store/base/append.h"
 #include "store/search/read/run.h"
+#include "store/util/append.h"
 #include "tests/support/rng.h"
 
 /* Mostly plain, and a rare oddity anywhere. */

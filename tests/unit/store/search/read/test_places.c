@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/core/replica/priv.h"
 #include "store/index/postings/checksum.h"
 #include "store/index/postings/priv.h"
 #include "store/index/postings/rebuild.h"
-#include "store/replica/priv.h"
 #include "store/search/run/query.h"
 
 #define OFFER    "https://acme.example/offers/1"

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "store/description/document.h"
+#include "store/model/description/document.h"
 #include "store/search/run/query.h"
 
 static const char offer[] =

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/replica/priv.h"
+#include "store/core/replica/priv.h"
 #include "store/search/run/query.h"
 
 static void put(struct world *world, const char *key, const char *name, const char *country,

@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/replica/priv.h"
+#include "store/core/replica/priv.h"
 #include "store/search/run/query.h"
-#include "store/text/words.h"
+#include "store/util/text/words.h"
 #include "tests/support/rng.h"
 
 static const struct {

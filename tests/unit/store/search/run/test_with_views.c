@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/derived/derived.h"
+#include "store/derived/views/derived.h"
 #include "store/index/postings/indexes.h"
 #include "store/kv/core/mem.h"
 #include "store/search/read/run.h"

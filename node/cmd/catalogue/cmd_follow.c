@@ -1,0 +1,328 @@
+/* `follow`: a service of credentials events, read into a feed. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/formats/input/documents.h"
+#include "node/ingest/crawl/fetch_retry.h"
+#include "node/ingest/harvesters/new_events.h"
+#include "node/ingest/publish/batch.h"
+#include "node/state/config/outbound.h"
+
+enum { EVERY_MS = 60 * 1000, EVERY_MS_MIN = 1000 };
+
+struct input {
+    struct fc_publisher_options key;
+    const char *url, *type, *token_file;
+    bool once, pointers, any_address, is_public;
+    uint64_t every_ms, patience_ms;
+};
+
+static const struct fc_option options[] = {
+    {"once", '1', NULL, "Exit when there are no more events, or at the first failure",
+     FC_FLAG(once)},
+    {"every", 'e', "TIME", "Polling interval (default: 60s)", FC_DURATION(every_ms)},
+    {"type", 't', "TYPE", "Read only events of this type", FC_TEXT(type)},
+    {"pointers", 'p', NULL, "Fetch the credentials that v1 events point to", FC_FLAG(pointers)},
+    {"any-address", 'a', NULL,
+     "Allow pointers and redirects to this machine and private networks, and a proxy for them",
+     FC_FLAG(any_address)},
+    {"patience", 'w', "TIME",
+     "How long to retry a temporarily unavailable credential before skipping it (default: 1d)",
+     FC_DURATION(patience_ms)},
+    {"token-file", 0, "FILE", "Read the events with the token in this file; requires --public",
+     FC_TEXT(token_file)},
+    {"public", 0, NULL, "Publish what the token shows to all readers of this federation",
+     FC_FLAG(is_public)},
+    FC_PUBLISHER_OPTIONS,
+    FC_ARGUMENT(url, "missing argument: the service's URL"),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    if (input->every_ms < EVERY_MS_MIN) {
+        argp_error(state, "--every must be at least one second, such as 90s or 5min");
+    }
+    if (input->token_file && !input->is_public) {
+        argp_error(state,
+                   "follow publishes what the token shows to all readers of this federation: "
+                   "confirm that with --public, or use fedcat source add --for GROUP");
+    }
+}
+
+struct work {
+    struct fc_cli *cli;
+    const struct input *input;
+    struct fc_client *client; /* while a page is gone through */
+    struct fc_publisher publisher;
+    struct fc_hash participant;
+    struct fc_batch *batch;
+    struct fc_hash held[FC_FOLLOW_PAGE * 8]; /* keys in the batch */
+    size_t held_count;
+    uint64_t events, published, unchanged, skipped, failed;
+};
+
+static void say_fault(void *ctx, const char *place, const char *text)
+{
+    struct work *work = ctx;
+    fc_cli_warn(work->cli, "%s: %s", place, text);
+}
+
+static void skip(void *ctx, const char *place, const char *text)
+{
+    struct work *work = ctx;
+    work->skipped++;
+    say_fault(work, place, text);
+}
+
+/* The node is asked anew for every page: it may have been restarted, and without one the store must
+ * not stay locked while we wait. */
+static enum fc_err open_batch(struct work *work)
+{
+    if (work->batch) {
+        return FC_OK;
+    }
+    enum fc_err err = fc_client_open(work->cli, &work->client);
+    if (err == FC_OK) {
+        err = fc_publisher_open(work->cli, work->client, &work->input->key, &work->publisher);
+        work->publisher.audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
+        if (err != FC_OK) {
+            fc_client_close(work->client);
+            work->client = NULL;
+        }
+    }
+    struct fc_batch_config config = {.ops_max = err == FC_OK ? work->publisher.ops_max : 0,
+                                     .publisher = &work->publisher,
+                                     .ctx = work,
+                                     .fault = say_fault};
+    return err == FC_OK ? fc_batch_create(&config, &work->batch) : err;
+}
+
+static void close_batch(struct work *work)
+{
+    if (work->batch) {
+        struct fc_batch_counts counts = fc_batch_counts(work->batch);
+        work->published += counts.published;
+        work->unchanged += counts.unchanged;
+        work->failed += counts.failed;
+        fc_batch_destroy(work->batch);
+        work->batch = NULL;
+    }
+    if (work->client) {
+        fc_publisher_close(&work->publisher);
+        fc_client_close(work->client);
+        work->client = NULL;
+    }
+    work->held_count = 0;
+}
+
+/* A batch takes each key once; an entry that changed twice in a page is published twice. */
+static enum fc_err make_room(struct work *work, struct fc_span bytes)
+{
+    struct fc_document document;
+    enum fc_err err = fc_document_identify(bytes, &document, NULL);
+    if (err != FC_OK) {
+        fc_document_finish(&document);
+        return err == FC_E_NOMEM ? err : FC_OK; /* the batch says what is wrong with it */
+    }
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(document.key));
+    fc_document_finish(&document);
+    bool repeated = work->held_count == sizeof work->held / sizeof work->held[0];
+    for (size_t i = 0; i < work->held_count; i++) {
+        repeated = repeated || fc_hash_eq(&work->held[i], &key_hash);
+    }
+    if (repeated) {
+        err = fc_batch_flush(work->batch);
+        close_batch(work);
+        if (err == FC_OK) {
+            err = open_batch(work);
+        }
+    }
+    work->held[work->held_count++] = key_hash;
+    return err;
+}
+
+static enum fc_err document(void *ctx, const char *place, struct fc_span content)
+{
+    struct work *work = ctx;
+    struct fc_buf hold = {0};
+    struct fc_document_fault fault;
+    struct fc_span bytes;
+    enum fc_err err = open_batch(work);
+    if (err == FC_OK) {
+        err = fc_documents_single(content, &hold, &bytes, &fault);
+    }
+    if (err == FC_E_JSON) {
+        fc_batch_fault(work->batch, place, fault.text);
+        err = FC_OK;
+    } else if (err == FC_OK) {
+        err = make_room(work, bytes);
+        err = err == FC_OK ? fc_batch_add(work->batch, place, bytes) : err;
+    }
+    fc_buf_finish(&hold);
+    return err;
+}
+
+static enum fc_err page(void *ctx)
+{
+    struct work *work = ctx;
+    return work->batch ? fc_batch_flush(work->batch) : FC_OK;
+}
+
+static enum fc_exit report(struct work *work, enum fc_exit status)
+{
+    struct fc_cli *cli = work->cli;
+    if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_json_uint(json, "events", work->events);
+        fc_json_uint(json, "published", work->published);
+        fc_json_uint(json, "unchanged", work->unchanged);
+        fc_json_uint(json, "skipped", work->skipped);
+        fc_json_uint(json, "failed", work->failed);
+        fc_json_end(json);
+        enum fc_exit printed = fc_cli_print_json(cli, json);
+        return status == FC_EXIT_OK ? printed : status;
+    }
+    printf("%" PRIu64 " events: %" PRIu64 " published, %" PRIu64 " unchanged, %" PRIu64
+           " skipped, %" PRIu64 " failed\n",
+           work->events, work->published, work->unchanged, work->skipped, work->failed);
+    fflush(stdout);
+    return status;
+}
+
+static enum fc_exit partly(const struct work *work)
+{
+    return work->failed + work->skipped > 0 ? FC_EXIT_PARTLY : FC_EXIT_OK;
+}
+
+/* Until there is nothing more (once), or for ever. */
+static enum fc_exit follow_on(struct work *work, struct fc_follow *follow)
+{
+    char fault[300];
+    unsigned failures = 0;
+    for (;;) {
+        size_t events = 0;
+        uint64_t before = work->events, skipped = work->skipped;
+        enum fc_err err = fc_follow_step(follow, &events, fault, sizeof fault);
+        close_batch(work);
+        work->events += events;
+        work->skipped = err == FC_OK ? work->skipped : skipped; /* they come again */
+        if (err == FC_E_STALE) {
+            fc_cli_warn(work->cli, "%s: %s", work->input->url, fault);
+            failures++;
+        } else if (err != FC_OK) {
+            bool input = fault[0] && err != FC_E_AGAIN; /* else it may be right another time */
+            enum fc_exit status = input ? fc_cli_exit(err) : FC_EXIT_FAILED;
+            fc_cli_warn(work->cli, "%s: %s", work->input->url, fault[0] ? fault : fc_err_text(err));
+            if (work->input->once) {
+                return report(work, status);
+            }
+            failures++;
+        } else {
+            failures = 0;
+            if (events == 0 && work->input->once) {
+                return report(work, partly(work));
+            }
+            if (events > 0 && !work->input->once && work->events != before) {
+                (void)report(work, FC_EXIT_OK);
+            }
+        }
+        if (failures > 0 || events == 0) {
+            fc_answer_rest(failures > 0 ? fc_follow_backoff_ms(failures) : work->input->every_ms);
+        }
+    }
+}
+
+static enum fc_exit open_credential(struct fc_cli *cli, const char *path,
+                                    struct fc_credential **credential)
+{
+    char fault[400] = "";
+    struct fc_source *source = calloc(1, sizeof *source);
+    enum fc_err err = !source                                    ? FC_E_NOMEM
+                      : strlen(path) < sizeof source->token_file ? FC_OK
+                                                                 : FC_E_BOUND;
+    if (err == FC_OK) {
+        memcpy(source->token_file, path, strlen(path) + 1);
+        err = fc_credential_create(source, credential, fault, sizeof fault);
+    }
+    free(source);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "%s", fault[0] ? fault : fc_err_text(err));
+    }
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
+}
+
+static enum fc_exit follow_with(struct work *work, const struct fc_follow_setup *setup)
+{
+    struct fc_follow *follow = NULL;
+    enum fc_err err = fc_follow_create(setup, &follow);
+    if (err == FC_E_ARG) {
+        fc_cli_warn(work->cli, "%s: expected an http or https URL of at most %d bytes", setup->url,
+                    FC_FOLLOW_URL_BYTES_MAX);
+        return FC_EXIT_USAGE;
+    }
+    if (err != FC_OK) {
+        return fc_cli_fail(work->cli, err, "%s: cannot load the position saved in follow/",
+                           setup->url);
+    }
+    enum fc_exit status = follow_on(work, follow);
+    fc_follow_destroy(follow);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.every_ms = EVERY_MS, .patience_ms = FC_FOLLOW_PATIENCE_MS};
+    struct work work = {.cli = cli, .input = &input};
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK) {
+        return status;
+    }
+    if (open_batch(&work) != FC_OK) {
+        close_batch(&work);
+        return cli->status;
+    }
+    work.participant = work.publisher.participant;
+    close_batch(&work);
+    fc_config_apply_outbound(&cli->home);
+    struct fc_follow_setup setup = {.home = &cli->home,
+                                    .url = input.url,
+                                    .type = input.type,
+                                    .participant = &work.participant,
+                                    .pointers = input.pointers,
+                                    .any_address = input.any_address,
+                                    .patience_ms = input.patience_ms,
+                                    .ctx = &work,
+                                    .document = document,
+                                    .skip = skip,
+                                    .page = page};
+    if (input.token_file) {
+        status = open_credential(cli, input.token_file, &setup.credential);
+    }
+    if (status == FC_EXIT_OK) {
+        status = follow_with(&work, &setup);
+    }
+    fc_credential_destroy(setup.credential);
+    return status;
+}
+
+const struct fc_command fc_command_follow = {
+    .name = "follow",
+    .family = "catalogue",
+    .args = "URL",
+    .summary = "Publish the events of a Credentials Events Service to a feed",
+    .help = "Reads the events of a Credentials Events Service (v1 or v2) page by page, in order, "
+            "and publishes their documents as entries of a feed. The position is saved in follow/ "
+            "in the node's directory, and the next run resumes from it. If the URL's path does not "
+            "name the events, /v2/credentials-events is appended. Documents that are already in "
+            "the feed change nothing. With --pointers, a credential is published only if it "
+            "matches the hash in its event; if it is temporarily unavailable, the whole page is "
+            "retried until --patience runs out.",
+    .example = "fedcat follow https://ces.example/v2/credentials-events --once",
+    .options = options,
+    .check = check,
+    .run = run,
+};

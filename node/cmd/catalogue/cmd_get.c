@@ -1,0 +1,253 @@
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/control/cli/client.h"
+#include "node/control/cli/output.h"
+#include "node/control/cli/signature.h"
+#include "node/control/cli/verdict_text.h"
+#include "node/control/render/description.h"
+#include "node/control/render/show.h"
+#include "store/util/config/option_once.h"
+#include "store/util/os/file.h"
+
+struct input {
+    const char *key, *participant, *out, *reader;
+    bool about, urls;
+};
+
+static const struct fc_option options[] = {
+    {"participant", 'p', "WHO", "Look in this feed (participant id, id prefix or name)",
+     FC_TEXT(participant)},
+    {"out", 'o', "FILE", "Write the document to this file", FC_TEXT(out)},
+    {"about", 'a', NULL,
+     "Show its description, files and licences, whether its signature is valid, and which of the "
+     "federation's rules it breaks",
+     FC_FLAG(about)},
+    {"urls", 0, NULL, "Print the URLs of a dataset's files, one per line", FC_FLAG(urls)},
+    {"reader", 0, "WHO", "Include the restricted offers that this participant's reading key opens",
+     FC_TEXT_ONCE(reader)},
+    FC_ARGUMENT(key, "missing argument: the entry's key"),
+    {0}};
+
+struct found {
+    struct fc_cli *cli;
+    struct fc_client *client;
+    struct fc_message_entry entry; /* the last; its spans are not used after the search */
+    unsigned count;
+    char media_type[FC_MEDIA_TYPE_BYTES_MAX + 1];
+};
+
+static enum fc_err keep(void *ctx, const struct fc_message_entry *entry)
+{
+    struct found *found = ctx;
+    found->entry = *entry;
+    found->count++;
+    snprintf(found->media_type, sizeof found->media_type, "%.*s", (int)entry->entry.media_type.len,
+             (const char *)entry->entry.media_type.data);
+    return FC_OK;
+}
+
+static enum fc_err name_feed(void *ctx, const struct fc_message_entry *entry)
+{
+    const struct found *found = ctx;
+    char id[65];
+    fc_hex(entry->participant.b, 32, id);
+    fc_cli_warn(found->cli, "  --participant %s", id);
+    return FC_OK;
+}
+
+static enum fc_err read_part(void *ctx, const struct fc_hash *key_hash, struct fc_buf *out)
+{
+    const struct found *found = ctx;
+    return fc_client_content(found->client, &found->entry.participant, key_hash, out);
+}
+
+static struct fc_files files_of(struct found *found, const char *key, struct fc_span content)
+{
+    return (struct fc_files){
+        .key = fc_span_str(key), .content = content, .read = read_part, .ctx = found};
+}
+
+static enum fc_err print_urls(struct fc_files *files, struct fc_url_counts *counts)
+{
+    struct fc_document document = {0};
+    enum fc_err err = fc_document_describe(files->content, &document, NULL);
+    if (err != FC_OK) {
+        return err;
+    }
+    files->about = &document.about;
+    err = fc_description_print_urls(files, stdout, counts);
+    files->about = NULL;
+    fc_document_finish(&document);
+    return err;
+}
+
+static enum fc_err print_about(const struct found *found, struct fc_files *files)
+{
+    struct fc_credential credential;
+    struct fc_roots *roots = fc_signature_roots(found->cli);
+    if (found->entry.opened) {
+        printf("%-14s%s\n", "restricted", "only the members of a group can read this offer");
+    }
+    enum fc_err err = fc_show_document(files, stdout);
+    if (err == FC_OK) {
+        err = fc_signature_check(found->client, files->content, roots, &credential);
+    }
+    fc_roots_destroy(roots);
+    if (err == FC_OK) {
+        fc_signature_print(&credential, stdout);
+        err = fc_verdict_print_entry(found->client, &found->entry);
+    }
+    return err;
+}
+
+static enum fc_exit print_text(struct found *found, const struct input *input,
+                               struct fc_span content)
+{
+    struct fc_files files = files_of(found, input->key, content);
+    struct fc_url_counts counts = {0};
+    enum fc_err err = input->urls ? print_urls(&files, &counts) : print_about(found, &files);
+    if (err != FC_OK) {
+        return fc_client_fail(found->cli, found->client, err, input->key);
+    }
+    if (files.missing > 0) {
+        fc_cli_warn(
+            found->cli,
+            "%s: the list of files is incomplete: %u of the dataset's parts are not on this node",
+            input->key, files.missing);
+    }
+    if (counts.without_url > 0) {
+        fc_cli_warn(found->cli,
+                    "%s: files without a full http, https or ftp URL are left out: %u of %u",
+                    input->key, counts.without_url, counts.without_url + counts.printed);
+    } else if (input->urls && counts.printed == 0 && files.missing == 0) {
+        fc_cli_warn(found->cli, "%s: the entry lists no files", input->key);
+    }
+    bool none_usable = counts.without_url > 0 && counts.printed == 0;
+    return (files.missing > 0 && input->urls) || none_usable ? FC_EXIT_MISSING : FC_EXIT_OK;
+}
+
+static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client, struct found *found,
+                               const char *key, struct fc_span content, enum fc_err held)
+{
+    const bool has_content = held == FC_OK;
+    struct fc_message_participant message;
+    struct fc_credential credential;
+    struct fc_json *json = fc_json_create();
+    found->entry.entry.key = fc_span_str(key);
+    found->entry.entry.media_type = fc_span_str(found->media_type);
+    fc_json_object(json, NULL);
+    fc_show_entry_json(json, &found->entry);
+    if (held == FC_E_WITHHELD) {
+        fc_json_text(json, "takedown", fc_client_explain(client, held));
+    }
+    if (fc_client_participant(client, &found->entry.participant, &message) == FC_OK) {
+        struct fc_show_participant participant;
+        fc_show_participant_read(&message, &participant);
+        fc_json_object(json, "feed");
+        fc_show_participant_json(json, &participant);
+        fc_json_end(json);
+    }
+    enum fc_err err = fc_verdict_entry_json(json, client, &found->entry);
+    if (err == FC_OK && has_content) {
+        err = fc_show_description_json(json, files_of(found, key, content));
+    }
+    if (err != FC_OK) {
+        fc_json_destroy(json);
+        return fc_client_fail(cli, client, err, key);
+    }
+    if (has_content) {
+        struct fc_roots *roots = fc_signature_roots(cli);
+        if (fc_signature_check(client, content, roots, &credential) == FC_OK) {
+            fc_signature_json(json, &credential);
+        }
+        fc_roots_destroy(roots);
+        fc_json_embed(json, "document", content);
+    } else {
+        fc_json_null(json, "document");
+    }
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct found *found,
+                          const struct input *input)
+{
+    struct fc_buf content = {0};
+    enum fc_err err = fc_client_content(client, &found->entry.participant,
+                                        &found->entry.entry.key_hash, &content);
+    enum fc_exit status = FC_EXIT_OK;
+    if (cli->json && !input->out && (err == FC_OK || err == FC_E_MISSING || err == FC_E_WITHHELD)) {
+        status = print_json(cli, client, found, input->key, fc_buf_span(&content), err);
+    } else if (err == FC_E_MISSING) {
+        fc_cli_warn(cli, "%s: the entry exists, but its content has not been received yet",
+                    input->key);
+        status = FC_EXIT_MISSING;
+    } else if (err == FC_OK && (input->about || input->urls)) {
+        status = print_text(found, input, fc_buf_span(&content));
+    } else if (err == FC_OK) {
+        err = fc_output_write(cli, NULL, input->out ? input->out : "-", fc_buf_span(&content),
+                              found->entry.opened ? 0600 : 0644);
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
+    } else {
+        status = fc_client_fail(cli, client, err, input->key);
+    }
+    fc_buf_finish(&content);
+    return status;
+}
+
+static enum fc_exit get(struct fc_cli *cli, struct fc_client *client, void *from)
+{
+    const struct input *input = from;
+    struct fc_hash participant;
+    struct found found = {.cli = cli, .client = client};
+    const struct fc_hash *in_feed = NULL;
+    if (input->urls && (input->about || input->out || cli->json)) {
+        fc_cli_warn(cli, "--urls cannot be combined with --about, --json or --out");
+        return FC_EXIT_USAGE;
+    }
+    if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
+        return cli->status;
+    }
+    if (input->participant) {
+        if (fc_client_find_participant(cli, client, input->participant, &participant) != FC_OK) {
+            return cli->status;
+        }
+        in_feed = &participant;
+    }
+    struct fc_span key = fc_span_str(input->key);
+    enum fc_err err = fc_client_find(client, in_feed, key, keep, &found);
+    if (err != FC_OK) {
+        return fc_client_fail(cli, client, err, input->key);
+    }
+    if (found.count > 1) {
+        fc_cli_warn(cli, "%s: %u feeds have an entry with this key; choose one:", input->key,
+                    found.count);
+        err = fc_client_find(client, NULL, key, name_feed, &found);
+        return err == FC_OK ? FC_EXIT_USAGE : fc_client_fail(cli, client, err, input->key);
+    }
+    return print(cli, client, &found, input);
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_run(cli, argc, argv, &input, get);
+}
+
+const struct fc_command fc_command_get = {
+    .name = "get",
+    .family = "catalogue",
+    .args = "KEY",
+    .summary = "Print an entry's document, byte for byte",
+    .help = "--json prints the entry's metadata, when its feed was last signed, the description "
+            "with all files and licences, whether its signature is valid, and the document itself. "
+            "Signatures "
+            "(VC-JWT, Data "
+            "Integrity, JsonWebSignature2020) are verified against did:key, did:jwk and DID "
+            "documents in the catalogue; nothing is fetched from the network. On a terminal, "
+            "control characters are shown as question marks.",
+    .example = "fedcat get https://offers.cloud.example/compute-1",
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,412 @@
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "node/cmd/catalogue/export/export_sheet.h"
+#include "node/control/cli/cli.h"
+#include "node/formats/convert/schema_org.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/formats/input/catalogue_file.h"
+#include "node/formats/input/cause.h"
+#include "node/formats/sheet/converter.h"
+#include "node/formats/table/workbook.h"
+#include "node/ingest/import/import_conformity.h"
+#include "node/ingest/import/import_report.h"
+#include "node/ingest/import/sheet_import.h"
+#include "node/ingest/import/unnamed_keys.h"
+#include "node/ingest/publish/audience_options.h"
+#include "node/ingest/publish/context_folder.h"
+#include "node/ingest/publish/held.h"
+#include "store/model/document/text.h"
+#include "store/util/config/quantity.h"
+#include "store/util/list.h"
+#include "store/util/os/spill.h"
+
+struct input {
+    struct fc_publisher_options key;
+    struct fc_audience audience;
+    char **paths;
+    int path_count;
+    const char *format, *base, *prefix, *limit;
+    struct fc_file_format file_format;
+    bool keep, dry_run, limited, percent, strict;
+    uint64_t deletes_max;
+    bool template;
+    const char *dates, *decimal;
+    struct fc_sheet_options sheet;
+};
+
+struct work {
+    struct fc_publisher publisher;
+    struct fc_progress progress;
+    struct fc_catalogue catalogue;
+    struct fc_import_report report;
+    struct fc_spill_text *sheet_texts; /* of the files, if they are spreadsheets */
+    struct fc_sheet_file *sheets;
+    size_t sheet_count;
+    bool has_text; /* one of the files is not empty */
+};
+
+static const struct fc_option options[] = {
+    {"format", 'f', "turtle|ntriples|rdfxml|jsonld|nquads|trig",
+     "Input format, also iso19139, datacite, ogc-records, ckan, datajson, croissant, html or sheet "
+     "(default: detected from the file's name or content)",
+     FC_TEXT(format)},
+    {"base", 0, "IRI", "Base for relative IRIs in the input, and for the IDs in a spreadsheet",
+     FC_TEXT(base)},
+    {"prefix", 0, "IRI",
+     "Only keys with this prefix belong to this catalogue; use it to import several into one feed",
+     FC_TEXT(prefix)},
+    {"keep", 0, NULL, "Keep entries that are no longer in the catalogue", FC_FLAG(keep)},
+    {"max-delete", 0, "N|N%",
+     "Delete up to this many entries, also of other catalogues unless --prefix excludes them, and "
+     "abort if there are more (default: 10% or 10 of this catalogue's entries, but never all)",
+     FC_TEXT(limit)},
+    {"strict", 0, NULL,
+     "Reject the catalogue if any value would have to be repaired or omitted, or any entry does "
+     "not conform to the federation's rules",
+     FC_FLAG(strict)},
+    {"dry-run", 0, NULL, "Only show what would be done", FC_FLAG(dry_run)},
+    {"force", 0, NULL,
+     "Import the rows of an exported spreadsheet even if their offers were changed or deleted "
+     "after the export",
+     FC_FLAG(sheet.force)},
+    {"template", 0, NULL, "Write an empty spreadsheet to FILE (.csv or .xlsx) instead of importing",
+     FC_FLAG(template)},
+    {"language", 0, "TAG", "Language of a spreadsheet's text, or of the template's headings",
+     FC_TEXT(sheet.language)},
+    {"worksheet", 0, "NAME", "Read only this worksheet (default: all that are visible)",
+     FC_TEXT(sheet.worksheet)},
+    {"encoding", 0, "NAME", "Encoding of a CSV file, such as windows-1250 (default: detected)",
+     FC_TEXT(sheet.encoding)},
+    {"dates", 0, "dmy|mdy", "Whether 01/02/2026 in a spreadsheet starts with the day or the month",
+     FC_TEXT(dates)},
+    {"decimal", 0, "point|comma", "Decimal separator of the numbers in a spreadsheet",
+     FC_TEXT(decimal)},
+    FC_AUDIENCE_OPTIONS,
+    FC_PUBLISHER_OPTIONS,
+    FC_ARGUMENTS(paths, path_count, "missing argument: a file, or - for standard input"),
+    {0}};
+
+/* 0 if the option is absent; else 1 or 2. */
+static int choice(struct argp_state *state, const char *option, const char *value,
+                  const char *first, const char *second)
+{
+    if (value && strcmp(value, first) != 0 && strcmp(value, second) != 0)
+        argp_error(state, "%s must be %s or %s", option, first, second);
+    return !value ? 0 : strcmp(value, first) == 0 ? 1 : 2;
+}
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    char names[256];
+    fc_audience_check_options(state, &input->audience);
+    input->sheet.dates = (enum fc_sheet_dates)choice(state, "--dates", input->dates, "dmy", "mdy");
+    input->sheet.decimal =
+        (enum fc_sheet_decimal)choice(state, "--decimal", input->decimal, "point", "comma");
+    input->sheet.base = input->base ? input->base : input->prefix;
+    if (input->sheet.language && !fc_rdf_language_ok(fc_span_str(input->sheet.language)))
+        argp_error(state, "invalid --language %s: expected a tag such as de",
+                   input->sheet.language);
+    if (input->template && input->path_count > 1)
+        argp_error(state, "--template writes one file");
+    enum fc_sheet_format unused;
+    if (input->format && fc_export_sheet_format(input->format, &unused))
+        input->format = fc_sheet_converter.name;
+    if (input->format && !fc_file_format_named(input->format, &input->file_format))
+        argp_error(state, "unknown format \"%s\": expected %s", input->format,
+                   fc_file_format_names(names, sizeof names));
+    if (input->base && !fc_iri_ok(input->base))
+        argp_error(state, "invalid --base %s: expected a URL such as https://data.example/catalog",
+                   input->base);
+    input->limited = input->limit != NULL;
+    if (input->limit &&
+        fc_number_share(input->limit, &input->deletes_max, &input->percent) != FC_OK)
+        argp_error(state, "--max-delete must be a number of entries or a percentage such as 20%%");
+}
+
+/* Reading the files. */
+
+static enum fc_exit fail_at(struct fc_cli *cli, const char *path, const struct fc_rdf_fault *fault)
+{
+    if (fault->line && fault->column)
+        fc_cli_warn(cli, "%s:%u:%u: %s", path, fault->line, fault->column, fault->text);
+    else if (fault->line)
+        fc_cli_warn(cli, "%s:%u: %s", path, fault->line, fault->text);
+    else
+        fc_cli_warn(cli, "%s: %s", path, fault->text);
+    return FC_EXIT_USAGE;
+}
+
+static enum fc_exit parse_bytes(struct work *work, const struct input *input, const char *path,
+                                struct fc_span bytes)
+{
+    struct fc_rdf_fault fault = {0};
+    struct fc_cli *cli = work->report.cli;
+    const struct fc_catalogue_file file = {path, input->base, bytes};
+    enum fc_err err = fc_catalogue_file_add(&work->catalogue, &file, &input->file_format, &fault);
+    work->has_text = work->has_text || bytes.len > 0;
+    if (err == FC_E_ARG) {
+        fc_cli_warn(
+            cli, "%s: cannot detect the format from the file's name or content: specify --format",
+            path);
+        return FC_EXIT_USAGE;
+    }
+    if (err == FC_E_FORMAT && input->strict) {
+        fc_rdf_diagnostics_print(&work->catalogue.odds, true);
+        if (fault.text[0])
+            (void)fail_at(cli, path, &fault);
+        fc_cli_warn(cli, "%s: nothing was imported; fix the input or omit --strict", path);
+        return FC_EXIT_USAGE;
+    }
+    return err == FC_OK    ? FC_EXIT_OK
+           : fault.text[0] ? fail_at(cli, path, &fault)
+                           : fc_cli_fail(cli, err, "%s", path);
+}
+
+static enum fc_exit fail_to_load(struct fc_cli *cli, const char *path, enum fc_err err)
+{
+    struct stat status;
+    if (stat(path, &status) != 0 || !S_ISDIR(status.st_mode))
+        return fc_cli_fail(cli, err, "%s", path);
+    fc_cli_warn(cli, "%s is a folder: name its files, as in %s%s*.xml, or a zip or tar file of it",
+                path, path, path[strlen(path) - 1] == '/' ? "" : "/");
+    return fc_cli_exit(err);
+}
+
+static bool is_sheet(const struct input *input, const char *path, struct fc_span bytes)
+{
+    if (input->format)
+        return input->file_format.converter == &fc_sheet_converter;
+    return fc_sheet_is(bytes) || (fc_workbook_is_named(path) && !fc_rdf_guess("", bytes));
+}
+
+/* Takes over the text. Spreadsheets are read later, together with the entries that they edit. */
+static enum fc_exit keep_sheet(struct work *work, const struct input *input, const char *path,
+                               struct fc_spill_text *text)
+{
+    if (!work->sheets) {
+        work->sheets = calloc((size_t)input->path_count, sizeof *work->sheets);
+        work->sheet_texts = calloc((size_t)input->path_count, sizeof *work->sheet_texts);
+    }
+    if (!work->sheets || !work->sheet_texts)
+        return fc_cli_fail(work->report.cli, FC_E_NOMEM, "%s", path);
+    fc_spill_rest(text->bytes, text->cap);
+    work->sheets[work->sheet_count] = (struct fc_sheet_file){path, fc_spill_text_span(text)};
+    work->sheet_texts[work->sheet_count++] = *text;
+    *text = (struct fc_spill_text){0};
+    return FC_EXIT_OK;
+}
+
+/* All files into one graph: they are the pages of one catalogue. */
+static enum fc_exit read_catalogue(struct work *work, const struct input *input)
+{
+    struct fc_cli *cli = work->report.cli;
+    enum fc_exit status = FC_EXIT_OK;
+    for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
+        struct fc_spill_text text = {0};
+        enum fc_err err = fc_spill_text_load(&text, input->paths[i]);
+        if (err != FC_OK)
+            status = fail_to_load(cli, input->paths[i], err);
+        else if (is_sheet(input, input->paths[i], fc_spill_text_span(&text)))
+            status = keep_sheet(work, input, input->paths[i], &text);
+        else
+            status = parse_bytes(work, input, input->paths[i], fc_spill_text_span(&text));
+        fc_spill_text_finish(&text);
+    }
+    if (status == FC_EXIT_OK && work->sheets && work->sheet_count < (size_t)input->path_count) {
+        fc_cli_warn(cli, "%s is a spreadsheet: import it separately from other catalogues",
+                    work->sheets[0].path);
+        return FC_EXIT_USAGE;
+    }
+    if (status != FC_EXIT_OK || work->sheets)
+        return status;
+    enum fc_err err = fc_schema_org_to_dcat(&work->catalogue);
+    if (err == FC_OK)
+        err = fc_catalogue_close(&work->catalogue);
+    if (err == FC_OK && fc_catalogue_lacks_context(&work->catalogue) &&
+        fc_dcat_count(work->catalogue.rdf) == 0) {
+        fc_rdf_diagnostics_print(&work->catalogue.odds, false);
+        return FC_EXIT_USAGE;
+    }
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->paths[0]);
+}
+
+/* Bringing them in. */
+
+static void keep_fault(void *ctx, const char *place, const char *text)
+{
+    struct work *work = ctx;
+    fc_faults_keep(&work->report.faults, work->report.cli, place, text);
+}
+
+static void progress(void *ctx, uint64_t done, uint64_t total)
+{
+    struct work *work = ctx;
+    fc_progress_show(&work->progress, done, total);
+}
+
+static enum fc_exit report(struct work *work, enum fc_err err)
+{
+    struct fc_cli *cli = work->report.cli;
+    const struct fc_harvest_counts *counts = &work->report.counts;
+    fc_progress_end(&work->progress);
+    if (err == FC_E_DENIED && work->report.deleted.count > 0 &&
+        counts->fresh + counts->changed + counts->unchanged == 0) {
+        fc_import_report_refusal(&work->report);
+        return FC_EXIT_REFUSED;
+    }
+    enum fc_exit status = fc_import_report_print(&work->report);
+    return err == FC_OK ? status : fc_client_fail(cli, work->publisher.client, err, "stopped");
+}
+
+/* A file without entries is a success only if it is empty, or serves to delete entries. */
+static enum fc_exit explain_nothing(struct work *work, const struct input *input,
+                                    enum fc_exit status)
+{
+    char cause[400];
+    bool fails = status != FC_EXIT_REFUSED && work->has_text && work->report.counts.deleted == 0;
+    (fails ? fc_cli_warn : fc_cli_note)(work->report.cli, "%s: %s", input->paths[0],
+                                        fc_cause_no_entries(&work->catalogue, cause, sizeof cause));
+    return fails && status == FC_EXIT_OK ? FC_EXIT_USAGE : status;
+}
+
+static enum fc_err refuse_if_listed(void *ctx, const struct fc_message_entry *entry)
+{
+    struct work *work = ctx;
+    char key[FC_KEY_BYTES_MAX + 1];
+    (void)snprintf(key, sizeof key, "%.*s", (int)entry->entry.key.len,
+                   (const char *)entry->entry.key.data);
+    if (!fc_dcat_has(work->catalogue.rdf, key))
+        return FC_OK;
+    work->report.cli->status = fc_audience_refuse_unspecified(work->report.cli, key);
+    return FC_E_KNOWN;
+}
+
+/* If --for was forgotten, the catalogue's new entries must not become public either. */
+static enum fc_exit set_audience(struct work *work, const struct input *input)
+{
+    struct fc_cli *cli = work->report.cli;
+    if (input->audience.group || input->audience.is_public || work->sheets)
+        return fc_audience_apply(&work->publisher, &input->audience);
+    work->publisher.audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
+    enum fc_err err = fc_held_for_others(&work->publisher, refuse_if_listed, work);
+    if (err == FC_E_KNOWN)
+        return cli->status;
+    char key[FC_DCAT_UNNAMED_BYTES];
+    const struct fc_harvest everything = {.publisher = &work->publisher};
+    if (err == FC_OK)
+        err = fc_unnamed_find_restricted(&everything, &work->catalogue, key);
+    if (err == FC_OK && key[0])
+        return fc_audience_refuse_unspecified(cli, key);
+    return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, work->publisher.client, err, "stopped");
+}
+
+static enum fc_exit bring_in(struct work *work, const struct input *input)
+{
+    /* Records in other formats do not show that they are a whole catalogue, or which one. */
+    bool only_adds = work->catalogue.converted && !input->limited;
+    struct fc_harvest harvest = {
+        .publisher = &work->publisher,
+        .prefix = input->prefix,
+        .deleted = &work->report.deleted,
+        .unattributed = &work->report.unattributed,
+        .keep = input->keep || only_adds || fc_catalogue_has_gaps(&work->catalogue),
+        .part = work->catalogue.pages.part,
+        .dry_run = input->dry_run,
+        .limited = input->limited,
+        .deletes_max = input->deletes_max,
+        .percent = input->percent,
+        .ctx = work,
+        .fault = keep_fault,
+        .progress = progress,
+    };
+    if (work->sheets)
+        return fc_sheet_import(&harvest, input->sheet, input->strict, work->sheets,
+                               work->sheet_count);
+    work->report.publisher = &work->publisher;
+    work->report.catalogue = &work->catalogue;
+    work->report.name = input->paths[0];
+    work->report.dry_run = input->dry_run;
+    work->report.keep = input->keep;
+    fc_progress_start(&work->progress, work->report.cli, "entries:");
+    enum fc_err err =
+        fc_unnamed_keys_keep(&harvest, &work->catalogue, !harvest.part && !harvest.keep);
+    if (err == FC_OK)
+        err = fc_harvest_run(&harvest, work->catalogue.rdf, &work->report.counts);
+    enum fc_exit status = report(work, err);
+    if (err == FC_OK && only_adds && !input->keep && work->report.counts.gone > 0)
+        fc_cli_note(work->report.cli,
+                    "%" PRIu64 " entries from earlier imports are not in this input and were kept. "
+                    "If it is the whole catalogue, delete them with --max-delete %" PRIu64,
+                    work->report.counts.gone, work->report.counts.gone);
+    return fc_dcat_count(work->catalogue.rdf) > 0 ? status : explain_nothing(work, input, status);
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct work work = {.report.cli = cli};
+    struct fc_client *client = NULL;
+    char *folder = NULL;
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status == FC_EXIT_OK && input.template)
+        return fc_export_template(cli, input.paths[0], input.sheet.language);
+    if (status == FC_EXIT_OK && fc_context_folder(cli, &folder) != FC_OK)
+        status = cli->status;
+    work.catalogue.contexts.folder = folder;
+    work.catalogue.strict = input.strict;
+    if (status == FC_EXIT_OK)
+        status = read_catalogue(&work, &input);
+    if (status == FC_EXIT_OK && fc_client_open(cli, &client) != FC_OK)
+        status = cli->status;
+    if (status == FC_EXIT_OK)
+        status = fc_import_check_conformity(cli, client, work.catalogue.rdf, input.strict);
+    if (status == FC_EXIT_OK) {
+        if (fc_publisher_open(cli, client, &input.key, &work.publisher) == FC_OK) {
+            status = set_audience(&work, &input);
+            status = status == FC_EXIT_OK ? bring_in(&work, &input) : status;
+            if (input.audience.group && work.publisher.sent_puts)
+                fc_audience_print_limits(cli, input.audience.group);
+            fc_publisher_close(&work.publisher);
+        } else {
+            status = cli->status;
+        }
+    }
+    fc_client_close(client);
+    fc_import_report_finish(&work.report);
+    fc_catalogue_finish(&work.catalogue);
+    for (size_t i = 0; i < work.sheet_count; i++)
+        fc_spill_text_finish(&work.sheet_texts[i]);
+    free(work.sheet_texts);
+    free(work.sheets);
+    free(folder);
+    return status;
+}
+
+const struct fc_command fc_command_import = {
+    .name = "import",
+    .family = "catalogue",
+    .args = "FILE|-...",
+    .summary = "Import a catalogue or a spreadsheet, signing only the changes",
+    .help = "Reads Turtle, TriG, N-Triples, N-Quads, RDF/XML and JSON-LD, as written by CKAN and "
+            "piveau. Converts ISO 19139 and 19115-3 (also in saved CSW responses), OGC API - "
+            "Records, CKAN's JSON, data.json, DataCite, and schema.org datasets (also Croissant "
+            "and in web pages) to DCAT. Files may be in gzip, zip or tar archives. Each dataset, "
+            "data service, series or other resource in the catalogue becomes "
+            "one entry, with its distributions and everything else that describes it; its IRI is "
+            "the key. Importing the same catalogue again changes nothing. Previously imported "
+            "entries that are no longer in the catalogue are deleted (for converted formats, only "
+            "with --max-delete). Those of other catalogues or sources are listed and kept, "
+            "unless --prefix or --max-delete covers them; entries published in other "
+            "ways are left alone. Several files are treated as pages of one catalogue; if pages "
+            "are missing, nothing is deleted. A spreadsheet (CSV, XLSX or ODS) has a row for each "
+            "offer or file; --template writes an empty one, and --dry-run lists what it would "
+            "change. With --for, only the entries of that group are compared and deleted.",
+    .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,181 @@
+#include <inttypes.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/control/cli/client.h"
+#include "node/control/cli/signature.h"
+#include "node/control/render/record_text.h"
+#include "node/control/render/show.h"
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+#include "store/core/record/part.h"
+#include "store/core/record/restricted.h"
+#include "store/util/config/option_once.h"
+
+struct input {
+    const char *participant, *prefix, *status_name, *reader;
+    enum fc_status status; /* 0: any */
+    bool detailed;
+};
+
+static const struct fc_option options[] = {
+    {"participant", 'p', "WHO", "List only this feed (participant id, id prefix or name)",
+     FC_TEXT(participant)},
+    {"status", 's', "STATUS",
+     "List only entries with this status: active, deprecated, ended or revoked",
+     FC_TEXT(status_name)},
+    {"long", 'l', NULL, "Also summarise each document and verify its signature", FC_FLAG(detailed)},
+    {"prefix", 'x', "TEXT", "List only keys with this prefix", FC_TEXT(prefix)},
+    {"reader", 0, "WHO", "Include the restricted offers that this participant's reading key opens",
+     FC_TEXT_ONCE(reader)},
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    const char *name = input->status_name;
+    if (name && !(input->status = fc_status_of(fc_span_str(name)))) {
+        argp_error(state, "unknown status \"%s\": expected active, deprecated, ended or revoked",
+                   name);
+    }
+}
+
+struct listing {
+    struct fc_cli *cli;
+    struct fc_client *client;
+    const struct input *input;
+    struct fc_roots *roots;
+};
+
+static bool wanted(const struct input *input, const struct fc_message_entry *entry)
+{
+    size_t len = input->prefix ? strlen(input->prefix) : 0;
+    return !fc_part_is(entry->entry.key) &&
+           (!input->status || input->status == entry->entry.status) &&
+           len <= entry->entry.key.len &&
+           (len == 0 || memcmp(entry->entry.key.data, input->prefix, len) == 0);
+}
+
+static enum fc_err print_entry(struct listing *listing, const struct fc_message_entry *entry,
+                               const struct fc_buf *content)
+{
+    char state[FC_SHOW_STATE_BYTES], version[FC_VERSION_TEXT_BYTES];
+    struct fc_credential credential;
+    if (content) {
+        enum fc_err err =
+            fc_signature_check(listing->client, fc_buf_span(content), listing->roots, &credential);
+        if (err != FC_OK) {
+            return err;
+        }
+    }
+    if (listing->cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_show_entry_json(json, entry);
+        if (content) {
+            fc_show_document_json(json, "about", fc_buf_span(content));
+            fc_signature_json(json, &credential);
+        }
+        fc_json_end(json);
+        enum fc_err err = fc_json_print(json, stdout, false);
+        fc_json_destroy(json);
+        return err;
+    }
+    printf("  %-12s %-8s %8" PRIu64 "  ", fc_show_entry_state(entry, state),
+           fc_version_text(entry->entry.version, version), entry->entry.size);
+    fc_terminal_put(stdout, entry->entry.key, FC_KEY_BYTES_MAX, false);
+    if (content) {
+        fputs("\n               ", stdout);
+        fc_show_document_line(fc_buf_span(content), stdout);
+        printf("  %s", fc_credential_state_name(credential.state));
+        if (credential.state == FC_CREDENTIAL_VERIFIED && !fc_signature_is_valid(&credential)) {
+            fputs(", not valid", stdout);
+        }
+    }
+    putchar('\n');
+    return FC_OK;
+}
+
+static enum fc_err show_entry(void *ctx, const struct fc_message_entry *entry)
+{
+    struct listing *listing = ctx;
+    struct fc_buf content = {0};
+    if (!wanted(listing->input, entry)) {
+        return FC_OK;
+    }
+    if (!listing->input->detailed || fc_restricted_is(entry->entry.key)) {
+        return print_entry(listing, entry, NULL);
+    }
+    enum fc_err err =
+        fc_client_content(listing->client, &entry->participant, &entry->entry.key_hash, &content);
+    if (err == FC_OK || err == FC_E_MISSING || err == FC_E_WITHHELD) {
+        err = print_entry(listing, entry, err == FC_OK ? &content : NULL);
+    }
+    fc_buf_finish(&content);
+    return err;
+}
+
+static enum fc_err show_feed(void *ctx, const struct fc_message_participant *message)
+{
+    struct listing *listing = ctx;
+    struct fc_show_participant participant;
+    struct fc_hash id = message->id;
+    char version[FC_VERSION_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES], state[FC_SHOW_STATE_BYTES];
+    uint64_t now_ms = fc_clock_wall_ms(), signed_ms = message->feed.time_ms;
+    if (message->feed.version == 0) {
+        return FC_OK;
+    }
+    if (!listing->cli->json) {
+        fc_show_participant_read(message, &participant);
+        fputs(fc_cli_bold(listing->cli), stdout);
+        fc_terminal_put(stdout, participant.certificate.name, 60, false);
+        printf("%s  version %s, signed %s ago, %" PRIu64 " %s, %s\n", fc_cli_plain(listing->cli),
+               fc_version_text(message->feed.version, version),
+               fc_clock_age(now_ms > signed_ms ? now_ms - signed_ms : 0, age),
+               message->feed.entries, fc_cli_entries(message->feed.entries),
+               fc_show_participant_state(&participant, now_ms, state));
+    }
+    return fc_client_entries_all(listing->client, &id, show_entry, listing);
+}
+
+static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *from)
+{
+    const struct input *input = from;
+    struct listing listing = {.cli = cli, .client = client, .input = input};
+    struct fc_hash id;
+    enum fc_err err;
+    if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
+        return cli->status;
+    }
+    if (input->participant &&
+        fc_client_find_participant(cli, client, input->participant, &id) != FC_OK) {
+        return cli->status;
+    }
+    listing.roots = input->detailed ? fc_signature_roots(cli) : NULL;
+    if (input->participant) {
+        struct fc_message_participant message;
+        err = fc_client_participant(client, &id, &message);
+        err = err == FC_OK ? show_feed(&listing, &message) : err;
+    } else {
+        err = fc_client_participants(client, show_feed, &listing);
+    }
+    fc_roots_destroy(listing.roots);
+    return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "list");
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_run(cli, argc, argv, &input, list);
+}
+
+const struct fc_command fc_command_list = {
+    .name = "list",
+    .family = "catalogue",
+    .summary = "List entries by feed, with the time since each feed was signed",
+    .help = "--json prints one object per line.",
+    .example = "fedcat list --participant \"Nordlicht Cloud\" --status active",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,313 @@
+#include <inttypes.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/control/cli/faults.h"
+#include "node/control/render/record_text.h"
+#include "node/formats/input/documents.h"
+#include "node/formats/restricted/exported.h"
+#include "node/ingest/publish/audience_options.h"
+#include "node/ingest/publish/batch.h"
+#include "node/ingest/publish/conformity.h"
+#include "node/ingest/publish/held.h"
+#include "node/ingest/publish/named_contexts.h"
+#include "node/os/clock.h"
+#include "store/core/record/part.h"
+
+struct input {
+    struct fc_publisher_options key;
+    struct fc_audience audience;
+    bool ndjson, strict;
+    char **paths;
+    int path_count;
+};
+
+static const struct fc_option options[] = {
+    {"ndjson", 'n', NULL, "Read every file as one document per line", FC_FLAG(ndjson)},
+    {"strict", 0, NULL, "Refuse documents that do not conform to the federation's rules",
+     FC_FLAG(strict)},
+    FC_AUDIENCE_OPTIONS,
+    FC_PUBLISHER_OPTIONS,
+    FC_ARGUMENTS(paths, path_count,
+                 "missing argument: files, directories, or - for standard input"),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    fc_audience_check_options(state, &input->audience);
+}
+
+struct work {
+    struct fc_cli *cli;
+    struct fc_publisher publisher;
+    struct fc_batch *batch;
+    struct fc_progress progress;
+    struct fc_faults faults;
+    struct fc_named_contexts contexts;
+    struct fc_conformity conformity;
+    uint64_t read;
+    uint64_t skipped;
+    uint64_t of_other_groups; /* exported offers that --for leaves out */
+    uint64_t started_us;
+    bool lacks_audience; /* the input has a restricted offer, and neither --for nor --public */
+};
+
+static void keep_fault(void *ctx, const char *place, const char *text)
+{
+    struct work *work = ctx;
+    fc_faults_keep(&work->faults, work->cli, place, text);
+}
+
+static enum fc_err add_document(struct work *work, const char *place, struct fc_span bytes,
+                                const struct fc_restricted_offer *as)
+{
+    bool refused = false;
+    enum fc_err err =
+        as && fc_part_is(as->key)
+            ? FC_OK
+            : fc_conformity_check(&work->conformity, place,
+                                  &(struct fc_judge_input){.content = bytes}, &refused);
+    if (err != FC_OK) {
+        return err;
+    }
+    if (refused) {
+        fc_batch_fault(work->batch, place, (const char *)work->conformity.problems.data);
+        return FC_OK;
+    }
+    fc_named_contexts_note(&work->contexts, bytes);
+    return fc_batch_add_as(work->batch, place, bytes, as);
+}
+
+/* An exported offer goes only to the group that it came from, or with --public to everyone. */
+static enum fc_err add_exported(struct work *work, const char *place,
+                                const struct fc_exported_offer *exported)
+{
+    const struct fc_audience *audience = &work->publisher.audience;
+    if (!fc_audience_is_set(audience)) {
+        fc_progress_end(&work->progress);
+        fc_cli_warn(work->cli,
+                    "%s is an exported restricted offer: add --for GROUP to publish that group's "
+                    "offers, or --public to publish all of this input to everyone",
+                    place);
+        work->lacks_audience = true;
+        return FC_E_DENIED;
+    }
+    if (exported->error) {
+        fc_batch_fault(work->batch, place, exported->error);
+    } else if (audience->group && strcmp(audience->group, exported->group) != 0) {
+        work->of_other_groups++;
+    } else {
+        return add_document(work, place, exported->offer.document, &exported->offer);
+    }
+    return FC_OK;
+}
+
+static enum fc_err add(void *ctx, const char *place, struct fc_span bytes)
+{
+    struct work *work = ctx;
+    struct fc_exported_offer exported;
+    struct fc_json_value *hold;
+    fc_progress_show(&work->progress, ++work->read, 0);
+    enum fc_err err = fc_exported_offer_read(bytes, &hold, &exported);
+    if (err == FC_OK) {
+        err = add_exported(work, place, &exported);
+    } else if (err == FC_E_MISSING) {
+        err = add_document(work, place, bytes, NULL);
+    }
+    fc_json_free(hold);
+    return err;
+}
+
+static void file_fault(void *ctx, const char *place, const char *text)
+{
+    struct work *work = ctx;
+    fc_batch_fault(work->batch, place, text);
+}
+
+static void print_json(struct work *work, struct fc_json *json)
+{
+    struct fc_batch_counts counts = fc_batch_counts(work->batch);
+    char version[FC_VERSION_TEXT_BYTES];
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "participant", &work->publisher.participant);
+    fc_json_text(json, "name", work->publisher.name);
+    fc_json_text(json, "version",
+                 work->publisher.version ? fc_version_text(work->publisher.version, version)
+                                         : NULL);
+    fc_json_uint(json, "published", counts.published);
+    fc_json_uint(json, "unchanged", counts.unchanged);
+    fc_json_uint(json, "not_active", work->publisher.not_active);
+    fc_json_time(json, "held_back_until", fc_publisher_held_until(&work->publisher));
+    fc_faults_json(json, &work->faults, "place");
+    fc_json_end(json);
+}
+
+static enum fc_exit report(struct work *work, enum fc_err err)
+{
+    struct fc_cli *cli = work->cli;
+    struct fc_batch_counts counts = fc_batch_counts(work->batch);
+    enum fc_exit status = FC_EXIT_OK;
+    fc_progress_end(&work->progress);
+    if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        print_json(work, json);
+        status = fc_cli_print_json(cli, json);
+    } else {
+        char version[FC_VERSION_TEXT_BYTES];
+        printf("%s: %" PRIu64 " published, %" PRIu64 " unchanged, %" PRIu64 " failed",
+               work->publisher.name, counts.published, counts.unchanged, counts.failed);
+        if (work->publisher.version) {
+            printf("; version %s", fc_version_text(work->publisher.version, version));
+        }
+        printf(" (%.2f s)\n", (double)(fc_clock_mono_us() - work->started_us) / 1e6);
+        fc_faults_print(&work->faults, work->publisher.full);
+    }
+    if (work->publisher.not_active > 0) {
+        fc_cli_note(cli,
+                    "%" PRIu64 " of the published entries remain revoked, ended or deprecated; "
+                    "reactivate them with fedcat set-status active KEY",
+                    work->publisher.not_active);
+    }
+    if (work->publisher.audience.group && counts.published > 0) {
+        fc_audience_print_limits(cli, work->publisher.audience.group);
+    }
+    if (work->skipped) {
+        fc_cli_note(cli,
+                    "%" PRIu64 " files in directories were skipped because of their file names",
+                    work->skipped);
+    }
+    if (work->of_other_groups > 0) {
+        fc_cli_warn(cli,
+                    "skipped the exported offers of other groups (%" PRIu64 "): publish the file "
+                    "once for each group",
+                    work->of_other_groups);
+        status = work->of_other_groups == work->read ? FC_EXIT_USAGE : status;
+    }
+    if (err == FC_E_CLOSED) {
+        fc_cli_warn(cli,
+                    "the node stopped before it answered: some of the failed documents may have "
+                    "been published, and it is safe to publish them again");
+    }
+    if (err != FC_OK) {
+        return fc_client_fail(cli, work->publisher.client, err, "stopped");
+    }
+    fc_named_contexts_tell(&work->contexts, cli, work->publisher.client,
+                           &work->publisher.participant);
+    fc_conformity_warn(&work->conformity);
+    if (counts.failed > 0) {
+        bool refused = work->conformity.strict && work->conformity.failed > 0;
+        return counts.published + counts.unchanged > 0 ? FC_EXIT_PARTLY
+               : refused                               ? FC_EXIT_REFUSED
+                                                       : FC_EXIT_USAGE;
+    }
+    return status;
+}
+
+static enum fc_err stop_at_first(void *ctx, const struct fc_message_entry *entry)
+{
+    (void)ctx, (void)entry;
+    return FC_E_KNOWN;
+}
+
+static enum fc_err refuse_if_read(void *ctx, const struct fc_message_entry *entry)
+{
+    struct work *work = ctx;
+    const struct fc_hash key_hash = fc_key_hash(entry->entry.key);
+    const char *place = fc_batch_place(work->batch, &key_hash);
+    if (!place) {
+        return FC_OK;
+    }
+    fc_progress_end(&work->progress);
+    fc_cli_warn(work->cli,
+                "%s is a restricted offer, so nothing was published: add --for GROUP, or --public "
+                "to publish all of this input to everyone",
+                place);
+    work->lacks_audience = true;
+    return FC_E_DENIED;
+}
+
+static enum fc_exit publish(struct fc_cli *cli, const struct input *input, struct work *work)
+{
+    struct fc_batch_config config = {
+        .ops_max = work->publisher.ops_max,
+        .ahead = true,
+        .publisher = &work->publisher,
+        .ctx = work,
+        .fault = keep_fault,
+    };
+    struct fc_documents documents = {
+        .ndjson = input->ndjson, .ctx = work, .each = add, .fault = file_fault};
+    enum fc_err err = fc_batch_create(&config, &work->batch);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "cannot start");
+    }
+    /* If --for was forgotten, the input's new offers must not become public either, so all of it is
+     * read and checked before the first delta is signed. */
+    bool checks = !fc_audience_is_set(&input->audience) &&
+                  fc_held_for_others(&work->publisher, stop_at_first, NULL) != FC_OK;
+    if (checks) {
+        fc_batch_defer(work->batch);
+    }
+    fc_progress_start(&work->progress, cli, "documents read:");
+    work->started_us = fc_clock_mono_us();
+    for (int i = 0; i < input->path_count && err == FC_OK; i++) {
+        err = fc_documents_read(&documents, input->paths[i], &work->skipped);
+    }
+    if (checks && err == FC_OK) {
+        err = fc_held_for_others(&work->publisher, refuse_if_read, work);
+    }
+    enum fc_err sent = err == FC_OK ? fc_batch_flush(work->batch) : fc_batch_wait(work->batch);
+    err = err == FC_OK ? sent : err;
+    enum fc_exit status = work->lacks_audience ? FC_EXIT_REFUSED : report(work, err);
+    fc_batch_destroy(work->batch);
+    fc_faults_finish(&work->faults);
+    fc_named_contexts_finish(&work->contexts);
+    return status;
+}
+
+static enum fc_exit work_on(struct fc_cli *cli, struct fc_client *client, void *from)
+{
+    const struct input *input = from;
+    struct work work = {.cli = cli};
+    if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK) {
+        return cli->status;
+    }
+    enum fc_exit status = fc_audience_apply(&work.publisher, &input->audience);
+    if (status == FC_EXIT_OK) {
+        status = fc_conformity_init(&work.conformity, cli, client, input->strict);
+    }
+    if (status == FC_EXIT_OK) {
+        status = publish(cli, input, &work);
+    }
+    fc_conformity_finish(&work.conformity);
+    fc_publisher_close(&work.publisher);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_run(cli, argc, argv, &input, work_on);
+}
+
+const struct fc_command fc_command_publish = {
+    .name = "publish",
+    .family = "catalogue",
+    .args = "FILE|DIR|-...",
+    .summary = "Publish documents as signed entries of a feed",
+    .help = "Accepts JSON, JSON-LD, VC-JWT and presentations, singly, in an array or as NDJSON "
+            "(.ndjson, .jsonl or --ndjson), and stores them unchanged. A document's key is its "
+            "credential's id, or else its subject's. Publishing the same bytes again changes "
+            "nothing. An existing entry keeps its status even if its document changes: a revoked "
+            "entry stays revoked until fedcat set-status active KEY. Documents that fail are "
+            "listed at the end; the others are published. With --for, only the members of a group "
+            "can read them, but everyone sees that they exist, their rough size and when they "
+            "change. A former member keeps what it could read, and a stolen reading key opens "
+            "everything that was ever encrypted to it. From a file of fedcat export --restricted, "
+            "--for publishes the offers of that group.",
+    .example = "fedcat publish offers/ extra.ndjson",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,609 @@
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/catalogue/search_explain.h"
+#include "node/cmd/catalogue/search_follow.h"
+#include "node/cmd/node/reindex.h"
+#include "node/control/cli/cli.h"
+#include "node/control/cli/client.h"
+#include "node/control/render/show.h"
+#include "node/control/rpc/search_reasons.h"
+#include "node/formats/vc_jwt/credential.h"
+#include "node/http/v1/search_form.h"
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+#include "store/model/document/stem.h"
+#include "store/util/config/option_once.h"
+
+struct input {
+    char **words;
+    int word_count;
+    struct fc_buf query; /* the words, a blank between them */
+    uint64_t limit;
+    uint32_t facets;
+    const char *facet_names, *cursor, *reader;
+    bool exact;
+    const char *declined[FC_QUERY_DECLINED_MAX];
+    uint32_t declined_count;
+    bool follow;
+    struct fc_query_fault note;
+};
+
+static const struct fc_option options[] = {
+    {"limit", 'n', "COUNT", "Maximum number of entries (default: 20; 0: counts only)",
+     FC_NUMBER(limit, FC_QUERY_LIMIT_MAX)},
+    {"facets", 'f', "LIST",
+     "Also count by " FC_FACET_NAMES
+     "as a comma-separated list, or by all of them if LIST is omitted",
+     FC_TEXT(facet_names), .flags = OPTION_ARG_OPTIONAL},
+    {"exact", 'e', NULL, "Match only entries with all the words, as typed or inflected",
+     FC_FLAG(exact)},
+    {"without", 'w', "WORD",
+     "Do not search for this word from the \"also for\" line (may be repeated)",
+     FC_TEXTS(declined, declined_count)},
+    {"next", 'x', "CURSOR",
+     "Show the next page; the cursor is on the last line of the previous one", FC_TEXT(cursor)},
+    {"follow", 'F', NULL, "Print new and changed entries as they arrive, until interrupted",
+     FC_FLAG(follow)},
+    {"reader", 0, "WHO", "Include the restricted offers that this participant's reading key opens",
+     FC_TEXT_ONCE(reader)},
+    FC_ARGUMENTS(words, word_count, NULL),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    const char *facets = input->facet_names;
+    if (facets && !fc_search_facets(fc_span_str(facets[0] ? facets : "all"), &input->facets)) {
+        argp_error(state, "invalid --facets \"%s\": the facets are " FC_FACET_NAMES "or all",
+                   facets);
+    }
+    if (input->follow && (input->cursor || facets || input->reader)) {
+        argp_error(state, "--follow cannot be combined with --next, --facets or --reader");
+    }
+    for (int i = 0; i < input->word_count; i++) {
+        fc_buf_append(&input->query, " ", i > 0);
+        fc_buf_append(&input->query, input->words[i], strlen(input->words[i]));
+    }
+}
+
+/* -- an answer --------------------------------------------------------------------------------- */
+
+static void get_text(struct fc_unpack *in, struct fc_query_text *out)
+{
+    fc_unpack_array(in, 2, 2);
+    out->text = fc_unpack_str(in, 4 * FC_QUERY_SNIPPET_BYTES);
+    uint32_t numbers = fc_unpack_array(in, 0, 2 * FC_QUERY_MARKS_MAX);
+    out->mark_count = numbers / 2;
+    for (uint32_t i = 0; i < numbers; i++) {
+        uint16_t number = (uint16_t)fc_unpack_uint(in, UINT16_MAX);
+        if (i % 2 == 0) {
+            out->marks[i / 2].at = number;
+        } else {
+            out->marks[i / 2].len = number;
+        }
+    }
+}
+
+struct shown {
+    struct fc_query_hit hit;
+    struct fc_query_origin others[FC_QUERY_OTHERS_MAX]; /* that it leads to */
+    struct fc_query_reason reasons[FC_QUERY_REASONS];
+    enum fc_standing_state standing; /* of its credential */
+};
+
+static void get_hit(struct fc_unpack *in, struct shown *shown)
+{
+    struct fc_query_hit *out = &shown->hit;
+    struct fc_query_origin *others = shown->others;
+    *out = (struct fc_query_hit){0};
+    uint32_t fields = fc_unpack_array(in, 22, 25);
+    out->participant = fc_message_get_hash(in);
+    out->key_hash = fc_message_get_hash(in);
+    out->key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
+    out->version = fc_unpack_uint(in, UINT64_MAX);
+    out->status = (enum fc_status)fc_unpack_uint(in, FC_STATUS_REVOKED);
+    out->content = (enum fc_content_state)fc_unpack_uint(in, FC_CONTENT_REFUSED);
+    out->contested = fc_unpack_uint(in, 1) == 1;
+    out->time_ms = fc_unpack_uint(in, UINT64_MAX);
+    out->accepted_ms = fc_unpack_uint(in, UINT64_MAX);
+    out->score = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    get_text(in, &out->name);
+    get_text(in, &out->snippet);
+    out->kind = fc_unpack_str(in, 4 * FC_QUERY_SNIPPET_BYTES);
+    out->provider = fc_unpack_str(in, 4 * FC_QUERY_SNIPPET_BYTES);
+    out->country = fc_unpack_str(in, 4 * FC_QUERY_SNIPPET_BYTES);
+    out->provider_from = (enum fc_query_source)fc_unpack_uint(in, FC_SAID_MEMBER);
+    out->country_from = (enum fc_query_source)fc_unpack_uint(in, FC_SAID_MEMBER);
+    out->member = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
+    out->partial = fc_unpack_uint(in, 1) == 1;
+    out->others = others;
+    out->other_count = fc_unpack_array(in, 0, FC_QUERY_OTHERS_MAX);
+    for (uint32_t i = 0; i < out->other_count; i++) {
+        bool opened = fc_unpack_array(in, 4, 5) == 5;
+        others[i].participant = fc_message_get_hash(in);
+        others[i].key_hash = fc_message_get_hash(in);
+        others[i].key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
+        others[i].member = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
+        others[i].view = opened ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
+    }
+    out->valid_until_ms = fc_unpack_uint(in, UINT64_MAX);
+    shown->standing = (enum fc_standing_state)fc_unpack_uint(in, FC_STANDING_REVOKED);
+    out->reasons = shown->reasons;
+    out->reason_count = fields > 22 ? fc_reasons_unpack(in, shown->reasons) : 0;
+    out->verdict = (enum fc_verdict)(fields > 23 ? fc_unpack_uint(in, FC_VERDICT_PENDING) : 0);
+    out->view = fields > 24 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
+}
+
+static uint32_t get_also(struct fc_unpack *in, struct fc_query_also also[FC_QUERY_ALSO_MAX])
+{
+    uint32_t count = fc_unpack_array(in, 0, FC_QUERY_ALSO_MAX);
+    for (uint32_t i = 0; i < count; i++) {
+        fc_unpack_array(in, 3, 3);
+        also[i].typed = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
+        also[i].word = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
+        const char *code = fc_stem_language_known(fc_unpack_str(in, 3));
+        also[i].language = code ? code : "";
+    }
+    return in->err == FC_OK ? count : 0;
+}
+
+static struct fc_query_value get_value(struct fc_unpack *in)
+{
+    struct fc_query_value value;
+    fc_unpack_array(in, 3, 3);
+    value.value = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
+    value.name = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
+    value.count = fc_unpack_uint(in, UINT64_MAX);
+    return value;
+}
+
+/* -- for people -------------------------------------------------------------------------------- */
+
+/* With what matched in bold, where the terminal has it. */
+static void print_text(struct fc_cli *cli, const struct fc_query_text *text, unsigned columns)
+{
+    size_t at = 0;
+    for (uint32_t i = 0; i < text->mark_count; i++) {
+        size_t from = text->marks[i].at, to = from + text->marks[i].len;
+        if (from < at || to > text->text.len) {
+            continue;
+        }
+        fc_terminal_put(stdout, fc_span(text->text.data + at, from - at), columns, false);
+        fputs(fc_cli_bold(cli), stdout);
+        fc_terminal_put(stdout, fc_span(text->text.data + from, to - from), columns, false);
+        fputs(fc_cli_plain(cli), stdout);
+        at = to;
+    }
+    if (at < text->text.len) {
+        fc_terminal_put(stdout, fc_span(text->text.data + at, text->text.len - at), columns, false);
+    }
+}
+
+static void print_part(struct fc_span text)
+{
+    if (text.len > 0) {
+        fputs(", ", stdout);
+        fc_terminal_put(stdout, text, 60, false);
+    }
+}
+
+static void print_by(struct fc_span name)
+{
+    putchar(' ');
+    fc_terminal_put(stdout, name, 60, false);
+}
+
+/* What became of its credential. */
+static void print_standing(const struct shown *shown, uint64_t now_ms)
+{
+    if (shown->standing >= FC_STANDING_SUSPENDED) {
+        printf(", credential %s", fc_standing_state_name(shown->standing));
+    }
+    if (shown->hit.valid_until_ms > 0 && shown->hit.valid_until_ms < now_ms) {
+        fputs(", expired", stdout);
+    }
+}
+
+static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t now_ms)
+{
+    const struct fc_query_hit *hit = &shown->hit;
+    char age[FC_CLOCK_TEXT_BYTES];
+    const char *status = fc_status_name(hit->status);
+    if (hit->name.text.len > 0) {
+        print_text(cli, &hit->name, 120);
+    } else if (fc_show_restricted_label(hit->key)) {
+        fputs(fc_show_restricted_label(hit->key), stdout);
+    } else {
+        fc_terminal_put(stdout, hit->key, 120, false);
+    }
+    fputs("\n  ", stdout);
+    fc_terminal_put(stdout, hit->key, FC_KEY_BYTES_MAX, false);
+    fputs("\n  ", stdout);
+    fputs(status ? status : "?", stdout);
+    fputs(hit->view > 0 ? ", restricted" : "", stdout);
+    fputs(hit->contested ? ", contested" : "", stdout);
+    fputs(hit->content == FC_CONTENT_REFUSED   ? ", taken down"
+          : hit->content == FC_CONTENT_MISSING ? ", not received yet"
+                                               : "",
+          stdout);
+    print_standing(shown, now_ms);
+    fc_search_print_verdict(hit->verdict);
+    print_part(hit->kind);
+    print_part(hit->provider);
+    if (hit->country_from != FC_SAID_MEMBER || fc_span_eq(hit->member, hit->provider)) {
+        print_part(hit->country);
+    }
+    if (hit->member.len > 0 && !fc_span_eq(hit->member, hit->provider)) {
+        fputs(", by", stdout);
+        print_by(hit->member);
+    }
+    printf(", as of %s ago\n",
+           fc_clock_age(now_ms > hit->time_ms ? now_ms - hit->time_ms : 0, age));
+    if (hit->snippet.text.len > 0) {
+        fputs("  ", stdout);
+        print_text(cli, &hit->snippet, 300);
+        putchar('\n');
+    }
+    fc_search_print_reasons(hit);
+    for (uint32_t i = 0; i < hit->other_count; i++) {
+        fputs("  also by", stdout);
+        print_by(hit->others[i].member);
+        fputs(": ", stdout);
+        fc_terminal_put(stdout, hit->others[i].key, FC_KEY_BYTES_MAX, false);
+        puts(hit->others[i].view > 0 ? " (restricted)" : "");
+    }
+}
+
+static void print_facet(struct fc_cli *cli, struct fc_unpack *in)
+{
+    fc_unpack_array(in, 3, 3);
+    enum fc_facet facet = (enum fc_facet)fc_unpack_uint(in, FC_FACETS - 1);
+    uint32_t count = fc_unpack_array(in, 0, FC_QUERY_FACET_VALUES_MAX);
+    if (count > 0) {
+        printf("%s%s%s", fc_cli_bold(cli), fc_facet_name(facet), fc_cli_plain(cli));
+    }
+    for (uint32_t i = 0; i < count && in->err == FC_OK; i++) {
+        struct fc_query_value value = get_value(in);
+        fputs(i ? ", " : "  ", stdout);
+        fc_terminal_put(stdout, value.name, 60, false);
+        printf(" %" PRIu64, value.count);
+    }
+    uint64_t others = fc_unpack_uint(in, UINT64_MAX);
+    if (others > 0) {
+        printf(", and %" PRIu64 " more", others);
+    }
+    if (count > 0) {
+        putchar('\n');
+    }
+}
+
+static void print_next(const struct input *input, struct fc_span next)
+{
+    if (next.len > 0 && input->limit > 0) {
+        printf("more: --next %.*s\n", (int)next.len, (const char *)next.data);
+    }
+}
+
+/* "Krankenhaus" was also looked for as hôpital, ziekenhuis. */
+static void print_also(const struct fc_query_also *also, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        bool first = i == 0 || !fc_span_eq(also[i].typed, also[i - 1].typed) ||
+                     !also[i].language[0] != !also[i - 1].language[0];
+        if (first) {
+            fputs(i > 0 ? "\n" : "", stdout);
+            fputs(also[i].language[0] ? "also for " : "no match for ", stdout);
+            fc_terminal_put(stdout, also[i].typed, 60, false);
+            fputs(also[i].language[0] ? ": " : ", searched for: ", stdout);
+        } else {
+            fputs(", ", stdout);
+        }
+        fc_terminal_put(stdout, also[i].word, 60, false);
+    }
+    fputs(count > 0 ? "\n" : "", stdout);
+}
+
+static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, struct fc_unpack *in)
+{
+    uint64_t now_ms = fc_clock_wall_ms();
+    uint32_t fields = fc_unpack_array(in, 8, 13);
+    bool explained = fields > 8;
+    uint64_t total = fc_unpack_uint(in, UINT64_MAX);
+    bool at_most = fc_unpack_uint(in, 1) == 1;
+    uint64_t entries = fc_unpack_uint(in, UINT64_MAX);
+    (void)fc_unpack_uint(in, UINT64_MAX);
+    printf("%s%" PRIu64 " of %" PRIu64 " entries\n", at_most ? "at most " : "", total, entries);
+    uint32_t hits = fc_unpack_array(in, 0, FC_QUERY_LIMIT_MAX);
+    for (uint32_t i = 0, partial = 0; i < hits && in->err == FC_OK; i++) {
+        struct shown shown;
+        get_hit(in, &shown);
+        if (in->err == FC_OK) {
+            if (shown.hit.partial && partial++ == 0) {
+                puts("-- with some of the words:");
+            }
+            print_hit(cli, &shown, now_ms);
+        }
+    }
+    uint32_t facets = fc_unpack_array(in, 0, FC_FACETS);
+    for (uint32_t i = 0; i < facets && in->err == FC_OK; i++) {
+        print_facet(cli, in);
+    }
+    struct fc_span next = fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX);
+    struct fc_query_also also[FC_QUERY_ALSO_MAX];
+    print_also(also, get_also(in, also));
+    if (explained) {
+        struct fc_query_filter filters[FC_QUERY_FILTERS];
+        uint32_t count = fc_filters_unpack(in, filters);
+        fc_search_print_advice(filters, count, fc_unpack_uint(in, UINT64_MAX));
+        fc_search_print_loose(fc_unpack_uint(in, UINT64_MAX));
+    }
+    if (fields > 11) {
+        bool has_rules = fc_unpack_uint(in, 1) == 1;
+        fc_search_print_pending(has_rules, fc_unpack_uint(in, UINT64_MAX));
+    }
+    print_next(input, next);
+    return fc_unpack_end(in);
+}
+
+/* -- as JSON ----------------------------------------------------------------------------------- */
+
+static void facet_json(struct fc_json *json, struct fc_unpack *in)
+{
+    fc_unpack_array(in, 3, 3);
+    enum fc_facet facet = (enum fc_facet)fc_unpack_uint(in, FC_FACETS - 1);
+    uint32_t count = fc_unpack_array(in, 0, FC_QUERY_FACET_VALUES_MAX);
+    fc_json_object(json, fc_facet_name(facet));
+    fc_json_array(json, "values");
+    for (uint32_t i = 0; i < count && in->err == FC_OK; i++) {
+        struct fc_query_value value = get_value(in);
+        fc_search_value_json(json, &value);
+    }
+    fc_json_end(json);
+    fc_json_uint(json, "others", fc_unpack_uint(in, UINT64_MAX));
+    fc_json_end(json);
+}
+
+static enum fc_err answer_json(struct fc_json *json, const struct input *input,
+                               struct fc_unpack *in)
+{
+    uint32_t fields = fc_unpack_array(in, 8, 13);
+    bool explained = fields > 8;
+    fc_json_object(json, NULL);
+    fc_json_uint(json, "total", fc_unpack_uint(in, UINT64_MAX));
+    fc_json_bool(json, "at_most", fc_unpack_uint(in, 1) == 1);
+    fc_json_uint(json, "entries", fc_unpack_uint(in, UINT64_MAX));
+    fc_json_time(json, "as_of", fc_unpack_uint(in, UINT64_MAX));
+    uint32_t hits = fc_unpack_array(in, 0, FC_QUERY_LIMIT_MAX);
+    fc_json_array(json, "hits");
+    for (uint32_t i = 0; i < hits && in->err == FC_OK; i++) {
+        struct shown shown;
+        get_hit(in, &shown);
+        fc_search_hit_json(json, &shown.hit, NULL, fc_standing_state_name(shown.standing));
+    }
+    fc_json_end(json);
+    uint32_t facets = fc_unpack_array(in, 0, FC_FACETS);
+    fc_json_object(json, "facets");
+    for (uint32_t i = 0; i < facets && in->err == FC_OK; i++) {
+        facet_json(json, in);
+    }
+    fc_json_end(json);
+    fc_search_span_json(json, "next", fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX));
+    struct fc_query_also also[FC_QUERY_ALSO_MAX];
+    fc_search_also_json(json, also, get_also(in, also));
+    struct fc_query_filter filters[FC_QUERY_FILTERS];
+    fc_search_filters_json(json, filters, explained ? fc_filters_unpack(in, filters) : 0);
+    fc_json_uint(json, "truncated_entries", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
+    fc_json_uint(json, "loose_matches", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
+    if (fields > 11) {
+        bool has_rules = fc_unpack_uint(in, 1) == 1;
+        fc_search_pending_json(json, has_rules, fc_unpack_uint(in, UINT64_MAX));
+    }
+    fc_search_note_json(json, &input->note);
+    fc_json_end(json);
+    return fc_unpack_end(in);
+}
+
+static enum fc_exit show(struct fc_cli *cli, const struct input *input, struct fc_unpack *in)
+{
+    if (!cli->json) {
+        enum fc_err err = print_answer(cli, input, in);
+        return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "answer");
+    }
+    struct fc_json *json = fc_json_create();
+    enum fc_err err = answer_json(json, input, in);
+    if (err != FC_OK) {
+        fc_json_destroy(json);
+        return fc_cli_fail(cli, err, "answer");
+    }
+    return fc_cli_print_json(cli, json);
+}
+
+/* -- asking ------------------------------------------------------------------------------------ */
+
+/* What there is to tell of a question; it is read once more where it is answered. */
+static enum fc_err read_note(struct fc_cli *cli, struct input *input)
+{
+    struct fc_query query;
+    fc_query_init(&query);
+    enum fc_err err = fc_query_parse(&query, fc_buf_span(&input->query), &input->note);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "%s", input->note.text);
+        cli->status = FC_EXIT_USAGE;
+    } else if (input->note.text[0]) {
+        fc_cli_note(cli, "%s", input->note.text);
+    }
+    return err;
+}
+
+/* Of the terminal: "de" of "de_AT.UTF-8". Empty: it has none. */
+static struct fc_span own_language(void)
+{
+    const char *names[] = {"LC_ALL", "LC_MESSAGES", "LANG"};
+    const char *value = NULL;
+    for (size_t i = 0; i < 3 && (!value || !value[0]); i++) {
+        value = getenv(names[i]);
+    }
+    size_t len = value ? strcspn(value, "_.@") : 0;
+    return fc_span(value, len == 2 || len == 3 ? len : 0);
+}
+
+static void put_question(struct fc_buf *arguments, const struct input *input, struct fc_span query,
+                         bool together, bool explained)
+{
+    fc_pack_array(arguments, 8 + explained);
+    fc_pack_str(arguments, query);
+    fc_pack_uint(arguments, input->limit);
+    fc_pack_uint(arguments, input->facets);
+    fc_pack_str(arguments, fc_span_str(input->cursor ? input->cursor : ""));
+    fc_pack_uint(arguments, input->exact);
+    fc_pack_uint(arguments, together);
+    fc_pack_str(arguments, own_language());
+    fc_pack_array(arguments, input->declined_count);
+    for (uint32_t i = 0; i < input->declined_count; i++) {
+        fc_pack_str(arguments, fc_span_str(input->declined[i]));
+    }
+    if (explained) {
+        fc_pack_uint(arguments, 1);
+    }
+}
+
+static enum fc_exit search(struct fc_cli *cli, struct input *input)
+{
+    struct fc_client *client = NULL;
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    if (read_note(cli, input) != FC_OK || fc_client_open(cli, &client) != FC_OK) {
+        return cli->status;
+    }
+    if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
+        fc_client_close(client);
+        return cli->status;
+    }
+    enum fc_err err = fc_reindex_if_outdated(cli, client);
+    if (err != FC_OK) {
+        fc_client_close(client);
+        return fc_cli_fail(cli, err, "cannot rebuild the search index");
+    }
+    put_question(&arguments, input, fc_buf_span(&input->query), !cli->json, true);
+    err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
+    if (err == FC_E_BOUND) { /* an older node cannot explain its hits */
+        put_question(&arguments, input, fc_buf_span(&input->query), !cli->json, false);
+        err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
+    }
+    enum fc_exit status =
+        err == FC_OK ? show(cli, input, &in) : fc_client_fail(cli, client, err, "search");
+    fc_client_close(client);
+    return status;
+}
+
+/* -- following --------------------------------------------------------------------------------- */
+
+/* A hit as it comes: as in a page of results, or as JSON in a line of its own. */
+static enum fc_err show_hit(struct fc_cli *cli, const struct shown *shown)
+{
+    if (!cli->json) {
+        print_hit(cli, shown, fc_clock_wall_ms());
+        return FC_OK;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_search_hit_json(json, &shown->hit, NULL, fc_standing_state_name(shown->standing));
+    enum fc_err err = fc_json_print(json, stdout, false);
+    fc_json_destroy(json);
+    return err;
+}
+
+static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
+                            const struct fc_hash *participant, const struct fc_hash *key_hash)
+{
+    struct input one = {.limit = 1};
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    char text[192], id[65], key[65];
+    fc_hex(participant->b, 32, id);
+    fc_hex(key_hash->b, 32, key);
+    snprintf(text, sizeof text, "key:%s participant:%s", key, id);
+    put_question(&arguments, &one, fc_span_str(text), false, true);
+    enum fc_err err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
+    if (err == FC_E_BOUND) { /* an older node sends no verdicts */
+        put_question(&arguments, &one, fc_span_str(text), false, false);
+        err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
+    }
+    if (err != FC_OK) {
+        return err;
+    }
+    fc_unpack_array(&in, 8, 13);
+    for (int i = 0; i < 4; i++) {
+        (void)fc_unpack_uint(&in, UINT64_MAX);
+    }
+    uint32_t hits = fc_unpack_array(&in, 0, FC_QUERY_LIMIT_MAX);
+    struct shown shown;
+    if (hits > 0) { /* else it was deleted meanwhile */
+        get_hit(&in, &shown);
+    }
+    return hits > 0 && in.err == FC_OK ? show_hit(cli, &shown) : FC_OK;
+}
+
+/* "-beta", which getopt would take for options that there are not. */
+static bool is_word_left_out(const char *arg)
+{
+    uint32_t facets = 0;
+    if (arg[0] != '-' || !isalpha((unsigned char)arg[1]) || !isalpha((unsigned char)arg[2])) {
+        return false;
+    }
+    return arg[1] != 'x' && !(arg[1] == 'f' && fc_search_facets(fc_span_str(arg + 2), &facets));
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.limit = 20};
+    for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++) {
+        if (is_word_left_out(argv[i])) {
+            fc_cli_warn(cli,
+                        "\"%.60s\" looks like an option: put -- before the words, or quote the "
+                        "whole query: fedcat search -- %.60s",
+                        argv[i], argv[i]);
+            return FC_EXIT_USAGE;
+        }
+    }
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status == FC_EXIT_OK && !input.follow) {
+        status = search(cli, &input);
+    } else if (status == FC_EXIT_OK) {
+        status = read_note(cli, &input) == FC_OK
+                     ? fc_search_follow(cli, fc_buf_span(&input.query), show_new)
+                     : cli->status;
+    }
+    fc_buf_finish(&input.query);
+    return status;
+}
+
+const struct fc_command fc_command_search = {
+    .name = "search",
+    .family = "catalogue",
+    .args = "[WORD|FIELD:VALUE|-WORD]...",
+    .summary = "Search the entries by their content",
+    .help = "Words match in all languages and inflections, with or without accents; entries that "
+            "match only some of the words fill the rest of the page. A dataset that several "
+            "participants offer is shown once, with all of them; --json lists each separately. "
+            "Syntax: a AND b requires both, a OR b either, NOT a or -a excludes a word, \"in "
+            "quotes\" is an exact phrase, stor* a prefix, and wrod~ tolerates typos. Fields are "
+            "name, keyword, description, " FC_FACET_NAMES FC_FILTER_TABLE(
+                FC_FACET_NAME_COMMA) "valid-from, valid-until and key, as in license:open "
+                                     "format:csv,json modified:>=2024 "
+                                     "place:Spain price:<100EUR. country is the provider's; place "
+                                     "is what the data covers. "
+                                     "Put -- before the query if it begins with a minus. Results "
+                                     "are sorted by relevance "
+                                     "unless you add sort:modified, -modified, newest, oldest, "
+                                     "name or -name. --follow "
+                                     "skips existing entries and prints those that arrive from now "
+                                     "on, even across a "
+                                     "restart of the node; with --json, one object per line.",
+    .example = "fedcat search 'health provider:ovh country:FR \"object storage\" -beta'",
+    .options = options,
+    .check = check,
+    .run = run,
+};

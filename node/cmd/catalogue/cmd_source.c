@@ -1,0 +1,518 @@
+/* `fedcat source`: manages the external catalogues that this node harvests. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/catalogue/token_options.h"
+#include "node/control/cli/cli.h"
+#include "node/ingest/harvest/discover.h"
+#include "node/ingest/harvest/run.h"
+#include "node/ingest/publish/audience_options.h"
+#include "node/ingest/publish/publisher.h"
+#include "node/state/config/outbound.h"
+#include "node/state/sources/missing.h"
+#include "store/util/ascii.h"
+#include "store/util/config/option_once.h"
+#include "store/util/config/quantity.h"
+#include "store/util/date.h"
+
+struct input {
+    const char *verb, *what, *as, *name, *limit, *group;
+    struct fc_token_options token;
+    uint64_t every_ms;
+    bool any_address, anew, dry_run, public, not_public;
+    char trimmed[FC_FETCH_URL_BYTES]; /* `what` without surrounding blanks */
+};
+
+static const struct fc_option options[] = {
+    {"as", 0, "NAME", "Publish to the feed of keys/feed-NAME.key (default: the operator's)",
+     FC_TEXT(as)},
+    {"every", 'e', "TIME", "Harvest interval (default: 1h)", FC_DURATION(every_ms)},
+    {"name", 'n', "NAME", "Name of the source (default: derived from its URL)", FC_TEXT(name)},
+    {"any-address", 'a', NULL, "Allow the source to be on this machine or in a private network",
+     FC_FLAG(any_address)},
+    FC_TOKEN_OPTIONS,
+    {"for", 0, "GROUP",
+     "add: publish to this group what is visible only with the token or password (default: "
+     "members); without either, everything",
+     FC_TEXT_ONCE(group)},
+    {"public", 0, NULL,
+     "add: publish all entries to everyone, even those visible only with the token or password",
+     FC_FLAG(public)},
+    {"no-public", 0, NULL,
+     "add: publish only what is visible without the token or password, and nothing to a group",
+     FC_FLAG(not_public)},
+    {"max-delete", 0, "N|N%",
+     "run: allow deleting this many entries that the source no longer has (default: 10% or 10 "
+     "entries, but never all)",
+     FC_TEXT(limit)},
+    {"anew", 0, NULL, "run: fetch everything, even if it has not changed", FC_FLAG(anew)},
+    {"dry-run", 0, NULL, "run: only show what would be done", FC_FLAG(dry_run)},
+    FC_ARGUMENT(verb, NULL),
+    FC_ARGUMENT(what, NULL),
+    {0}};
+
+/* -- subcommands ------------------------------------------------------------------------------- */
+
+static enum fc_exit find(struct fc_cli *cli, const char *text, struct fc_source *source)
+{
+    enum fc_err err = fc_source_find(&cli->home, text, source);
+    if (err == FC_E_MISSING) {
+        fc_cli_warn(cli, "there is no source \"%s\"; see fedcat source list", text);
+        return FC_EXIT_MISSING;
+    }
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", text);
+}
+
+static void show(struct fc_cli *cli, const struct fc_source *source)
+{
+    char last[FC_DATE_TEXT_BYTES], next[FC_DATE_TEXT_BYTES];
+    char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
+    if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_source_json_own(json, NULL, source);
+        if (fc_json_print(json, stdout, false) != FC_OK)
+            fc_cli_warn(cli, "cannot write the output");
+        fc_json_destroy(json);
+        return;
+    }
+    printf("%-24s  %-9s  %6" PRIu64 " entries  %s  %s\n", source->name,
+           source->reading  ? "reading"
+           : source->paused ? "paused"
+                            : fc_source_end_name(source->end),
+           source->counts.entries,
+           source->ended_ms ? fc_date_text(source->ended_ms, last) : "not yet harvested   ",
+           fc_source_url(source->catalogue, url));
+    if (strcmp(source->url, source->catalogue) != 0)
+        printf("  found from %s\n", fc_source_url(source->url, url));
+    if (source->reading)
+        printf("  being read since %s\n", fc_date_text(source->started_ms, last));
+    if (fc_source_warning(source, text))
+        printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
+    if (source->access == FC_SOURCE_PUBLIC)
+        printf("  --public: everything that its credential can see is published\n");
+    if (fc_source_group(source))
+        printf("  %" PRIu64 " restricted to the group %s\n", source->counts.restricted,
+               source->group);
+    if (fc_source_held_back(source, text))
+        printf("  %s\n", text);
+    if (source->text[0])
+        printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
+    fc_source_missing_print(&cli->home, source, "  ", stdout);
+    if (source->paused || source->reading || source->failures == 0)
+        return;
+    if (source->started_ms > source->ended_ms)
+        printf("  the harvest of %s was interrupted, next attempt %s\n",
+               fc_date_text(source->started_ms, last), fc_date_text(source->next_ms, next));
+    else
+        printf("  failed %" PRIu64 " times, next attempt %s\n", source->failures,
+               fc_date_text(source->next_ms, next));
+}
+
+static enum fc_exit run_list(struct fc_cli *cli)
+{
+    struct fc_source *list;
+    size_t count;
+    enum fc_err err = fc_source_list(&cli->home, &list, &count);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "sources");
+    for (size_t i = 0; i < count; i++)
+        show(cli, &list[i]);
+    if (count == 0)
+        fc_cli_note(cli, "no sources yet; add one with fedcat source add URL");
+    free(list);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit check_key(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_publisher_options key = {.as = input->as};
+    char *path = NULL;
+    enum fc_err err = fc_publisher_key_path(cli, &key, &path);
+    free(path);
+    return err == FC_OK ? FC_EXIT_OK : cli->status;
+}
+
+/* A mistyped group is reported now, not by the first harvest. `members` always exists. */
+static enum fc_exit check_group(struct fc_cli *cli, const struct input *input, const char *as)
+{
+    const struct fc_publisher_options key = {.as = as && as[0] ? as : NULL};
+    struct fc_publisher publisher;
+    struct fc_client *client = NULL;
+    if (!input->group || strcmp(input->group, FC_GROUP_OF_MEMBERS) == 0)
+        return FC_EXIT_OK;
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    enum fc_exit status = FC_EXIT_OK;
+    if (fc_publisher_open(cli, client, &key, &publisher) == FC_OK) {
+        status = fc_audience_apply(&publisher, &(struct fc_audience){.group = input->group});
+        fc_publisher_close(&publisher);
+    } else {
+        status = cli->status;
+    }
+    fc_client_close(client);
+    return status;
+}
+
+static enum fc_exit refuse_known(struct fc_cli *cli, const char *url)
+{
+    struct fc_source known;
+    if (fc_source_find(&cli->home, url, &known) != FC_OK)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "%s: already added as source \"%s\"", url, known.name);
+    return FC_EXIT_USAGE;
+}
+
+static enum fc_exit refuse_too_many(struct fc_cli *cli)
+{
+    fc_cli_warn(
+        cli, "this node has reached the limit of %d sources; remove one with fedcat source remove",
+        FC_SOURCES_MAX);
+    return fc_cli_exit(FC_E_BOUND);
+}
+
+static enum fc_exit refuse_too_long(struct fc_cli *cli, const char *url)
+{
+    fc_cli_warn(cli, "%.100s: the URL is longer than the limit of %d bytes", url,
+                FC_SOURCE_URL_BYTES_MAX);
+    return fc_cli_exit(FC_E_ARG);
+}
+
+static void note_access(struct fc_cli *cli, const struct fc_source *source)
+{
+    if (source->access == FC_SOURCE_PUBLIC)
+        fc_cli_note(
+            cli, "everything that the token or password gives access to is published to everyone");
+    else if (source->access == FC_SOURCE_FILTERED && fc_source_group(source))
+        fc_cli_note(cli,
+                    "what is visible without the token or password is public; the other records go "
+                    "to the group \"%s\"",
+                    source->group);
+    else if (source->access == FC_SOURCE_FILTERED)
+        fc_cli_note(cli,
+                    "entries are public, so anything visible only with the token or password is "
+                    "held back; each harvest reports how much. Use --public to publish that too");
+    if (fc_source_group(source))
+        fc_audience_print_limits(cli, source->group);
+}
+
+static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
+                              const struct fc_source *source)
+{
+    enum fc_err err = fc_source_write(&cli->home, source, true);
+    if (err == FC_E_KNOWN)
+        fc_cli_warn(cli, "a source named \"%s\" already exists: choose another --name",
+                    source->name);
+    else if (err == FC_E_ARG)
+        fc_cli_warn(cli, "invalid source name \"%s\": use letters, digits, '-', '_' and '.'",
+                    input->name);
+    else if (err == FC_E_BOUND)
+        return refuse_too_many(cli);
+    else if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", source->name);
+    if (err != FC_OK)
+        return FC_EXIT_USAGE;
+    show(cli, source);
+    note_access(cli, source);
+    fc_cli_note(cli,
+                "a running node will harvest it shortly and then at every interval; otherwise use "
+                "fedcat source run %s",
+                source->name);
+    return FC_EXIT_OK;
+}
+
+/* Only --public opens a source that is restricted as a whole, and an existing source with a
+ * credential gets a group only by --for. */
+static void choose_access(const struct input *input, struct fc_source *source)
+{
+    const bool credential = fc_source_has_credential(source);
+    const bool whole = source->access == FC_SOURCE_RESTRICTED || (input->group && !credential);
+    if (input->group)
+        snprintf(source->group, sizeof source->group, "%s", input->group);
+    else if (input->public || (input->not_public && !whole))
+        source->group[0] = 0;
+    else if (credential && source->access == FC_SOURCE_ANONYMOUS && !source->group[0])
+        snprintf(source->group, sizeof source->group, "%s", FC_GROUP_OF_MEMBERS);
+    source->access = whole && !input->public ? FC_SOURCE_RESTRICTED
+                     : !credential           ? FC_SOURCE_ANONYMOUS
+                     : input->public         ? FC_SOURCE_PUBLIC
+                                             : FC_SOURCE_FILTERED;
+}
+
+/* Records the credential, from the options or from the URL, and what is published with it. */
+static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
+                               struct fc_source *source)
+{
+    enum fc_err err = fc_login_take(source->catalogue, source->login);
+    if (err == FC_OK)
+        err = fc_login_take(source->url, source->login);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "cannot store the password");
+    enum fc_exit status = fc_token_options_apply(cli, &input->token, source);
+    if (status != FC_EXIT_OK)
+        return status;
+    choose_access(input, source);
+    return check_group(cli, input, source->name[0] ? source->as : input->as);
+}
+
+/* An existing source gets a credential or another choice of --public, and is harvested at once. */
+static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
+                                  struct fc_source *source)
+{
+    if (fc_login_in(input->what).data) { /* it replaces the credential that the source had */
+        snprintf(source->url, sizeof source->url, "%s", input->what);
+        source->token_file[0] = 0;
+        source->token = (struct fc_token_supply){.command = ""};
+    }
+    struct fc_credential *credential = NULL;
+    enum fc_exit status = set_access(cli, input, source);
+    if (status == FC_EXIT_OK && fc_token_options_given(&input->token)) /* is its file readable? */
+        status = fc_token_options_open(cli, source, &credential);
+    fc_credential_destroy(credential);
+    if (status != FC_EXIT_OK)
+        return status;
+    source->next_ms = 0;
+    source->text[0] = 0; /* it described a harvest with the previous access */
+    enum fc_err err = fc_source_write(&cli->home, source, false);
+    if (err == FC_OK)
+        err = fc_source_write_state(&cli->home, source);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", source->name);
+    show(cli, source);
+    note_access(cli, source);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_source source = {.every_ms = input->every_ms, .any_address = input->any_address};
+    struct fc_find find = {.url = source.url, .any_address = input->any_address};
+    if (strlen(input->what) >= sizeof source.url)
+        return refuse_too_long(cli, input->what);
+    if ((input->name && strlen(input->name) >= sizeof source.name) ||
+        (input->as && strlen(input->as) >= sizeof source.as)) {
+        fc_cli_warn(cli, "--name or --as is longer than the limit of %zu bytes",
+                    sizeof source.name - 1);
+        return FC_EXIT_USAGE;
+    }
+    snprintf(source.url, sizeof source.url, "%s", input->what);
+    enum fc_exit status = set_access(cli, input, &source);
+    status = status == FC_EXIT_OK ? refuse_known(cli, source.url) : status;
+    status = status == FC_EXIT_OK ? fc_token_options_open(cli, &source, &find.credential) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    enum fc_err err = fc_discover_catalogue(&find);
+    fc_credential_destroy(find.credential);
+    if (err != FC_OK)
+        return fc_source_refuse(cli, source.url, err, find.fault);
+    if (strlen(find.found) >= sizeof source.catalogue)
+        return refuse_too_long(cli, find.found);
+    status = refuse_known(cli, find.found);
+    if (status != FC_EXIT_OK)
+        return status;
+    (void)fc_source_url(find.found, source.catalogue);
+    snprintf(source.kind, sizeof source.kind, "%s", find.kind->name);
+    snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
+    if (input->name)
+        snprintf(source.name, sizeof source.name, "%s", input->name);
+    else if ((err = fc_source_name(&cli->home,
+                                   source.access == FC_SOURCE_RESTRICTED ? FC_SOURCE_UNNAMED
+                                                                         : find.found,
+                                   source.name)) != FC_OK)
+        return err == FC_E_BOUND ? refuse_too_many(cli) : fc_cli_fail(cli, err, "sources");
+    return write_new(cli, input, &source);
+}
+
+static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_source known;
+    enum fc_exit status = check_key(cli, input);
+    if (status != FC_EXIT_OK)
+        return status;
+    bool changes = fc_token_options_given(&input->token) || input->public || input->not_public ||
+                   input->group || fc_login_in(input->what).data;
+    if (changes && fc_source_find(&cli->home, input->what, &known) == FC_OK)
+        return change_access(cli, input, &known);
+    return add_new(cli, input);
+}
+
+static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_source source = {.paused = false};
+    struct fc_credential *credential = NULL;
+    enum fc_exit status = fc_token_options_apply(cli, &input->token, &source);
+    if (status == FC_EXIT_OK)
+        status = fc_token_options_open(cli, &source, &credential);
+    if (status == FC_EXIT_OK)
+        status = fc_source_check(cli, input->what, input->any_address, credential);
+    fc_credential_destroy(credential);
+    return status;
+}
+
+static enum fc_exit run_one(struct fc_cli *cli, const struct input *input, struct fc_source *source)
+{
+    struct fc_harvest_order order = {.dry_run = input->dry_run,
+                                     .anew = input->anew || input->limit,
+                                     .limited = input->limit != NULL};
+    if (input->limit &&
+        fc_number_share(input->limit, &order.deletes_max, &order.percent) != FC_OK) {
+        fc_cli_warn(cli, "--max-delete must be a number of entries or a percentage such as 20%%");
+        return FC_EXIT_USAGE;
+    }
+    return fc_source_harvest(cli, source, &order);
+}
+
+/* Harvests all sources that are not paused; returns the worst exit status. */
+static enum fc_exit run_all(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_source *list;
+    size_t count;
+    enum fc_exit worst = FC_EXIT_OK;
+    enum fc_err err = fc_source_list(&cli->home, &list, &count);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "sources");
+    for (size_t i = 0; i < count; i++) {
+        enum fc_exit status = list[i].paused ? FC_EXIT_OK : run_one(cli, input, &list[i]);
+        worst = status != FC_EXIT_OK ? FC_EXIT_PARTLY : worst;
+    }
+    free(list);
+    return worst;
+}
+
+static enum fc_exit set_paused(struct fc_cli *cli, struct fc_source *source, bool paused)
+{
+    source->paused = paused;
+    enum fc_err err = fc_source_write(&cli->home, source, false);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", source->name);
+}
+
+static enum fc_exit run_remove(struct fc_cli *cli, const struct fc_source *source)
+{
+    enum fc_err err = fc_source_remove(&cli->home, source->name);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", source->name);
+    if (source->counts.entries > 0)
+        fc_cli_note(cli, "its entries remain in the feed; remove them with fedcat delete");
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *source)
+{
+    struct fc_buf text = {0};
+    struct fc_json *json = fc_json_create();
+    enum fc_err err = fc_source_report(&cli->home, source->name, &text);
+    if (err == FC_E_MISSING)
+        fc_cli_note(cli, "%s has not been harvested yet", source->name);
+    else if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", source->name);
+    if (err == FC_OK)
+        fc_json_made(json, NULL, fc_buf_span(&text));
+    enum fc_exit status = err == FC_OK ? fc_cli_print_json(cli, json) : FC_EXIT_MISSING;
+    if (err != FC_OK)
+        fc_json_destroy(json);
+    fc_buf_finish(&text);
+    return status;
+}
+
+/* -- the command ------------------------------------------------------------------------------- */
+
+static const char *const verbs[] = {"add",   "list",   "check",  "run", "report",
+                                    "pause", "resume", "remove", NULL};
+
+/* A pasted URL often has blanks around it. One that is too long is refused later. */
+static void trim_argument(struct input *input)
+{
+    if (!input->what || strlen(input->what) >= sizeof input->trimmed)
+        return;
+    const char *text = input->what + strspn(input->what, " \t\r\n");
+    size_t len = strlen(text);
+    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1]))
+        len--;
+    snprintf(input->trimmed, sizeof input->trimmed, "%.*s", (int)len, text);
+    input->what = input->trimmed;
+}
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    trim_argument(input);
+    fc_cli_check_subcommand(state, input->verb, verbs);
+    bool alone = strcmp(input->verb, "list") == 0, free = strcmp(input->verb, "run") == 0;
+    if (alone && input->what)
+        argp_error(state, "list takes no argument");
+    if (!alone && !free && !input->what)
+        argp_error(state, "missing argument: %s requires a URL or a source name", input->verb);
+    if (input->public && input->not_public)
+        argp_error(state, "--public and --no-public are mutually exclusive");
+    if ((input->public || input->not_public) && strcmp(input->verb, "add") != 0)
+        argp_error(state, "--public and --no-public are options of \"source add\"");
+    if (input->group && strcmp(input->verb, "add") != 0)
+        argp_error(state, "--for is an option of \"source add\"");
+    fc_audience_check_options(
+        state, &(struct fc_audience){.group = input->group, .is_public = input->public});
+    fc_token_options_check(state, &input->token, input->verb);
+    if (input->every_ms < FC_SOURCE_EVERY_MS_MIN)
+        argp_error(state, "--every must be at least one minute, such as 30min, 6h or 1d");
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.every_ms = FC_SOURCE_EVERY_MS};
+    struct fc_source source;
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK)
+        return status;
+    bool has_home = fc_home_exists(&cli->home) || fc_home_turn_to_system(&cli->home);
+    fc_config_apply_outbound(&cli->home);
+    if (strcmp(input.verb, "check") == 0)
+        return run_check(cli, &input);
+    if (!has_home) {
+        fc_cli_warn(cli, "%s: no node found; create one with fedcat setup", cli->home.path);
+        return FC_EXIT_MISSING;
+    }
+    if (strcmp(input.verb, "list") == 0)
+        return run_list(cli);
+    if (strcmp(input.verb, "add") == 0)
+        return run_add(cli, &input);
+    if (!input.what)
+        return run_all(cli, &input);
+    status = find(cli, input.what, &source);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (strcmp(input.verb, "run") == 0)
+        return run_one(cli, &input, &source);
+    if (strcmp(input.verb, "report") == 0)
+        return run_report(cli, &source);
+    if (strcmp(input.verb, "remove") == 0)
+        return run_remove(cli, &source);
+    return set_paused(cli, &source, strcmp(input.verb, "pause") == 0);
+}
+
+const struct fc_command fc_command_source = {
+    .name = "source",
+    .family = "catalogue",
+    .args = "add URL | list | check URL | run [SOURCE] | report SOURCE | pause SOURCE | resume "
+            "SOURCE | remove SOURCE",
+    .summary = "Harvest external catalogues into a feed on a schedule",
+    .help =
+        "A source is the URL of a DCAT catalogue, of a portal's front page (CKAN, udata, piveau, "
+        "ArcGIS Hub), of CKAN's API, of a geodata catalogue (CSW with ISO 19139 or 19115-3, OGC "
+        "API - Records), of a repository (OAI-PMH with Dublin Core or DataCite), of a Dataspace "
+        "Protocol connector, of an event stream (LDES), of a Credentials Events Service (Gaia-X), "
+        "or of any file that import reads, such as data.json, a page with schema.org datasets or "
+        "an archive (gzip, zip, tar). A running node harvests it "
+        "periodically: it signs new and changed entries, and leaves entries from other sources or "
+        "commands alone. "
+        "An entry is deleted once the source reports it as gone, or two complete harvests lack it. "
+        "Nothing is deleted if the catalogue "
+        "is unreachable, empty or incomplete. For a source with a token or "
+        "password, only what is also visible without it is public, and the rest goes to a group, "
+        "unless you use --public. "
+        "`add SOURCE` with --for, --public, --no-public or a --token option changes an existing "
+        "source. "
+        "`check` reports what a URL offers and any problems with it, and needs no node.",
+    .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",
+    .options = options,
+    .check = check,
+    .run = run,
+};

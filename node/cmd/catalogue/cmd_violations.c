@@ -1,0 +1,143 @@
+#include <inttypes.h>
+
+#include "node/cmd/node/reindex.h"
+#include "node/control/cli/verdict_text.h"
+#include "node/os/terminal.h"
+#include "store/derived/rules/report.h"
+
+enum { INDENT = 10 };
+
+struct input {
+    const char *participant, *source;
+    uint64_t limit;
+};
+
+static const struct fc_option options[] = {
+    {"source", 's', "NAME", "Report on the entries of this source", FC_TEXT(source)},
+    {"limit", 'n', "COUNT", "Maximum number of kinds of violation (default: 20)",
+     FC_NUMBER(limit, FC_VERDICT_REPORT_ROWS_MAX)},
+    FC_ARGUMENT(participant, NULL),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    if (input->participant && input->source)
+        argp_error(state, "specify a participant or --source, not both");
+}
+
+static void print_row(const struct fc_json_value *row)
+{
+    const struct fc_json_value *examples = fc_json_get(row, "examples");
+    printf("\n%*" PRId64 "  ", INDENT - 2, fc_json_as_int(fc_json_get(row, "count")));
+    fc_verdict_print_violation(fc_json_get(row, "violation"), INDENT);
+    for (size_t i = 0; i < fc_json_count(examples); i++) {
+        const char *key = fc_json_get_text(fc_json_at(examples, i), "key");
+        printf("%*sexample: ", INDENT, "");
+        fc_terminal_put_unwrapped(stdout, fc_span_str(key ? key : ""));
+        putchar('\n');
+    }
+}
+
+static void print_report(const struct fc_json_value *report)
+{
+    const struct fc_json_value *rows = fc_json_get(report, "violations");
+    int64_t others = fc_json_as_int(fc_json_get(report, "others"));
+    uint64_t entries[FC_VERDICTS] = {0};
+    if (!fc_json_get_text(report, "rules")) {
+        puts("the federation has no validation rules; see fedcat rules --help");
+        return;
+    }
+    for (enum fc_verdict verdict = FC_VERDICT_YES; verdict <= FC_VERDICT_PENDING; verdict++)
+        entries[verdict] = (uint64_t)fc_json_as_int(
+            fc_json_get(fc_json_get(report, "entries"), fc_verdict_name(verdict)));
+    fc_verdict_print_counts(entries);
+    putchar('\n');
+    if (entries[FC_VERDICT_PENDING] > 0)
+        printf("incomplete: %" PRIu64 " %s not checked against the rules in force yet\n",
+               entries[FC_VERDICT_PENDING], fc_cli_entries(entries[FC_VERDICT_PENDING]));
+    if (fc_json_count(rows) > 0)
+        printf("\n%*s  violation, as in the first example", INDENT - 2, "entries");
+    for (size_t i = 0; i < fc_json_count(rows); i++)
+        print_row(fc_json_at(rows, i));
+    if (others > 0)
+        printf("\nand %" PRId64 " more; see --limit\n", others);
+}
+
+static enum fc_exit show(struct fc_cli *cli, struct fc_span text)
+{
+    struct fc_json_value *report = NULL;
+    if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_json_embed(json, NULL, text);
+        return fc_cli_print_json(cli, json);
+    }
+    enum fc_err err = fc_json_parse(text, &report, NULL);
+    if (err == FC_OK)
+        print_report(report);
+    fc_json_free(report);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "the node's response");
+}
+
+/* Without a name, the node's operator. */
+static enum fc_exit find_participant(struct fc_cli *cli, struct fc_client *client, const char *name,
+                                     struct fc_hash *id)
+{
+    struct fc_message_status status;
+    if (name)
+        return fc_client_find_participant(cli, client, name, id) == FC_OK ? FC_EXIT_OK
+                                                                          : cli->status;
+    enum fc_err err = fc_client_status(client, &status);
+    if (err != FC_OK)
+        return fc_client_fail(cli, client, err, "status");
+    *id = status.operator_id;
+    if (!fc_hash_is_zero(id))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "this node's operator is not admitted: specify a participant");
+    return FC_EXIT_USAGE;
+}
+
+static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *from)
+{
+    const struct input *input = from;
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    struct fc_hash id;
+    enum fc_exit status =
+        input->source ? FC_EXIT_OK : find_participant(cli, client, input->participant, &id);
+    if (status != FC_EXIT_OK)
+        return status;
+    enum fc_err err = fc_reindex_if_outdated(cli, client);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "cannot rebuild the search index");
+    fc_pack_array(&arguments, 3);
+    fc_message_put_hash_or_nil(&arguments, input->source ? NULL : &id);
+    fc_pack_str(&arguments, fc_span_str(input->source ? input->source : ""));
+    fc_pack_uint(&arguments, input->limit);
+    err = fc_client_call(client, FC_VERB_VIOLATIONS, &arguments, &in);
+    if (err != FC_OK)
+        return fc_client_fail(cli, client, err, input->source ? input->source : "violations");
+    fc_unpack_array(&in, 1, 1);
+    return show(cli, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.limit = FC_VERDICT_REPORT_ROWS};
+    return fc_client_run(cli, argc, argv, &input, report);
+}
+
+const struct fc_command fc_command_violations = {
+    .name = "violations",
+    .family = "catalogue",
+    .args = "[PARTICIPANT]",
+    .summary = "Show which of the federation's rules entries break, and how to fix them",
+    .help =
+        "Reports on a participant (id, id prefix or name; default: this node's operator) or on "
+        "a source. The most frequent violations come first, then warnings, each with the number "
+        "of entries, examples and a remedy. fedcat get KEY --about shows those of one entry.",
+    .example = "fedcat violations --source data.example",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,309 @@
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "node/cmd/catalogue/export/export_dcat.h"
+#include "node/cmd/catalogue/export/export_line.h"
+#include "node/cmd/catalogue/export/export_restricted.h"
+#include "node/cmd/catalogue/export/export_sheet.h"
+#include "node/control/cli/cli.h"
+#include "node/control/cli/client.h"
+#include "node/control/cli/output.h"
+#include "node/control/render/show.h"
+#include "node/ingest/publish/context_folder.h"
+#include "store/util/os/file.h"
+
+struct input {
+    const char *participant, *out, *directory, *base, *format, *as;
+    enum fc_dcat_syntax dcat; /* 0: NDJSON */
+    bool profile, is_sheet, restricted;
+    enum fc_sheet_format sheet;
+    const char *language;
+};
+
+static const struct fc_option options[] = {
+    {"participant", 'p', "WHO", "Export only this feed (participant id, id prefix or name)",
+     FC_TEXT(participant)},
+    {"out", 'o', "FILE", "Output file (default: standard output)", FC_TEXT(out)},
+    {"format", 'f', "ndjson|dcat-turtle|dcat-jsonld|csv|xlsx",
+     "Output format (default: csv or xlsx if the output file is named so, else ndjson)",
+     FC_TEXT(format)},
+    {"base", 0, "URL",
+     "With DCAT: URL of this node's API, the base of the catalogue's and records' IRIs",
+     FC_TEXT(base)},
+    {"profile", 0, NULL,
+     "With DCAT: omit whatever violates the DCAT-AP 3.0.1 shapes, for portals that reject it",
+     FC_FLAG(profile)},
+    {"language", 0, "TAG", "With a spreadsheet: language of the headings (default: en)",
+     FC_TEXT(language)},
+    {"dir", 'd', "DIR", "Write each document to its own file, byte for byte", FC_TEXT(directory)},
+    {"restricted", 0, NULL,
+     "Export a participant's own restricted offers instead, decrypted, for fedcat publish --for",
+     FC_FLAG(restricted)},
+    {"as", 0, "NAME",
+     "With --restricted: this participant, or that of keys/feed-NAME.key (default: the node's "
+     "operator)",
+     FC_TEXT(as)},
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    const char *format = input->format ? input->format : "ndjson";
+    if (fc_export_sheet_format(!input->format && input->out ? input->out : format, &input->sheet)) {
+        input->is_sheet = true;
+    } else if (strcmp(format, "dcat-turtle") == 0) {
+        input->dcat = FC_DCAT_TURTLE;
+    } else if (strcmp(format, "dcat-jsonld") == 0) {
+        input->dcat = FC_DCAT_JSON_LD;
+    } else if (strcmp(format, "ndjson") != 0) {
+        argp_error(state,
+                   "unknown format \"%s\": expected ndjson, dcat-turtle, dcat-jsonld, csv or xlsx",
+                   format);
+    }
+    if (input->out && input->directory) {
+        argp_error(state, "--out and --dir are mutually exclusive");
+    }
+    if ((input->dcat || input->is_sheet) && input->directory) {
+        argp_error(state, "--dir writes documents unchanged and cannot be combined with --format");
+    }
+    if (input->restricted && (input->dcat || input->is_sheet || input->directory)) {
+        argp_error(state, "--restricted writes only NDJSON, to one file or to standard output");
+    }
+    if (input->as && (!input->restricted || input->participant)) {
+        argp_error(state, "--as requires --restricted and cannot be combined with --participant");
+    }
+    if (input->language && !input->is_sheet) {
+        argp_error(state, "--language requires --format csv or xlsx");
+    }
+    if (input->profile && !input->dcat) {
+        argp_error(state, "--profile requires --format dcat-turtle or dcat-jsonld");
+    }
+}
+
+struct export
+{
+    struct fc_cli *cli;
+    struct fc_client *client;
+    const struct input *input;
+    FILE *out;
+    struct fc_export_line *line;
+    struct fc_progress progress;
+    uint64_t written;
+    struct fc_export_absent absent;
+    bool unwritten; /* what went wrong did so here, as errno tells */
+};
+
+/* A line of NDJSON, made by any thread. */
+struct made {
+    struct fc_buf text;
+    enum fc_err err;
+};
+
+static void *make_line(void *ctx, const struct fc_export_document *document)
+{
+    struct made *made = calloc(1, sizeof *made);
+    struct fc_json *json = fc_json_create();
+    (void)ctx;
+    fc_json_object(json, NULL);
+    fc_show_entry_json(json, &document->entry);
+    fc_json_embed(json, "document", document->content);
+    fc_json_end(json);
+    if (made) {
+        made->err = fc_json_write(json, &made->text);
+        fc_buf_append(&made->text, "\n", 1);
+        made->err = made->err == FC_OK ? fc_buf_check(&made->text) : made->err;
+    }
+    fc_json_destroy(json);
+    return made;
+}
+
+static void forget_line(void *given)
+{
+    struct made *made = given;
+    fc_buf_finish(&made->text);
+    free(made);
+}
+
+static enum fc_err write_line(void *ctx, const struct fc_export_document *document, void *given)
+{
+    struct export *export = ctx;
+    const struct made *made = given;
+    enum fc_err err = made->err;
+    (void)document;
+    if (err == FC_OK && fwrite(made->text.data, 1, made->text.len, export->out) != made->text.len) {
+        err = FC_E_IO;
+    }
+    export->written += err == FC_OK;
+    export->unwritten = err != FC_OK;
+    return err;
+}
+
+/* DIR/<participant>/<H(key)>.<ending> */
+static enum fc_err write_file(const struct export *export, const struct fc_message_entry *entry,
+                              struct fc_span content)
+{
+    static const char json[] = "json";
+    char feed[65], name[65], *path = NULL;
+    bool is_json = memmem(entry->entry.media_type.data, entry->entry.media_type.len, json, 4);
+    fc_hex(entry->participant.b, 8, feed);
+    fc_hex(entry->entry.key_hash.b, 16, name);
+    if (asprintf(&path, "%s/%s", export->input->directory, feed) < 0) {
+        return FC_E_NOMEM;
+    }
+    bool made = (mkdir(export->input->directory, 0777) == 0 || errno == EEXIST) &&
+                (mkdir(path, 0777) == 0 || errno == EEXIST);
+    free(path);
+    if (!made) {
+        return FC_E_IO;
+    }
+    if (asprintf(&path, "%s/%s/%s.%s", export->input->directory, feed, name,
+                 is_json ? json : "jwt") < 0) {
+        return FC_E_NOMEM;
+    }
+    enum fc_err err = fc_file_write(path, content, 0644, false);
+    free(path);
+    return err;
+}
+
+static enum fc_err export_entry(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
+                                struct fc_span content)
+{
+    struct export *export = ctx;
+    fc_progress_show(&export->progress, export->written, 0);
+    if (held != FC_OK) {
+        return fc_export_is_absent(&export->absent, held) ? FC_OK : held;
+    }
+    if (!export->input->directory) {
+        return fc_export_line_add(export->line, entry, content);
+    }
+    enum fc_err err = write_file(export, entry, content);
+    export->written += err == FC_OK;
+    export->unwritten = err != FC_OK;
+    return err;
+}
+
+static enum fc_err write_feed(struct export *export, const struct fc_hash *participant)
+{
+    const struct fc_client_documents wanted = {participant, NULL, export, export_entry};
+    enum fc_err err = fc_client_documents(export->client, &wanted);
+    return err == FC_OK ? fc_export_line_flush(export->line) : err;
+}
+
+static enum fc_err export_feed(void *ctx, const struct fc_message_participant *participant)
+{
+    struct export *export = ctx;
+    struct fc_hash id = participant->id;
+    return participant->feed.version == 0 ? FC_OK : write_feed(export, &id);
+}
+
+static enum fc_exit export_all(struct export *export)
+{
+    const struct fc_export_line_plan plan = {export, make_line, write_line, forget_line};
+    struct fc_cli *cli = export->cli;
+    struct fc_hash id;
+    enum fc_err err = fc_export_line_create(&plan, &export->line);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "export");
+    }
+    fc_progress_start(&export->progress, cli, "documents:");
+    if (export->input->participant) {
+        if (fc_client_find_participant(cli, export->client, export->input->participant, &id) !=
+            FC_OK) {
+            return cli->status;
+        }
+        err = write_feed(export, &id);
+    } else {
+        err = fc_client_participants(export->client, export_feed, export);
+    }
+    int saved = errno;
+    fc_progress_end(&export->progress);
+    fc_export_note(cli, export->written == 1 ? "document" : "documents", export->written,
+                   &export->absent);
+    errno = saved;
+    if (export->unwritten) {
+        const char *place = export->input->directory ? export->input->directory
+                            : export->input->out     ? export->input->out
+                                                     : "standard output";
+        return fc_cli_fail(cli, err, "%s", place);
+    }
+    return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, export->client, err, "export");
+}
+
+static enum fc_exit export_dcat(struct export *export)
+{
+    struct fc_cli *cli = export->cli;
+    struct fc_hash id;
+    struct fc_export_dcat how = {.syntax = export->input->dcat,
+                                 .base = export->input->base,
+                                 .profile = export->input->profile,
+                                 .out = export->out};
+    char *folder = NULL;
+    if (export->input->participant) {
+        if (fc_client_find_participant(cli, export->client, export->input->participant, &id) !=
+            FC_OK) {
+            return cli->status;
+        }
+        how.participant = &id;
+    }
+    if (fc_context_folder(cli, &folder) != FC_OK) {
+        return cli->status;
+    }
+    how.contexts = folder;
+    enum fc_exit status = fc_export_dcat_run(cli, export->client, &how);
+    free(folder);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct export export = {.cli = cli, .input = &input};
+    struct fc_file_draft draft;
+    static char room[256 * 1024]; /* else the kernel is called for every page */
+    enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &export.client);
+    if (status != FC_EXIT_OK) {
+        return status;
+    }
+    const char *path = input.out ? input.out : "-";
+    enum fc_err err = fc_output_keep(cli, NULL, path, fc_span_str(""));
+    if (err == FC_OK)
+        err = fc_output_open(path, &draft);
+    if (err == FC_OK) {
+        export.out = draft.stream;
+        (void)setvbuf(export.out, room, _IOFBF, sizeof room);
+        const char *as = input.as ? input.as : input.participant;
+        status = input.restricted ? fc_export_restricted(cli, export.client, as, export.out)
+                 : input.is_sheet ? fc_export_sheet(cli, export.client, input.participant,
+                                                    input.sheet, input.language, export.out)
+                 : input.dcat     ? export_dcat(&export)
+                                  : export_all(&export);
+        bool whole = status == FC_EXIT_OK || (input.restricted && status == FC_EXIT_PARTLY);
+        err = fc_file_draft_close(&draft, input.restricted ? 0600 : 0644, whole);
+    }
+    if (err != FC_OK) {
+        status = fc_cli_fail(cli, err, "%s", path);
+    }
+    fc_export_line_destroy(export.line);
+    fc_client_close(export.client);
+    return status;
+}
+
+const struct fc_command fc_command_export = {
+    .name = "export",
+    .family = "catalogue",
+    .summary = "Export the catalogue as NDJSON, files, DCAT-AP or a spreadsheet",
+    .help = "DCAT-AP is the format that CKAN, piveau and data.europa.eu harvest. The export lists "
+            "all active and deprecated entries, each with a record of who signed it and when. "
+            "Entries keep all their statements unless --profile omits those that DCAT-AP 3.0.1 "
+            "does not allow. NDJSON contains each entry's metadata and document; a credential in "
+            "compact form (JWT) appears as a string. A spreadsheet has the offers of one "
+            "participant (default: the node's operator), for editing and importing again. "
+            "Restricted offers are exported only with --restricted, which needs the participant's "
+            "reading key.",
+    .example = "fedcat export --out catalogue.ndjson",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,133 @@
+#include "node/cmd/catalogue/export/export_sheet.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <strings.h>
+
+#include "node/cmd/catalogue/export/export_dcat.h"
+#include "node/control/cli/client_restricted.h"
+#include "store/core/record/part.h"
+#include "store/model/description/document.h"
+#include "store/util/os/file.h"
+
+struct work {
+    struct fc_sheet_export *sheet;
+    struct fc_export_absent absent;
+    uint64_t written, others;
+};
+
+bool fc_export_sheet_format(const char *name, enum fc_sheet_format *format)
+{
+    const char *dot = strrchr(name, '.'), *ending = dot ? dot + 1 : name;
+    *format = strcasecmp(ending, "xlsx") == 0 ? FC_SHEET_XLSX : FC_SHEET_CSV;
+    return *format == FC_SHEET_XLSX || strcasecmp(ending, "csv") == 0;
+}
+
+static enum fc_exit fail(struct fc_cli *cli, enum fc_err err, const char *language)
+{
+    if (err != FC_E_ARG)
+        return fc_cli_fail(cli, err, "the spreadsheet cannot be written");
+    fc_cli_warn(cli, "there are no headings in \"%s\": specify a language of the EU, such as de",
+                language);
+    return FC_EXIT_USAGE;
+}
+
+static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
+                             struct fc_span content)
+{
+    struct work *work = ctx;
+    struct fc_document document = {0};
+    if (held != FC_OK)
+        return fc_export_is_absent(&work->absent, held) ? FC_OK : held;
+    if (fc_part_is(entry->entry.key))
+        return FC_OK;
+    bool is_offer =
+        fc_sheet_made(content) || (fc_document_read(content, &document, NULL) == FC_OK &&
+                                   fc_document_is_offer(fc_span_str(document.kind)));
+    fc_document_finish(&document);
+    ++*(is_offer ? &work->written : &work->others);
+    if (!is_offer)
+        return FC_OK;
+    char *key = (char *)fc_span_dup(entry->entry.key);
+    enum fc_err err = key ? fc_sheet_export_add(work->sheet, &entry->participant, key,
+                                                entry->entry.version, content)
+                          : FC_E_NOMEM;
+    free(key);
+    return err;
+}
+
+static enum fc_exit find_participant(struct fc_cli *cli, struct fc_client *client, const char *name,
+                                     struct fc_hash *id)
+{
+    struct fc_message_status status;
+    if (name)
+        return fc_client_find_participant(cli, client, name, id) == FC_OK ? FC_EXIT_OK
+                                                                          : cli->status;
+    enum fc_err err = fc_client_status(client, &status);
+    if (err != FC_OK)
+        return fc_client_fail(cli, client, err, "export");
+    *id = status.operator_id;
+    if (!fc_hash_is_zero(id))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "a spreadsheet holds the offers of one participant: specify --participant");
+    return FC_EXIT_USAGE;
+}
+
+static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
+{
+    (void)ctx, (void)offer;
+    return FC_E_KNOWN;
+}
+
+enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const char *participant,
+                             enum fc_sheet_format format, const char *language, FILE *out)
+{
+    struct work work = {0};
+    struct fc_buf bytes = {0};
+    struct fc_hash id;
+    enum fc_exit status = find_participant(cli, client, participant, &id);
+    if (status != FC_EXIT_OK)
+        return status;
+    enum fc_err err = fc_sheet_export_create(&work.sheet);
+    if (err == FC_OK)
+        err =
+            fc_client_documents(client, &(struct fc_client_documents){&id, NULL, &work, add_entry});
+    if (err == FC_OK || err == FC_E_MISSING) /* nothing was published yet */
+        err = fc_sheet_export_write(work.sheet, format, language, &bytes);
+    if (err == FC_OK && fwrite(bytes.data, 1, bytes.len, out) != bytes.len)
+        err = FC_E_IO;
+    if (err == FC_OK)
+        fc_export_note(cli, work.written == 1 ? "offer" : "offers", work.written, &work.absent);
+    if (err == FC_OK && work.others > 0)
+        fc_cli_note(cli, "%" PRIu64 " entries are not offers and were left out", work.others);
+    if (err == FC_OK && fc_client_own_offers(client, &id, stop_at_first, NULL) == FC_E_KNOWN)
+        fc_cli_note(cli, "restricted offers were left out: use fedcat export --restricted");
+    fc_sheet_export_destroy(work.sheet);
+    fc_buf_finish(&bytes);
+    return err == FC_OK ? FC_EXIT_OK : fail(cli, err, language);
+}
+
+enum fc_exit fc_export_template(struct fc_cli *cli, const char *path, const char *language)
+{
+    struct fc_buf bytes = {0};
+    enum fc_sheet_format format;
+    bool standard = strcmp(path, "-") == 0;
+    if (!fc_export_sheet_format(path, &format) && !standard) {
+        fc_cli_warn(cli, "%s: the template's name must end in .csv or .xlsx", path);
+        return FC_EXIT_USAGE;
+    }
+    enum fc_err err = fc_sheet_template(format, language, &bytes);
+    if (err != FC_OK) {
+        fc_buf_finish(&bytes);
+        return fail(cli, err, language);
+    }
+    err = fc_file_write(path, fc_buf_span(&bytes), 0644, true);
+    fc_buf_finish(&bytes);
+    if (err == FC_E_KNOWN) {
+        fc_cli_warn(cli, "%s exists: choose another name for the template", path);
+        return FC_EXIT_USAGE;
+    }
+    if (err == FC_OK && !standard)
+        fc_cli_note(cli, "Wrote %s: fill it in, then run fedcat import %s", path, path);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+}

@@ -1,0 +1,118 @@
+#include "node/cmd/catalogue/groups/after_recovery.h"
+
+#include "node/cmd/catalogue/groups/group_report.h"
+#include "node/cmd/catalogue/groups/provider.h"
+#include "node/control/cli/key_report.h"
+#include "node/control/restricted/owner.h"
+#include "node/formats/restricted/reading_key.h"
+#include "node/state/home/marks.h"
+
+static enum fc_err ignore_entry(void *ctx, const struct fc_message_entry *entry)
+{
+    (void)ctx;
+    (void)entry;
+    return FC_OK;
+}
+
+/* Also true if that cannot be told. */
+static bool has_entry(struct fc_client *client, const struct fc_hash *participant, const char *key)
+{
+    return fc_client_find(client, participant, fc_span_str(key), ignore_entry, NULL) !=
+           FC_E_MISSING;
+}
+
+static enum fc_exit mark(struct fc_cli *cli, enum fc_mark which, const struct fc_hash *participant,
+                         bool on)
+{
+    enum fc_err err = (on ? fc_mark_set : fc_mark_clear)(&cli->home, which, participant->b);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/marks", cli->home.path);
+}
+
+enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
+                                       const struct fc_hash *participant, bool heard,
+                                       struct fc_span keys)
+{
+    const struct fc_restricted_id index = fc_group_index_id();
+    if (!has_entry(client, participant, index.text))
+        return FC_EXIT_OK;
+    enum fc_exit status = mark(cli, FC_MARK_UNLISTED, participant, true);
+    if (status == FC_EXIT_OK &&
+        (!heard || fc_key_report_has(keys, participant, FC_KEY_REASON_FEED_BEHIND)))
+        status = mark(cli, FC_MARK_UNCONFIRMED, participant, true);
+    return status;
+}
+
+enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client,
+                                    const struct fc_hash *participant,
+                                    const struct fc_publisher_options *key)
+{
+    const struct fc_restricted_id index = fc_group_index_id();
+    const struct fc_span entry = fc_span_str(FC_READING_KEY_ENTRY);
+    const struct fc_op op = {.kind = FC_OP_DELETE, .key = entry, .key_hash = fc_key_hash(entry)};
+    struct fc_publisher publisher;
+    uint32_t changed;
+    bool is_published = has_entry(client, participant, FC_READING_KEY_ENTRY);
+    if (!is_published && !has_entry(client, participant, index.text))
+        return FC_EXIT_OK;
+    enum fc_exit status = mark(cli, FC_MARK_STOLEN, participant, true);
+    if (status != FC_EXIT_OK || !is_published)
+        return status;
+    if (fc_publisher_open(cli, client, key, &publisher) != FC_OK)
+        return cli->status;
+    publisher.forces = true;
+    enum fc_err err = fc_publisher_send(&publisher, &op, 1, NULL, 0, &changed);
+    if (err != FC_OK)
+        status = fc_client_fail(cli, client, err, "cannot withdraw the reading key");
+    fc_publisher_close(&publisher);
+    return status;
+}
+
+/* Only the old key opens the groups that the new one is to take over. */
+static enum fc_exit replace_key(struct fc_cli *cli, struct fc_client *client,
+                                const struct fc_hash *participant,
+                                const struct fc_publisher_options *key)
+{
+    struct fc_reading_keys held = {0};
+    struct fc_publisher publisher;
+    struct fc_key made;
+    bool is_held = fc_reading_keys_load(&cli->home, participant, &held) == FC_OK && held.count > 0;
+    fc_reading_keys_finish(&held);
+    if (!is_held || has_entry(client, participant, FC_READING_KEY_ENTRY))
+        return FC_EXIT_OK;
+    if (fc_publisher_open(cli, client, key, &publisher) != FC_OK)
+        return cli->status;
+    enum fc_exit status = fc_provider_new_reading_key(&publisher, &made);
+    if (status == FC_EXIT_OK)
+        fc_cli_warn(cli,
+                    "%s has a new reading key, and its groups have new keys. Your saved copy is "
+                    "outdated: run fedcat key export DIR",
+                    publisher.name);
+    fc_publisher_close(&publisher);
+    return status;
+}
+
+enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
+                              const struct fc_hash *participant,
+                              const struct fc_publisher_options *key)
+{
+    char id[2 * sizeof participant->b + 1];
+    fc_hex(participant->b, sizeof participant->b, id);
+    const struct fc_publisher_options here = {.as = id};
+    enum fc_exit status = fc_mark_find(&cli->home, FC_MARK_STOLEN, participant->b) == FC_OK
+                              ? replace_key(cli, client, participant, key ? key : &here)
+                              : FC_EXIT_OK;
+    if (status != FC_EXIT_OK || fc_mark_find(&cli->home, FC_MARK_UNLISTED, participant->b) != FC_OK)
+        return status;
+    if (fc_group_report_members(cli, client, participant) != FC_OK) {
+        fc_cli_warn(cli,
+                    "check who is in the groups of participant %.12s: they are listed when its "
+                    "reading key is imported",
+                    id);
+        return FC_EXIT_OK;
+    }
+    fc_cli_warn(cli,
+                "check who is in the groups of participant %.12s, and remove anyone who should not "
+                "be: fedcat group remove NAME MEMBER --as %.12s",
+                id, id);
+    return cli->json ? FC_EXIT_OK : mark(cli, FC_MARK_UNLISTED, participant, false);
+}

@@ -1,0 +1,25 @@
+/* What replacing a feed key means for the participant's reading key and groups. The work may have
+ * to wait for the reading key, so marks (node/state/home/marks.h) record what is left. All these
+ * functions print their errors. */
+#ifndef FC_NODE_CMD_CATALOGUE_GROUPS_AFTER_RECOVERY_H
+#define FC_NODE_CMD_CATALOGUE_GROUPS_AFTER_RECOVERY_H
+
+#include "node/ingest/publish/publisher.h"
+
+/* Call it before the new key can sign. Stops restricted publishing if versions may be lost: if the
+ * peers were not `heard`, or the old key has signed more than this node holds. `keys` is from
+ * fc_key_report_fetch. */
+FC_MUST_USE enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
+                                                   const struct fc_hash *participant, bool heard,
+                                                   struct fc_span keys);
+/* Withdraws a stolen reading key, so that nobody encrypts to it. `key` is the new feed key. */
+FC_MUST_USE enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client,
+                                                const struct fc_hash *participant,
+                                                const struct fc_publisher_options *key);
+/* Replaces a withdrawn key and lists the groups' members, if a recovery has left that to do and the
+ * old key is here. `key` NULL: the feed key is in the home. */
+FC_MUST_USE enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
+                                          const struct fc_hash *participant,
+                                          const struct fc_publisher_options *key);
+
+#endif

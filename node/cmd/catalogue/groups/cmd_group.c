@@ -1,0 +1,227 @@
+/* `group`: a provider's groups, whose members can read its restricted offers. */
+#include <stdlib.h>
+
+#include "node/cmd/catalogue/groups/gap_report.h"
+#include "node/cmd/catalogue/groups/group_report.h"
+#include "node/cmd/catalogue/groups/provider.h"
+#include "node/formats/restricted/restricted.h"
+#include "node/state/home/marks.h"
+
+enum verb { NEW, ADD, REMOVE, DELETE, REFRESH, CONFIRM, LIST, SHOW };
+static const char *const verbs[] = {"new",     "add",  "remove", "delete", "refresh",
+                                    "confirm", "list", "show",   NULL};
+
+struct input {
+    struct fc_publisher_options key;
+    const char *word;
+    char **arguments; /* the group, then members */
+    int argument_count;
+    enum verb verb;
+    bool all;
+};
+
+static const struct fc_option options[] = {
+    {"all", 0, NULL, "With confirm: for every participant on this node that waits for it",
+     FC_FLAG(all)},
+    FC_PUBLISHER_OPTIONS,
+    FC_ARGUMENT(word, NULL),
+    FC_ARGUMENTS(arguments, argument_count, NULL),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    static const struct {
+        int least;
+        bool takes_members;
+        const char *usage;
+    } forms[] = {{1, true, "new NAME [MEMBER...]"},
+                 {2, true, "add NAME MEMBER..."},
+                 {2, true, "remove NAME MEMBER..."},
+                 {1, false, "delete NAME"},
+                 {0, false, "refresh"},
+                 {0, false, "confirm"},
+                 {0, false, "list"},
+                 {1, false, "show NAME"}};
+    struct input *input = state->input;
+    fc_cli_check_subcommand(state, input->word, verbs);
+    while (input->verb < SHOW && strcmp(input->word, verbs[input->verb]) != 0) {
+        input->verb++;
+    }
+    int more = input->argument_count - forms[input->verb].least;
+    if (more < 0 || (more > 0 && !forms[input->verb].takes_members)) {
+        argp_error(state, "expected %s", forms[input->verb].usage);
+    }
+    if (input->all && (input->verb != CONFIRM || input->key.as || input->key.key_file)) {
+        argp_error(state, "--all is only valid with confirm, and without --as or --key");
+    }
+    struct fc_span name = fc_span_str(input->argument_count > 0 ? input->arguments[0] : "");
+    if (name.len > FC_RESTRICTED_NAME_BYTES_MAX || !fc_utf8_valid(name)) {
+        argp_error(state, "a group's name has at most %d bytes of UTF-8",
+                   FC_RESTRICTED_NAME_BYTES_MAX);
+    }
+}
+
+static int by_id(const void *a, const void *b)
+{
+    return fc_hash_cmp(a, b);
+}
+
+/* Sets the audience's members, without repeats. */
+static enum fc_exit find_members(struct fc_publisher *publisher, const struct input *input,
+                                 struct fc_hash *ids, struct fc_audience *audience)
+{
+    size_t count = (size_t)input->argument_count - 1;
+    for (size_t i = 0; i < count; i++) {
+        const char *text = input->arguments[i + 1];
+        /* A whole id may be that of a member whose certificate is gone. */
+        if (fc_cli_hash(text, &ids[i]) != FC_OK &&
+            fc_client_find_participant(publisher->cli, publisher->client, text, &ids[i]) != FC_OK) {
+            return publisher->cli->status;
+        }
+    }
+    qsort(ids, count, sizeof *ids, by_id);
+    audience->members = ids;
+    for (size_t i = 0; i < count; i++) {
+        if (i == 0 || !fc_hash_eq(&ids[i], &ids[i - 1])) {
+            ids[audience->member_count++] = ids[i];
+        }
+    }
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit report(struct fc_publisher *publisher, const struct input *input)
+{
+    struct fc_cli *cli = publisher->cli;
+    const char *name = input->arguments[0];
+    if (input->verb == DELETE) {
+        fc_cli_note(cli, "deleted the group %s", name);
+        return FC_EXIT_OK;
+    }
+    if (input->verb == REMOVE) {
+        fc_cli_note(cli, "a former member can still read the offers that the group has now, but "
+                         "nothing that is published or changed from now on");
+    }
+    return cli->quiet && !cli->json
+               ? FC_EXIT_OK
+               : fc_group_report_show(cli, publisher->client, &publisher->participant, name, false);
+}
+
+static enum fc_exit change(struct fc_publisher *publisher, const struct input *input)
+{
+    static const enum fc_group_action actions[] = {FC_GROUP_NEW, FC_GROUP_ADD, FC_GROUP_REMOVE,
+                                                   FC_GROUP_DELETE};
+    struct fc_audience audience = {.group = input->arguments[0], .action = actions[input->verb]};
+    struct fc_hash *ids = calloc((size_t)input->argument_count, sizeof *ids);
+    struct fc_key key;
+    bool has_signed;
+    if (!ids) {
+        return fc_cli_fail(publisher->cli, FC_E_NOMEM, "members");
+    }
+    bool had_key =
+        fc_provider_reading_key(publisher->client, &publisher->participant, &key) == FC_OK;
+    enum fc_exit status = find_members(publisher, input, ids, &audience);
+    if (status == FC_EXIT_OK) {
+        status = fc_provider_send(publisher, &audience, &has_signed);
+    }
+    free(ids);
+    if (status == FC_EXIT_OK && !had_key && input->verb != DELETE) {
+        fc_cli_note(publisher->cli, "made a reading key. Backups leave it out, and your groups are "
+                                    "lost without it: save it with fedcat reading-key export FILE");
+    }
+    return status == FC_EXIT_OK ? report(publisher, input) : status;
+}
+
+static enum fc_exit refresh(struct fc_publisher *publisher)
+{
+    uint64_t deltas;
+    enum fc_exit status = fc_provider_repeat(publisher, FC_GROUP_REFRESH, &deltas);
+    if (status == FC_EXIT_OK) {
+        fc_cli_note(publisher->cli,
+                    deltas > 0 ? "updated the groups" : "the groups are up to date");
+    }
+    return status;
+}
+
+/* Nobody can confirm members that the node cannot show. */
+static enum fc_exit confirm(struct fc_cli *cli, struct fc_client *client,
+                            const struct fc_hash *provider)
+{
+    char id[2 * sizeof provider->b + 1];
+    fc_hex(provider->b, sizeof provider->b, id);
+    enum fc_err err = fc_group_report_members(cli, client, provider);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "participant %.12s: %s", id, fc_client_explain(client, err));
+        return fc_cli_exit(err);
+    }
+    err = fc_mark_clear(&cli->home, FC_MARK_UNCONFIRMED, provider->b);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "%s/marks", cli->home.path);
+    }
+    fc_cli_note(cli, "participant %.12s can publish to its groups", id);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit confirm_all(struct fc_cli *cli, struct fc_client *client)
+{
+    struct fc_buf ids = {0};
+    fc_gap_report_ids(client, FC_GAP_GROUPS_UNCONFIRMED, &ids);
+    enum fc_exit status = ids.failed ? fc_cli_fail(cli, FC_E_NOMEM, "participants") : FC_EXIT_OK;
+    for (size_t at = 0; at < ids.len; at += sizeof(struct fc_hash)) {
+        if (confirm(cli, client, (const void *)(ids.data + at)) != FC_EXIT_OK) {
+            status = FC_EXIT_PARTLY;
+        }
+    }
+    fc_buf_finish(&ids);
+    return status;
+}
+
+static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    const struct input *input = ctx;
+    struct fc_publisher publisher;
+    struct fc_hash provider;
+    if (input->all) {
+        return confirm_all(cli, client);
+    }
+    if (input->verb >= CONFIRM) {
+        enum fc_exit status = fc_provider_find(cli, client, &input->key, &provider);
+        if (status != FC_EXIT_OK || input->verb == CONFIRM) {
+            return status == FC_EXIT_OK ? confirm(cli, client, &provider) : status;
+        }
+        return input->verb == LIST
+                   ? fc_group_report_list(cli, client, &provider)
+                   : fc_group_report_show(cli, client, &provider, input->arguments[0], true);
+    }
+    if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK) {
+        return cli->status;
+    }
+    enum fc_exit status = input->verb == REFRESH ? refresh(&publisher) : change(&publisher, input);
+    fc_publisher_close(&publisher);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_run(cli, argc, argv, &input, work);
+}
+
+const struct fc_command fc_command_group = {
+    .name = "group",
+    .family = "catalogue",
+    .args =
+        "new NAME [MEMBER...] | add NAME MEMBER... | remove NAME MEMBER... | list | show NAME | "
+        "delete NAME | refresh | confirm",
+    .summary = "Manage the groups that can read your restricted offers",
+    .help =
+        "A MEMBER is a participant's name, id or id prefix. It can read once it has a reading "
+        "key. The built-in group \"members\" holds all current members of the federation. A "
+        "member that is removed, revoked or expired keeps what it could read, and reads nothing "
+        "that is published afterwards. refresh applies such changes now; a running node does "
+        "that by itself if it can sign. confirm lists the members and lets restricted publishing "
+        "go on after a recovery that may have lost a removal. A group has at most 4,096 members.",
+    .example = "fedcat group new partners \"Nimbus Cloud\" 3fa85f64",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,227 @@
+/* `reading-key`: the keys that open restricted offers. */
+#include <stdlib.h>
+
+#include "node/cmd/catalogue/groups/key_transfer.h"
+#include "node/cmd/catalogue/groups/provider.h"
+#include "node/state/home/marks.h"
+#include "node/state/restricted/reading_keys.h"
+#include "node/state/restricted/views.h"
+
+enum { KEY_DIGITS_LEAST = 8 };
+
+struct input {
+    struct fc_publisher_options key;
+    const char *verb, *argument;
+    bool replace, discard_groups, force;
+};
+
+static const struct fc_option options[] = {
+    {"replace", 0, NULL, "With new: replace the published key, if it was lost or stolen",
+     FC_FLAG(replace)},
+    {"discard-groups", 0, NULL,
+     "With --replace: first delete all your groups and restricted offers, which cannot be changed "
+     "without the lost key",
+     FC_FLAG(discard_groups)},
+    {"force", 0, NULL, "With delete: also delete a key that is in use", FC_FLAG(force)},
+    FC_PUBLISHER_OPTIONS,
+    FC_ARGUMENT(verb, NULL),
+    FC_ARGUMENT(argument, NULL),
+    {0}};
+
+static bool is_verb(const struct input *input, const char *verb)
+{
+    return strcmp(input->verb, verb) == 0;
+}
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    fc_cli_check_subcommand(
+        state, input->verb,
+        (const char *const[]){"new", "list", "export", "import", "delete", NULL});
+    if ((is_verb(input, "new") || is_verb(input, "list")) != !input->argument) {
+        argp_error(
+            state,
+            "export and import require a file, and delete a key; new and list take no argument");
+    }
+    if ((input->replace && !is_verb(input, "new")) || (input->discard_groups && !input->replace) ||
+        (input->force && !is_verb(input, "delete"))) {
+        argp_error(
+            state,
+            "--replace is for new, --discard-groups for new --replace, and --force for delete");
+    }
+}
+
+static bool is_current(struct fc_client *client, const struct fc_hash *participant,
+                       const struct fc_key *key)
+{
+    struct fc_key published;
+    return fc_provider_reading_key(client, participant, &published) == FC_OK &&
+           fc_key_eq(&published, key);
+}
+
+static enum fc_exit print_key(struct fc_cli *cli, const struct fc_hash *participant,
+                              const struct fc_key *key, bool current)
+{
+    char id[2 * sizeof participant->b + 1], digits[2 * sizeof key->b + 1];
+    if (!cli->json) {
+        fc_hex(participant->b, sizeof participant->b, id);
+        fc_hex(key->b, sizeof key->b, digits);
+        printf("%s  participant %.12s  %s\n", digits, id, current ? "current" : "not current");
+        return FC_EXIT_OK;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_key(json, "key", key);
+    fc_json_hash(json, "participant", participant);
+    fc_json_bool(json, "current", current);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static enum fc_exit publish_new(struct fc_publisher *publisher, const struct input *input)
+{
+    struct fc_cli *cli = publisher->cli;
+    struct fc_key key;
+    enum fc_exit status = fc_provider_new_reading_key(publisher, &key);
+    if (status != FC_EXIT_OK) {
+        return status;
+    }
+    fc_cli_note(
+        cli, "backups leave reading keys out: save this one with fedcat reading-key export FILE");
+    if (input->replace) {
+        fc_cli_note(cli, "providers encrypt to the new key once their nodes have seen it. The old "
+                         "key still opens everything that was encrypted to it");
+    }
+    return print_key(cli, &publisher->participant, &key, true);
+}
+
+static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const struct input *input)
+{
+    struct fc_publisher publisher;
+    struct fc_key published;
+    uint64_t deltas;
+    enum fc_exit status = FC_EXIT_OK;
+    if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK) {
+        return cli->status;
+    }
+    if (!input->replace &&
+        fc_provider_reading_key(client, &publisher.participant, &published) != FC_E_MISSING) {
+        fc_cli_warn(cli, "the participant has a reading key already: copy it here with export and "
+                         "import, or use --replace if it was lost or stolen");
+        status = FC_EXIT_USAGE;
+    } else if (input->discard_groups) {
+        status = fc_provider_repeat(&publisher, FC_GROUP_DISCARD, &deltas);
+        if (status == FC_EXIT_OK) { /* nothing is left to confirm */
+            (void)!fc_mark_clear(&cli->home, FC_MARK_UNCONFIRMED, publisher.participant.b);
+        }
+    }
+    if (status == FC_EXIT_OK) {
+        status = publish_new(&publisher, input);
+    }
+    fc_publisher_close(&publisher);
+    return status;
+}
+
+static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
+                               const struct input *input, const struct fc_reading_keys *keys)
+{
+    const struct fc_reading_key *found = NULL;
+    size_t len = strlen(input->argument), matches = 0;
+    for (size_t i = 0; i < keys->count && len >= KEY_DIGITS_LEAST; i++) {
+        char digits[2 * sizeof found->public_key.b + 1];
+        fc_hex(keys->list[i].public_key.b, sizeof found->public_key.b, digits);
+        if (strncmp(digits, input->argument, len) == 0) {
+            found = &keys->list[i];
+            matches++;
+        }
+    }
+    if (matches != 1) {
+        fc_cli_warn(cli, "give at least %d digits of exactly one key in fedcat reading-key list",
+                    KEY_DIGITS_LEAST);
+        return FC_EXIT_MISSING;
+    }
+    if (!input->force && is_current(client, &found->participant, &found->public_key)) {
+        fc_cli_warn(cli, "this is the participant's current key. Without a copy, its groups and "
+                         "restricted offers are lost; to delete it anyway, add --force");
+        return FC_EXIT_USAGE;
+    }
+    enum fc_err err = fc_reading_key_remove(&cli->home, &found->participant, &found->public_key);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "cannot delete the key");
+    }
+    err = fc_private_views_sweep(&cli->home);
+    return err == FC_OK ? FC_EXIT_OK
+                        : fc_cli_fail(cli, err, "cannot delete the offers that it opened");
+}
+
+static enum fc_exit run_list(struct fc_cli *cli, struct fc_client *client,
+                             const struct fc_reading_keys *keys)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < keys->count && status == FC_EXIT_OK; i++) {
+        const struct fc_reading_key *key = &keys->list[i];
+        status = print_key(cli, &key->participant, &key->public_key,
+                           is_current(client, &key->participant, &key->public_key));
+    }
+    if (keys->unusable > 0) {
+        fc_cli_warn(cli,
+                    "%zu of the files %s/keys/reading-*.key are damaged, or not private to their "
+                    "owner (chmod 600)",
+                    keys->unusable, cli->home.path);
+        return FC_EXIT_PARTLY;
+    }
+    return status;
+}
+
+static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    const struct input *input = ctx;
+    struct fc_reading_keys keys;
+    struct fc_hash participant;
+    if (is_verb(input, "new")) {
+        return run_new(cli, client, input);
+    }
+    if (is_verb(input, "import")) {
+        return fc_reading_key_import(cli, client, input->argument);
+    }
+    bool is_of_one = is_verb(input, "export") || input->key.as || input->key.key_file;
+    enum fc_exit status =
+        is_of_one ? fc_provider_find(cli, client, &input->key, &participant) : FC_EXIT_OK;
+    if (status != FC_EXIT_OK) {
+        return status;
+    }
+    if (is_verb(input, "export")) {
+        return fc_reading_key_export(cli, client, &participant, input->argument);
+    }
+    enum fc_err err = fc_reading_keys_load(&cli->home, is_of_one ? &participant : NULL, &keys);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
+    }
+    status = is_verb(input, "list") ? run_list(cli, client, &keys)
+                                    : run_delete(cli, client, input, &keys);
+    fc_reading_keys_finish(&keys);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_run(cli, argc, argv, &input, work);
+}
+
+const struct fc_command fc_command_reading_key = {
+    .name = "reading-key",
+    .family = "life",
+    .args = "new | list | export FILE | import FILE|DIR | delete KEY",
+    .summary = "Manage the keys that open restricted offers",
+    .help =
+        "new makes a participant's reading key and publishes its public half, so that providers "
+        "can encrypt to it. export and import keep a copy of it, or lend it to another node, "
+        "which can then read for the participant but not sign. Backups leave reading keys out: "
+        "fedcat key export saves all of them in a folder, which import also reads.",
+    .example = "fedcat reading-key export reading.key",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,126 @@
+#include "node/cmd/catalogue/groups/provider.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "node/formats/restricted/reading_key.h"
+#include "node/state/home/marks.h"
+#include "node/state/restricted/reading_keys.h"
+
+static bool names_key_file(const struct fc_home *home, const char *name)
+{
+    char *path = NULL;
+    bool exists = fc_home_key_path(home, "feed", name, &path) == FC_OK && access(path, F_OK) == 0;
+    free(path);
+    return exists;
+}
+
+enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
+                              const struct fc_publisher_options *options,
+                              struct fc_hash *participant)
+{
+    struct fc_message_participant found;
+    struct fc_keyfile key;
+    char *path = NULL;
+    if (options->as && !options->key_file && !names_key_file(&cli->home, options->as)) {
+        return fc_client_find_participant(cli, client, options->as, participant) == FC_OK
+                   ? FC_EXIT_OK
+                   : cli->status;
+    }
+    if (fc_publisher_key_path(cli, options, &path) != FC_OK) {
+        free(path);
+        return cli->status;
+    }
+    enum fc_exit status = FC_EXIT_OK;
+    enum fc_err err = fc_keyfile_read(path, &key);
+    if (err != FC_OK) {
+        status = fc_cli_fail(cli, err, "%s", path);
+    } else if ((err = fc_client_by_feed_key(client, &key.public_key, &found)) != FC_OK) {
+        status = fc_cli_fail(cli, err, "the participant of %s", path);
+    } else {
+        *participant = found.id;
+    }
+    free(path);
+    return status;
+}
+
+enum fc_err fc_provider_reading_key(struct fc_client *client, const struct fc_hash *participant,
+                                    struct fc_key *key)
+{
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_READING_KEY_ENTRY));
+    struct fc_buf document = {0};
+    *key = (struct fc_key){0};
+    enum fc_err err = fc_client_content(client, participant, &key_hash, &document);
+    if (err == FC_OK) {
+        err = fc_reading_key_entry_parse(fc_buf_span(&document), key, NULL);
+    }
+    fc_buf_finish(&document);
+    return err;
+}
+
+enum fc_exit fc_provider_fail(struct fc_cli *cli, const struct fc_client *client, enum fc_err err)
+{
+    fc_cli_warn(cli, "%s", fc_client_explain(client, err));
+    return cli->status = fc_cli_exit(err);
+}
+
+static fc_version stored_version(struct fc_publisher *publisher)
+{
+    struct fc_message_participant participant;
+    return fc_client_participant(publisher->client, &publisher->participant, &participant) == FC_OK
+               ? participant.feed.version
+               : 0;
+}
+
+enum fc_exit fc_provider_send(struct fc_publisher *publisher, const struct fc_audience *audience,
+                              bool *has_signed)
+{
+    uint32_t changed;
+    fc_version before = stored_version(publisher);
+    *has_signed = false;
+    publisher->audience = *audience;
+    enum fc_err err = fc_publisher_send(publisher, NULL, 0, NULL, 0, &changed);
+    if (err != FC_OK) {
+        return fc_provider_fail(publisher->cli, publisher->client, err);
+    }
+    *has_signed = stored_version(publisher) > before;
+    return FC_EXIT_OK;
+}
+
+enum fc_exit fc_provider_repeat(struct fc_publisher *publisher, enum fc_group_action action,
+                                uint64_t *deltas)
+{
+    const struct fc_audience audience = {.action = action};
+    enum fc_exit status = FC_EXIT_OK;
+    *deltas = 0;
+    for (bool has_signed = true; has_signed && status == FC_EXIT_OK; *deltas += has_signed) {
+        status = fc_provider_send(publisher, &audience, &has_signed);
+    }
+    return status;
+}
+
+enum fc_exit fc_provider_new_reading_key(struct fc_publisher *publisher, struct fc_key *key)
+{
+    struct fc_cli *cli = publisher->cli;
+    uint64_t deltas;
+    bool has_signed;
+    enum fc_err err = fc_reading_key_create(&cli->home, &publisher->participant, key);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
+    }
+    fc_home_give_back(&cli->home); /* the node has to read it now */
+    const struct fc_audience audience = {.action = FC_GROUP_READING_KEY, .reading_key = *key};
+    fc_version before = publisher->version;
+    enum fc_exit status = fc_provider_send(publisher, &audience, &has_signed);
+    /* After any other failure the delta may have been signed, and will be submitted again. */
+    if ((status == FC_EXIT_REFUSED || status == FC_EXIT_USAGE) && publisher->version == before &&
+        fc_reading_key_remove(&cli->home, &publisher->participant, key) != FC_OK) {
+        fc_cli_warn(cli, "the unused key remains: see fedcat reading-key list");
+    }
+    if (status != FC_EXIT_OK) {
+        return status;
+    }
+    /* A mark that stays has no effect while a key is published. */
+    (void)!fc_mark_clear(&cli->home, FC_MARK_STOLEN, publisher->participant.b);
+    return fc_provider_repeat(publisher, FC_GROUP_REFRESH, &deltas);
+}

@@ -1,0 +1,138 @@
+#include "node/cmd/catalogue/search_follow.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "node/control/cli/client.h"
+#include "store/core/replica/news.h"
+
+enum { EVERY_S = 1, MATCHES_MAX = 1000 };
+
+struct follow {
+    struct fc_cli *cli;
+    struct fc_span query;
+    fc_search_follow_show *show;
+    uint64_t epoch; /* 0: no response from the node yet */
+    struct fc_news_mark mark;
+    struct fc_buf pending; /* the last response's matches: pairs of participant and key hash */
+    size_t shown;          /* of these */
+    sigset_t ending;
+};
+
+/* Makes one request; sets `*more` if further results are ready. */
+static enum fc_err ask(struct follow *follow, struct fc_client *client, bool *more)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    fc_pack_array(&arguments, 5);
+    fc_pack_str(&arguments, follow->query);
+    fc_pack_uint(&arguments, follow->epoch);
+    fc_pack_uint(&arguments, follow->mark.index);
+    fc_pack_uint(&arguments, follow->mark.version);
+    fc_pack_bin(&arguments, fc_span(follow->mark.key_hash.b, 32));
+    enum fc_err err = fc_client_call(client, FC_VERB_NEWS, &arguments, &in);
+    if (err != FC_OK) {
+        return err;
+    }
+    fc_unpack_array(&in, 6, 6);
+    follow->epoch = fc_unpack_uint(&in, UINT64_MAX);
+    follow->mark.index = fc_unpack_uint(&in, UINT64_MAX);
+    follow->mark.version = fc_unpack_uint(&in, UINT64_MAX);
+    follow->mark.key_hash = fc_message_get_hash(&in);
+    *more = fc_unpack_uint(&in, 1) == 1;
+    uint32_t count = fc_unpack_array(&in, 0, MATCHES_MAX);
+    for (uint32_t i = 0; i < 2 * count; i++) {
+        if (i % 2 == 0) {
+            fc_unpack_array(&in, 2, 2);
+        }
+        struct fc_hash hash = fc_message_get_hash(&in);
+        fc_buf_append(&follow->pending, hash.b, sizeof hash.b);
+    }
+    err = fc_unpack_end(&in);
+    return err == FC_OK ? fc_buf_check(&follow->pending) : err;
+}
+
+static enum fc_err show_pending(struct follow *follow, struct fc_client *client)
+{
+    const struct fc_hash *hashes = (const struct fc_hash *)(const void *)follow->pending.data;
+    for (; follow->shown < follow->pending.len / (2 * sizeof *hashes); follow->shown++) {
+        const struct fc_hash *match = &hashes[2 * follow->shown];
+        enum fc_err err = follow->show(follow->cli, client, &match[0], &match[1]);
+        if (err != FC_OK) {
+            return err;
+        }
+    }
+    fc_buf_clear(&follow->pending);
+    follow->shown = 0;
+    return FC_OK;
+}
+
+/* Shows all matches since the last poll. */
+static enum fc_exit tell(struct follow *follow, struct fc_client *client)
+{
+    bool more = true;
+    enum fc_err err = show_pending(follow, client);
+    while (more && err == FC_OK) {
+        err = ask(follow, client, &more);
+        if (err == FC_OK) {
+            err = show_pending(follow, client);
+        }
+    }
+    if (err == FC_OK || err == FC_E_CLOSED) { /* the node is stopping: resume when it is back */
+        return FC_EXIT_OK;
+    }
+    return fc_client_fail(follow->cli, client, err, "search");
+}
+
+/* Returns false if a termination signal arrived. */
+static bool wait_a_while(const struct follow *follow)
+{
+    const struct timespec pause = {.tv_sec = EVERY_S};
+    return sigtimedwait(&follow->ending, NULL, &pause) < 0;
+}
+
+enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query, fc_search_follow_show *show)
+{
+    struct follow follow = {.cli = cli, .query = query, .show = show};
+    struct fc_client *first = NULL;
+    enum fc_exit status = FC_EXIT_OK;
+    bool away = false;
+    if (fc_client_open(cli, &first) !=
+        FC_OK) { /* fails if there is no node; also locates its home */
+        return cli->status;
+    }
+    fc_client_close(first);
+    sigemptyset(&follow.ending);
+    sigaddset(&follow.ending, SIGINT);
+    sigaddset(&follow.ending, SIGTERM);
+    sigaddset(&follow.ending, SIGHUP);
+    sigprocmask(SIG_BLOCK, &follow.ending, NULL);
+    do {
+        struct fc_client *client = NULL;
+        /* Without a node this process would open the store, and keep a node from starting. */
+        if (!fc_client_node_runs(cli)) {
+            if (!away) {
+                fc_cli_note(cli, "the node in %s is not running; waiting for it to start",
+                            cli->home.path);
+            }
+            away = true;
+            continue;
+        }
+        away = false;
+        if (fc_client_open(cli, &client) != FC_OK) {
+            status = cli->status;
+            break;
+        }
+        if (fc_client_running(client)) {
+            status = tell(&follow, client);
+        }
+        fc_client_close(client);
+        if (fflush(stdout) != 0) {
+            status = FC_EXIT_FAILED;
+        }
+    } while (status == FC_EXIT_OK && wait_a_while(&follow));
+    fc_buf_finish(&follow.pending);
+    return status;
+}

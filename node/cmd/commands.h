@@ -1,0 +1,11 @@
+/* Command table. To add a command, define `const struct fc_command fc_command_NAME` in its own file
+ * and list it in commands.c; help, manual page and completion are generated from the table. */
+#ifndef FC_NODE_CMD_COMMANDS_H
+#define FC_NODE_CMD_COMMANDS_H
+
+#include "node/control/cli/cli.h"
+
+/* NULL-terminated, in the order of --help. */
+extern const struct fc_command *const fc_commands[];
+
+#endif

@@ -1,0 +1,113 @@
+#include "node/cmd/governance/block_list.h"
+
+#include "node/control/cli/rules_client.h"
+#include "node/os/terminal.h"
+
+static enum fc_err put_json(void *ctx, const struct fc_block *block)
+{
+    struct fc_json *json = ctx;
+    if (block->lifted)
+        return FC_OK;
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "participant", &block->participant);
+    fc_json_span(json, "name", block->name);
+    if (block->key.len > 0)
+        fc_json_span(json, "key", block->key);
+    else
+        fc_json_null(json, "key");
+    fc_json_hash(json, "key_hash", &block->key_hash);
+    fc_json_span(json, "reason", block->reason);
+    fc_json_uint(json, "serial", block->serial);
+    fc_json_hash(json, "record", &block->record);
+    fc_json_end(json);
+    return FC_OK;
+}
+
+static void put_block(const struct fc_block *block)
+{
+    char hex[65];
+    fc_hex(block->key_hash.b, sizeof block->key_hash.b, hex);
+    if (block->key.len > 0)
+        fc_terminal_put(stdout, block->key, FC_KEY_BYTES_MAX, false);
+    else
+        printf("%s (hash of a deleted key)", hex);
+    fputs(" of ", stdout);
+    fc_terminal_put(stdout, block->name, FC_TEXT_BYTES_MAX, false);
+    if (block->lifted) {
+        puts(": the block was lifted; publish the document again");
+        return;
+    }
+    fputs(": taken down by the governors: ", stdout);
+    fc_terminal_put(stdout, block->reason.len ? block->reason : fc_span_str("no reason given"),
+                    FC_TEXT_BYTES_MAX, false);
+    putchar('\n');
+}
+
+static enum fc_err put_status_line(void *ctx, const struct fc_block *block)
+{
+    (void)ctx;
+    printf("%-12s", block->lifted ? "unblocked" : "blocked");
+    put_block(block);
+    return FC_OK;
+}
+
+void fc_status_blocks_print(struct fc_client *client)
+{
+    enum fc_err err = fc_client_blocks(client, NULL, true, put_status_line, NULL);
+    if (err != FC_OK)
+        printf("%-12sunknown: %s\n", "blocked", fc_client_explain(client, err));
+}
+
+void fc_status_blocks_json(struct fc_json *json, struct fc_client *client)
+{
+    fc_json_array(json, "blocked");
+    enum fc_err err = fc_client_blocks(client, NULL, true, put_json, json);
+    fc_json_end(json);
+    if (err != FC_OK)
+        fc_json_text(json, "blocked_error", fc_client_explain(client, err));
+}
+
+static enum fc_err put_line(void *ctx, const struct fc_block *block)
+{
+    size_t *count = ctx;
+    if (!block->lifted) {
+        put_block(block);
+        ++*count;
+    }
+    return FC_OK;
+}
+
+static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *input)
+{
+    struct fc_json *json = cli->json ? fc_json_create() : NULL;
+    size_t count = 0;
+    (void)input;
+    fc_json_array(json, NULL);
+    enum fc_err err = cli->json ? fc_client_blocks(client, NULL, false, put_json, json)
+                                : fc_client_blocks(client, NULL, false, put_line, &count);
+    fc_json_end(json);
+    if (err != FC_OK) {
+        fc_json_destroy(json);
+        return fc_client_fail(cli, client, err, "cannot list the blocks");
+    }
+    if (cli->json)
+        return fc_cli_print_json(cli, json);
+    if (count == 0)
+        fc_cli_note(cli, "no key is blocked");
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    return fc_client_run(cli, argc, argv, NULL, list);
+}
+
+const struct fc_command fc_command_blocks = {
+    .name = "blocks",
+    .family = "governance",
+    .summary = "List the keys that the governors have blocked",
+    .help = "Every version of a blocked key is withheld. fedcat takedown blocks a key, and fedcat "
+            "takedown --lift ends the block.",
+    .example = "fedcat blocks --json",
+    .run = run,
+};

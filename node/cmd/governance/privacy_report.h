@@ -1,0 +1,24 @@
+/* Reports on privacy: of this node for `status`, and of all nodes for governors. */
+#ifndef FC_NODE_CMD_GOVERNANCE_PRIVACY_REPORT_H
+#define FC_NODE_CMD_GOVERNANCE_PRIVACY_REPORT_H
+
+#include "node/control/cli/cli.h"
+#include "store/core/ledger/ledger.h"
+#include "store/core/rules/privacy.h"
+
+/* The node's state when it last ran. Prints nothing for an ordinary public node. */
+void fc_status_privacy_print(const struct fc_home *home);
+/* Writes the member "privacy". */
+void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home);
+
+/* The rule as this home knows it. */
+struct fc_privacy_rule fc_privacy_rule_of_home(const struct fc_home *home,
+                                               const struct fc_ledger *ledger);
+/* Whether the node has announced that it would apply the rule. */
+bool fc_privacy_node_complies(const struct fc_node *node);
+/* Prints one line: key, operator, release and what the node does about the rule. */
+void fc_privacy_node_print(const struct fc_ledger *ledger, const struct fc_node *node, FILE *out);
+/* Lists the nodes that may stay public under the rule, if there are any. */
+void fc_privacy_warn_of_nodes(const struct fc_cli *cli, const struct fc_ledger *ledger);
+
+#endif

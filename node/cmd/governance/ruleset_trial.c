@@ -1,0 +1,235 @@
+#include "node/cmd/governance/ruleset_trial.h"
+
+#include <inttypes.h>
+
+#include "node/cmd/review/quorum/ruleset_proposal.h"
+#include "node/os/terminal.h"
+#include "store/core/record/part.h"
+#include "store/derived/rules/judge.h"
+#include "store/derived/rules/summary.h"
+#include "store/util/hash_map.h"
+#include "store/util/list.h"
+
+enum { CAUSES_SHOWN = 10, OUTCOMES = FC_JUDGED_UNCHECKED + 1 };
+
+struct feed {
+    struct fc_hash participant;
+    char name[FC_TEXT_BYTES_MAX + 1];
+    uint64_t counts[OUTCOMES]; /* by enum fc_judged; the total at 0 */
+};
+struct cause { /* a violation, or a reason why entries cannot be checked */
+    char *text, *example;
+    uint64_t entries, last_entry;
+};
+struct trial {
+    struct fc_client *client;
+    struct fc_judge *judge;
+    struct fc_progress progress;
+    struct feed *feeds, *feed;
+    size_t feed_count, cause_count;
+    struct cause *causes;
+    struct fc_hash_map cause_index; /* by the hash of the text */
+    uint64_t counts[OUTCOMES];
+};
+
+static enum fc_err add_feed(void *ctx, const struct fc_message_participant *participant)
+{
+    struct trial *trial = ctx;
+    struct fc_record record;
+    struct fc_certificate certificate;
+    if (!fc_list_room_of(trial->feeds, trial->feed_count))
+        return FC_E_NOMEM;
+    struct feed *feed = &trial->feeds[trial->feed_count++];
+    *feed = (struct feed){.participant = participant->id};
+    enum fc_err err = fc_record_parse(participant->certificate, &record);
+    if (err == FC_OK)
+        err = fc_certificate_parse(&record, &certificate);
+    if (err == FC_OK)
+        (void)snprintf(feed->name, sizeof feed->name, "%.*s", (int)certificate.name.len,
+                       (const char *)certificate.name.data);
+    return err;
+}
+
+static enum fc_err count_cause(struct trial *trial, const char *text, struct fc_span key)
+{
+    const struct fc_hash hash = fc_key_hash(fc_span_str(text));
+    const size_t *known = fc_hash_map_get(&trial->cause_index, fc_span(hash.b, sizeof hash.b));
+    const size_t index = known ? *known : trial->cause_count;
+    if (!known) {
+        if (!fc_list_room_of(trial->causes, trial->cause_count))
+            return FC_E_NOMEM;
+        trial->causes[trial->cause_count++] =
+            (struct cause){.text = strdup(text), .example = (char *)fc_span_dup(key)};
+        if (!trial->causes[index].text || !trial->causes[index].example ||
+            fc_hash_map_add(&trial->cause_index, fc_span(hash.b, sizeof hash.b), &index,
+                            sizeof index) != FC_OK)
+            return FC_E_NOMEM;
+    }
+    trial->causes[index].entries += trial->causes[index].last_entry != trial->counts[0];
+    trial->causes[index].last_entry = trial->counts[0];
+    return FC_OK;
+}
+
+static enum fc_err count_causes(struct trial *trial, const struct fc_judgement *judgement,
+                                struct fc_span key)
+{
+    char text[1024];
+    enum fc_err err = FC_OK;
+    if (judgement->outcome == FC_JUDGED_UNCHECKED) {
+        (void)snprintf(text, sizeof text, "cannot be checked: %s", judgement->detail);
+        return count_cause(trial, text, key);
+    }
+    for (uint32_t i = 0; i < judgement->result_count && i < judgement->violations && err == FC_OK;
+         i++) {
+        const struct fc_violation *v = &judgement->results[i];
+        (void)snprintf(text, sizeof text, "%s%s%s: expected %s", v->property ? v->property : "",
+                       v->property && v->focus_class ? " of " : "",
+                       v->focus_class ? v->focus_class : "", v->expected);
+        err = count_cause(trial, text, key);
+    }
+    return err;
+}
+
+static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *content)
+{
+    const struct trial *trial = ctx;
+    const struct fc_hash key_hash = fc_key_hash(key);
+    return fc_client_content(trial->client, &trial->feed->participant, &key_hash, content);
+}
+
+static bool is_listed(const struct fc_message_entry *entry)
+{
+    return !entry->hidden && !fc_part_is(entry->entry.key);
+}
+
+static enum fc_err judge_entry(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
+                               struct fc_span content)
+{
+    struct trial *trial = ctx;
+    struct fc_judgement judgement = {.outcome = FC_JUDGED_UNCHECKED,
+                                     .detail = "the document is not on this node"};
+    const struct fc_judge_input input = {content, entry->entry.key, read_part, trial};
+    enum fc_err err = held == FC_E_MISSING || held == FC_E_WITHHELD ? FC_OK : held;
+    if (held == FC_OK)
+        err = fc_judge_document(trial->judge, &input, &judgement);
+    if (err != FC_OK)
+        return err;
+    trial->counts[judgement.outcome]++;
+    trial->feed->counts[judgement.outcome]++;
+    trial->feed->counts[0]++;
+    fc_progress_show(&trial->progress, ++trial->counts[0], 0);
+    return count_causes(trial, &judgement, entry->entry.key);
+}
+
+static int compare_causes(const void *left, const void *right)
+{
+    const struct cause *a = left, *b = right;
+    return a->entries == b->entries ? strcmp(a->text, b->text) : a->entries < b->entries ? 1 : -1;
+}
+
+static void print_text(const struct trial *trial, const struct fc_ruleset_draft *draft)
+{
+    const uint64_t *counts = trial->counts;
+    fc_proposal_print_change(draft->in_force, draft->rules, stdout);
+    printf("%" PRIu64 " of %" PRIu64 " %s would not conform; %" PRIu64 " would conform, %" PRIu64
+           " could not be checked, and no rule would apply to %" PRIu64 "\n",
+           counts[FC_JUDGED_VIOLATES], counts[0], fc_cli_entries(counts[0]),
+           counts[FC_JUDGED_CONFORMS], counts[FC_JUDGED_UNCHECKED], counts[FC_JUDGED_NO_RULE]);
+    for (size_t i = 0; i < trial->feed_count; i++) {
+        const struct feed *feed = &trial->feeds[i];
+        if (feed->counts[FC_JUDGED_VIOLATES] == 0)
+            continue;
+        printf("%8" PRIu64 " of %" PRIu64 " from ", feed->counts[FC_JUDGED_VIOLATES],
+               feed->counts[0]);
+        fc_terminal_put_unwrapped(stdout, fc_span_str(feed->name));
+        putchar('\n');
+    }
+    for (size_t i = 0; i < trial->cause_count && i < CAUSES_SHOWN; i++) {
+        printf("%s%8" PRIu64 "  ", i == 0 ? "most frequent causes, by entries:\n" : "",
+               trial->causes[i].entries);
+        fc_terminal_put_unwrapped(stdout, fc_span_str(trial->causes[i].text));
+        fputs("\n          for example ", stdout);
+        fc_terminal_put_unwrapped(stdout, fc_span_str(trial->causes[i].example));
+        putchar('\n');
+    }
+    if (trial->cause_count > CAUSES_SHOWN)
+        printf("and %zu more; --json lists them\n", trial->cause_count - CAUSES_SHOWN);
+}
+
+static void counts_json(struct fc_json *json, const uint64_t counts[OUTCOMES])
+{
+    fc_json_uint(json, "entries", counts[0]);
+    for (enum fc_judged outcome = FC_JUDGED_CONFORMS; outcome <= FC_JUDGED_UNCHECKED; outcome++)
+        fc_json_uint(json, fc_judged_name(outcome), counts[outcome]);
+}
+
+static enum fc_exit print_json(struct fc_cli *cli, const struct trial *trial,
+                               const struct fc_ruleset_draft *draft)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_ruleset_change_json(json, draft->in_force, draft->rules);
+    counts_json(json, trial->counts);
+    fc_json_array(json, "participants");
+    for (size_t i = 0; i < trial->feed_count; i++) {
+        fc_json_object(json, NULL);
+        fc_json_hash(json, "participant", &trial->feeds[i].participant);
+        fc_json_text(json, "name", trial->feeds[i].name);
+        counts_json(json, trial->feeds[i].counts);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_array(json, "causes");
+    for (size_t i = 0; i < trial->cause_count; i++) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "text", trial->causes[i].text);
+        fc_json_uint(json, "entries", trial->causes[i].entries);
+        fc_json_text(json, "example", trial->causes[i].example);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static enum fc_err judge_all(struct trial *trial)
+{
+    enum fc_err err = fc_client_participants(trial->client, add_feed, trial);
+    for (size_t i = 0; i < trial->feed_count && err == FC_OK; i++) {
+        trial->feed = &trial->feeds[i];
+        const struct fc_client_documents wanted = {&trial->feed->participant, is_listed, trial,
+                                                   judge_entry};
+        err = fc_client_documents(trial->client, &wanted);
+        err = err == FC_E_MISSING ? FC_OK : err; /* it has published nothing */
+    }
+    if (err == FC_OK && trial->cause_count > 0)
+        qsort(trial->causes, trial->cause_count, sizeof *trial->causes, compare_causes);
+    return err;
+}
+
+enum fc_exit fc_ruleset_try(struct fc_cli *cli, struct fc_client *client,
+                            const struct fc_ruleset_draft *draft)
+{
+    struct trial trial = {.client = client};
+    enum fc_exit status = FC_EXIT_OK;
+    fc_progress_start(&trial.progress, cli, "entries checked:");
+    enum fc_err err = fc_judge_create(draft->rules, &trial.judge);
+    if (err == FC_OK)
+        err = judge_all(&trial);
+    fc_progress_end(&trial.progress);
+    if (err != FC_OK)
+        status = fc_client_fail(cli, client, err, "cannot check the catalogue");
+    else if (cli->json)
+        status = print_json(cli, &trial, draft);
+    else
+        print_text(&trial, draft);
+    for (size_t i = 0; i < trial.cause_count; i++) {
+        free(trial.causes[i].text);
+        free(trial.causes[i].example);
+    }
+    free(trial.causes);
+    free(trial.feeds);
+    fc_hash_map_finish(&trial.cause_index);
+    fc_judge_destroy(trial.judge);
+    return status;
+}

@@ -1,0 +1,125 @@
+/* `audit`: who changed what over HTTP. */
+#include "node/control/cli/cli.h"
+#include "node/state/access/audit_log.h"
+#include "store/util/date.h"
+
+struct input {
+    const char *user, *participant, *since;
+};
+
+struct listing {
+    struct fc_cli *cli;
+    struct input input;
+    size_t damaged;
+};
+
+static const struct fc_option options[] = {
+    {"user", 0, "WHO", "Only this user's changes (user id, subject, name or token name)",
+     FC_TEXT(user)},
+    {"participant", 'p', "ID", "Only changes to this participant (id or id prefix)",
+     FC_TEXT(participant)},
+    {"since", 0, "DATE", "Only changes from this day on, in UTC, such as 2026-03-01",
+     FC_TEXT(since)},
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    struct fc_date date;
+    if (input->since && (strlen(input->since) != 10 ||
+                         !fc_date_parse(fc_span_str(input->since), FC_DATE_RFC3339, &date)))
+        argp_error(state, "--since takes a date such as 2026-03-01");
+    if (input->participant && input->participant[strspn(input->participant, "0123456789abcdef")])
+        argp_error(state,
+                   "--participant takes an id, or its first digits; see fedcat participants");
+}
+
+static const char *text_of(const struct fc_json_value *event, const char *key)
+{
+    const char *text = fc_json_get_text(event, key);
+    return text ? text : "";
+}
+
+static bool is_selected(const struct input *input, const struct fc_json_value *event)
+{
+    const char *user = input->user, *participant = input->participant;
+    if (user && strncmp(text_of(event, "user"), user, strlen(user) < 12 ? 64 : strlen(user)) != 0 &&
+        strcmp(text_of(event, "subject"), user) != 0 && strcmp(text_of(event, "name"), user) != 0)
+        return false;
+    if (participant &&
+        strncmp(text_of(event, "participant"), participant, strlen(participant)) != 0)
+        return false;
+    return !input->since || strcmp(text_of(event, "time"), input->since) >= 0;
+}
+
+/* Prints a path with its ids and hashes cut to 12 digits, as other listings show them. */
+static void print_path(const char *path)
+{
+    while (*path) {
+        size_t length = strcspn(path + 1, "/") + 1;
+        bool is_hash = length == 65 && strspn(path + 1, "0123456789abcdef") == 64;
+        printf("%.*s", is_hash ? 13 : (int)length, path);
+        path += length;
+    }
+}
+
+static void print_event(const struct fc_json_value *event, uint64_t status)
+{
+    const char *name = text_of(event, "name"), *path = text_of(event, "path");
+    const char *participant = text_of(event, "participant"), *key = text_of(event, "key_hash");
+    printf("%s  %03u  %s ", text_of(event, "time"), (unsigned)status, text_of(event, "method"));
+    print_path(path);
+    if (!strstr(path, participant))
+        printf("  participant %.12s", participant);
+    if (!strstr(path, key))
+        printf("  key %.12s", key);
+    printf("  by %s", text_of(event, "by"));
+    if (name[0])
+        printf(" %.12s \"%s\"", text_of(event, "user"), name);
+    putchar('\n');
+}
+
+static void show(void *ctx, struct fc_span line)
+{
+    struct listing *listing = ctx;
+    struct fc_json_value *event = NULL;
+    uint64_t status = 0;
+    bool valid = fc_json_parse(line, &event, NULL) == FC_OK &&
+                 fc_json_get_uint(event, "status", &status) == FC_OK;
+    listing->damaged += !valid;
+    if (valid && is_selected(&listing->input, event)) {
+        if (listing->cli->json)
+            printf("%.*s\n", (int)line.len, (const char *)line.data);
+        else
+            print_event(event, status);
+    }
+    fc_json_free(event);
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct listing listing = {.cli = cli};
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &listing.input);
+    if (status != FC_EXIT_OK)
+        return status;
+    enum fc_err err = fc_audit_read(&cli->home, show, &listing);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/audit", cli->home.path);
+    if (listing.damaged == 0)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "%s/audit: damaged lines were skipped: %zu", cli->home.path, listing.damaged);
+    return FC_EXIT_PARTLY;
+}
+
+const struct fc_command fc_command_audit = {
+    .name = "audit",
+    .family = "life",
+    .summary = "Show who changed what over HTTP",
+    .help = "Lists sign-ins, changes, and changes that a signed-in user was refused, oldest first, "
+            "each with its HTTP status. The log is in audit/ and names entries by the hash of "
+            "their key.",
+    .example = "fedcat audit --since 2026-03-01 --user shop",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,180 @@
+/* `grant`: which signed-in users may publish or read for which participants. */
+#include <stdlib.h>
+
+#include "node/control/cli/cli.h"
+#include "node/control/cli/client.h"
+#include "node/os/clock.h"
+#include "node/state/access/grant.h"
+#include "store/util/date.h"
+
+enum { SHORT_ID_DIGITS = 12 };
+
+struct input {
+    const char *verb, *user, *participant, *role;
+    bool read;
+};
+
+static const struct fc_option options[] = {
+    {"participant", 'p', "WHO",
+     "The participant (id, id prefix or name); without it, revoke removes all of the user's grants",
+     FC_TEXT(participant)},
+    {"role", 0, "ROLE",
+     "publisher or reader (of restricted offers); by default add grants publisher, and list and "
+     "revoke cover both",
+     FC_TEXT(role)},
+    {"read", 0, NULL, "With add: grant both roles", FC_FLAG(read)},
+    FC_ARGUMENT(verb, NULL),
+    FC_ARGUMENT(user, NULL),
+    {0}};
+
+static const char *const role_names[] = {"publisher", "reader"};
+
+/* Whether --role names this role, or is not given. */
+static bool selects(const struct input *input, enum fc_grant_role role)
+{
+    return !input->role || strcmp(input->role, role_names[role]) == 0;
+}
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    fc_cli_check_subcommand(state, input->verb,
+                            (const char *const[]){"list", "add", "revoke", NULL});
+    if ((strcmp(input->verb, "list") == 0) != !input->user)
+        argp_error(state, "add and revoke require a user id; list takes no argument");
+    if (strcmp(input->verb, "add") == 0 && !input->participant)
+        argp_error(state, "add requires --participant WHO");
+    if (!selects(input, FC_GRANT_PUBLISHER) && !selects(input, FC_GRANT_READER))
+        argp_error(state, "--role must be publisher or reader");
+    if (input->read && strcmp(input->verb, "add") != 0)
+        argp_error(state, "--read is only for add; use --role reader");
+}
+
+static enum fc_exit show(struct fc_cli *cli, const struct fc_grant *grant)
+{
+    char user[65], participant[65], created[FC_DATE_TEXT_BYTES];
+    fc_hex(grant->user.b, 32, user);
+    fc_hex(grant->participant.b, 32, participant);
+    if (!cli->json) {
+        printf("user %.*s  participant %.*s  %-9s  %s  %s  %s\n", SHORT_ID_DIGITS, user,
+               SHORT_ID_DIGITS, participant, role_names[grant->role],
+               fc_date_text(grant->created_ms, created), grant->name, grant->issuer);
+        return FC_EXIT_OK;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "user", user);
+    fc_json_text(json, "participant", participant);
+    fc_json_text(json, "issuer", grant->issuer[0] ? grant->issuer : NULL);
+    fc_json_text(json, "subject", grant->subject[0] ? grant->subject : NULL);
+    fc_json_text(json, "name", grant->name[0] ? grant->name : NULL);
+    fc_json_time(json, "created", grant->created_ms);
+    fc_json_text(json, "role", role_names[grant->role]);
+    fc_json_end(json);
+    enum fc_err err = fc_json_print(json, stdout, false);
+    fc_json_destroy(json);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
+}
+
+static bool read_id(const char *text, struct fc_hash *id)
+{
+    return strlen(text) == 64 && fc_unhex(text, id->b, sizeof id->b) == FC_OK;
+}
+
+/* A whole id needs no node, and may be that of an applicant. False: the error was reported. */
+static bool find_participant(struct fc_cli *cli, const char *who, struct fc_hash *id)
+{
+    struct fc_client *client = NULL;
+    if (read_id(who, id))
+        return true;
+    bool found = fc_client_open(cli, &client) == FC_OK &&
+                 fc_client_find_participant(cli, client, who, id) == FC_OK;
+    fc_client_close(client);
+    return found;
+}
+
+static enum fc_exit add(struct fc_cli *cli, const struct input *input,
+                        const struct fc_hash *participant)
+{
+    struct fc_caller caller = {0};
+    if (!read_id(input->user, &caller.id)) {
+        fc_cli_warn(cli, "a user id has 64 hexadecimal digits; users see theirs under \"My "
+                         "account\", and fedcat audit --json lists it");
+        return FC_EXIT_USAGE;
+    }
+    const uint64_t now_ms = fc_clock_wall_ms();
+    const bool publishes = selects(input, FC_GRANT_PUBLISHER);
+    enum fc_err err =
+        publishes ? fc_grant_add(&cli->home, &caller, participant, FC_GRANT_PUBLISHER, now_ms)
+                  : FC_OK;
+    if (err == FC_OK && (input->read || !publishes))
+        err = fc_grant_add(&cli->home, &caller, participant, FC_GRANT_READER, now_ms);
+    if (err != FC_E_BOUND)
+        return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot store the grant");
+    fc_cli_warn(cli, "this user has reached the limit of %d grants", FC_CALLER_PARTICIPANTS_MAX);
+    return FC_EXIT_USAGE;
+}
+
+static enum fc_exit revoke_grants(struct fc_cli *cli, const struct input *input,
+                                  const struct fc_hash *participant, const struct fc_grant *grants,
+                                  size_t count)
+{
+    size_t revoked = 0, len = strlen(input->user);
+    for (size_t i = 0; len >= SHORT_ID_DIGITS && i < count; i++) {
+        char digits[65];
+        fc_hex(grants[i].user.b, 32, digits);
+        if (strncmp(digits, input->user, len) != 0 || !selects(input, grants[i].role) ||
+            (participant && !fc_hash_eq(participant, &grants[i].participant)))
+            continue;
+        enum fc_err err = fc_grant_revoke(&cli->home, &grants[i]);
+        if (err != FC_OK)
+            return fc_cli_fail(cli, err, "cannot revoke the grant");
+        revoked++;
+    }
+    if (revoked == 0)
+        fc_cli_warn(cli, "there is no such grant; give the user id that fedcat grant list shows");
+    return revoked > 0 ? FC_EXIT_OK : FC_EXIT_MISSING;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct fc_hash id;
+    struct fc_grant *grants = NULL;
+    size_t count = 0;
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (input.participant && !find_participant(cli, input.participant, &id))
+        return cli->status;
+    const struct fc_hash *participant = input.participant ? &id : NULL;
+    if (strcmp(input.verb, "add") == 0)
+        return add(cli, &input, participant);
+    enum fc_err err = fc_grant_list(&cli->home, &grants, &count);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/grants", cli->home.path);
+    if (input.user)
+        status = revoke_grants(cli, &input, participant, grants, count);
+    for (size_t i = 0; !input.user && i < count && status == FC_EXIT_OK; i++) {
+        if (selects(&input, grants[i].role) &&
+            (!participant || fc_hash_eq(participant, &grants[i].participant)))
+            status = show(cli, &grants[i]);
+    }
+    free(grants);
+    return status;
+}
+
+const struct fc_command fc_command_grant = {
+    .name = "grant",
+    .family = "life",
+    .args = "list | add USER | revoke USER",
+    .summary = "List, add and revoke users' rights to publish and read",
+    .help = "A grant lets a signed-in user publish for a participant, or read its restricted "
+            "offers. Users who apply in the "
+            "browser get both for their own organisation. USER is the id that users see under \"My "
+            "account\". Changes take effect immediately.",
+    .example = "fedcat grant revoke 3fa85f645717 --participant \"Nimbus Cloud\"",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,330 @@
+/* `fedcat leave`: withdraws a participant from the federation. */
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "node/cmd/node/dependants.h"
+#include "node/cmd/node/peer_wait.h"
+#include "node/cmd/node/withdraw.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/identity.h"
+#include "node/control/cli/output.h"
+#include "node/control/cli/prompt.h"
+#include "store/core/ledger/restart.h"
+#include "store/util/os/file.h"
+
+enum { DEFAULT_WAIT_MS = 60 * 1000 };
+
+struct input {
+    struct fc_publisher_options key;
+    const char *out, *reason;
+    uint64_t wait_ms;
+    bool yes, force;
+};
+
+static const struct fc_option options[] = {
+    {"yes", 'y', NULL, "Do not ask for confirmation", FC_FLAG(yes)},
+    {"force", 0, NULL, "Leave even if this cuts off hosted participants or other nodes",
+     FC_FLAG(force)},
+    {"reason", 0, "TEXT", "Reason for the removal, visible to everyone", FC_TEXT(reason)},
+    {"wait", 0, "TIME", "How long to wait for a peer at each step (default: 1m)",
+     FC_DURATION(wait_ms)},
+    {"out", 'o', "FILE",
+     "Output file for the removal (default: removal-ID.fcr in the node's "
+     "directory)",
+     FC_TEXT(out)},
+    FC_PUBLISHER_OPTIONS,
+    {0}};
+
+struct leaving {
+    struct fc_cli *cli;
+    const struct input *input;
+    struct fc_publisher publisher;
+    struct fc_peer_wait wait;
+    struct fc_ledger *ledger;
+    struct fc_participant member;
+    struct fc_key this_node;
+    bool needs_peer; /* others run nodes, and this one is still entitled to reach them */
+    uint64_t paused, deleted, retired;
+};
+
+/* -- before anything changes ------------------------------------------------------------------- */
+
+static bool has_other_nodes(const struct leaving *at)
+{
+    for (size_t i = 0; i < fc_ledger_node_count(at->ledger); i++) {
+        struct fc_node node;
+        fc_ledger_node_at(at->ledger, i, &node);
+        if (!fc_hash_eq(&node.participant, &at->member.id) && !fc_key_eq(&node.key, &at->this_node))
+            return true;
+    }
+    return false;
+}
+
+/* A node that was retired cannot reach its peers: then only the removal is left to write. */
+static enum fc_exit check_node(struct leaving *at, uint64_t entries)
+{
+    struct fc_participant owner;
+    bool listed = fc_identity_by_node(at->ledger, &at->this_node, &owner);
+    bool done = entries == 0 && fc_ledger_participant_node_count(at->ledger, &at->member.id) == 0;
+    at->needs_peer = has_other_nodes(at) && (listed || !done);
+    if (!at->needs_peer)
+        return FC_EXIT_OK;
+    if (listed && fc_client_running(at->wait.client) && fc_peer_wait_connected(&at->wait) == FC_OK)
+        return FC_EXIT_OK;
+    fc_cli_warn(at->cli,
+                "%s, so no peer would learn of the deletion; nothing was changed. Check fedcat "
+                "status, or ask the governors to run fedcat revoke --remove",
+                !listed                              ? "this node is not a member's node"
+                : fc_client_running(at->wait.client) ? "this node has no peer"
+                                                     : "this node is not running");
+    return FC_EXIT_BUSY;
+}
+
+static enum fc_exit confirm(struct leaving *at, uint64_t entries)
+{
+    struct fc_cli *cli = at->cli;
+    struct fc_ask ask;
+    size_t nodes = fc_ledger_participant_node_count(at->ledger, &at->member.id);
+    if (fc_dependants_warn(cli, at->ledger, &at->member.id, &at->this_node) && !at->input->force) {
+        fc_cli_warn(
+            cli, "others depend on this node; nothing was changed. To leave anyway, add --force");
+        return FC_EXIT_REFUSED;
+    }
+    if (at->input->yes)
+        return FC_EXIT_OK;
+    fprintf(stderr,
+            "This deletes %" PRIu64 " %s of %s on every node, and retires its %zu node%s.\n",
+            entries, fc_cli_entries(entries), at->publisher.name, nodes, nodes == 1 ? "" : "s");
+    fc_ask_begin(&ask, cli);
+    bool agreed = fc_ask_yes(&ask, "Leave the federation", false);
+    fc_ask_finish(&ask);
+    if (!agreed)
+        fc_cli_warn(cli, "nothing was changed%s", ask.terminal ? "" : "; to confirm, add --yes");
+    return agreed ? FC_EXIT_OK : FC_EXIT_USAGE;
+}
+
+/* -- the steps --------------------------------------------------------------------------------- */
+
+static enum fc_exit wait_for_peer(struct leaving *at)
+{
+    uint64_t entries = 0;
+    enum fc_err err = at->needs_peer ? fc_peer_wait_replicated(&at->wait) : FC_OK;
+    if (err == FC_OK)
+        err = fc_withdraw_count(&at->publisher, &entries);
+    if (err == FC_OK && entries == 0)
+        return FC_EXIT_OK;
+    if (err == FC_OK)
+        fc_cli_warn(at->cli,
+                    "entries were published meanwhile: stop whatever publishes for %s, "
+                    "and run this command again",
+                    at->publisher.name);
+    else if (err == FC_E_AGAIN)
+        fc_cli_warn(at->cli, "the entries are deleted here, but no peer has confirmed that yet: "
+                             "keep the node running, and run this command again");
+    else if (err == FC_E_FORMAT)
+        fc_cli_warn(at->cli,
+                    "the node runs an older release: restart it, and run this command again");
+    else
+        return fc_client_fail(at->cli, at->wait.client, err, "cannot compare with a peer");
+    return FC_EXIT_PARTLY;
+}
+
+/* The publisher has opened the key already, unless the node signs with it. */
+static enum fc_exit open_feed_key(struct leaving *at, struct fc_keyfile *key)
+{
+    char **names = NULL, *path = NULL;
+    size_t count = 0;
+    if (at->publisher.own) {
+        *key = at->publisher.key.key;
+        return FC_EXIT_OK;
+    }
+    const struct fc_home *home = &at->cli->home;
+    enum fc_err err = fc_home_keys(home, "feed", &names, &count);
+    for (size_t i = 0; i < count && err == FC_OK && !path; i++) {
+        struct fc_key public_key = fc_identity_key(home, "feed", names[i]);
+        if (fc_key_eq(&public_key, &at->publisher.feed_key))
+            err = fc_home_key_path(home, "feed", names[i], &path);
+    }
+    if (err == FC_OK)
+        err = path ? fc_keyfile_open(path, fc_span(NULL, 0), key) : FC_E_MISSING;
+    fc_home_names_free(names, count);
+    free(path);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(at->cli, err, "the feed key");
+}
+
+/* Retires either this node or the participant's others. */
+static enum fc_exit retire(struct leaving *at, bool this_node)
+{
+    struct fc_keyfile feed = {0};
+    enum fc_exit status = open_feed_key(at, &feed);
+    size_t count = fc_ledger_participant_node_count(at->ledger, &at->member.id);
+    for (size_t i = 0; i < count && status == FC_EXIT_OK; i++) {
+        struct fc_node node;
+        fc_ledger_participant_node_at(at->ledger, &at->member.id, i, &node);
+        if (fc_key_eq(&node.key, &at->this_node) != this_node)
+            continue;
+        status = fc_withdraw_node(&at->publisher, &feed, at->ledger,
+                                  &at->member.certificate->certificate, &node);
+        at->retired += status == FC_EXIT_OK;
+    }
+    fc_keyfile_wipe(&feed);
+    return status;
+}
+
+/* This node goes last, because the peers then refuse it. */
+static enum fc_exit retire_nodes(struct leaving *at)
+{
+    enum fc_exit status = retire(at, false);
+    uint64_t others = at->retired;
+    if (status == FC_EXIT_OK && others > 0)
+        status = wait_for_peer(at);
+    if (status == FC_EXIT_OK)
+        status = retire(at, true);
+    if (status != FC_EXIT_OK || at->retired == others || !at->needs_peer ||
+        fc_peer_wait_disconnected(&at->wait) == FC_OK)
+        return status;
+    fc_cli_warn(at->cli, "peers are still connected and may not know that this node is retired: "
+                         "keep it running until the governors have signed the removal");
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit write_removal(struct leaving *at, const struct fc_held *charter,
+                                  const char *path)
+{
+    const struct fc_revocation removal = {.federation =
+                                              at->member.certificate->certificate.federation,
+                                          .charter = charter->record.hash,
+                                          .participant = at->member.id,
+                                          .g = fc_ledger_last_g(at->ledger, &at->member.id),
+                                          .mode = FC_REVOKE_REMOVE,
+                                          .reason = fc_span_str(at->input->reason)};
+    struct fc_buf body = {0}, record = {0};
+    enum fc_err err = fc_revocation_body(&removal, &body);
+    if (err == FC_OK)
+        err = fc_record_write(FC_RECORD_REVOCATION, fc_buf_span(&body), NULL, 0, &record);
+    if (err == FC_OK)
+        err = fc_output_write(at->cli, at->ledger, path, fc_buf_span(&record), 0644);
+    fc_buf_finish(&body);
+    fc_buf_finish(&record);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(at->cli, err, "%s", path);
+}
+
+/* -- the command ------------------------------------------------------------------------------- */
+
+/* `path` is NULL if the governors have removed the participant already. */
+static enum fc_exit report(const struct leaving *at, const char *path)
+{
+    if (at->cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_json_hash(json, "participant", &at->member.id);
+        fc_json_uint(json, "sources_paused", at->paused);
+        fc_json_uint(json, "deleted", at->deleted);
+        fc_json_bool(json, "confirmed_by_peer", at->needs_peer);
+        fc_json_uint(json, "nodes_retired", at->retired);
+        fc_json_text(json, "file", path);
+        fc_json_end(json);
+        return fc_cli_print_json(at->cli, json);
+    }
+    if (!path) {
+        printf("%s has already been removed by the governors.\n", at->publisher.name);
+        return FC_EXIT_OK;
+    }
+    printf("%s has left.\n  sources paused   %" PRIu64 "\n  entries deleted  %" PRIu64
+           "%s\n  nodes retired    %" PRIu64 "\nSend %s to a governor, who signs it with fedcat "
+           "review FILE.\n",
+           at->publisher.name, at->paused, at->deleted,
+           at->needs_peer ? ", confirmed by a peer" : "", at->retired, path);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit leave(struct leaving *at, const char *path)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    uint64_t entries = 0;
+    const struct fc_held *charter = fc_governance_charter(at->cli, at->ledger, &status);
+    if (!charter)
+        return status;
+    enum fc_err err = fc_withdraw_count(&at->publisher, &entries);
+    if (err != FC_OK)
+        return fc_client_fail(at->cli, at->wait.client, err, at->publisher.name);
+    status = confirm(at, entries);
+    if (status == FC_EXIT_OK)
+        status = check_node(at, entries);
+    if (status == FC_EXIT_OK)
+        status = fc_withdraw_sources(&at->publisher, at->input->wait_ms, &at->paused);
+    if (status == FC_EXIT_OK)
+        status = fc_withdraw_entries(&at->publisher, &at->deleted);
+    if (status == FC_EXIT_OK)
+        status = wait_for_peer(at);
+    if (status == FC_EXIT_OK)
+        status = retire_nodes(at);
+    if (status == FC_EXIT_OK)
+        status = write_removal(at, charter, path);
+    return status == FC_EXIT_OK ? report(at, path) : status;
+}
+
+static enum fc_exit leave_if_member(struct leaving *at)
+{
+    char hex[65], name[32];
+    const struct fc_held *revocation = at->member.revocation;
+    if (revocation && revocation->revocation.mode == FC_REVOKE_REMOVE)
+        return report(at, NULL);
+    if (revocation) {
+        fc_cli_warn(at->cli,
+                    "the feed of %s is frozen and cannot be changed: ask the governors to "
+                    "run fedcat revoke --remove",
+                    at->publisher.name);
+        return FC_EXIT_REFUSED;
+    }
+    if (at->input->out)
+        return leave(at, at->input->out);
+    fc_hex(at->member.id.b, 32, hex);
+    snprintf(name, sizeof name, "removal-%.12s.fcr", hex);
+    char *path = fc_home_path(&at->cli->home, name);
+    enum fc_exit status = path ? leave(at, path) : fc_cli_fail(at->cli, FC_E_NOMEM, "%s", name);
+    free(path);
+    return status;
+}
+
+static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    const struct input *input = ctx;
+    struct leaving at = {
+        .cli = cli, .input = input, .this_node = fc_identity_key(&cli->home, "node", "")};
+    enum fc_exit status = fc_governance_text(cli, "--reason", input->reason);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (fc_publisher_open(cli, client, &input->key, &at.publisher) != FC_OK)
+        return cli->status;
+    at.wait = (struct fc_peer_wait){client, at.publisher.participant, input->wait_ms};
+    status = fc_governance_from(cli, client, &at.ledger);
+    if (status == FC_EXIT_OK) {
+        enum fc_err err = fc_ledger_participant(at.ledger, &at.publisher.participant, &at.member);
+        status =
+            err == FC_OK ? leave_if_member(&at) : fc_cli_fail(cli, err, "%s", at.publisher.name);
+    }
+    fc_ledger_destroy(at.ledger);
+    fc_publisher_close(&at.publisher);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.reason = "left at its own request", .wait_ms = DEFAULT_WAIT_MS};
+    return fc_client_run(cli, argc, argv, &input, work);
+}
+
+const struct fc_command fc_command_leave = {
+    .name = "leave",
+    .family = "life",
+    .summary = "Leave the federation: delete all entries and retire the nodes",
+    .help =
+        "After confirmation, pauses the participant's sources, deletes its entries, waits until "
+        "a peer has the deletion, retires its nodes and writes a removal for the governors to "
+        "sign. The node must be running. If the command is interrupted, run it again. With "
+        "--as, a hosted participant leaves and the node stays.",
+    .example = "fedcat leave --as alpha.example",
+    .options = options,
+    .run = run,
+};

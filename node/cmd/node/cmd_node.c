@@ -1,0 +1,291 @@
+/* `fedcat node`: manages an operator's nodes. The certificate names the first; the operator's feed
+ * key authorises the others, without the governors. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/node/descriptor.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/control/cli/client.h"
+#include "node/control/cli/passphrase.h"
+#include "node/control/render/show.h"
+#include "node/state/config/config.h"
+#include "node/state/config/public_address.h"
+#include "node/state/home/node_operator.h"
+#include "store/core/ledger/replaced.h"
+#include "store/util/text.h"
+
+struct input {
+    const char *verb, *which, *as, *region;
+    const char *endpoints[FC_ENDPOINTS_MAX];
+    uint32_t endpoint_count;
+};
+
+static const struct fc_option options[] = {
+    {"endpoint", 'e', "tcp://HOST:PORT",
+     "Public endpoint of the added node (may be repeated; default: outgoing connections only)",
+     FC_TEXTS(endpoints, endpoint_count)},
+    {"region", 0, "TEXT", "The added node's location, such as DE or eu-central", FC_TEXT(region)},
+    {"as", 0, "NAME", "Sign with keys/feed-NAME.key (default: the node's operator)", FC_TEXT(as)},
+    FC_ARGUMENT(verb, NULL),
+    FC_ARGUMENT(which, NULL),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    input->verb = input->verb ? input->verb : "list";
+    bool lists = strcmp(input->verb, "list") == 0, adds = strcmp(input->verb, "add") == 0;
+    fc_cli_check_subcommand(state, input->verb, (const char *const[]){"list", "add", "drop", NULL});
+    if (lists != !input->which)
+        argp_error(state, "add and drop require a NODE-KEY; list takes no argument");
+    if (!adds && (input->endpoint_count > 0 || input->region))
+        argp_error(state, "--endpoint and --region are only valid with add");
+    if (input->endpoint_count == 1 && fc_address_is_none(input->endpoints[0]))
+        input->endpoint_count = 0;
+    for (uint32_t i = 0; i < input->endpoint_count; i++)
+        if (!fc_endpoint_is_public(fc_span_str(input->endpoints[i])))
+            argp_error(state, "invalid endpoint \"%s\"; example: tcp://node.example:7400",
+                       input->endpoints[i]);
+}
+
+/* -- the operator ------------------------------------------------------------------------------ */
+
+static enum fc_exit key_path(struct fc_cli *cli, const char *as, char **path)
+{
+    struct fc_config *config = NULL;
+    char fault[300];
+    if (as)
+        return fc_cli_key_path(cli, "feed", as, path);
+    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+        return fc_cli_exit(err);
+    }
+    enum fc_exit status = fc_cli_key_path(cli, "feed", config->operator_name, path);
+    fc_config_free(config);
+    return status;
+}
+
+static enum fc_exit find_operator(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                  const char *path, struct fc_participant *out)
+{
+    struct fc_keyfile key;
+    enum fc_err err = fc_keyfile_read(path, &key);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", path);
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        fc_ledger_participant_at(ledger, i, out);
+        if (fc_key_eq(&out->certificate->certificate.feed_key, &key.public_key) && !out->revocation)
+            return FC_EXIT_OK;
+    }
+    fc_cli_warn(cli,
+                "%s: no participant has this feed key: run this command on the node with the "
+                "operator's key",
+                path);
+    return FC_EXIT_REFUSED;
+}
+
+/* Listing needs no working key: the node may be a standby, or its key may have been replaced. */
+static bool find_listed(const struct fc_cli *cli, const struct fc_ledger *ledger, const char *as,
+                        const char *feed_path, struct fc_participant *out)
+{
+    struct fc_keyfile key;
+    const struct fc_certificate *standing = NULL;
+    char *path = fc_home_path(&cli->home, "keys/node.key");
+    bool found = !as && path && fc_keyfile_read(path, &key) == FC_OK &&
+                 fc_node_operator(ledger, &key.public_key, out) && !out->revocation;
+    free(path);
+    if (!found && fc_keyfile_read(feed_path, &key) == FC_OK)
+        standing = fc_ledger_replaced_key(ledger, &key.public_key);
+    return found ||
+           (standing && fc_ledger_participant(ledger, &standing->participant, out) == FC_OK);
+}
+
+/* -- listing ----------------------------------------------------------------------------------- */
+
+static enum fc_exit show_json(struct fc_cli *cli, const struct fc_ledger *ledger,
+                              const struct fc_participant *owner)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "operator", &owner->id);
+    fc_json_uint(json, "nodes_max", owner->certificate->certificate.quota_nodes);
+    fc_json_array(json, "nodes");
+    for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, &owner->id); i++) {
+        struct fc_node node;
+        char hex[65];
+        fc_ledger_participant_node_at(ledger, &owner->id, i, &node);
+        fc_hex(node.key.b, 32, hex);
+        fc_json_object(json, NULL);
+        fc_json_text(json, "key", hex);
+        fc_json_array(json, "endpoints");
+        for (uint32_t j = 0; j < node.endpoint_count; j++)
+            fc_json_span(json, NULL, node.endpoints[j]);
+        fc_json_end(json);
+        fc_json_span(json, "region", node.region);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static enum fc_exit show(struct fc_cli *cli, const struct fc_ledger *ledger,
+                         const struct fc_participant *owner)
+{
+    if (cli->json)
+        return show_json(cli, ledger, owner);
+    for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, &owner->id); i++) {
+        struct fc_node node;
+        char hex[65];
+        fc_ledger_participant_node_at(ledger, &owner->id, i, &node);
+        fc_hex(node.key.b, 32, hex);
+        printf("%s%s%.*s", hex, node.region.len > 0 ? "  " : "", (int)node.region.len,
+               (const char *)node.region.data);
+        for (uint32_t j = 0; j < node.endpoint_count; j++)
+            printf("  %.*s", (int)node.endpoints[j].len, (const char *)node.endpoints[j].data);
+        puts(node.endpoint_count > 0 ? "" : "  outgoing only");
+    }
+    return FC_EXIT_OK;
+}
+
+/* -- adding and dropping ----------------------------------------------------------------------- */
+
+static enum fc_exit sign(struct fc_cli *cli, struct fc_client *client, const char *path,
+                         const struct fc_ledger *ledger, const struct fc_participant *owner,
+                         const struct fc_descriptor *descriptor)
+{
+    struct fc_keyfile key = {0};
+    struct fc_buf record = {0};
+    struct fc_hash hash;
+    enum fc_exit status = FC_EXIT_OK;
+    if (fc_passphrase_open_key(cli, path, &key, &status) != FC_OK)
+        return status;
+    enum fc_err err = fc_descriptor_sign(ledger, &owner->certificate->certificate, descriptor,
+                                         &key.sign, &record);
+    if (err == FC_OK)
+        err = fc_client_submit_record(client, fc_buf_span(&record), &hash);
+    if (err != FC_OK)
+        status = fc_client_fail(cli, client, err, "cannot submit the node's descriptor");
+    fc_keyfile_wipe(&key);
+    fc_buf_finish(&record);
+    return status;
+}
+
+/* A node beyond the certificate's quota would displace another. */
+static enum fc_exit check_room(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               const struct fc_participant *owner)
+{
+    uint32_t most = owner->certificate->certificate.quota_nodes;
+    if (fc_ledger_participant_node_count(ledger, &owner->id) < most)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "the certificate's limit of %u nodes is reached: drop one, or ask the governors "
+                "for more (fedcat admit --quota-nodes)",
+                most);
+    return FC_EXIT_REFUSED;
+}
+
+/* Peers refuse an unknown node before it can show them its descriptor. */
+static enum fc_exit check_other(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                const struct fc_key *key)
+{
+    struct fc_keyfile own;
+    char *path = fc_home_path(&cli->home, "keys/node.key");
+    bool self = path && fc_keyfile_read(path, &own) == FC_OK && fc_key_eq(&own.public_key, key);
+    free(path);
+    if (!self || fc_ledger_node_count(ledger) <= 1)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "that is this node's own key, and peers refuse this node until they hear "
+                     "of it from another: run fedcat restore --recovery KEY --via MEMBER-URL");
+    return FC_EXIT_PARTLY;
+}
+
+static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const struct input *input,
+                           const struct fc_ledger *ledger, const struct fc_participant *owner,
+                           const char *path)
+{
+    struct fc_node node = {0};
+    struct fc_descriptor descriptor = {
+        .region = fc_span_str(input->region ? input->region : ""),
+        .retired = strcmp(input->verb, "drop") == 0,
+        .endpoint_count = input->endpoint_count,
+    };
+    if (fc_cli_key(input->which, &descriptor.node_key) != FC_OK) {
+        fc_cli_warn(cli,
+                    "\"%.80s\" is not a node key: expected the 64 digits that fedcat key list "
+                    "shows on that node",
+                    input->which);
+        return FC_EXIT_USAGE;
+    }
+    for (uint32_t i = 0; i < input->endpoint_count; i++)
+        descriptor.endpoints[i] = fc_span_str(input->endpoints[i]);
+    bool known = fc_ledger_node(ledger, &descriptor.node_key, &node) == FC_OK;
+    if (known && !fc_hash_eq(&node.participant, &owner->id)) {
+        fc_cli_warn(cli, "another participant runs that node; if it is hosted here, name its key "
+                         "with --as (see fedcat key list)");
+        return FC_EXIT_REFUSED;
+    }
+    if (!known && descriptor.retired) {
+        fc_cli_warn(cli, "%.16s... is not one of this operator's nodes (see fedcat node)",
+                    input->which);
+        return FC_EXIT_MISSING;
+    }
+    enum fc_exit status = known ? FC_EXIT_OK : check_room(cli, ledger, owner);
+    if (status == FC_EXIT_OK)
+        status = sign(cli, client, path, ledger, owner, &descriptor);
+    if (status == FC_EXIT_OK && !known)
+        status = check_other(cli, ledger, &descriptor.node_key);
+    struct fc_message_status now;
+    if (status == FC_EXIT_OK && fc_client_status(client, &now) == FC_OK &&
+        (now.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&now)))
+        fc_cli_warn(cli, "the change is stored, but peers refuse this node, so it does not reach "
+                         "them: see fedcat status");
+    else if (status == FC_EXIT_OK)
+        fc_cli_note(cli,
+                    descriptor.retired
+                        ? "%.16s... is no longer a node of %.*s"
+                        : "%.16s... is now a node of %.*s: the federation's nodes will accept it",
+                    input->which, (int)owner->certificate->certificate.name.len,
+                    (const char *)owner->certificate->certificate.name.data);
+    return status;
+}
+
+static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    const struct input *input = ctx;
+    struct fc_ledger *ledger = NULL;
+    struct fc_participant owner = {0};
+    char *path = NULL;
+    enum fc_exit status = key_path(cli, input->as, &path);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_from(cli, client, &ledger);
+    bool lists = strcmp(input->verb, "list") == 0;
+    if (status == FC_EXIT_OK && !(lists && find_listed(cli, ledger, input->as, path, &owner)))
+        status = find_operator(cli, ledger, path, &owner);
+    if (status == FC_EXIT_OK && owner.certificate)
+        status =
+            lists ? show(cli, ledger, &owner) : change(cli, client, input, ledger, &owner, path);
+    fc_ledger_destroy(ledger);
+    free(path);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_run(cli, argc, argv, &input, work);
+}
+
+const struct fc_command fc_command_node = {
+    .name = "node",
+    .family = "life",
+    .args = "[list | add NODE-KEY | drop NODE-KEY]",
+    .summary = "List, add and drop this operator's nodes",
+    .help = "Create a second node with fedcat init and fedcat join FILE, then add it on the node "
+            "that has the operator's feed key. Add it again when its endpoint changes.",
+    .example = "fedcat node add 5c1f... --endpoint tcp://second.nimbus.example:7400",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,71 @@
+/* `fedcat nodes`: the federation's nodes, and what each has announced about its program. */
+#include "node/cmd/governance/privacy_report.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/control/cli/client.h"
+
+static void put_announced(struct fc_json *json, const char *name, struct fc_span text)
+{
+    if (text.len > 0)
+        fc_json_span(json, name, text);
+    else
+        fc_json_null(json, name);
+}
+
+static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               const struct fc_node *node)
+{
+    struct fc_participant owner;
+    const bool known = fc_ledger_participant(ledger, &node->participant, &owner) == FC_OK;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_key(json, "key", &node->key);
+    fc_json_hash(json, "participant", &node->participant);
+    fc_json_span(json, "name", known ? owner.certificate->certificate.name : fc_span_str(""));
+    fc_json_span(json, "region", node->region);
+    put_announced(json, "release", node->release);
+    put_announced(json, "private", node->privacy);
+    fc_json_end(json);
+    enum fc_err err = fc_json_print(json, stdout, false);
+    fc_json_destroy(json);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
+}
+
+static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    struct fc_ledger *ledger = NULL;
+    enum fc_exit status = fc_governance_from(cli, client, &ledger);
+    (void)ctx;
+    for (size_t i = 0; status == FC_EXIT_OK && i < fc_ledger_node_count(ledger); i++) {
+        struct fc_node node;
+        fc_ledger_node_at(ledger, i, &node);
+        if (cli->json)
+            status = print_json(cli, ledger, &node);
+        else
+            fc_privacy_node_print(ledger, &node, stdout);
+    }
+    if (status == FC_EXIT_OK && !cli->json) {
+        const bool on = fc_privacy_rule_is_on(fc_privacy_rule_of_home(&cli->home, ledger));
+        (void)fflush(stdout);
+        fc_cli_note(cli, on ? "the privacy rule is on: nodes that follow it require a sign-in"
+                            : "as far as this node knows, the privacy rule is off: nodes that "
+                              "follow it let anyone read");
+    }
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    return fc_client_run(cli, argc, argv, NULL, list);
+}
+
+const struct fc_command fc_command_nodes = {
+    .name = "nodes",
+    .family = "life",
+    .summary = "List the federation's nodes and their releases",
+    .help = "Shows what each node has announced: its release, and whether it follows the rule that "
+            "makes a federation private. The first releases announce nothing, nor does a node that "
+            "cannot sign with its operator's feed key.",
+    .example = "fedcat nodes",
+    .run = run,
+};

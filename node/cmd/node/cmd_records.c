@@ -1,0 +1,214 @@
+/* `fedcat records`: writes the federation's records for governors who have no node. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/member_client.h"
+#include "node/cmd/review/quorum/records_age.h"
+#include "node/control/cli/output.h"
+#include "store/util/os/file.h"
+
+struct input {
+    const char *url, *out, *federation, *token_file;
+};
+
+static const struct fc_option options[] = {
+    {"out", 'o', "FILE", "Output file (default: records.fcr)", FC_TEXT(out)},
+    {"federation", 'f', "ID", "The expected federation id, obtained through another channel",
+     FC_TEXT(federation)},
+    {"token-file", 0, "FILE", "Read a private node with the token in this file",
+     FC_TEXT(token_file)},
+    FC_ARGUMENT(url, NULL),
+    {0}};
+
+/* The ledger verifies every record, so a member can withhold records but not forge them. */
+static enum fc_exit download(struct fc_cli *cli, const struct input *input,
+                             struct fc_ledger **ledger)
+{
+    const char *url = input->url;
+    struct fc_member *member = NULL;
+    struct fc_record_file file = {0};
+    enum fc_exit status = fc_member_open(cli, url, &member);
+    if (status == FC_EXIT_OK)
+        status = fc_member_records(member, input->token_file, &file.bytes);
+    if (status == FC_EXIT_OK) {
+        enum fc_err err = fc_record_file_split(&file);
+        if (err == FC_OK)
+            err = fc_governance_load(&file, ledger);
+        if (err != FC_OK)
+            status = fc_cli_fail(cli, err, "%s: invalid records", url);
+    }
+    fc_record_file_finish(&file);
+    fc_member_close(member);
+    return status;
+}
+
+static enum fc_exit check_federation(struct fc_cli *cli, const char *expected,
+                                     const struct fc_hash *federation)
+{
+    struct fc_hash id;
+    if (!expected || (fc_cli_hash(expected, &id) == FC_OK && fc_hash_eq(&id, federation)))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "the records are not those of the federation %.64s; nothing was written",
+                expected);
+    return FC_EXIT_REFUSED;
+}
+
+/* Refuses to replace a file with the records of another federation, or of a node that is behind. */
+static enum fc_exit check_replaced(struct fc_cli *cli, const char *path,
+                                   const struct fc_ledger *ledger)
+{
+    struct fc_record_file file;
+    struct fc_ledger *before = NULL;
+    const char *problem = NULL;
+    if (strcmp(path, "-") == 0 || !fc_governance_is_file(path) || strncmp(path, "/dev/", 5) == 0 ||
+        fc_record_file_read(path, &file) != FC_OK)
+        return FC_EXIT_OK;
+    const struct fc_held *old =
+        fc_governance_load(&file, &before) == FC_OK ? fc_ledger_charter(before, NULL) : NULL;
+    if (old && !fc_ledger_find(ledger, &fc_ledger_charter_version(before, 1)->record.hash))
+        problem = "is of another federation";
+    else if (old && !fc_ledger_find(ledger, &old->record.hash))
+        problem = "has a charter that this node lacks";
+    for (size_t i = 0; old && !problem && i < fc_ledger_participant_count(before); i++) {
+        struct fc_participant then, now;
+        fc_ledger_participant_at(before, i, &then);
+        if (!fc_hash_eq(&old->record.hash, &fc_ledger_charter(ledger, NULL)->record.hash))
+            break; /* a new charter may have dropped records */
+        uint64_t g = then.certificate->certificate.g;
+        if (fc_ledger_participant(ledger, &then.id, &now) != FC_OK ||
+            now.certificate->certificate.g < g ||
+            (now.certificate->certificate.g == g && then.revocation && !now.revocation))
+            problem = "has decisions that this node lacks";
+    }
+    fc_ledger_destroy(before);
+    fc_record_file_finish(&file);
+    if (problem)
+        fc_cli_warn(cli, "%s %s and was not replaced: use another node or another --out", path,
+                    problem);
+    return problem ? FC_EXIT_REFUSED : FC_EXIT_OK;
+}
+
+/* A record comes after those that it depends on, so that the file can also be submitted. */
+static int by_dependency(const void *a, const void *b)
+{
+    const struct fc_held *one = *(const struct fc_held *const *)a;
+    const struct fc_held *other = *(const struct fc_held *const *)b;
+    if (one->record.type != other->record.type)
+        return one->record.type < other->record.type ? -1 : 1;
+    if (one->record.type == FC_RECORD_CHARTER && one->charter.version != other->charter.version)
+        return one->charter.version < other->charter.version ? -1 : 1;
+    if (one->record.type == FC_RECORD_CERTIFICATE && one->certificate.r != other->certificate.r)
+        return one->certificate.r < other->certificate.r ? -1 : 1;
+    if (one->record.type == FC_RECORD_CERTIFICATE && one->certificate.g != other->certificate.g)
+        return one->certificate.g < other->certificate.g ? -1 : 1;
+    return fc_hash_cmp(&one->record.hash, &other->record.hash);
+}
+
+/* A file cannot hold a pin, so a charter that lost a settled dispute is left out. */
+static bool is_needed(const struct fc_ledger *ledger, const struct fc_held *held, bool disputed)
+{
+    if (held->record.type == FC_RECORD_CHARTER)
+        return disputed || fc_ledger_charter_version(ledger, held->charter.version) == held;
+    return held->record.type != FC_RECORD_CHECKPOINT && !fc_ledger_is_stray(ledger, held);
+}
+
+static enum fc_err write_records(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                                 const char *path, size_t *count)
+{
+    const struct fc_held **list = calloc(fc_ledger_record_count(ledger) + 1, sizeof(void *));
+    const struct fc_held *checkpoint = fc_records_newest_checkpoint(ledger);
+    struct fc_buf bytes = {0};
+    bool disputed = false;
+    if (!list)
+        return FC_E_NOMEM;
+    fc_ledger_charter(ledger, &disputed);
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++)
+        if (is_needed(ledger, fc_ledger_record_at(ledger, i), disputed))
+            list[(*count)++] = fc_ledger_record_at(ledger, i);
+    if (checkpoint)
+        list[(*count)++] = checkpoint;
+    qsort(list, *count, sizeof(void *), by_dependency);
+    for (size_t i = 0; i < *count; i++)
+        fc_buf_append(&bytes, list[i]->record.bytes.data, list[i]->record.bytes.len);
+    enum fc_err err = fc_buf_check(&bytes);
+    if (err == FC_OK)
+        err = fc_output_write(cli, ledger, path, fc_buf_span(&bytes), 0644);
+    fc_buf_finish(&bytes);
+    free(list);
+    return err;
+}
+
+static enum fc_exit report(struct fc_cli *cli, const char *path, const struct fc_ledger *ledger,
+                           size_t count)
+{
+    const struct fc_hash *federation = &fc_ledger_charter_version(ledger, 1)->record.hash;
+    uint64_t version = fc_ledger_charter(ledger, NULL)->charter.version;
+    char hex[65];
+    if (strcmp(path, "-") == 0)
+        return FC_EXIT_OK;
+    if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_json_text(json, "file", path);
+        fc_json_hash(json, "federation", federation);
+        fc_json_uint(json, "charter_version", version);
+        fc_json_uint(json, "participants", fc_ledger_participant_count(ledger));
+        fc_json_uint(json, "records", count);
+        fc_json_end(json);
+        return fc_cli_print_json(cli, json);
+    }
+    fc_hex(federation->b, 32, hex);
+    printf("Wrote %s, for --records\n  federation    %s\n  charter       %llu\n"
+           "  participants  %zu\n",
+           path, hex, (unsigned long long)version, fc_ledger_participant_count(ledger));
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit save(struct fc_cli *cli, const struct input *input,
+                         const struct fc_ledger *ledger)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    size_t count = 0;
+    if (!fc_governance_charter(cli, ledger, &status))
+        return status;
+    status = check_federation(cli, input->federation,
+                              &fc_ledger_charter_version(ledger, 1)->record.hash);
+    if (status == FC_EXIT_OK)
+        status = check_replaced(cli, input->out, ledger);
+    if (status != FC_EXIT_OK)
+        return status;
+    enum fc_err err = write_records(cli, ledger, input->out, &count);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", input->out);
+    fc_records_warn_age(cli, input->out, ledger);
+    return report(cli, input->out, ledger, count);
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.out = "records.fcr"};
+    struct fc_ledger *ledger = NULL;
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status == FC_EXIT_OK)
+        status =
+            input.url ? download(cli, &input, &ledger) : fc_governance_open(cli, NULL, &ledger);
+    if (status == FC_EXIT_OK)
+        status = save(cli, &input, ledger);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+const struct fc_command fc_command_records = {
+    .name = "records",
+    .family = "governance",
+    .args = "[URL]",
+    .summary = "Write the records file for governors who have no node",
+    .help = "Writes the charters, certificates, revocations and takedowns that this node holds, or "
+            "the member's node at URL, for the --records option of review, admit, revoke and the "
+            "other governance commands. Every signature is verified. Fetch the file again before "
+            "you sign.",
+    .example = "fedcat records https://catalogue.nimbus.example -o records.fcr",
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,486 @@
+/* `status`, `peers`, `digest`: is this node in sync, with whom, how far behind, how old? */
+#include <inttypes.h>
+#include <string.h>
+
+#include "node/cmd/catalogue/groups/gap_report.h"
+#include "node/cmd/catalogue/groups/group_report.h"
+#include "node/cmd/governance/block_list.h"
+#include "node/cmd/governance/privacy_report.h"
+#include "node/cmd/node/status_bootstrap.h"
+#include "node/cmd/node/status_hubs.h"
+#include "node/cmd/node/status_pending.h"
+#include "node/cmd/node/status_views.h"
+#include "node/control/cli/cli.h"
+#include "node/control/cli/client.h"
+#include "node/control/cli/key_report.h"
+#include "node/control/cli/verdict_text.h"
+#include "node/control/render/record_text.h"
+#include "node/control/render/show.h"
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+#include "node/state/erasure/erasure.h"
+#include "node/state/home/expiry.h"
+#include "node/state/home/restored.h"
+#include "node/state/home/revocation.h"
+#include "node/state/sparql/status.h"
+#include "store/util/date.h"
+
+static uint64_t age(uint64_t now_ms, uint64_t then_ms)
+{
+    return now_ms > then_ms ? now_ms - then_ms : 0;
+}
+
+/* Whom a line is about: the operator's name, else the begin of the node's key. */
+static void put_node(struct fc_span name, const struct fc_key *key)
+{
+    char hex[65];
+    if (name.len) {
+        fc_terminal_put(stdout, name, 40, false);
+    } else {
+        fc_hex(key->b, 32, hex);
+        printf("node %.12s", hex);
+    }
+}
+
+static void audit_text(const struct fc_message_status *status)
+{
+    const struct fc_core_audit *audit = &status->core.audit;
+    char text[FC_CLOCK_TEXT_BYTES];
+    if (!status->running) {
+        return;
+    }
+    if (audit->last_ms == 0) {
+        printf("compared    with no peer yet\n");
+        return;
+    }
+    printf("compared    %s ago with ", fc_clock_age(age(status->now_ms, audit->last_ms), text));
+    put_node(status->audit_name, &audit->peer);
+    if (audit->lacking) {
+        printf(": %u records were missing here and have been requested\n", audit->lacking);
+    } else if (audit->ahead) {
+        printf(": nothing is missing here, the peer lacks %u records\n", audit->ahead);
+    } else {
+        printf(": nothing is missing here\n");
+    }
+}
+
+static void witness_line(const struct fc_message_status *status,
+                         const struct fc_message_witness *witness)
+{
+    const struct fc_core_witness *about = &witness->about;
+    char text[FC_CLOCK_TEXT_BYTES];
+    printf("            ");
+    put_node(witness->name, &about->node_key);
+    switch (about->view) {
+    case FC_WITNESS_BEHIND:
+        printf(" is behind: it signed the catalogue that this node had until %s",
+               fc_date_text(about->as_of_ms, text));
+        break;
+    case FC_WITNESS_OTHER:
+        printf(" has had a different catalogue since %s", fc_date_text(about->since_ms, text));
+        break;
+    case FC_WITNESS_WITHHELD:
+        printf(" has had a different catalogue since %s", fc_date_text(about->since_ms, text));
+        printf(", with %" PRIu64 " feeds where this node has %" PRIu64, about->feeds,
+               about->own_feeds);
+        break;
+    }
+    printf(", last signed %s ago\n", fc_clock_age(age(status->now_ms, about->time_ms), text));
+}
+
+static void witnesses_text(const struct fc_message_status *status)
+{
+    char text[FC_CLOCK_TEXT_BYTES];
+    if (status->core.witnessed_ms) {
+        printf("checkpoints the latest that matches this node was signed %s ago\n",
+               fc_clock_age(age(status->now_ms, status->core.witnessed_ms), text));
+    } else if (status->witness_count) {
+        printf("checkpoints no other node's checkpoint matches this node: it may be cut off\n");
+    }
+    for (uint32_t i = 0; i < status->witness_count; i++) {
+        witness_line(status, &status->witnesses[i]);
+    }
+    if (status->witness_count && status->contested) {
+        printf("            (contested feeds can differ even if no node withholds anything)\n");
+    }
+}
+
+/* Who is hosted here and has to be renewed. */
+static void endings_text(const struct fc_cli *cli, const struct fc_message_status *status)
+{
+    char text[FC_EXPIRY_TEXT_BYTES];
+    for (uint32_t i = 0; i < status->ending_count; i++) {
+        const struct fc_message_ending *ending = &status->endings[i];
+        printf("%s%s", i == 0 ? fc_cli_red(cli) : "", i == 0 ? "renew       " : "            ");
+        printf("%s", i == 0 ? fc_cli_plain(cli) : "");
+        fc_terminal_put(stdout, ending->name, 60, false);
+        printf(": the certificate %s\n", fc_expiry_text(ending->until_ms, status->now_ms, text));
+    }
+    if (status->ending_total > status->ending_count) {
+        printf("            and %" PRIu64 " others\n", status->ending_total - status->ending_count);
+    }
+    if (status->ending_count > 0) {
+        printf("            governors renew it with fedcat review; to request that, repeat fedcat "
+               "join\n");
+    }
+}
+
+/* What is signed ahead of others' clocks is not news to them. */
+static void clock_text(const struct fc_message_status *status)
+{
+    const struct fc_held_back *held = &status->held_back;
+    char text[FC_DATE_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
+    if (status->clock.view != FC_CLOCK_GOOD) {
+        printf("clock       %s: the latest signature from peers is dated %s%s\n",
+               status->clock.view == FC_CLOCK_AHEAD ? "seems to be ahead" : "is behind",
+               fc_date_text(status->clock.others_ms, text),
+               status->clock.view == FC_CLOCK_AHEAD
+                   ? "; signing is suspended until the clock is corrected"
+                   : "");
+    }
+    if (held->feeds > 0) {
+        fc_hex(held->participant.b, sizeof held->participant.b, participant);
+        printf("held back   by other nodes until %s: feed %.8s, whose version %s is dated in the "
+               "future",
+               fc_date_text(held->until_ms, text), participant,
+               fc_version_text(held->version, version));
+        printf(held->feeds > 1 ? ", and %u more\n" : "\n", held->feeds - 1);
+    }
+}
+
+/* What somebody has to see to, outside of the node. */
+static void troubles_text(const struct fc_message_status *status)
+{
+    if (status->store_fault.len > 0) {
+        bool full = fc_span_eq(status->store_fault, fc_span_str(fc_err_text(FC_E_FULL)));
+        printf("disk        cannot write to the store: %.*s; %s\n", (int)status->store_fault.len,
+               (const char *)status->store_fault.data,
+               full ? "free some space and the node will resume automatically"
+                    : "see the node's log");
+    }
+    if (status->unanswered > 0) {
+        printf("names       no name server responds to the lookup of ");
+        fc_terminal_put(stdout, status->unanswered_host, 60, false);
+        if (status->unanswered > 1) {
+            printf(" and %u others", status->unanswered - 1);
+        }
+        printf(": see /etc/resolv.conf\n");
+    }
+}
+
+/* Prints the bootstrap report, unless a revocation explains it all. Returns why the node
+ * has no operator, or NULL if it has one. */
+static const char *membership_text(const struct fc_message_status *status,
+                                   const struct fc_status_bootstrap *bootstrap)
+{
+    if (status->health.left) {
+        puts("left        " FC_LEFT_TEXT "\nremedy      " FC_LEFT_REMEDY);
+        return "has left the federation, or its last node was dropped";
+    }
+    if (bootstrap->revoked) {
+        return "revoked";
+    }
+    if (bootstrap->retired) {
+        return "none: this node was retired";
+    }
+    if (status->health.restored && status->health.membership == FC_MEMBERSHIP_NONE) {
+        return "none until the restore is finished";
+    }
+    bool unreachable = fc_status_bootstrap_print(fc_buf_span(&bootstrap->report));
+    if (!fc_hash_is_zero(&status->operator_id)) {
+        return NULL;
+    }
+    return unreachable ? "unknown: only a peer can tell this node that it was admitted"
+                       : "not admitted yet";
+}
+
+static void refusals_text(const struct fc_message_status *status)
+{
+    if (fc_show_refused(status))
+        printf("refused     peers do not accept this node: its operator was revoked, the node was "
+               "dropped, or\n"
+               "            they lack its certificate; ask the governors\n");
+    else if (status->core.refusing > 0 && status->health.membership == FC_MEMBERSHIP_MEMBER)
+        printf("refused     by %u of the nodes that this one has reached, which may not have heard "
+               "of it yet\n",
+               status->core.refusing);
+}
+
+static void status_text(struct fc_cli *cli, const struct fc_message_status *status,
+                        const struct fc_status_bootstrap *bootstrap)
+{
+    char federation[65], operator_id[65], digest[65], text[FC_CLOCK_TEXT_BYTES];
+    const char *word = fc_show_sync(status);
+    fc_hex(status->federation.b, 32, federation);
+    fc_hex(status->operator_id.b, 32, operator_id);
+    fc_hex(status->digest.hash.b, 32, digest);
+    if (!status->health.left)
+        fc_status_revocation_print(bootstrap);
+    printf("%s%s%s", strcmp(word, "in sync") == 0 ? fc_cli_green(cli) : fc_cli_bold(cli), word,
+           fc_cli_plain(cli));
+    if (status->running && status->core.open > 0 &&
+        status->health.membership == FC_MEMBERSHIP_MEMBER && !fc_show_refused(status)) {
+        printf(" with %u of %u peers", status->core.in_sync_with, status->core.open);
+        if (status->core.synced_ms) {
+            printf(", last %s ago",
+                   fc_clock_age(age(status->now_ms, status->core.synced_ms), text));
+        }
+        if (status->core.loading) {
+            printf(", fetching %u feeds", status->core.loading);
+        }
+    }
+    if (status->running && !fc_show_ready(status))
+        printf("; not ready");
+    printf("\n");
+    if (status->health.restored)
+        puts("restore     this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
+    refusals_text(status);
+    clock_text(status);
+    troubles_text(status);
+    const char *no_operator = membership_text(status, bootstrap);
+    printf("federation  ");
+    fc_terminal_put(stdout, status->charter_name.len ? status->charter_name : fc_span_str("?"), 60,
+                    false);
+    printf("  charter %" PRIu64 "%s\n            %s\n", status->charter_version,
+           status->disputed ? "  DISPUTED: two rival charters; choose one with fedcat charter pin"
+                            : "",
+           federation);
+    if (status->health.lapsed > 0)
+        printf("lapsed      %" PRIu64
+               " decision%s left out by a charter rotation: governors run fedcat review\n",
+               status->health.lapsed, status->health.lapsed == 1 ? "" : "s");
+    printf("operator    %s\n", no_operator ? no_operator : operator_id);
+    endings_text(cli, status);
+    printf("catalogue   %" PRIu64 " %s of %" PRIu64 " feed%s, %" PRIu64 " bytes",
+           status->digest.entries, fc_cli_entries(status->digest.entries), status->digest.feeds,
+           status->digest.feeds == 1 ? "" : "s", status->digest.bytes);
+    if (status->newest_ms) {
+        printf(", newest signed %s ago",
+               fc_clock_age(age(status->now_ms, status->newest_ms), text));
+    }
+    printf("\ndigest      %s\n", digest);
+    if (!status->index_ready) {
+        printf("search      the index is %s: %" PRIu64 " of %" PRIu64 " entries%s\n",
+               status->running ? "being built" : "incomplete", status->indexed,
+               status->digest.entries,
+               status->running ? "; searches are refused until it is complete"
+                               : "; it will be rebuilt when the node starts or at the next search");
+    }
+    fc_verdict_print_status(&status->health.verdicts, status->running);
+    if (status->missing || status->contested) {
+        printf("attention   %" PRIu64 " documents not received yet, %" PRIu64 " contested feeds\n",
+               status->missing, status->contested);
+    }
+    audit_text(status);
+    witnesses_text(status);
+    printf("store       %.1f MB used\n", (double)status->used_bytes / 1e6);
+}
+
+struct input {
+    bool check;
+    struct fc_buf keys; /* the report on keys that cannot sign */
+};
+
+static const struct fc_option status_options[] = {
+    {"check", 'c', NULL,
+     "Print nothing; exit with 1 if the node is not ready, 6 if it is stopped or frozen",
+     FC_FLAG(check)},
+    {0}};
+
+static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
+                                 const struct input *input,
+                                 const struct fc_status_bootstrap *bootstrap)
+{
+    struct fc_status_hubs hubs;
+    fc_status_hubs_fetch(client, &hubs);
+    struct fc_message_status status;
+    enum fc_err err = fc_client_status(client, &status);
+    if (err != FC_OK) {
+        return fc_client_fail(cli, client, err, "status");
+    }
+    if (input->check) {
+        return !status.running          ? FC_EXIT_BUSY
+               : fc_show_ready(&status) ? FC_EXIT_OK
+                                        : FC_EXIT_FAILED;
+    }
+    if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_show_status_members(json, &status);
+        fc_json_uint(json, "peers_refusing", status.core.refusing);
+        fc_status_bootstrap_json(json, bootstrap);
+        fc_status_hubs_json(json, &hubs);
+        fc_status_privacy_json(json, &cli->home);
+        fc_status_pending_json(json, &cli->home);
+        fc_erasure_json(json, &cli->home, status.now_ms);
+        fc_sparql_status_json(json, &cli->home);
+        fc_status_blocks_json(json, client);
+        fc_group_report_status(client, json);
+        fc_gap_report_status(client, json);
+        fc_status_views_json(json, client);
+        fc_key_report_json(json, fc_buf_span(&input->keys));
+        fc_json_end(json);
+        return fc_cli_print_json(cli, json);
+    }
+    status_text(cli, &status, bootstrap);
+    fc_key_report_print(fc_buf_span(&input->keys));
+    fc_status_privacy_print(&cli->home);
+    fc_status_hubs_print(&hubs);
+    fc_status_pending_print(&cli->home, status.running, status.now_ms);
+    fc_erasure_print(&cli->home, status.now_ms);
+    fc_sparql_status_print(&cli->home);
+    fc_status_blocks_print(client);
+    fc_group_report_status(client, NULL);
+    fc_gap_report_status(client, NULL);
+    fc_status_views_print(client);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit status(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    struct fc_status_bootstrap bootstrap;
+    struct input *input = ctx;
+    if (!input->check)
+        fc_key_report_fetch(client, &input->keys);
+    fc_status_bootstrap_fetch(client, &bootstrap);
+    enum fc_exit result = print_status(cli, client, ctx, &bootstrap);
+    fc_status_bootstrap_finish(&bootstrap);
+    fc_buf_finish(&input->keys);
+    return result;
+}
+
+static enum fc_exit run_status(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_probe(cli, argc, argv, &input, status);
+}
+
+const struct fc_command fc_command_status = {
+    .name = "status",
+    .family = "life",
+    .summary = "Show whether the node is in sync and how recent its data is",
+    .example = "fedcat status",
+    .options = status_options,
+    .run = run_status,
+};
+
+static void peer_text(const struct fc_message_peer *peer, bool named)
+{
+    const struct fc_peer_info *info = &peer->info;
+    char key[65];
+    fc_hex(info->key.b, 32, key);
+    printf("%.12s  ", key);
+    fc_terminal_put(stdout, peer->name.len ? peer->name : fc_span_str("-"), 28, true);
+    printf("  %-8s  %-3s  %-8s  %6.1f  %8" PRIu64 "  %8" PRIu64 "  ",
+           fc_show_peer_state(info->state), info->inbound ? "in" : "out",
+           info->state != FC_PEER_OPEN ? "-"
+           : info->in_sync             ? "in sync"
+                                       : "behind",
+           (double)info->round_trip_us / 1000, info->bytes_in / 1024, info->bytes_out / 1024);
+    fc_terminal_put(stdout, peer->endpoint, 60, false);
+    puts(named ? "  (named hub)" : "");
+}
+
+static enum fc_exit print_peers(struct fc_cli *cli, struct fc_unpack *in,
+                                const struct fc_status_hubs *hubs)
+{
+    struct fc_json *json = cli->json ? fc_json_create() : NULL;
+    uint32_t count = fc_unpack_array(in, 0, UINT16_MAX);
+    if (!json) {
+        printf("%s%-12s  %-28s  %-8s  %-3s  %-8s  %6s  %8s  %8s  %s%s\n", fc_cli_bold(cli), "KEY",
+               "OPERATOR", "STATE", "DIR", "SYNC", "RTT ms", "KiB in", "KiB out", "ENDPOINT",
+               fc_cli_plain(cli));
+    }
+    fc_json_array(json, NULL);
+    for (uint32_t i = 0; i < count && in->err == FC_OK; i++) {
+        struct fc_message_peer peer;
+        fc_message_get_peer(in, &peer);
+        bool named = fc_status_hubs_has(hubs, &peer.info.key);
+        if (json) {
+            fc_json_object(json, NULL);
+            fc_show_peer_members(json, &peer);
+            fc_json_bool(json, "named", named);
+            fc_json_end(json);
+        } else if (in->err == FC_OK) {
+            peer_text(&peer, named);
+        }
+    }
+    fc_json_end(json);
+    enum fc_err err = fc_unpack_end(in);
+    if (err != FC_OK) {
+        fc_json_destroy(json);
+        return fc_cli_fail(cli, err, "answer");
+    }
+    return json ? fc_cli_print_json(cli, json) : FC_EXIT_OK;
+}
+
+static enum fc_exit peers(struct fc_cli *cli, struct fc_client *client, void *input)
+{
+    struct fc_unpack in;
+    (void)input;
+    if (!fc_client_running(client)) {
+        fc_cli_warn(cli, "the node is not running, so it has no peers");
+        return FC_EXIT_BUSY;
+    }
+    struct fc_status_hubs hubs;
+    fc_status_hubs_fetch(client, &hubs);
+    enum fc_err err = fc_client_call(client, FC_VERB_PEERS, NULL, &in);
+    return err == FC_OK ? print_peers(cli, &in, &hubs) : fc_client_fail(cli, client, err, "peers");
+}
+
+static enum fc_exit run_peers(struct fc_cli *cli, int argc, char **argv)
+{
+    return fc_client_probe(cli, argc, argv, NULL, peers);
+}
+
+const struct fc_command fc_command_peers = {
+    .name = "peers",
+    .family = "life",
+    .summary = "List the running node's peers and their state",
+    .example = "fedcat peers --json",
+    .run = run_peers,
+};
+
+static enum fc_exit digest(struct fc_cli *cli, struct fc_client *client, void *input)
+{
+    struct fc_unpack in;
+    char hex[65];
+    (void)input;
+    enum fc_err err = fc_client_call(client, FC_VERB_DIGEST, NULL, &in);
+    fc_unpack_array(&in, 4, 4);
+    struct fc_hash hash = fc_message_get_hash(&in);
+    uint64_t feeds = fc_unpack_uint(&in, UINT64_MAX);
+    uint64_t entries = fc_unpack_uint(&in, UINT64_MAX);
+    uint64_t bytes = fc_unpack_uint(&in, UINT64_MAX);
+    err = err == FC_OK ? fc_unpack_end(&in) : err;
+    if (err != FC_OK) {
+        return fc_client_fail(cli, client, err, "digest");
+    }
+    if (!cli->json) {
+        fc_hex(hash.b, 32, hex);
+        printf("%s  %" PRIu64 " feeds  %" PRIu64 " entries  %" PRIu64 " bytes\n", hex, feeds,
+               entries, bytes);
+        return FC_EXIT_OK;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "digest", &hash);
+    fc_json_uint(json, "feeds", feeds);
+    fc_json_uint(json, "entries", entries);
+    fc_json_uint(json, "bytes", bytes);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static enum fc_exit run_digest(struct fc_cli *cli, int argc, char **argv)
+{
+    return fc_client_run(cli, argc, argv, NULL, digest);
+}
+
+const struct fc_command fc_command_digest = {
+    .name = "digest",
+    .family = "catalogue",
+    .summary = "Print one hash over all feeds: equal digests mean equal catalogues",
+    .example = "fedcat digest",
+    .run = run_digest,
+};

@@ -1,0 +1,15 @@
+/* Signing descriptors from a command. */
+#ifndef FC_NODE_CMD_NODE_DESCRIPTOR_H
+#define FC_NODE_CMD_NODE_DESCRIPTOR_H
+
+#include "store/core/ledger/ledger.h"
+
+/* Appends the descriptor, signed with `key`, the feed key of `certificate`. It gets the federation
+ * and the operator and, unless it has them, the time and the key's next sequence number for the
+ * node. */
+FC_MUST_USE enum fc_err fc_descriptor_sign(const struct fc_ledger *ledger,
+                                           const struct fc_certificate *certificate,
+                                           const struct fc_descriptor *descriptor,
+                                           const struct fc_sign_key *key, struct fc_buf *records);
+
+#endif

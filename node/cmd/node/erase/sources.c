@@ -1,0 +1,99 @@
+/* Erases what harvests keep of other catalogues' text: downloaded pages, and the values quoted in
+ * reports. Which page holds which entry is not recorded, so all pages of a source go if they may
+ * hold removed text; its next harvest downloads those that it needs. */
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "node/cmd/node/erase/pass.h"
+#include "node/ingest/harvest/removed_text.h"
+#include "node/os/clock.h"
+#include "node/os/directory.h"
+#include "node/state/sources/source.h"
+#include "store/util/os/file.h"
+
+enum { HARVEST_WAIT_MS = 60 * 1000, PAUSE_US = 50 * 1000 };
+
+/* Takes the lock that a harvest holds. FC_E_LOCKED if one is still running after the wait. */
+static enum fc_err lock_source(const struct fc_home *home, const char *name, int *fd)
+{
+    char *path = fc_source_path(home, name, "lock");
+    if (!path)
+        return FC_E_NOMEM;
+    *fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    enum fc_err err = *fd >= 0 ? FC_OK : errno == ENOTDIR ? FC_E_MISSING : fc_file_error(errno);
+    free(path);
+    uint64_t until_us = fc_clock_mono_us() + HARVEST_WAIT_MS * 1000ULL;
+    while (err == FC_OK && flock(*fd, LOCK_EX | LOCK_NB) != 0) {
+        err = errno != EWOULDBLOCK ? FC_E_IO : fc_clock_mono_us() > until_us ? FC_E_LOCKED : FC_OK;
+        usleep(PAUSE_US);
+    }
+    return err;
+}
+
+static bool is_empty(const struct fc_home *home, const char *folder)
+{
+    char **names = NULL;
+    size_t count = 0;
+    char *path = fc_home_path(home, folder);
+    bool empty = path && fc_directory_names(path, &names, &count) == FC_OK && count == 0;
+    fc_home_names_free(names, count);
+    free(path);
+    return empty;
+}
+
+static bool is_harvest_draft(const char *name)
+{
+    static const char *const written[] = {"report.json", "state.json", "seen.ndjson", "offers",
+                                          "keys",        "published",  "ledger"};
+    size_t stem = fc_erase_draft_stem(name);
+    for (size_t i = 0; i < sizeof written / sizeof written[0]; i++)
+        if (stem == strlen(written[i]) && memcmp(name, written[i], stem) == 0)
+            return true;
+    return false;
+}
+
+static void visit_file(struct fc_erase_pass *pass, const char *path, const char *name)
+{
+    if (is_harvest_draft(name))
+        fc_erase_remove(pass, path, "deleted a temporary file");
+}
+
+static void erase_pages(struct fc_erase_pass *pass, const char *name)
+{
+    const struct fc_home *home = &pass->cli->home;
+    char path[sizeof "sources//pages" + NAME_MAX];
+    snprintf(path, sizeof path, "sources/%s/pages", name);
+    if (!is_empty(home, path) && fc_removed_text_in_pages(home, pass->client, name))
+        fc_erase_remove(pass, path, "deleted the harvested pages");
+}
+
+static void visit_source(struct fc_erase_pass *pass, const char *path, const char *name)
+{
+    int fd = -1;
+    bool changed = false;
+    enum fc_err err = lock_source(&pass->cli->home, name, &fd);
+    if (err == FC_OK) {
+        erase_pages(pass, name);
+        fc_erase_each(pass, path, visit_file);
+        err = fc_source_erase_report(&pass->cli->home, name, &changed);
+    }
+    if (err == FC_E_LOCKED)
+        fc_erase_left(pass, path, "a harvest is running; erase again when it has ended");
+    else if (err != FC_OK && err != FC_E_MISSING)
+        fc_erase_failed(pass, path, err);
+    else if (changed)
+        fc_erase_done(pass, path, "erased the details of the last report");
+    if (fd >= 0)
+        close(fd);
+}
+
+void fc_erase_sources(struct fc_erase_pass *pass)
+{
+    fc_erase_each(pass, "sources", visit_source);
+}

@@ -1,0 +1,97 @@
+#include "node/cmd/node/peer_wait.h"
+
+#include <unistd.h>
+
+#include "node/os/clock.h"
+
+enum { POLL_US = 200 * 1000 };
+
+/* Pauses before the next attempt; returns false if the time is up. */
+static bool pause_within(const struct fc_peer_wait *wait, uint64_t start_us)
+{
+    if ((fc_clock_mono_us() - start_us) / 1000 >= wait->timeout_ms)
+        return false;
+    usleep(POLL_US);
+    return true;
+}
+
+/* Counts the connected peers, and selects one; successive values of `turn` select each in turn. */
+static enum fc_err select_peer(const struct fc_peer_wait *wait, uint32_t turn, uint32_t *count,
+                               struct fc_key *key)
+{
+    struct fc_unpack in;
+    enum fc_err err = fc_client_call(wait->client, FC_VERB_PEERS, NULL, &in);
+    uint32_t listed = err == FC_OK ? fc_unpack_array(&in, 0, UINT32_MAX) : 0;
+    *count = 0;
+    for (uint32_t i = 0; i < listed && in.err == FC_OK; i++) {
+        struct fc_message_peer peer;
+        fc_message_get_peer(&in, &peer);
+        if (peer.info.state != FC_PEER_OPEN || fc_hash_eq(&peer.info.participant, &wait->except))
+            continue;
+        if (++*count == 1 || i <= turn % listed)
+            *key = peer.info.key;
+    }
+    return err == FC_OK ? in.err : err;
+}
+
+static enum fc_err wait_for_peers(const struct fc_peer_wait *wait, bool connected)
+{
+    uint64_t start_us = fc_clock_mono_us();
+    do {
+        struct fc_key key;
+        uint32_t count;
+        enum fc_err err = select_peer(wait, 0, &count, &key);
+        if (err != FC_OK || (count > 0) == connected)
+            return err;
+    } while (pause_within(wait, start_us));
+    return FC_E_AGAIN;
+}
+
+enum fc_err fc_peer_wait_connected(const struct fc_peer_wait *wait)
+{
+    return wait_for_peers(wait, true);
+}
+
+enum fc_err fc_peer_wait_disconnected(const struct fc_peer_wait *wait)
+{
+    return wait_for_peers(wait, false);
+}
+
+/* A peer that has just gone is no error. */
+static enum fc_err compare_with(const struct fc_peer_wait *wait, const struct fc_key *key)
+{
+    struct fc_buf arguments = {0};
+    fc_pack_array(&arguments, 1);
+    fc_pack_bin(&arguments, fc_span(key->b, sizeof key->b));
+    enum fc_err err = fc_client_call(wait->client, FC_VERB_COMPARE, &arguments, NULL);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* A peer's first result may be of a comparison that was already running, so two are needed. */
+enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait)
+{
+    enum { POLLS_PER_PEER = 25 };
+    struct fc_message_status status;
+    uint64_t start_us = fc_clock_mono_us();
+    struct fc_key key = {{0}}, last = {{0}};
+    enum fc_err err = fc_client_status(wait->client, &status);
+    uint64_t seen = err == FC_OK ? status.core.audit.count : 0;
+    for (uint32_t poll = 0; err == FC_OK; poll++) {
+        uint32_t count;
+        err = select_peer(wait, poll / POLLS_PER_PEER, &count, &key);
+        if (err == FC_OK && count > 0)
+            err = compare_with(wait, &key);
+        if (err == FC_OK && !pause_within(wait, start_us))
+            err = FC_E_AGAIN;
+        if (err == FC_OK)
+            err = fc_client_status(wait->client, &status);
+        const struct fc_core_audit *audit = &status.core.audit;
+        if (err != FC_OK || audit->count == seen || !fc_key_eq(&audit->peer, &key))
+            continue;
+        if (audit->ahead == 0 && fc_key_eq(&last, &key))
+            return FC_OK;
+        seen = audit->count;
+        last = key;
+    }
+    return err;
+}

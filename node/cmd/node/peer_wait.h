@@ -1,0 +1,21 @@
+/* Replication checks: whether a peer of the running node holds what this node holds. */
+#ifndef FC_NODE_CMD_NODE_PEER_WAIT_H
+#define FC_NODE_CMD_NODE_PEER_WAIT_H
+
+#include "node/control/cli/client.h"
+
+struct fc_peer_wait {
+    struct fc_client *client;
+    struct fc_hash except; /* this participant's nodes do not count as peers */
+    uint64_t timeout_ms;
+};
+/* All return FC_E_AGAIN on a timeout, or the client's error. */
+
+/* Waits until a peer is connected. */
+FC_MUST_USE enum fc_err fc_peer_wait_connected(const struct fc_peer_wait *wait);
+/* Waits until a comparison that began after this call finds that a peer lacks nothing. */
+FC_MUST_USE enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait);
+/* Waits until no peer is connected, as happens when the peers learn that this node is retired. */
+FC_MUST_USE enum fc_err fc_peer_wait_disconnected(const struct fc_peer_wait *wait);
+
+#endif

@@ -1,0 +1,246 @@
+#include "node/cmd/node/recovery/announce.h"
+
+#include <string.h>
+
+#include "node/cmd/node/descriptor.h"
+#include "node/cmd/node/recovery/feed_recovery.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/state/config/config.h"
+#include "store/util/append.h"
+
+/* Without current records, recoveries made after the backup are unknown. Reusing one's number would
+ * freeze the participant (docs/protocol.md, 11.5.6), so this many are skipped. */
+enum { UNKNOWN_RECOVERIES = 12 };
+
+struct plan {
+    struct fc_cli *cli;
+    const struct fc_announcement *announcement;
+    const struct fc_ledger *ledger;
+    const struct fc_config *config;
+    const struct fc_owner *host; /* the operator */
+    struct fc_key dead;
+    bool retires;
+};
+
+static const struct fc_owner *owner_of(const struct plan *plan, const struct fc_key *node_key)
+{
+    struct fc_node node;
+    return fc_ledger_node(plan->ledger, node_key, &node) == FC_OK
+               ? fc_owners_find(plan->announcement->owners, &node.participant)
+               : NULL;
+}
+
+static void list_nodes(const struct plan *plan)
+{
+    for (size_t i = 0; i < fc_ledger_node_count(plan->ledger); i++) {
+        struct fc_node node;
+        char hex[65];
+        fc_ledger_node_at(plan->ledger, i, &node);
+        fc_hex(node.key.b, 32, hex);
+        struct fc_span place =
+            node.endpoint_count ? node.endpoints[0] : fc_span_str("outgoing only");
+        if (owner_of(plan, &node.key))
+            (void)fprintf(stderr, "  %s  %.*s\n", hex, (int)place.len, (const char *)place.data);
+    }
+}
+
+/* An owner whose nodes are all retired, as after an interrupted run; otherwise the first. */
+static const struct fc_owner *former_operator(const struct plan *plan)
+{
+    const struct fc_owners *owners = plan->announcement->owners;
+    for (size_t i = 0; i < owners->count; i++) {
+        for (size_t j = 0; j < fc_ledger_record_count(plan->ledger); j++) {
+            const struct fc_held *held = fc_ledger_record_at(plan->ledger, j);
+            if (held->record.type == FC_RECORD_DESCRIPTOR && !fc_cut_off_is(&held->descriptor) &&
+                fc_hash_eq(&held->descriptor.participant, &owners->list[i].id))
+                return &owners->list[i];
+        }
+    }
+    size_t first = 0;
+    while (fc_hash_is_zero(&owners->list[first].id))
+        first++;
+    return &owners->list[first];
+}
+
+/* The dead node is the one that --replaces or the backup names, or else the owners' only node. */
+static enum fc_exit find_dead(struct plan *plan)
+{
+    const struct fc_announcement *given = plan->announcement;
+    bool none = given->replaces && strcmp(given->replaces, "none") == 0;
+    bool named = given->replaces
+                     ? !none && fc_cli_key(given->replaces, &plan->dead) == FC_OK
+                     : fc_json_get_hex32(given->inventory, "node_key", plan->dead.b) == FC_OK;
+    plan->host = named ? owner_of(plan, &plan->dead) : NULL;
+    plan->retires = plan->host != NULL;
+    if (plan->retires)
+        return FC_EXIT_OK;
+    size_t count = 0;
+    struct fc_node node;
+    if (named && !given->replaces && fc_ledger_node(plan->ledger, &plan->dead, &node) == FC_OK) {
+        fc_cli_warn(plan->cli, "the recovery key of the backed-up node's operator is missing: add "
+                               "it with --recovery");
+        return FC_EXIT_USAGE;
+    }
+    for (size_t i = 0; i < fc_ledger_node_count(plan->ledger); i++) {
+        fc_ledger_node_at(plan->ledger, i, &node);
+        const struct fc_owner *owner = owner_of(plan, &node.key);
+        if (owner && count++ == 0) {
+            plan->host = owner;
+            plan->dead = node.key;
+        }
+    }
+    if (count == 0)
+        plan->host = former_operator(plan);
+    plan->retires = count == 1 && !named && !given->replaces;
+    if (none || plan->retires || (count == 0 && !given->replaces))
+        return FC_EXIT_OK;
+    fc_cli_warn(plan->cli, "which node does this one replace? Add --replaces NODE-KEY with one of "
+                           "these, or --replaces none:");
+    list_nodes(plan);
+    return FC_EXIT_USAGE;
+}
+
+static struct fc_key derive_key(const struct fc_owner *owner, uint16_t incarnation,
+                                struct fc_sign_key *secret)
+{
+    uint8_t material[sizeof owner->recovery.sign.b + 2];
+    struct fc_key public_key;
+    memcpy(material, owner->recovery.sign.b, sizeof owner->recovery.sign.b);
+    material[sizeof material - 2] = (uint8_t)(incarnation >> 8);
+    material[sizeof material - 1] = (uint8_t)incarnation;
+    struct fc_hash seed = fc_hash("fedcat.restore.1", fc_span(material, sizeof material));
+    fc_sign_key_from_seed(seed.b, secret, &public_key);
+    fc_wipe(material, sizeof material);
+    fc_wipe(&seed, sizeof seed);
+    return public_key;
+}
+
+void fc_announce_describe(const struct fc_config *config, struct fc_descriptor *descriptor)
+{
+    bool announced = config->announce_count > 0;
+    char *const *list = announced ? config->announce : config->listen;
+    uint32_t count = announced ? config->announce_count : config->listen_count;
+    descriptor->region = fc_span_str(config->region);
+    for (uint32_t i = 0; i < count && descriptor->endpoint_count < FC_ENDPOINTS_MAX; i++)
+        if (fc_endpoint_valid(fc_span_str(list[i])) && !strstr(list[i], "//0.0.0.0:") &&
+            !strstr(list[i], "//[::]:"))
+            descriptor->endpoints[descriptor->endpoint_count++] = fc_span_str(list[i]);
+}
+
+static enum fc_exit sign_records(const struct plan *plan, const struct fc_certificate *standing,
+                                 struct fc_buf *records)
+{
+    struct fc_certificate provisional = *standing;
+    struct fc_sign_key key;
+    enum fc_exit status = FC_EXIT_OK;
+    if (standing->floor != FC_PROVISIONAL_FLOOR)
+        status =
+            fc_recovery_draft(plan->cli, plan->ledger, &plan->host->id, 0,
+                              plan->announcement->current ? 0 : UNKNOWN_RECOVERIES, &provisional);
+    if (status != FC_EXIT_OK)
+        return status;
+    provisional.floor = FC_PROVISIONAL_FLOOR;
+    provisional.feed_key = derive_key(plan->host, provisional.incarnation, &key);
+    if (!fc_key_eq(&provisional.feed_key, &standing->feed_key))
+        status = fc_recovery_sign(plan->cli, &provisional, &plan->host->recovery, records);
+    struct fc_descriptor self = {.node_key = plan->announcement->node_key};
+    struct fc_descriptor dead = {
+        .node_key = plan->dead, .region = fc_span_str(""), .retired = true};
+    fc_announce_describe(plan->config, &self);
+    /* The retirement comes first: a run that finds its own node takes it as done. */
+    enum fc_err err = plan->retires
+                          ? fc_descriptor_sign(plan->ledger, &provisional, &dead, &key, records)
+                          : FC_OK;
+    if (err == FC_OK)
+        err = fc_descriptor_sign(plan->ledger, &provisional, &self, &key, records);
+    fc_wipe(&key, sizeof key);
+    return err == FC_OK ? status : fc_cli_fail(plan->cli, err, "cannot sign the descriptors");
+}
+
+/* A node that the ledger already has is described again only while the provisional key is in force,
+ * in case its address was corrected. */
+static enum fc_exit add_records(struct plan *plan)
+{
+    struct fc_participant found;
+    struct fc_node self;
+    struct fc_buf records = {0};
+    bool known = fc_ledger_node(plan->ledger, &plan->announcement->node_key, &self) == FC_OK;
+    enum fc_exit status = known ? FC_EXIT_OK : find_dead(plan);
+    if (known)
+        plan->host = owner_of(plan, &self.key);
+    if (status != FC_EXIT_OK || !plan->host ||
+        fc_ledger_participant(plan->ledger, &plan->host->id, &found) != FC_OK)
+        return status;
+    const struct fc_certificate *standing = &found.certificate->certificate;
+    if (known && standing->floor != FC_PROVISIONAL_FLOOR)
+        return FC_EXIT_OK;
+    if (!known && fc_ledger_participant_node_count(plan->ledger, &found.id) - plan->retires >=
+                      standing->quota_nodes) {
+        fc_cli_warn(plan->cli,
+                    "the certificate allows %u nodes: name one to retire with --replaces, or ask "
+                    "the governors for more (fedcat admit --quota-nodes)",
+                    standing->quota_nodes);
+        return FC_EXIT_REFUSED;
+    }
+    status = sign_records(plan, standing, &records);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_submit(plan->cli, fc_buf_span(&records), NULL);
+    char hex[65];
+    fc_hex(plan->dead.b, 32, hex);
+    if (status == FC_EXIT_OK && plan->retires)
+        fc_cli_note(plan->cli, "retired the old node %.16s...", hex);
+    fc_buf_finish(&records);
+    return status;
+}
+
+/* The recovery that certifies the signer of this node's descriptor, the retirements by that signer,
+ * and the descriptor itself. */
+static void collect(const struct fc_ledger *ledger, const struct fc_node *self, struct fc_buf *out)
+{
+    const struct fc_certificate *signer = NULL;
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type == FC_RECORD_CERTIFICATE && held->certificate.r > 0 &&
+            fc_hash_eq(&held->certificate.participant, &self->participant) &&
+            fc_record_signed_by(&self->descriptor->record, &held->certificate.feed_key)) {
+            signer = &held->certificate;
+            fc_buf_put(out, held->record.bytes);
+        }
+    }
+    for (size_t i = 0; signer && i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type == FC_RECORD_DESCRIPTOR && held->descriptor.retired &&
+            fc_hash_eq(&held->descriptor.participant, &self->participant) &&
+            fc_record_signed_by(&held->record, &signer->feed_key))
+            fc_buf_put(out, held->record.bytes);
+    }
+    fc_buf_put(out, self->descriptor->record.bytes);
+}
+
+enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *announcement,
+                              struct fc_buf *records)
+{
+    struct fc_config *config = NULL;
+    struct fc_ledger *ledger = NULL;
+    struct fc_node self;
+    char fault[300] = "";
+    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault);
+    enum fc_exit status = fc_governance_open(cli, NULL, &ledger);
+    struct plan plan = {
+        .cli = cli, .announcement = announcement, .ledger = ledger, .config = config};
+    if (status == FC_EXIT_OK)
+        status = add_records(&plan);
+    fc_ledger_destroy(ledger);
+    fc_config_free(config);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_open(cli, NULL, &ledger);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (fc_ledger_node(ledger, &announcement->node_key, &self) == FC_OK && self.descriptor)
+        collect(ledger, &self, records);
+    fc_ledger_destroy(ledger);
+    err = fc_buf_check(records);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot collect the records");
+}

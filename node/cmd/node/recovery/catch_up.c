@@ -1,0 +1,202 @@
+#include "node/cmd/node/recovery/catch_up.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "node/control/cli/client.h"
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+#include "node/state/home/restored.h"
+#include "store/util/os/file.h"
+
+enum {
+    POLL_US = 50 * 1000,
+    EXPLAIN_US = 5 * 1000 * 1000,
+    LOG_BYTES = 4096, /* a node that fails to start logs a few lines */
+};
+static const char log_name[] = "catch-up.log";
+
+/* fork and not posix_spawn, which cannot ask for a signal when the parent dies. */
+static pid_t spawn(const struct fc_cli *cli, int log)
+{
+    char program[] = "fedcat", run[] = "run", home[] = "--home";
+    char *arguments[] = {program, run, home, cli->home.path, NULL};
+    if (setenv(FC_RESTORED_VARIABLE, "1", 1) != 0)
+        return -1;
+    pid_t parent = getpid(), child = fork();
+    if (child != 0) {
+        (void)unsetenv(FC_RESTORED_VARIABLE);
+        return child;
+    }
+    if (prctl(PR_SET_PDEATHSIG, SIGTERM) == 0 && getppid() == parent &&
+        dup2(log, STDOUT_FILENO) >= 0 && dup2(log, STDERR_FILENO) >= 0)
+        execv("/proc/self/exe", arguments);
+    _exit(FC_EXIT_FAILED);
+}
+
+static enum fc_exit report_exit(const struct fc_cli *cli, const char *path)
+{
+    struct fc_buf text = {0};
+    if (fc_file_read(path, LOG_BYTES, &text) == FC_OK && text.len > 0)
+        (void)fwrite(text.data, 1, text.len, stderr);
+    fc_buf_finish(&text);
+    fc_cli_warn(cli, "the node does not start (see %s); fix that and run this command again", path);
+    return FC_EXIT_FAILED;
+}
+
+enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run)
+{
+    if (fc_client_node_runs(cli))
+        return FC_EXIT_OK;
+    char *path = fc_home_path(&cli->home, log_name);
+    int log = path ? open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600) : -1;
+    pid_t child = log < 0 ? -1 : spawn(cli, log);
+    enum fc_exit status =
+        child > 0 ? FC_EXIT_OK : fc_cli_fail(cli, fc_file_error(errno), "cannot start the node");
+    if (log >= 0)
+        close(log);
+    while (status == FC_EXIT_OK && !fc_client_node_runs(cli)) {
+        if (waitpid(child, NULL, WNOHANG) != 0)
+            status = report_exit(cli, path);
+        usleep(POLL_US);
+    }
+    run->child = status == FC_EXIT_OK ? child : 0;
+    free(path);
+    return status;
+}
+
+static void read_node(struct fc_unpack *in, const struct fc_owners *owners,
+                      struct fc_survey_node *node, char name[FC_TEXT_BYTES_MAX + 1])
+{
+    struct fc_key recovery;
+    fc_unpack_array(in, 6, 6);
+    fc_unpack_fixed(in, node->key.b, sizeof node->key.b);
+    node->participant = fc_message_get_hash(in);
+    node->state = (enum fc_survey_state)fc_unpack_uint(in, FC_SURVEY_CURRENT);
+    node->own = fc_unpack_uint(in, 1) == 1;
+    fc_unpack_fixed(in, recovery.b, sizeof recovery.b);
+    struct fc_span text = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
+    (void)snprintf(name, FC_TEXT_BYTES_MAX + 1, "%.*s", (int)text.len, (const char *)text.data);
+    for (size_t i = 0; i < owners->count && !node->own; i++)
+        node->own = fc_key_eq(&owners->list[i].recovery.public_key, &recovery);
+}
+
+static enum fc_err ask(struct fc_client *client, const struct fc_owners *owners, bool afresh,
+                       struct fc_catch_up *run)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    fc_pack_array(&arguments, 1);
+    fc_pack_uint(&arguments, afresh);
+    enum fc_err err = fc_client_call(client, FC_VERB_SURVEY, &arguments, &in);
+    run->count = err == FC_OK ? fc_unpack_array(&in, 0, FC_SURVEY_NODES_MAX) : 0;
+    run->peers = 0;
+    for (uint32_t i = 0; i < run->count; i++) {
+        read_node(&in, owners, &run->nodes[i], run->names[i]);
+        run->peers += run->nodes[i].state == FC_SURVEY_CURRENT;
+    }
+    run->result = fc_survey_result(run->nodes, run->count);
+    return err == FC_OK ? fc_unpack_end(&in) : err;
+}
+
+static bool has_node_ahead(const struct fc_catch_up *run)
+{
+    for (uint32_t i = 0; i < run->count; i++)
+        if (run->nodes[i].state == FC_SURVEY_AHEAD)
+            return true;
+    return false;
+}
+
+enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
+                              const struct fc_owners *owners, uint64_t wait_ms)
+{
+    struct fc_client *client = NULL;
+    struct fc_message_status now = {0};
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    /* Ordinary traffic is no progress, or a busy federation would prolong the wait for ever. */
+    uint64_t progress_us = fc_clock_mono_us(), transfer_us = progress_us, bytes_in = 0;
+    bool explained = cli->quiet || cli->json;
+    enum fc_err err = ask(client, owners, run->child == 0, run);
+    while (err == FC_OK && (err = fc_client_status(client, &now)) == FC_OK) {
+        uint64_t now_us = fc_clock_mono_us();
+        if (now.core.loading == 0 || now.bytes_in != bytes_in)
+            transfer_us = now_us;
+        if (now.bytes_in != bytes_in && now.core.loading > 0 && has_node_ahead(run))
+            progress_us = now_us;
+        bytes_in = now.bytes_in;
+        if (now.core.loading > 0
+                ? (now_us - transfer_us) / 1000 >= wait_ms
+                : run->result == FC_SURVEY_COMPLETE || (now_us - progress_us) / 1000 >= wait_ms)
+            break;
+        if (!explained && now_us - progress_us >= EXPLAIN_US) {
+            fc_catch_up_name_unheard(cli, run, "still waiting, until --wait is over, for");
+            explained = true;
+        }
+        usleep(POLL_US);
+        err = ask(client, owners, false, run);
+    }
+    if (now.core.loading > 0 && run->result > FC_SURVEY_TOO_FEW)
+        run->result = FC_SURVEY_TOO_FEW;
+    enum fc_exit status = FC_EXIT_OK;
+    if (err != FC_OK)
+        status = fc_client_fail(cli, client, err,
+                                err == FC_E_FORMAT ? "restart the node, and try again"
+                                                   : "the node stopped while catching up");
+    fc_client_close(client);
+    return status;
+}
+
+/* Why the node does not count; NULL if it does, or if that does not matter. */
+static const char *why_unheard(const struct fc_catch_up *run, const struct fc_survey_node *node)
+{
+    if (node->state == FC_SURVEY_AHEAD)
+        return "has newer versions, which have not arrived";
+    if (node->state == FC_SURVEY_BEHIND && run->result != FC_SURVEY_COMPLETE)
+        return "holds less than this node";
+    return node->state <= FC_SURVEY_ASKED && !node->own ? "has not answered" : NULL;
+}
+
+void fc_catch_up_name_unheard(const struct fc_cli *cli, const struct fc_catch_up *run,
+                              const char *heading)
+{
+    for (uint32_t i = 0, named = 0; i < run->count; i++) {
+        const char *why = why_unheard(run, &run->nodes[i]);
+        char key[65];
+        if (!why)
+            continue;
+        if (named++ == 0)
+            fc_cli_warn(cli, "%s:", heading);
+        fc_hex(run->nodes[i].key.b, sizeof run->nodes[i].key.b, key);
+        (void)fputs("  ", stderr);
+        fc_terminal_put(stderr, fc_span_str(run->names[i]), FC_TEXT_BYTES_MAX, false);
+        (void)fprintf(stderr, " (node %.12s) %s\n", key, why);
+    }
+}
+
+void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json)
+{
+    fc_json_array(json, "unheard");
+    for (uint32_t i = 0; i < run->count; i++) {
+        if (!why_unheard(run, &run->nodes[i]))
+            continue;
+        fc_json_object(json, NULL);
+        fc_json_key(json, "node_key", &run->nodes[i].key);
+        fc_json_hash(json, "participant", &run->nodes[i].participant);
+        fc_json_text(json, "name", run->names[i]);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
+void fc_catch_up_stop(struct fc_catch_up *run)
+{
+    if (run->child > 0 && kill(run->child, SIGTERM) == 0)
+        waitpid(run->child, NULL, 0);
+    run->child = 0;
+}

@@ -1,0 +1,37 @@
+/* Catching up from a command: runs the node for as long as it is needed, and waits until other
+ * nodes have shown that they hold nothing newer. All these functions print their errors. */
+#ifndef FC_NODE_CMD_NODE_RECOVERY_CATCH_UP_H
+#define FC_NODE_CMD_NODE_RECOVERY_CATCH_UP_H
+
+#include <sys/types.h>
+
+#include "net/core/survey.h"
+#include "node/cmd/node/recovery/owners.h"
+
+enum { FC_CATCH_UP_WAIT_MS = 2 * 60 * 1000 }; /* a peer redials after a minute at the latest */
+
+struct fc_catch_up {
+    pid_t child; /* the node, if this command started it; otherwise 0 */
+    /* After the wait: */
+    enum fc_survey_result result;
+    struct fc_survey_node nodes[FC_SURVEY_NODES_MAX];
+    char names[FC_SURVEY_NODES_MAX][FC_TEXT_BYTES_MAX + 1]; /* of their operators */
+    uint32_t count;
+    uint32_t peers; /* those that are current */
+};
+
+/* Starts the node unless it runs. It logs to HOME/catch-up.log and ends with this process. */
+enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run);
+/* Waits until all nodes have answered, or for `wait_ms` without progress. The owners' silent nodes
+ * do not count. */
+enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
+                              const struct fc_owners *owners, uint64_t wait_ms);
+/* Names the nodes that do not count, one per line, after `heading`; or prints nothing. */
+void fc_catch_up_name_unheard(const struct fc_cli *cli, const struct fc_catch_up *run,
+                              const char *heading);
+/* Adds them to an open object as `unheard`. */
+void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json);
+/* Stops the node if this command started it. */
+void fc_catch_up_stop(struct fc_catch_up *run);
+
+#endif

@@ -1,0 +1,347 @@
+/* `backup` and `restore`. Keys and counters are in neither: a restored node never forks itself. */
+#include "node/cmd/node/recovery/cmd_backup.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "node/cmd/catalogue/groups/gap_report.h"
+#include "node/cmd/node/recovery/inventory.h"
+#include "node/control/cli/cli.h"
+#include "node/control/cli/client.h"
+#include "node/os/clock.h"
+#include "node/os/directory.h"
+#include "node/state/erasure/set_aside.h"
+#include "node/state/home/restored.h"
+#include "store/index/postings/indexes.h"
+#include "store/kv/lmdb/lmdb.h"
+#include "store/maintenance/scrub.h"
+#include "store/util/os/entropy.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
+
+static const char *const plain_files[] = {"fedcat.yaml", "bootstrap.json"};
+enum { PLAIN_FILES = 2, PLAIN_BYTES_MAX = 4 * 1024 * 1024 };
+
+struct input {
+    const char *path;
+};
+
+static enum fc_err copy_plain(const char *from_directory, const char *to_directory,
+                              const char *name, bool keep)
+{
+    struct fc_buf bytes = {0};
+    char *from = fc_path_join(from_directory, name), *to = fc_path_join(to_directory, name);
+    enum fc_err err = from && to ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK) {
+        err = fc_file_read(from, PLAIN_BYTES_MAX, &bytes);
+    }
+    if (err == FC_OK) {
+        err = fc_file_write(to, fc_buf_span(&bytes), 0600, keep);
+    }
+    free(from);
+    free(to);
+    fc_buf_finish(&bytes);
+    return err == FC_E_MISSING || err == FC_E_KNOWN ? FC_OK : err;
+}
+
+static enum fc_exit refuse_place(struct fc_cli *cli, int error, const char *path)
+{
+    if (error == EEXIST) {
+        fc_cli_warn(cli, "%s already exists; name a new directory for the backup to create", path);
+        return FC_EXIT_FAILED;
+    }
+    return fc_cli_fail(cli, fc_file_error(error), "cannot create the directory %s", path);
+}
+
+static enum fc_err open_copy(const char *path, struct fc_replica **replica)
+{
+    struct fc_kv_lmdb_config kv_config = {.path = path};
+    struct fc_replica_config config = {.verifier = fc_verifier_plain(),
+                                       .observer = &fc_search_index};
+    enum fc_err err = fc_entropy_fill(config.seed, sizeof config.seed);
+    if (err == FC_OK) {
+        err = fc_kv_lmdb_open(&kv_config, &config.kv);
+    }
+    return err == FC_OK ? fc_replica_open(&config, replica) : err;
+}
+
+/* The copy has all text that was removed since the node's last erasure pass. Scrubbing the copy,
+ * rather than the node's store first, also covers what is removed in between. */
+static enum fc_err scrub_copy(struct fc_cli *cli, const char *path)
+{
+    struct fc_replica *replica = NULL;
+    enum fc_err err = open_copy(path, &replica);
+    if (err == FC_OK && fc_scrub_needed(replica)) {
+        err = fc_scrub_run(replica);
+    }
+    fc_replica_close(replica);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "no backup was made: cannot erase deleted text from %s: %s", path,
+                    fc_scrub_error_text(err));
+        if (fc_directory_remove(path) != FC_OK) {
+            fc_cli_warn(cli, "%s still holds deleted text; delete it", path);
+        }
+    }
+    return err;
+}
+
+/* A running node ends the connection after the copy. */
+static void name_unsaved_keys(struct fc_cli *cli, struct fc_client *client)
+{
+    struct fc_client *again = NULL;
+    if (!cli->quiet && (!fc_client_running(client) || fc_client_open(cli, &again) == FC_OK)) {
+        fc_gap_report_warn(cli, again ? again : client, FC_GAP_READING_KEY_UNSAVED,
+                           FC_GAP_GOVERNOR_KEY_UNSAVED);
+    }
+    fc_client_close(again);
+}
+
+static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *input)
+{
+    const char *path = ((const struct input *)input)->path;
+    if (mkdir(path, 0700) != 0) {
+        return refuse_place(cli, errno, path);
+    }
+    char *full = realpath(path, NULL), *store = full ? fc_path_join(full, "store") : NULL;
+    enum fc_err err = store ? fc_client_backup(client, store) : FC_E_NOMEM;
+    enum fc_exit status = FC_EXIT_OK;
+    if (err != FC_OK) {
+        status =
+            fc_client_fail(cli, client, err,
+                           err == FC_E_CLOSED ? "the node stopped before the backup was complete"
+                                              : "cannot back up the store");
+    } else {
+        err = scrub_copy(cli, store);
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
+    }
+    for (size_t i = 0; i < PLAIN_FILES && err == FC_OK; i++) {
+        err = copy_plain(cli->home.path, full, plain_files[i], false);
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", plain_files[i]);
+    }
+    if (err == FC_OK) {
+        status = fc_inventory_back_up(cli, full);
+    }
+    if (status == FC_EXIT_OK) {
+        fc_cli_note(cli,
+                    "%s: backed up the store and the configuration; keys, counters and tokens are "
+                    "not included",
+                    full);
+        name_unsaved_keys(cli, client);
+    } else {
+        rmdir(path); /* only when nothing went in */
+    }
+    free(store);
+    free(full);
+    return status;
+}
+
+static enum fc_exit run_backup(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_run(cli, argc, argv, &input, backup);
+}
+
+static const struct fc_option backup_options[] = {
+    FC_ARGUMENT(path, "missing argument: the backup directory to create"), {0}};
+
+const struct fc_command fc_command_backup = {
+    .name = "backup",
+    .family = "catalogue",
+    .args = "DIR",
+    .summary = "Write a consistent, compacted copy of the store to a new directory",
+    .help = "Works while the node is running. Keys, signing counters and tokens are not copied: "
+            "save keys with fedcat key export, and never copy a counter.",
+    .example = "fedcat backup /srv/backup/fedcat-monday",
+    .options = backup_options,
+    .run = run_backup,
+};
+
+static enum fc_err copy_large(const char *from, const char *to)
+{
+    int in = open(from, O_RDONLY | O_CLOEXEC);
+    int out = in < 0 ? -1 : open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    enum fc_err err = in < 0 || out < 0 ? fc_file_error(errno) : FC_OK;
+    static const size_t chunk_bytes = 1024 * 1024;
+    uint8_t *chunk = malloc(chunk_bytes);
+    ssize_t got = 1;
+    while (err == FC_OK && got > 0) {
+        got = chunk ? read(in, chunk, chunk_bytes) : -1;
+        err = got < 0 ? FC_E_IO : fc_file_write_all(out, fc_span(chunk, (size_t)got));
+    }
+    if (err == FC_OK && fsync(out) != 0) {
+        err = fc_file_error(errno);
+    }
+    free(chunk);
+    if (in >= 0) {
+        close(in);
+    }
+    if (out >= 0 && close(out) != 0 && err == FC_OK) {
+        err = fc_file_error(errno);
+    }
+    return err;
+}
+
+/* Every plain file of one directory into another, which is made. */
+static enum fc_err copy_directory(const char *from, const char *to)
+{
+    DIR *directory = opendir(from);
+    if (!directory) {
+        return fc_file_error(errno);
+    }
+    enum fc_err err = mkdir(to, 0700) == 0 ? FC_OK : fc_file_error(errno);
+    for (struct dirent *at = readdir(directory); at && err == FC_OK; at = readdir(directory)) {
+        struct stat about;
+        char *source = fc_path_join(from, at->d_name), *target = fc_path_join(to, at->d_name);
+        if (!source || !target) {
+            err = FC_E_NOMEM;
+        } else if (stat(source, &about) == 0 && S_ISREG(about.st_mode)) {
+            err = copy_large(source, target);
+        }
+        free(source);
+        free(target);
+    }
+    closedir(directory);
+    return err;
+}
+
+static void remove_directory(const char *path)
+{
+    DIR *directory = opendir(path);
+    for (struct dirent *at = directory ? readdir(directory) : NULL; at; at = readdir(directory)) {
+        char *file = fc_path_join(path, at->d_name);
+        if (file) {
+            unlink(file);
+        }
+        free(file);
+    }
+    if (directory) {
+        closedir(directory);
+    }
+    rmdir(path);
+}
+
+/* Opens the copy, checks it page by page, and gives its arrival log a new epoch: what peers
+ * remember of the old log is not true of this one. */
+static enum fc_err renew(const char *path, struct fc_digest *digest)
+{
+    struct fc_replica *replica = NULL;
+    enum fc_err err = open_copy(path, &replica);
+    if (err == FC_OK) {
+        err = fc_kv_check(fc_replica_kv(replica));
+    }
+    if (err == FC_OK) {
+        err = fc_kv_reserve(fc_replica_kv(replica), 4 * 1024 * 1024);
+    }
+    if (err == FC_OK) {
+        err = fc_replica_begin(replica);
+    }
+    if (err == FC_OK) {
+        err = fc_replica_new_epoch(replica);
+        if (err == FC_OK) {
+            err = fc_replica_commit(replica);
+        } else {
+            fc_replica_abort(replica);
+        }
+    }
+    if (err == FC_OK) {
+        err = fc_replica_digest(replica, digest);
+    }
+    fc_replica_close(replica);
+    return err;
+}
+
+/* Puts the new store in the old one's place; the old one stays beside it under another name. */
+static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *store)
+{
+    if (access(store, F_OK) == 0) {
+        char *aside = NULL;
+        if (asprintf(&aside, "%s.%" PRIu64, store, fc_clock_wall_ms()) < 0) {
+            return FC_E_NOMEM;
+        }
+        if (rename(store, aside) != 0) {
+            free(aside);
+            return FC_E_IO;
+        }
+        fc_cli_warn(cli, "the previous store was moved to %s. %s", aside, fc_set_aside_warning);
+        free(aside);
+    }
+    if (rename(fresh, store) != 0) {
+        return fc_file_error(errno);
+    }
+    return fc_file_sync_directory(store);
+}
+
+static void report(const struct fc_cli *cli, const struct fc_digest *digest, bool guided)
+{
+    fc_cli_note(cli, "%s: %" PRIu64 " entries in %" PRIu64 " feeds restored", cli->home.path,
+                digest->entries, digest->feeds);
+    if (guided) {
+        return;
+    }
+    if (fc_home_exists(&cli->home)) {
+        fc_cli_note(cli, "start the node: it serves no entries until it has caught up with its "
+                         "peers. If it has none, run fedcat restore --caught-up");
+    } else {
+        fc_cli_warn(cli, "this home has no keys, so peers will refuse the node. Finish with: "
+                         "fedcat restore --recovery KEY --via MEMBER-URL. Programs that publish "
+                         "over HTTP need new tokens: fedcat token new");
+    }
+}
+
+enum fc_exit fc_backup_install(struct fc_cli *cli, const char *path, bool force, bool guided)
+{
+    struct fc_digest digest = {0};
+    char *from = fc_path_join(path, "store"), *fresh = fc_home_path(&cli->home, "store.restore");
+    char *store = fc_home_path(&cli->home, "store");
+    enum fc_err err = from && fresh && store ? fc_home_create(&cli->home) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        remove_directory(fresh); /* of an attempt that was cut off */
+        err = copy_directory(from, fresh);
+    }
+    if (err == FC_OK) {
+        err = renew(fresh, &digest);
+    }
+    if (err == FC_OK) {
+        rmdir(store); /* an empty one, as init makes it */
+        err = force || access(store, F_OK) != 0 ? FC_OK : FC_E_KNOWN;
+    }
+    /* The store comes last, so that an interrupted restore leaves none that is unmarked. */
+    for (size_t i = 0; i < PLAIN_FILES && err == FC_OK; i++) {
+        err = copy_plain(path, cli->home.path, plain_files[i], true);
+    }
+    if (err == FC_OK) {
+        err = fc_inventory_restore(&cli->home, path);
+    }
+    if (err == FC_OK) {
+        err = fc_restored_mark(&cli->home);
+    }
+    if (err == FC_OK) {
+        err = exchange(cli, fresh, store);
+    }
+    enum fc_exit status = FC_EXIT_OK;
+    if (err == FC_E_KNOWN) {
+        fc_cli_warn(cli, "%s: a store already exists; use --force to move it aside", store);
+        status = FC_EXIT_FAILED;
+    } else if (err == FC_E_MISSING) {
+        fc_cli_warn(cli, "%s: no backup found; expected a directory written by fedcat backup",
+                    path);
+        status = FC_EXIT_MISSING;
+    } else if (err != FC_OK) {
+        status = fc_cli_fail(cli, err, "%s", path);
+    } else {
+        report(cli, &digest, guided);
+    }
+    if (err != FC_OK && fresh) {
+        remove_directory(fresh);
+    }
+    free(from);
+    free(fresh);
+    free(store);
+    return status;
+}

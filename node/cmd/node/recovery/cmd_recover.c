@@ -1,0 +1,313 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/catalogue/groups/after_recovery.h"
+#include "node/cmd/catalogue/groups/gap_report.h"
+#include "node/cmd/node/recovery/feed_recovery.h"
+#include "node/cmd/node/recovery/handover.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/member_client.h"
+#include "node/control/cli/cli.h"
+#include "node/control/cli/key_report.h"
+#include "node/control/cli/output.h"
+#include "node/control/cli/passphrase.h"
+#include "node/state/home/restored.h"
+#include "store/util/os/file.h"
+
+enum { VIA_OPTIONS = 16, WAIT_MS = 30 * 1000 };
+
+/* `recover`: the recovery key opens a new incarnation of the feed under a new feed key. */
+struct input {
+    const char *participant, *recovery, *name, *feed, *out;
+    const char *via[VIA_OPTIONS];
+    uint32_t via_count;
+    uint64_t wait_ms;
+    bool seal, stolen;
+};
+
+static const struct fc_option options[] = {
+    {"recovery", 0, "KEY", "The recovery key: a file, or a name in keys/", FC_TEXT(recovery)},
+    {"name", 'n', "NAME",
+     "Name of the new feed key in keys/ (default: that of the key it replaces)", FC_TEXT(name)},
+    {"feed", 0, "FILE", "Use this feed key instead of creating one", FC_TEXT(feed)},
+    {"seal", 's', NULL, "Protect the new feed key with a passphrase", FC_FLAG(seal)},
+    {"stolen", 0, NULL, "The old key was stolen: also withdraw the reading key, and replace it",
+     FC_FLAG(stolen)},
+    {"out", 'o', "FILE", "Also write the certificate to this file", FC_TEXT(out)},
+    {"via", 0, "URL", "Also submit the recovery at this member's page (may be repeated)",
+     FC_TEXTS(via, via_count)},
+    {"wait", 0, "DURATION", "Have status 3 unless a peer confirms it in this time",
+     FC_DURATION(wait_ms)},
+    FC_ARGUMENT(participant, "missing argument: a participant's id, id prefix or name"),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    for (uint32_t i = 0; i < input->via_count; i++)
+        if (!fc_member_is_url(input->via[i]))
+            argp_error(state, "--via: expected a URL such as https://node.example");
+}
+
+/* Whether a new key may go by that name: it is free, or what lies there is the key that is
+ * replaced, or no key at all. Never puts another participant's key away. */
+static bool may_take(const struct fc_cli *cli, const char *name, const struct fc_key *replaced)
+{
+    struct fc_keyfile file;
+    char *path = NULL;
+    enum fc_err err = fc_home_key_path(&cli->home, "feed", name, &path);
+    if (err == FC_OK)
+        err = fc_keyfile_read(path, &file);
+    free(path);
+    return err == FC_E_MISSING || err == FC_E_FORMAT ||
+           (err == FC_OK && fc_key_eq(&file.public_key, replaced));
+}
+
+/* The name the replaced key has in keys/, or NULL; on the heap. */
+static char *name_of(const struct fc_cli *cli, const struct fc_key *replaced)
+{
+    char **names = NULL, *found = NULL;
+    size_t count = 0;
+    if (fc_home_keys(&cli->home, "feed", &names, &count) != FC_OK)
+        count = 0;
+    for (size_t i = 0; i < count && !found; i++) {
+        struct fc_keyfile file;
+        char *path = NULL;
+        if (fc_home_key_path(&cli->home, "feed", names[i], &path) == FC_OK &&
+            fc_keyfile_read(path, &file) == FC_OK && fc_key_eq(&file.public_key, replaced))
+            found = strdup(names[i]);
+        free(path);
+    }
+    fc_home_names_free(names, count);
+    return found;
+}
+
+static enum fc_exit choose_name(struct fc_cli *cli, struct input *input,
+                                const struct fc_key *replaced, char **owned)
+{
+    if (input->feed)
+        return FC_EXIT_OK;
+    if (!input->name) {
+        *owned = name_of(cli, replaced);
+        /* Its recovery key's name says whose it is when the feed key itself is gone. */
+        input->name = *owned ? *owned : strchr(input->recovery, '/') ? NULL : input->recovery;
+    }
+    if (input->name && may_take(cli, input->name, replaced))
+        return FC_EXIT_OK;
+    if (input->name)
+        fc_cli_warn(cli,
+                    "keys/feed-%s.key is not the key being replaced; choose a name for the new key "
+                    "with --name",
+                    input->name);
+    else
+        fc_cli_warn(cli, "the key being replaced is not on this node; choose a name for the new "
+                         "key with --name");
+    return FC_EXIT_USAGE;
+}
+
+/* A key made elsewhere; `key` is the one it replaces. */
+static enum fc_exit given_feed_key(struct fc_cli *cli, const char *path, struct fc_key *key)
+{
+    struct fc_keyfile file;
+    enum fc_err err = fc_keyfile_read(path, &file);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", path);
+    if (file.kind != FC_KEY_FEED) {
+        fc_cli_warn(cli, "%s is a %s key, not a feed key", path, fc_key_kind_name(file.kind));
+        return FC_EXIT_USAGE;
+    }
+    if (fc_key_eq(&file.public_key, key)) {
+        fc_cli_warn(cli,
+                    "%s is the feed's current key; recovery needs a new one (fedcat key new feed)",
+                    path);
+        return FC_EXIT_USAGE;
+    }
+    *key = file.public_key;
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit issue(struct fc_cli *cli, const struct input *input,
+                          const struct fc_certificate *certificate,
+                          const struct fc_keyfile *recovery, struct fc_buf *record)
+{
+    enum fc_exit status = fc_recovery_sign(cli, certificate, recovery, record);
+    if (status == FC_EXIT_OK && input->out) {
+        enum fc_err err = fc_output_write(cli, NULL, input->out, fc_buf_span(record), 0644);
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
+    }
+    if (status == FC_EXIT_OK)
+        status = fc_governance_submit(cli, fc_buf_span(record), NULL);
+    struct fc_record parsed;
+    if (status == FC_EXIT_OK && fc_record_parse(fc_buf_span(record), &parsed) == FC_OK) {
+        if (cli->json) {
+            struct fc_json *json = fc_json_create();
+            fc_record_json(json, NULL, &parsed, NULL);
+            status = fc_cli_print_json(cli, json);
+        } else {
+            printf("incarnation %u of the feed is open: the next publish signs with the new key\n",
+                   certificate->incarnation);
+        }
+    }
+    return status;
+}
+
+static enum fc_exit hand_over(struct fc_cli *cli, const struct input *input,
+                              const struct fc_ledger *ledger,
+                              const struct fc_certificate *certificate, struct fc_span record)
+{
+    char *path = NULL;
+    enum fc_exit status =
+        input->feed ? FC_EXIT_OK : fc_cli_key_path(cli, "feed", input->name, &path);
+    bool waits = input->wait_ms != UINT64_MAX;
+    const struct fc_handover handover = {.ledger = ledger,
+                                         .recovery = certificate,
+                                         .record = record,
+                                         .key_path = input->feed ? input->feed : path,
+                                         .key_name = input->feed ? NULL : input->name,
+                                         .withdrew = input->stolen,
+                                         .via = input->via,
+                                         .via_count = input->via_count,
+                                         .wait_ms = waits ? input->wait_ms : WAIT_MS,
+                                         .strict = waits || input->via_count > 0};
+    if (status == FC_EXIT_OK)
+        status = fc_handover_run(cli, &handover);
+    free(path);
+    return status;
+}
+
+/* The floor would roll back every version that was published after the backup. */
+static enum fc_exit check_current(struct fc_cli *cli, const struct fc_ledger *ledger)
+{
+    if (!fc_restored_pending(&cli->home) || fc_ledger_node_count(ledger) <= 1)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "refused: this node was " FC_RESTORED_TEXT ", so recovering would roll back "
+                     "newer versions. Run fedcat restore --recovery KEY --via MEMBER-URL, which "
+                     "has peers accept the node and catches up first");
+    return FC_EXIT_REFUSED;
+}
+
+/* Whether this node is known to hold every version: it signed them, is in sync, or is alone. */
+static bool holds_all(struct fc_cli *cli, struct fc_client *client, const struct fc_ledger *ledger,
+                      const struct fc_key *replaced)
+{
+    struct fc_message_status status;
+    char *name = name_of(cli, replaced);
+    bool signed_here = name != NULL;
+    free(name);
+    return !fc_restored_pending(&cli->home) && !fc_restored_accepted(&cli->home) &&
+           (signed_here || fc_ledger_node_count(ledger) <= 1 ||
+            (fc_client_status(client, &status) == FC_OK && status.core.in_sync_with > 0));
+}
+
+static enum fc_exit hold_groups(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                const struct fc_certificate *draft)
+{
+    struct fc_client *client = NULL;
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    struct fc_buf keys = {0};
+    fc_key_report_fetch(client, &keys);
+    enum fc_exit status = fc_groups_before_recovery(
+        cli, client, &draft->participant, holds_all(cli, client, ledger, &draft->feed_key),
+        fc_buf_span(&keys));
+    fc_buf_finish(&keys);
+    fc_client_close(client);
+    return status;
+}
+
+static enum fc_exit settle_groups(struct fc_cli *cli, const struct input *input,
+                                  const struct fc_hash *id)
+{
+    const struct fc_publisher_options key = {.as = input->name, .key_file = input->feed};
+    struct fc_client *client = NULL;
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    enum fc_exit status =
+        input->stolen ? fc_groups_withdraw_key(cli, client, id, &key) : FC_EXIT_OK;
+    if (status == FC_EXIT_OK)
+        status = fc_groups_resume(cli, client, id, &key);
+    fc_gap_report_warn(cli, client, FC_GAP_READING_KEY_MISSING, FC_GAP_GROUPS_UNCONFIRMED);
+    fc_client_close(client);
+    return status;
+}
+
+static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struct fc_ledger *ledger,
+                            const struct fc_hash *id, fc_version held)
+{
+    struct fc_certificate next = {0};
+    struct fc_keyfile recovery = {0};
+    struct fc_buf record = {0}, passphrase = {0};
+    char *name = NULL;
+    enum fc_exit status = check_current(cli, ledger);
+    if (status == FC_EXIT_OK)
+        status = fc_recovery_draft(cli, ledger, id, held, 0, &next);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_key(cli, "recovery", input->recovery, &recovery);
+    if (status == FC_EXIT_OK && !fc_key_eq(&recovery.public_key, &next.recovery_key)) {
+        fc_cli_warn(cli, "%s is not the recovery key in the certificate", input->recovery);
+        status = FC_EXIT_REFUSED;
+    }
+    if (status == FC_EXIT_OK)
+        status = choose_name(cli, input, &next.feed_key, &name);
+    if (status == FC_EXIT_OK)
+        status = hold_groups(cli, ledger, &next);
+    fc_passphrase_keep(cli, &passphrase); /* of the new key, which signs several times */
+    if (status == FC_EXIT_OK)
+        status = input->feed ? given_feed_key(cli, input->feed, &next.feed_key)
+                             : fc_recovery_key_create(cli, input->name, next.incarnation,
+                                                      input->seal, &next.feed_key);
+    if (status == FC_EXIT_OK)
+        status = issue(cli, input, &next, &recovery, &record);
+    if (status == FC_EXIT_OK && !input->feed)
+        status = fc_recovery_key_install(cli, input->name, next.incarnation);
+    fc_keyfile_wipe(&recovery);
+    if (status == FC_EXIT_OK) {
+        bool settled = settle_groups(cli, input, id) == FC_EXIT_OK;
+        status = hand_over(cli, input, ledger, &next, fc_buf_span(&record));
+        status = status == FC_EXIT_OK && !settled ? FC_EXIT_PARTLY : status;
+    }
+    fc_passphrase_forget(cli);
+    fc_buf_finish(&record);
+    free(name);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.recovery = "operator", .wait_ms = UINT64_MAX};
+    struct fc_client *client = NULL;
+    struct fc_ledger *ledger = NULL;
+    struct fc_hash id = {{0}};
+    struct fc_message_participant held = {0};
+    enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &client);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (fc_client_find_participant(cli, client, input.participant, &id) != FC_OK)
+        status = cli->status;
+    if (status == FC_EXIT_OK)
+        status = fc_governance_from(cli, client, &ledger);
+    enum fc_err err = status == FC_EXIT_OK ? fc_client_participant(client, &id, &held) : FC_OK;
+    if (err != FC_OK)
+        status = fc_client_fail(cli, client, err, input.participant);
+    fc_client_close(client);
+    if (status == FC_EXIT_OK)
+        status = recover(cli, &input, ledger, &id, held.feed.version);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+const struct fc_command fc_command_recover = {
+    .name = "recover",
+    .family = "governance",
+    .args = "PARTICIPANT",
+    .summary = "Open a new incarnation of a feed with the recovery key",
+    .help = "Use this when a feed key was lost, stolen or restored without its counter, or has "
+            "signed two heads with the same version. The new key replaces the old one in keys/. "
+            "Entries and nodes are kept, and the old key can add no more. Unless another "
+            "node confirms that it has the recovery, the exit status is 3, and a file is written "
+            "for you to pass on.",
+    .example = "fedcat recover \"Nimbus Cloud SAS\" --recovery operator",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,274 @@
+/* `restore`: installs a backup and, with recovery keys, replaces a dead machine. Every step checks
+ * what is already done, so the command can be interrupted and repeated. */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/cmd/node/recovery/address.h"
+#include "node/cmd/node/recovery/announce.h"
+#include "node/cmd/node/recovery/catch_up.h"
+#include "node/cmd/node/recovery/cmd_backup.h"
+#include "node/cmd/node/recovery/inventory.h"
+#include "node/cmd/node/recovery/members.h"
+#include "node/cmd/node/recovery/progress.h"
+#include "node/cmd/node/recovery/takeover.h"
+#include "node/cmd/node/setup/operator.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/control/cli/client.h"
+#include "node/state/config/config.h"
+#include "node/state/home/restored.h"
+#include "store/util/os/file.h"
+
+enum { VIA_OPTIONS = 16 };
+
+struct input {
+    const char *path, *federation, *address, *listen, *replaces, *token_file;
+    const char *recovery[FC_OWNERS_OPTIONS], *via[VIA_OPTIONS + 1];
+    uint32_t recovery_count, via_count;
+    uint64_t wait_ms;
+    bool force, caught_up, stolen;
+};
+
+static const struct fc_option options[] = {
+    {"recovery", 0, "KEY",
+     "Replace a dead machine, with the recovery keys of its operator and hosted participants: a "
+     "file, or a folder such as fedcat key export writes (may be repeated)",
+     FC_TEXTS(recovery, recovery_count)},
+    {"via", 0, "URL", "Announce the new node at this member's page (may be repeated)",
+     FC_TEXTS(via, via_count)},
+    {"token-file", 0, "FILE", "In a private federation: a reader's token for the node of --via",
+     FC_TEXT(token_file)},
+    {"federation", 0, "ID", "Without a backup: the expected federation id", FC_TEXT(federation)},
+    {"address", 0, "HOST[:PORT]", "The node's new public address, or none (default: as before)",
+     FC_TEXT(address)},
+    {"listen", 0, "ENDPOINT", "Listen on this endpoint if it differs from the public one",
+     FC_TEXT(listen)},
+    {"replaces", 0, "NODE-KEY", "The dead node, or none, if the command cannot tell",
+     FC_TEXT(replaces)},
+    FC_TAKEOVER_OPTIONS,
+    {"force", 'f', NULL, "Move an existing store aside", FC_FLAG(force)},
+    FC_ARGUMENT(path, NULL),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    char endpoint[FC_OPERATOR_ENDPOINT_BYTES];
+    if (input->path && fc_member_is_url(input->path)) {
+        if (input->via_count > VIA_OPTIONS)
+            argp_error(state, "too many URLs");
+        input->via[input->via_count++] = input->path;
+        input->path = NULL;
+    }
+    if (input->recovery_count == 0 && (input->via_count > 0 || input->replaces || input->stolen))
+        argp_error(state, "missing option: --recovery KEY, the operator's recovery key");
+    if (!input->path && input->recovery_count == 0 && !input->caught_up)
+        argp_error(state, "missing argument: the backup directory");
+    for (uint32_t i = 0; i < input->via_count; i++)
+        if (!fc_member_is_url(input->via[i]))
+            argp_error(state, "--via: expected a URL such as https://node.example");
+    if (input->address && strcmp(input->address, "none") != 0 &&
+        !fc_operator_endpoint(input->address, endpoint))
+        argp_error(state, "--address: invalid address; example: node.example.org:7400");
+    if (input->listen && !fc_config_endpoint_fits(input->listen))
+        argp_error(state, "--listen: invalid endpoint; example: tcp://0.0.0.0:7400");
+}
+
+static bool has_store(const struct fc_home *home)
+{
+    char *path = fc_home_path(home, "store/data.mdb");
+    bool there = path && access(path, F_OK) == 0;
+    free(path);
+    return there;
+}
+
+static enum fc_exit refuse_running(const struct fc_cli *cli)
+{
+    fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
+    return FC_EXIT_BUSY;
+}
+
+static enum fc_exit use_backup(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_hash id;
+    bool guided = input->recovery_count > 0;
+    enum fc_err err = fc_restoring_identify(input->path, &id);
+    enum fc_exit status = FC_EXIT_OK;
+    if (err == FC_E_MISSING) {
+        fc_cli_warn(cli, "%s: no backup found; expected a directory written by fedcat backup",
+                    input->path);
+        return FC_EXIT_MISSING;
+    }
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", input->path);
+    if (guided && !input->force && has_store(&cli->home)) {
+        if (!fc_restoring_is_unfinished(&cli->home, &id)) {
+            fc_cli_warn(cli,
+                        "%s already has a store, and it is not an unfinished restore of %s. To "
+                        "replace the store, add --force. To keep it, leave out the backup",
+                        cli->home.path, input->path);
+            return FC_EXIT_FAILED;
+        }
+        fc_cli_note(cli, "continuing the unfinished restore of this backup");
+    } else if (fc_client_node_runs(cli)) {
+        return refuse_running(cli);
+    } else {
+        err = input->force ? fc_restoring_end(&cli->home) : FC_OK;
+        if (err == FC_OK)
+            status = fc_backup_install(cli, input->path, input->force, guided || input->caught_up);
+    }
+    if (status == FC_EXIT_OK && err == FC_OK)
+        err = fc_restoring_begin(&cli->home, &id, guided);
+    return err == FC_OK ? status : fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
+}
+
+static enum fc_exit install(struct fc_cli *cli, const struct input *input)
+{
+    if ((input->address || input->listen) && fc_client_node_runs(cli))
+        return refuse_running(cli);
+    if (input->path)
+        return use_backup(cli, input);
+    if (input->via_count > 0 || has_store(&cli->home))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "%s: no node found; name a backup directory or a member's URL",
+                cli->home.path);
+    return FC_EXIT_MISSING;
+}
+
+static void explain_file(const struct fc_cli *cli)
+{
+    fc_cli_warn(cli,
+                "peers refuse this node until they know it. Give %s/new-node.fcr to the operator "
+                "of a running hub, who runs: fedcat submit new-node.fcr. If this node was the only "
+                "hub, give it to every member. Or add --via URL, a member's page",
+                cli->home.path);
+}
+
+/* Sets `*delivered` unless somebody has to pass the file on. */
+static enum fc_exit announce(struct fc_cli *cli, const struct fc_announcement *announcement,
+                             struct fc_members *members, bool *delivered)
+{
+    struct fc_buf records = {0};
+    char *path = fc_home_path(&cli->home, "new-node.fcr");
+    enum fc_exit status = path ? fc_announce_node(cli, announcement, &records)
+                               : fc_cli_fail(cli, FC_E_NOMEM, "%s", cli->home.path);
+    *delivered = records.len == 0;
+    if (status == FC_EXIT_OK && records.len > 0) {
+        enum fc_err err = fc_file_write(path, fc_buf_span(&records), 0644, false);
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+        *delivered = status == FC_EXIT_OK && fc_members_submit(members, fc_buf_span(&records));
+    }
+    fc_buf_finish(&records);
+    free(path);
+    return status;
+}
+
+static enum fc_exit identify(struct fc_cli *cli, struct fc_owners *owners)
+{
+    struct fc_ledger *ledger = NULL;
+    enum fc_exit status = fc_governance_open(cli, NULL, &ledger);
+    if (status == FC_EXIT_OK)
+        status = fc_owners_identify(cli, ledger, false, owners);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *input,
+                                    struct fc_owners *owners, struct fc_members *members)
+{
+    struct fc_json_value *inventory = fc_inventory_load(&cli->home);
+    struct fc_announcement announcement = {.owners = owners,
+                                           .inventory = inventory,
+                                           .replaces = input->replaces,
+                                           .current = input->via_count > 0 || input->caught_up};
+    struct fc_takeover takeover = {.owners = owners,
+                                   .wait_ms = input->wait_ms,
+                                   .caught_up = input->caught_up,
+                                   .stolen = input->stolen,
+                                   .inventory = inventory};
+    bool delivered = false;
+    enum fc_exit status = fc_new_node_key(cli, FC_KEY_NODE, "", false, &announcement.node_key);
+    if (status == FC_EXIT_OK)
+        status = fc_members_fetch(members);
+    if (status == FC_EXIT_OK)
+        status = identify(cli, owners);
+    if (status == FC_EXIT_OK)
+        status = announce(cli, &announcement, members, &delivered);
+    if (status == FC_EXIT_OK && !delivered)
+        explain_file(cli);
+    if (status == FC_EXIT_OK)
+        status = fc_takeover_run(cli, &takeover);
+    if (takeover.no_peer)
+        fc_cli_warn(
+            cli,
+            "the restore is not finished: no current peer has accepted this node yet. %s, then run "
+            "this command again. If the federation has no other node, add --caught-up; that also "
+            "goes on regardless of silent nodes, and loses what only they hold",
+            delivered ? "Check the addresses and firewalls (see catch-up.log in the home)"
+                      : "Pass the file on");
+    else if (takeover.too_few)
+        fc_cli_warn(cli, "the restore is not finished: " FC_TAKEOVER_TOO_FEW);
+    fc_json_free(inventory);
+    return status;
+}
+
+static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struct fc_owners *owners,
+                            struct fc_members *members)
+{
+    enum fc_exit status = fc_owners_open(cli, input->recovery, input->recovery_count, owners);
+    if (status == FC_EXIT_OK)
+        status = install(cli, input);
+    if (status == FC_EXIT_OK)
+        status = fc_members_open(members, cli, input->via, input->via_count, input->federation);
+    if (status != FC_EXIT_OK)
+        return status;
+    enum fc_err err = fc_home_create(&cli->home);
+    if (err == FC_OK && input->caught_up)
+        err = fc_restored_accept(&cli->home);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", cli->home.path);
+    if (owners->count > 0 || input->address || input->listen)
+        status = fc_address_configure(cli, input->address, input->listen);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (owners->count > 0)
+        return replace_machine(cli, input, owners, members);
+    if (input->caught_up)
+        fc_cli_note(cli, "the node serves its entries again; repeat any deletions and takedowns "
+                         "that were made after the backup");
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.wait_ms = FC_CATCH_UP_WAIT_MS};
+    struct fc_owners owners = {0};
+    struct fc_members members = {0};
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    members.token_file = input.token_file;
+    if (status == FC_EXIT_OK && !input.path) /* nothing is installed: as any command on a node */
+        fc_home_choose(&cli->home, FC_HOME_NODE);
+    if (status == FC_EXIT_OK)
+        status = restore(cli, &input, &owners, &members);
+    fc_members_close(&members);
+    fc_owners_finish(&owners);
+    return status;
+}
+
+const struct fc_command fc_command_restore = {
+    .name = "restore",
+    .family = "catalogue",
+    .args = "[DIR | URL]",
+    .summary = "Restore the store from a backup, or replace a dead machine",
+    .help = "With --recovery, it creates a node key, announces the node, retires the dead one, "
+            "asks the other nodes for newer versions, and replaces the feed keys. It goes on only "
+            "if more than half of them answer, and can be interrupted and repeated. Without a "
+            "backup, name a member's URL. "
+            "Without --recovery, only the store is restored, for a node that still has its keys. A "
+            "restored node is not ready and serves no entries until it has caught up.",
+    .example = "fedcat restore /srv/backup/monday --recovery safe/ --via https://hub.example",
+    .options = options,
+    .home = FC_HOME_OWN,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,170 @@
+#include "node/cmd/node/recovery/feed_recovery.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "node/cmd/node/setup/new_node.h"
+#include "node/state/home/counter.h"
+#include "store/core/ledger/restart.h"
+#include "store/util/os/file.h"
+
+enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/protocol.md, 11.5.3 */
+
+static const char *const key_parts[] = {"", ".count0", ".count1"};
+
+/* A recovery made from an old backup extends an old certificate and so displaces later renewals
+ * (docs/protocol.md, 11.5.5). Extending the newest one puts that back in force. */
+static const struct fc_certificate *newest_line(const struct fc_ledger *ledger,
+                                                const struct fc_certificate *standing)
+{
+    const struct fc_held *best = NULL;
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        const struct fc_certificate *other = &held->certificate;
+        if (held->record.type != FC_RECORD_CERTIFICATE || other->r != 0 ||
+            other->g <= standing->g || !fc_hash_eq(&other->participant, &standing->participant) ||
+            !fc_key_eq(&other->recovery_key, &standing->recovery_key) ||
+            !fc_ledger_in_force(ledger, &held->record.hash))
+            continue;
+        if (!best || other->g > best->certificate.g ||
+            (other->g == best->certificate.g &&
+             fc_hash_cmp(&held->record.hash, &best->record.hash) < 0))
+            best = held;
+    }
+    return best ? &best->certificate : standing;
+}
+
+enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               const struct fc_hash *participant, fc_version held, uint16_t skip,
+                               struct fc_certificate *out)
+{
+    struct fc_participant owner;
+    enum fc_err err = fc_ledger_participant(ledger, participant, &owner);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "cannot find the participant");
+    const struct fc_certificate *standing = &owner.certificate->certificate;
+    *out = *newest_line(ledger, standing);
+    out->feed_key = standing->feed_key;
+    out->floor = standing->floor == FC_PROVISIONAL_FLOOR ? 0 : standing->floor;
+    if (fc_certificate_recover(ledger, held, out) != FC_OK || out->r > RECOVERIES_PER_CERTIFICATE) {
+        fc_cli_warn(cli,
+                    "%.*s has used up its recoveries (%d per certificate): ask the governors to "
+                    "renew its certificate",
+                    (int)out->name.len, (const char *)out->name.data, RECOVERIES_PER_CERTIFICATE);
+        return FC_EXIT_REFUSED;
+    }
+    out->floor += out->floor == FC_PROVISIONAL_FLOOR; /* a thief chooses the last version */
+    if (out->r + skip < RECOVERIES_PER_CERTIFICATE && out->incarnation + skip < UINT16_MAX) {
+        out->r += skip;
+        out->incarnation = (uint16_t)(out->incarnation + skip);
+    }
+    return FC_EXIT_OK;
+}
+
+enum fc_exit fc_recovery_sign(struct fc_cli *cli, const struct fc_certificate *certificate,
+                              const struct fc_keyfile *recovery, struct fc_buf *record)
+{
+    struct fc_buf body = {0};
+    enum fc_err err = fc_certificate_body(certificate, &body);
+    if (err == FC_OK)
+        err = fc_record_sign(FC_RECORD_CERTIFICATE, fc_buf_span(&body), &recovery->sign, record);
+    fc_buf_finish(&body);
+    return err == FC_OK ? FC_EXIT_OK
+                        : fc_cli_fail(cli, err, "cannot create the recovery certificate");
+}
+
+static void next_name(const char *name, uint16_t incarnation, char out[FC_HOME_NAME_BYTES_MAX])
+{
+    (void)snprintf(out, FC_HOME_NAME_BYTES_MAX, "%.40s-next-%u", name, incarnation);
+}
+
+/* An interruption can leave a key without its counter, or the reverse. Neither can ever sign. */
+static enum fc_err discard_incomplete(const char *path)
+{
+    struct fc_keyfile key;
+    struct fc_counter *counter = NULL;
+    enum fc_err err = fc_keyfile_read(path, &key);
+    if (err == FC_OK)
+        err = fc_counter_open(path, &key.public_key, &counter);
+    fc_counter_close(counter);
+    if (err != FC_E_MISSING && err != FC_E_COUNTER)
+        return err;
+    for (size_t i = 0; i < sizeof key_parts / sizeof key_parts[0]; i++) {
+        char *part = NULL;
+        if (asprintf(&part, "%s%s", path, key_parts[i]) < 0)
+            return FC_E_NOMEM;
+        bool gone = unlink(part) == 0 || errno == ENOENT;
+        free(part);
+        if (!gone)
+            return FC_E_IO;
+    }
+    return FC_OK;
+}
+
+enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16_t incarnation,
+                                    bool sealed, struct fc_key *key)
+{
+    char next[FC_HOME_NAME_BYTES_MAX];
+    next_name(name, incarnation, next);
+    char *path = NULL;
+    enum fc_err err = fc_home_create(&cli->home);
+    if (err == FC_OK)
+        err = fc_home_key_path(&cli->home, "feed", next, &path);
+    if (err == FC_OK)
+        err = discard_incomplete(path);
+    free(path);
+    return err == FC_OK ? fc_new_node_key(cli, FC_KEY_FEED, next, sealed, key)
+                        : fc_cli_fail(cli, err, "feed key %s", next);
+}
+
+static enum fc_err rename_key(const char *from, const char *to)
+{
+    for (size_t i = 0; i < sizeof key_parts / sizeof key_parts[0]; i++) {
+        char *old_path = NULL, *new_path = NULL;
+        bool made = asprintf(&old_path, "%s%s", from, key_parts[i]) >= 0 &&
+                    asprintf(&new_path, "%s%s", to, key_parts[i]) >= 0;
+        int failed = made ? rename(old_path, new_path) : -1;
+        free(old_path);
+        free(new_path);
+        if (!made)
+            return FC_E_NOMEM;
+        if (failed && errno != ENOENT)
+            return FC_E_IO;
+    }
+    return fc_file_sync_directory(to);
+}
+
+/* The old key takes its counter along: it may never sign for this feed again. */
+enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint16_t incarnation)
+{
+    char next[FC_HOME_NAME_BYTES_MAX];
+    char *made = NULL, *path = NULL, *retired = NULL;
+    next_name(name, incarnation, next);
+    enum fc_err err = fc_home_key_path(&cli->home, "feed", next, &made);
+    if (err == FC_OK && access(made, F_OK) != 0) {
+        free(made);
+        return FC_EXIT_OK;
+    }
+    if (err == FC_OK)
+        err = fc_home_key_path(&cli->home, "feed", name, &path);
+    if (err == FC_OK && asprintf(&retired, "%s.retired-%u", path, incarnation - 1u) < 0) {
+        retired = NULL;
+        err = FC_E_NOMEM;
+    }
+    if (err == FC_OK)
+        err = rename_key(path, retired);
+    if (err == FC_OK)
+        err = rename_key(made, path);
+    enum fc_exit status = FC_EXIT_OK;
+    if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "%s", path ? path : name);
+    else if (access(retired, F_OK) == 0)
+        fc_cli_note(cli, "new feed key in %s, the old one in %s", path, retired);
+    else
+        fc_cli_note(cli, "new feed key in %s", path);
+    free(made);
+    free(path);
+    free(retired);
+    return status;
+}

@@ -1,0 +1,149 @@
+#include "node/cmd/node/recovery/kept_nodes.h"
+
+#include "node/cmd/node/descriptor.h"
+#include "node/cmd/node/recovery/announce.h"
+#include "node/control/cli/passphrase.h"
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+#include "store/core/ledger/cut_off.h"
+#include "store/util/append.h"
+
+struct signing {
+    const struct fc_cli *cli;
+    const struct fc_ledger *ledger;
+    const struct fc_kept_nodes *kept;
+    const struct fc_certificate *certificate;
+    struct fc_keyfile key;
+    struct fc_buf nodes; /* the keys that it has signed for */
+    struct fc_buf *records;
+    uint64_t time_ms; /* of all of them */
+    size_t listed;
+    enum fc_err err;
+};
+
+/* Does nothing for a node that has been signed for. */
+static void sign(struct signing *signing, const struct fc_descriptor *descriptor)
+{
+    const struct fc_key *node = &descriptor->node_key;
+    for (size_t at = 0; at < signing->nodes.len; at += sizeof *node)
+        if (memcmp(signing->nodes.data + at, node, sizeof *node) == 0)
+            return;
+    struct fc_descriptor dated = *descriptor;
+    dated.time_ms = signing->time_ms;
+    struct fc_buf record = {0};
+    struct fc_hash hash;
+    fc_buf_append(&signing->nodes, node, sizeof *node);
+    enum fc_err err = signing->err != FC_OK ? signing->err : fc_buf_check(&signing->nodes);
+    if (err == FC_OK)
+        err = fc_descriptor_sign(signing->ledger, signing->certificate, &dated, &signing->key.sign,
+                                 &record);
+    if (err == FC_OK)
+        err = fc_client_submit_record(signing->kept->client, fc_buf_span(&record), &hash);
+    signing->err = err == FC_E_STALE ? FC_OK : err; /* the running node has signed its own */
+    if (signing->err == FC_OK)
+        fc_buf_put(signing->records, fc_buf_span(&record));
+    fc_buf_finish(&record);
+}
+
+static struct fc_descriptor as_it_is(const struct fc_node *node)
+{
+    struct fc_descriptor descriptor = {
+        .node_key = node->key,
+        .endpoint_count = node->endpoint_count,
+        .region = node->descriptor ? node->descriptor->descriptor.region : node->region};
+    memcpy(descriptor.endpoints, node->endpoints, sizeof descriptor.endpoints);
+    return descriptor;
+}
+
+/* A thief may have changed this node's endpoints, so the configuration has precedence. */
+static void sign_self(struct signing *signing)
+{
+    const struct fc_kept_nodes *kept = signing->kept;
+    struct fc_descriptor self = {.node_key = *kept->self};
+    struct fc_node known;
+    fc_announce_describe(kept->config, &self);
+    if (self.endpoint_count == 0 && kept->config->listen_count > 0 &&
+        fc_ledger_node(signing->ledger, kept->self, &known) == FC_OK)
+        self = as_it_is(&known);
+    sign(signing, &self);
+}
+
+static void sign_kept(void *ctx, const struct fc_node *node)
+{
+    const struct fc_descriptor descriptor = as_it_is(node);
+    sign(ctx, &descriptor);
+}
+
+static void sign_all(struct signing *signing)
+{
+    const struct fc_ledger *ledger = signing->ledger;
+    const struct fc_hash *id = &signing->kept->participant;
+    if (signing->kept->self)
+        sign_self(signing);
+    enum fc_err err = fc_ledger_claimed_nodes(ledger, id, sign_kept, signing);
+    signing->err = signing->err == FC_OK ? err : signing->err;
+    /* A node that a certificate names would be back once its retirement is void. */
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type == FC_RECORD_CERTIFICATE &&
+            fc_hash_eq(&held->certificate.participant, id) &&
+            !fc_key_is_zero(&held->certificate.node_key))
+            sign(signing, &(struct fc_descriptor){.node_key = held->certificate.node_key,
+                                                  .region = fc_span_str(""),
+                                                  .retired = true});
+    }
+    char region[FC_TEXT_BYTES_MAX];
+    const struct fc_descriptor cut_off = fc_cut_off_make(
+        &signing->key.public_key, signing->nodes.len / sizeof(struct fc_key), region);
+    sign(signing, &cut_off);
+}
+
+static void list_node(void *ctx, const struct fc_node *node)
+{
+    struct signing *signing = ctx;
+    const struct fc_kept_nodes *kept = signing->kept;
+    const struct fc_span name = signing->certificate->name;
+    const char *as = kept->self ? NULL : kept->key_name;
+    char hex[65];
+    if (kept->self && fc_key_eq(&node->key, kept->self))
+        return;
+    if (signing->listed++ == 0)
+        fc_cli_warn(signing->cli,
+                    "%.*s keeps these %snodes, which receive the whole catalogue. Drop any that "
+                    "is dead, stolen or not yours: fedcat node drop NODE-KEY%s%s",
+                    (int)name.len, (const char *)name.data, kept->self ? "other " : "",
+                    as ? " --as " : "", as ? as : "");
+    fc_hex(node->key.b, sizeof node->key.b, hex);
+    (void)fprintf(stderr, "  %s  ", hex);
+    fc_terminal_put(stderr,
+                    node->endpoint_count ? node->endpoints[0] : fc_span_str("outgoing only"),
+                    FC_TEXT_BYTES_MAX, false);
+    (void)fputc('\n', stderr);
+}
+
+enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                const struct fc_kept_nodes *kept, struct fc_buf *records)
+{
+    struct signing signing = {.cli = cli,
+                              .ledger = ledger,
+                              .kept = kept,
+                              .records = records,
+                              .time_ms = fc_clock_wall_ms()};
+    struct fc_participant owner;
+    enum fc_exit status = FC_EXIT_OK;
+    enum fc_err err = fc_ledger_participant(ledger, &kept->participant, &owner);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "cannot find the participant");
+    signing.certificate = &owner.certificate->certificate;
+    if (!fc_ledger_is_cut_off(ledger, &owner.id) &&
+        fc_passphrase_open_key(cli, kept->key_path, &signing.key, &status) == FC_OK)
+        sign_all(&signing);
+    fc_keyfile_wipe(&signing.key);
+    fc_buf_finish(&signing.nodes);
+    if (signing.err != FC_OK)
+        status = fc_client_fail(cli, kept->client, signing.err, "cannot sign for the nodes");
+    if (status != FC_EXIT_OK)
+        fc_cli_warn(cli, "the old key can still add nodes, until a recovery succeeds in this step");
+    err = cli->quiet ? FC_OK : fc_ledger_claimed_nodes(ledger, &owner.id, list_node, &signing);
+    return err == FC_OK ? status : fc_cli_fail(cli, err, "cannot list the nodes");
+}

@@ -1,0 +1,91 @@
+#include "node/cmd/node/recovery/members.h"
+
+#include <stdlib.h>
+
+#include "node/cmd/review/quorum/governance.h"
+#include "node/control/cli/client.h"
+
+enum fc_exit fc_members_open(struct fc_members *members, struct fc_cli *cli,
+                             const char *const *urls, uint32_t count, const char *expected)
+{
+    struct fc_ask ask;
+    if (count == 0)
+        return FC_EXIT_OK;
+    enum fc_exit status =
+        fc_join_open(&members->join, cli, (char *const *)(uintptr_t)urls, count, expected);
+    fc_ask_begin(&ask, cli);
+    if (status == FC_EXIT_OK)
+        status = fc_join_confirm(&members->join, &ask);
+    fc_ask_finish(&ask);
+    return status;
+}
+
+/* The store verifies each record. One that depends on a later one is tried again in the next pass;
+ * one that is refused is left out, as it would be if a peer had sent it. */
+static enum fc_exit store_records(struct fc_cli *cli, struct fc_record_file *file)
+{
+    struct fc_client *client = NULL;
+    enum fc_err err = fc_record_file_split(file);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "cannot read the member's records");
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    for (size_t before = SIZE_MAX; file->count < before && err == FC_OK;) {
+        before = file->count;
+        file->count = 0;
+        for (size_t i = 0; i < before && err == FC_OK; i++) {
+            struct fc_hash hash;
+            err = fc_client_submit_record(client, file->records[i].bytes, &hash);
+            if (err == FC_E_UNKNOWN)
+                file->records[file->count++] = file->records[i];
+            if (err != FC_E_IO && err != FC_E_FULL && err != FC_E_NOMEM && err != FC_E_CLOSED)
+                err = FC_OK;
+        }
+    }
+    enum fc_exit status =
+        err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "cannot store the records");
+    fc_client_close(client);
+    return status;
+}
+
+enum fc_exit fc_members_fetch(struct fc_members *members)
+{
+    struct fc_join *join = &members->join;
+    if (join->count == 0)
+        return FC_EXIT_OK;
+    enum fc_exit status = fc_join_enter(join), last = FC_EXIT_OK;
+    bool fetched = false;
+    for (size_t i = 0; i < join->count && status == FC_EXIT_OK; i++) {
+        struct fc_record_file file = {0};
+        if (join->addresses[i].status != FC_EXIT_OK)
+            continue;
+        last = fc_member_records(join->addresses[i].member, members->token_file, &file.bytes);
+        if (last == FC_EXIT_OK)
+            status = store_records(join->cli, &file);
+        fetched = fetched || last == FC_EXIT_OK;
+        fc_record_file_finish(&file);
+    }
+    return status != FC_EXIT_OK || fetched ? status : last;
+}
+
+bool fc_members_submit(struct fc_members *members, struct fc_span records)
+{
+    bool accepted = false;
+    for (size_t i = 0; i < members->join.count; i++) {
+        const struct fc_join_address *address = &members->join.addresses[i];
+        enum fc_exit status = address->status;
+        struct fc_unpack in;
+        fc_unpack_init(&in, records);
+        while (status == FC_EXIT_OK && in.pos < in.len && in.err == FC_OK)
+            status = fc_member_submit(address->member, fc_unpack_any(&in));
+        if (status == FC_EXIT_OK)
+            fc_cli_note(members->join.cli, "%s accepted the records", address->text);
+        accepted = accepted || status == FC_EXIT_OK;
+    }
+    return accepted;
+}
+
+void fc_members_close(struct fc_members *members)
+{
+    fc_join_close(&members->join);
+}

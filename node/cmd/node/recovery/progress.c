@@ -1,0 +1,74 @@
+#include "node/cmd/node/recovery/progress.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/state/home/restored.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
+
+enum { CHUNK_BYTES = 64 * 1024, LINE_BYTES = 80 };
+static const char file_name[] = "restoring";
+
+enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id)
+{
+    uint8_t block[sizeof id->b + CHUNK_BYTES]; /* the hash so far, then the next chunk */
+    char *path = fc_path_join(backup, "store/data.mdb");
+    FILE *file = path ? fopen(path, "rbe") : NULL;
+    enum fc_err err = file ? FC_OK : fc_file_error(errno);
+    free(path);
+    *id = (struct fc_hash){{0}};
+    if (!file)
+        return err;
+    for (size_t got = CHUNK_BYTES; got == CHUNK_BYTES;) {
+        got = fread(block + sizeof id->b, 1, CHUNK_BYTES, file);
+        memcpy(block, id->b, sizeof id->b);
+        *id = fc_hash("fedcat.backup.1", fc_span(block, sizeof id->b + got));
+    }
+    err = ferror(file) ? FC_E_IO : FC_OK;
+    (void)fclose(file);
+    return err;
+}
+
+static struct fc_span format_line(const struct fc_hash *id, bool guided, char line[LINE_BYTES])
+{
+    char hex[65];
+    fc_hex(id->b, sizeof id->b, hex);
+    (void)snprintf(line, LINE_BYTES, "%s%s\n", hex, guided ? " guided" : "");
+    return fc_span_str(line);
+}
+
+enum fc_err fc_restoring_begin(const struct fc_home *home, const struct fc_hash *id, bool guided)
+{
+    char line[LINE_BYTES], *path = fc_home_path(home, file_name);
+    enum fc_err err =
+        path ? fc_file_write(path, format_line(id, guided, line), 0600, false) : FC_E_NOMEM;
+    free(path);
+    return err;
+}
+
+bool fc_restoring_is_unfinished(const struct fc_home *home, const struct fc_hash *id)
+{
+    struct fc_buf text = {0};
+    char line[LINE_BYTES], *path = fc_home_path(home, file_name);
+    bool unfinished = path && fc_file_read(path, LINE_BYTES, &text) == FC_OK &&
+                      (fc_span_eq(fc_buf_span(&text), format_line(id, true, line)) ||
+                       (fc_span_eq(fc_buf_span(&text), format_line(id, false, line)) &&
+                        fc_restored_pending(home)));
+    fc_buf_finish(&text);
+    free(path);
+    return unfinished;
+}
+
+enum fc_err fc_restoring_end(const struct fc_home *home)
+{
+    char *path = fc_home_path(home, file_name);
+    if (!path)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_file_remove(path);
+    free(path);
+    return err == FC_E_MISSING ? FC_OK : err;
+}

@@ -1,0 +1,362 @@
+#include "node/cmd/node/recovery/takeover.h"
+#include "node/control/rpc/write_request.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/catalogue/groups/after_recovery.h"
+#include "node/cmd/catalogue/groups/gap_report.h"
+#include "node/cmd/node/peer_wait.h"
+#include "node/cmd/node/recovery/catch_up.h"
+#include "node/cmd/node/recovery/feed_recovery.h"
+#include "node/cmd/node/recovery/inventory.h"
+#include "node/cmd/node/recovery/kept_nodes.h"
+#include "node/cmd/node/recovery/progress.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/control/cli/key_report.h"
+#include "node/os/terminal.h"
+#include "node/state/home/restored.h"
+#include "store/util/append.h"
+#include "store/util/date.h"
+#include "store/util/os/file.h"
+
+/* HOME/taken-over has a line "NODE-KEY FEED-KEY" for each key that a takeover created here. It
+ * tells them from keys that were copied from another machine, which must never sign. */
+enum { LINE_BYTES = 2 * 65, LIST_BYTES = 64 * 1024 * 1024 };
+enum { HAND_OVER_MS = 30 * 1000 }; /* beyond --wait, which may be too short for two comparisons */
+
+struct session {
+    struct fc_cli *cli;
+    const struct fc_takeover *takeover;
+    struct fc_client *client;
+    struct fc_ledger *ledger;
+    struct fc_key node_key;
+    struct fc_hash operator_id;
+    char *list_path;
+    struct fc_buf list, key_report;
+    struct fc_json *json;
+};
+
+static void list_line(const struct session *session, const struct fc_key *key,
+                      char line[LINE_BYTES])
+{
+    fc_hex(session->node_key.b, 32, line);
+    fc_hex(key->b, 32, line + 65);
+    line[64] = ' ';
+    line[LINE_BYTES - 1] = '\n';
+}
+
+static bool is_listed(const struct session *session, const struct fc_key *key)
+{
+    char line[LINE_BYTES];
+    list_line(session, key, line);
+    return session->list.len > 0 &&
+           memmem(session->list.data, session->list.len, line, sizeof line) != NULL;
+}
+
+static enum fc_exit add_to_list(struct session *session, const struct fc_key *key)
+{
+    char line[LINE_BYTES];
+    list_line(session, key, line);
+    fc_buf_append(&session->list, line, sizeof line);
+    enum fc_err err = fc_buf_check(&session->list);
+    if (err == FC_OK)
+        err = fc_file_write(session->list_path, fc_buf_span(&session->list), 0600, false);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(session->cli, err, "%s", session->list_path);
+}
+
+/* An empty version proves that the key can sign, and outranks all that the old key signs. */
+static enum fc_err sign_heartbeat(const struct session *session, const struct fc_hash *id)
+{
+    struct fc_buf arguments = {0};
+    const struct fc_write write = {.asker = FC_ASKER_OWNER, .participant = *id};
+    const enum fc_verb verb = fc_write_pack(&write, &arguments);
+    return fc_client_call(session->client, verb, &arguments, NULL);
+}
+
+static enum fc_exit recover(struct session *session, const struct fc_owner *owner, fc_version held)
+{
+    struct fc_cli *cli = session->cli;
+    struct fc_certificate next = {0};
+    struct fc_buf record = {0};
+    enum fc_exit status = fc_recovery_draft(cli, session->ledger, &owner->id, held, 0, &next);
+    if (status == FC_EXIT_OK)
+        status = fc_groups_before_recovery(cli, session->client, &owner->id,
+                                           !session->takeover->caught_up,
+                                           fc_buf_span(&session->key_report));
+    if (status == FC_EXIT_OK)
+        status = fc_recovery_key_create(cli, owner->name, next.incarnation, false, &next.feed_key);
+    if (status == FC_EXIT_OK)
+        status = add_to_list(session, &next.feed_key);
+    if (status == FC_EXIT_OK)
+        status = fc_recovery_sign(cli, &next, &owner->recovery, &record);
+    /* The key moves first, because a running node signs with it as soon as it is certified. */
+    if (status == FC_EXIT_OK)
+        status = fc_recovery_key_install(cli, owner->name, next.incarnation);
+    struct fc_hash hash;
+    enum fc_err err = status == FC_EXIT_OK
+                          ? fc_client_submit_record(session->client, fc_buf_span(&record), &hash)
+                          : FC_OK;
+    if (status == FC_EXIT_OK && err == FC_OK)
+        err = sign_heartbeat(session, &owner->id);
+    fc_buf_finish(&record);
+    return err == FC_OK ? status : fc_client_fail(cli, session->client, err, owner->path);
+}
+
+static void report(const struct session *session, const struct fc_owner *owner, struct fc_span name,
+                   const struct fc_feed *kept)
+{
+    char version[FC_VERSION_TEXT_BYTES], date[FC_DATE_TEXT_BYTES];
+    bool any = kept && kept->version != 0;
+    fc_json_object(session->json, NULL);
+    fc_json_hash(session->json, "participant", &owner->id);
+    fc_json_span(session->json, "name", name);
+    fc_json_text(session->json, "key", owner->name);
+    fc_json_bool(session->json, "recovered", kept != NULL);
+    fc_json_text(session->json, "kept", any ? fc_version_text(kept->version, version) : NULL);
+    fc_json_time(session->json, "kept_signed", any ? kept->time_ms : 0);
+    fc_json_end(session->json);
+    if (session->cli->json)
+        return;
+    fc_terminal_put(stdout, name, FC_TEXT_BYTES_MAX, false);
+    if (!kept)
+        puts(": already publishes from this node");
+    else if (!any)
+        puts(": now publishes from this node. No earlier version was found");
+    else
+        printf(": now publishes from this node. Kept up to version %s of %s\n", version,
+               fc_date_text(kept->time_ms, date));
+    if (any && kept->missing > 0)
+        printf("  %" PRIu64 " of its documents have not arrived from any peer yet\n",
+               kept->missing);
+}
+
+static enum fc_exit take_feed(struct session *session, const struct fc_owner *owner)
+{
+    struct fc_participant standing;
+    struct fc_message_participant now;
+    enum fc_err err = fc_ledger_participant(session->ledger, &owner->id, &standing);
+    if (err != FC_OK)
+        return fc_cli_fail(session->cli, err, "%s", owner->path);
+    const struct fc_certificate *certificate = &standing.certificate->certificate;
+    if (is_listed(session, &certificate->feed_key)) {
+        err = sign_heartbeat(session, &owner->id);
+        if (err == FC_OK || err == FC_E_PASSPHRASE) {
+            report(session, owner, certificate->name, NULL);
+            return FC_EXIT_OK;
+        }
+    }
+    err = fc_client_participant(session->client, &owner->id, &now);
+    if (err != FC_OK)
+        return fc_client_fail(session->cli, session->client, err, owner->path);
+    enum fc_exit status = recover(session, owner, now.feed.version);
+    if (status == FC_EXIT_OK)
+        report(session, owner, certificate->name, &now.feed);
+    return status;
+}
+
+static enum fc_exit open_session(struct session *session)
+{
+    const struct fc_takeover *takeover = session->takeover;
+    struct fc_cli *cli = session->cli;
+    struct fc_keyfile key;
+    struct fc_node self = {0};
+    char *key_path = fc_home_path(&cli->home, "keys/node.key");
+    session->list_path = fc_home_path(&cli->home, "taken-over");
+    enum fc_err err = key_path && session->list_path ? fc_keyfile_read(key_path, &key) : FC_E_NOMEM;
+    free(key_path);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/keys/node.key", cli->home.path);
+    session->node_key = key.public_key;
+    err = fc_file_read(session->list_path, LIST_BYTES, &session->list);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return fc_cli_fail(cli, err, "%s", session->list_path);
+    if (fc_client_open(cli, &session->client) != FC_OK)
+        return cli->status;
+    enum fc_exit status = fc_governance_from(cli, session->client, &session->ledger);
+    if (status == FC_EXIT_OK)
+        status = fc_owners_identify(cli, session->ledger, true, takeover->owners);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (fc_ledger_node(session->ledger, &session->node_key, &self) != FC_OK) {
+        fc_cli_warn(cli, "this node is not a member's node, so peers refuse it: add it with fedcat "
+                         "node add, or run fedcat restore --recovery KEY");
+        return FC_EXIT_REFUSED;
+    }
+    fc_key_report_fetch(session->client, &session->key_report);
+    session->operator_id = self.participant;
+    return fc_owners_name(cli, session->ledger, &self.participant, takeover->inventory,
+                          takeover->owners);
+}
+
+static bool was_taken(const struct session *session, const struct fc_owner *owner)
+{
+    struct fc_participant standing;
+    return fc_ledger_participant(session->ledger, &owner->id, &standing) == FC_OK &&
+           is_listed(session, &standing.certificate->certificate.feed_key);
+}
+
+static enum fc_exit keep_nodes(const struct session *session, const struct fc_config *config,
+                               const struct fc_owner *owner)
+{
+    struct fc_buf records = {0};
+    char *path = NULL;
+    enum fc_exit status = fc_cli_key_path(session->cli, "feed", owner->name, &path);
+    const struct fc_kept_nodes kept = {
+        .client = session->client,
+        .config = config,
+        .participant = owner->id,
+        .key_path = path,
+        .key_name = owner->name,
+        .self = fc_hash_eq(&owner->id, &session->operator_id) ? &session->node_key : NULL};
+    if (status == FC_EXIT_OK)
+        status = fc_kept_nodes_sign(session->cli, session->ledger, &kept, &records);
+    fc_buf_finish(&records);
+    free(path);
+    return status;
+}
+
+/* Ends the old keys' remaining power. Reading keys are imported only now, so that a stolen one has
+ * been withdrawn first. */
+static enum fc_exit finish_feeds(struct session *session)
+{
+    struct fc_cli *cli = session->cli;
+    const struct fc_owners *owners = session->takeover->owners;
+    struct fc_config *config = NULL;
+    char fault[300] = "";
+    fc_ledger_destroy(session->ledger);
+    enum fc_exit status = fc_governance_from(cli, session->client, &session->ledger);
+    if (status != FC_EXIT_OK)
+        return status;
+    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault);
+    status = fc_owners_import_reading_keys(cli, owners);
+    for (size_t i = 0; i < owners->count; i++) {
+        const struct fc_owner *owner = &owners->list[i];
+        const struct fc_publisher_options key = {.as = owner->name};
+        if (was_taken(session, owner) &&
+            (keep_nodes(session, config, owner) != FC_EXIT_OK ||
+             fc_groups_resume(cli, session->client, &owner->id, &key) != FC_EXIT_OK))
+            status = FC_EXIT_PARTLY;
+    }
+    fc_config_free(config);
+    fc_gap_report_warn(cli, session->client, FC_GAP_READING_KEY_MISSING, FC_GAP_GROUPS_UNCONFIRMED);
+    return status;
+}
+
+static enum fc_exit take_feeds(struct session *session)
+{
+    const struct fc_takeover *takeover = session->takeover;
+    enum fc_exit status = FC_EXIT_OK;
+    size_t taken = 0;
+    fc_json_array(session->json, "participants");
+    for (size_t i = 0; i < takeover->owners->count; i++) {
+        const struct fc_owner *owner = &takeover->owners->list[i];
+        const struct fc_publisher_options key = {.as = owner->name};
+        enum fc_exit one = take_feed(session, owner);
+        taken += one == FC_EXIT_OK;
+        if (one == FC_EXIT_OK && takeover->stolen)
+            one = fc_groups_withdraw_key(session->cli, session->client, &owner->id, &key);
+        status = status == FC_EXIT_OK ? one : status;
+    }
+    fc_json_end(session->json);
+    (void)fflush(stdout);
+    if (taken == 0)
+        return status;
+    return finish_feeds(session) == FC_EXIT_OK && status == FC_EXIT_OK ? status : FC_EXIT_PARTLY;
+}
+
+/* Keeps the node up until a peer has the new keys. The operator's other nodes may be a thief's. */
+static enum fc_exit hand_over(const struct session *session, const struct fc_catch_up *run)
+{
+    struct fc_peer_wait wait = {.client = session->client,
+                                .timeout_ms = session->takeover->wait_ms + HAND_OVER_MS};
+    for (uint32_t i = 0; i < run->count; i++)
+        if (!run->nodes[i].own && run->nodes[i].state == FC_SURVEY_CURRENT)
+            wait.except = session->operator_id;
+    if (fc_peer_wait_replicated(&wait) == FC_OK)
+        return FC_EXIT_OK;
+    fc_cli_warn(session->cli, "no peer has confirmed that it has the new keys; run this command "
+                              "again when one is back");
+    return FC_EXIT_PARTLY;
+}
+
+static enum fc_exit hear_peers(struct fc_cli *cli, struct fc_takeover *takeover,
+                               struct fc_catch_up *run)
+{
+    fc_cli_note(cli, "asking the other nodes for newer versions");
+    enum fc_exit status = fc_catch_up_start(cli, run);
+    if (status == FC_EXIT_OK)
+        status = fc_catch_up_wait(cli, run, takeover->owners, takeover->wait_ms);
+    if (status != FC_EXIT_OK)
+        return status;
+    takeover->no_peer = run->result == FC_SURVEY_NOTHING;
+    takeover->too_few = run->result == FC_SURVEY_TOO_FEW;
+    if (run->result < FC_SURVEY_MAJORITY) {
+        fc_catch_up_name_unheard(cli, run, "cannot go on safely without these nodes");
+        return FC_EXIT_FAILED;
+    }
+    enum fc_err err = fc_restored_clear(&cli->home);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/restored", cli->home.path);
+}
+
+static void report_losses(const struct session *session, const struct fc_catch_up *run)
+{
+    const struct fc_cli *cli = session->cli;
+    if (session->takeover->stolen)
+        fc_cli_warn(cli, "whatever the thief has published or deleted stays so until you undo it: "
+                         "see fedcat list and fedcat group show");
+    if (!session->takeover->caught_up)
+        fc_cli_note(cli, "changes that never left the old machine are lost");
+    else
+        fc_cli_warn(cli, "no other node was asked, so all changes after these versions are lost");
+    fc_catch_up_name_unheard(cli, run,
+                             "warning: any newer version that only these nodes hold is lost");
+}
+
+enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
+{
+    struct fc_catch_up run = {0};
+    struct session session = {.cli = cli, .takeover = takeover, .json = fc_json_create()};
+    enum fc_exit status = takeover->caught_up ? FC_EXIT_OK : hear_peers(cli, takeover, &run);
+    fc_json_object(session.json, NULL);
+    fc_json_uint(session.json, "peers", run.peers);
+    fc_catch_up_json(&run, session.json);
+    if (status == FC_EXIT_OK)
+        status = open_session(&session);
+    if (status == FC_EXIT_OK)
+        status = take_feeds(&session);
+    fc_json_end(session.json);
+    bool taken = status == FC_EXIT_OK || status == FC_EXIT_PARTLY;
+    if (taken && run.peers > 0 && hand_over(&session, &run) != FC_EXIT_OK)
+        status = FC_EXIT_PARTLY;
+    fc_ledger_destroy(session.ledger);
+    fc_client_close(session.client);
+    fc_buf_finish(&session.list);
+    fc_buf_finish(&session.key_report);
+    free(session.list_path);
+    fc_catch_up_stop(&run);
+    enum fc_err err = status == FC_EXIT_OK ? fc_restoring_end(&cli->home) : FC_OK;
+    if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
+    if (taken) {
+        fc_inventory_report(cli, takeover->inventory, takeover->owners, takeover->stolen);
+        report_losses(&session, &run);
+    }
+    if (status == FC_EXIT_OK)
+        fc_cli_note(cli, "%s. %s the recovery keys off this machine again",
+                    run.peers > 0 ? "the node is in sync, and peers accept it"
+                                  : "no peer has confirmed this",
+                    fc_client_node_runs(cli) ? "Take" : "Start the node now, and take");
+    if (status == FC_EXIT_OK && takeover->owners->left_out > 0) {
+        fc_cli_warn(cli,
+                    "run fedcat takeover for the keys that were left out, once they can be used");
+        status = FC_EXIT_PARTLY;
+    }
+    if (taken && cli->json)
+        return fc_cli_print_json(cli, session.json) == FC_EXIT_OK ? status : FC_EXIT_FAILED;
+    fc_json_destroy(session.json);
+    return status;
+}

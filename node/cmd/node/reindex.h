@@ -1,0 +1,15 @@
+/* Search index rebuild, as run by commands. */
+#ifndef FC_NODE_CMD_NODE_REINDEX_H
+#define FC_NODE_CMD_NODE_REINDEX_H
+
+#include "node/control/cli/client.h"
+
+/* Waits for the rebuild and shows its progress; a running node rebuilds in the background.
+ * FC_E_CLOSED: the node stopped, and resumes the rebuild when it restarts. */
+FC_MUST_USE enum fc_err fc_reindex(struct fc_cli *cli, struct fc_client *client, uint64_t *entries);
+/* For a command that searches: rebuilds the index of a stopped node if it is outdated, or finishes
+ * a rebuild that was interrupted, and reports progress on standard error. Errors are the store's.
+ */
+FC_MUST_USE enum fc_err fc_reindex_if_outdated(const struct fc_cli *cli, struct fc_client *client);
+
+#endif

@@ -1,0 +1,233 @@
+/* `bootstrap`: writes a bootstrap file, or the TXT records of a DNS seed. */
+#include <string.h>
+
+#include "node/control/cli/client.h"
+#include "node/control/cli/output.h"
+#include "node/state/config/config.h"
+#include "node/state/config/seed_record.h"
+#include "store/util/os/file.h"
+
+enum { TXT_STRING_BYTES = 255, TTL_SECONDS = 300 };
+
+struct input {
+    const char *out, *txt;
+    char *seeds[FC_BOOTFILE_SEEDS_MAX];
+    uint32_t seed_count;
+};
+
+static const struct fc_option options[] = {
+    {"out", 'o', "FILE", "Output file (default: standard output)", FC_TEXT(out)},
+    {"seed", 0, "NAME", "Add this DNS seed to the file (may be repeated)",
+     FC_TEXTS(seeds, seed_count)},
+    {"txt", 0, "NAME", "Print the TXT records to publish for the DNS seed NAME instead",
+     FC_TEXT(txt)},
+    {0}};
+
+static void check_seed(struct argp_state *state, const char *text)
+{
+    struct fc_seed_address seed;
+    if (text && !fc_seed_address_parse(text, &seed))
+        argp_error(state, "invalid DNS seed \"%.300s\"; example: seed.example.org", text);
+}
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    check_seed(state, input->txt);
+    for (uint32_t i = 0; i < input->seed_count; i++)
+        check_seed(state, input->seeds[i]);
+    if (input->txt && input->seed_count > 0)
+        argp_error(state, "--seed is for a bootstrap file, and cannot be used with --txt");
+}
+
+static enum fc_err read_bootstrap(struct fc_unpack *in, struct fc_bootfile *boot)
+{
+    enum fc_err err = FC_OK;
+    fc_unpack_array(in, 3, 3);
+    boot->federation = fc_message_get_hash(in);
+    uint32_t nodes = fc_unpack_array(in, 0, FC_BOOTFILE_NODES_MAX);
+    for (uint32_t i = 0; i < nodes && in->err == FC_OK && err == FC_OK; i++) {
+        struct fc_key key;
+        fc_unpack_array(in, 2, 2);
+        fc_unpack_fixed(in, key.b, sizeof key.b);
+        uint32_t endpoints = fc_unpack_array(in, 0, FC_ENDPOINTS_MAX);
+        for (uint32_t j = 0; j < endpoints && in->err == FC_OK && err == FC_OK; j++) {
+            err = fc_bootfile_add(boot, &key, fc_unpack_str(in, FC_TEXT_BYTES_MAX));
+        }
+    }
+    uint32_t records = fc_unpack_array(in, 0, 1);
+    if (records == 1) {
+        struct fc_span charter = fc_unpack_bin(in, FC_RECORD_BYTES_MAX);
+        fc_buf_append(&boot->charter, charter.data, charter.len);
+    }
+    if (err == FC_OK) {
+        err = fc_unpack_end(in);
+    }
+    return err == FC_OK ? fc_buf_check(&boot->charter) : err;
+}
+
+/* Adds the seeds of the command line, of the configuration, and those that the node joined with. */
+static enum fc_exit add_seeds(struct fc_cli *cli, const struct input *input,
+                              const struct fc_config *config, struct fc_bootfile *boot)
+{
+    struct fc_bootfile joined;
+    enum fc_err loaded = fc_bootfile_load(&cli->home, &joined), err = FC_OK;
+    if (loaded != FC_OK && loaded != FC_E_MISSING)
+        return fc_cli_fail(cli, loaded, "%s/bootstrap.json", cli->home.path);
+    for (uint32_t i = 0; i < input->seed_count && err == FC_OK; i++)
+        err = fc_bootfile_add_seed(boot, input->seeds[i]);
+    for (uint32_t i = 0; i < config->bootstrap.seeds_count && err == FC_OK; i++)
+        err = fc_bootfile_add_seed(boot, config->bootstrap.seeds[i]);
+    for (uint32_t i = 0; i < joined.seed_count && err == FC_OK; i++)
+        err = fc_bootfile_add_seed(boot, joined.seeds[i].text);
+    fc_bootfile_finish(&joined);
+    if (err == FC_E_BOUND)
+        fc_cli_warn(cli, "the file lists only the first %d seeds", FC_BOOTFILE_SEEDS_MAX);
+    return err == FC_OK || err == FC_E_BOUND ? FC_EXIT_OK : fc_cli_fail(cli, err, "seeds");
+}
+
+/* A line of a zone file. The text has no character that would need escaping. */
+static void print_zone_line(FILE *out, const char *name, struct fc_span text)
+{
+    fprintf(out, "%s. %d IN TXT", name, TTL_SECONDS);
+    for (size_t at = 0; at < text.len; at += TXT_STRING_BYTES) {
+        size_t len = text.len - at < TXT_STRING_BYTES ? text.len - at : TXT_STRING_BYTES;
+        fprintf(out, " \"%.*s\"", (int)len, (const char *)text.data + at);
+    }
+    fputc('\n', out);
+}
+
+/* This node's own records get the URL of its page, if it has a public one. */
+static enum fc_err print_records(const struct fc_cli *cli, const char *name, const char *url,
+                                 const struct fc_key *self, const struct fc_bootfile *boot,
+                                 FILE *out)
+{
+    struct fc_seed_address seed;
+    struct fc_buf text = {0};
+    if (!fc_seed_address_parse(name, &seed))
+        return FC_E_ARG;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "name", seed.query.name);
+    fc_json_array(json, "records");
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < boot->node_count && err == FC_OK; i++) {
+        struct fc_seed_record record = {.federation = boot->federation, .node = boot->nodes[i]};
+        if (fc_key_eq(&record.node.key, self))
+            snprintf(record.url, sizeof record.url, "%s", url);
+        fc_buf_clear(&text);
+        fc_seed_record_write(&record, &text);
+        err = fc_buf_check(&text);
+        if (cli->json)
+            fc_json_span(json, NULL, fc_buf_span(&text));
+        else
+            print_zone_line(out, seed.query.name, fc_buf_span(&text));
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    if (err == FC_OK && cli->json)
+        err = fc_json_print(json, out, false);
+    fc_json_destroy(json);
+    fc_buf_finish(&text);
+    return err;
+}
+
+/* Names the listed nodes, other than this one, to which this node has no open session. */
+static void note_unconnected(struct fc_cli *cli, struct fc_client *client,
+                             const struct fc_key *self, const struct fc_bootfile *boot)
+{
+    bool connected[FC_BOOTFILE_NODES_MAX] = {false};
+    struct fc_unpack in;
+    if (!fc_client_running(client) || fc_client_call(client, FC_VERB_PEERS, NULL, &in) != FC_OK) {
+        fc_cli_note(cli,
+                    "This node is not running, so it cannot tell which of these nodes are up.");
+        return;
+    }
+    uint32_t count = fc_unpack_array(&in, 0, UINT16_MAX);
+    for (uint32_t i = 0; i < count && in.err == FC_OK; i++) {
+        struct fc_message_peer peer;
+        fc_message_get_peer(&in, &peer);
+        for (uint32_t j = 0; j < boot->node_count; j++)
+            if (peer.info.state == FC_PEER_OPEN && fc_key_eq(&peer.info.key, &boot->nodes[j].key))
+                connected[j] = true;
+    }
+    for (uint32_t i = 0; i < boot->node_count; i++)
+        if (!connected[i] && !fc_key_eq(&boot->nodes[i].key, self))
+            fc_cli_note(cli,
+                        "%s: not connected to this node; check that it is up before you publish it",
+                        boot->nodes[i].endpoint);
+}
+
+static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
+                                 const struct input *input, const struct fc_config *config,
+                                 const struct fc_bootfile *boot)
+{
+    struct fc_message_status status = {0};
+    struct fc_file_draft draft;
+    enum fc_err err = input->txt ? fc_client_status(client, &status) : FC_OK;
+    if (err != FC_OK)
+        return fc_client_fail(cli, client, err, "status");
+    err = input->out ? fc_output_keep(cli, NULL, input->out, fc_span_str("")) : FC_OK;
+    if (err == FC_OK)
+        err = fc_file_draft_open(input->out ? input->out : "-", &draft);
+    if (err == FC_OK) {
+        enum fc_err printed = input->txt ? print_records(cli, input->txt, config->http.public_url,
+                                                         &status.node_key, boot, draft.stream)
+                                         : fc_bootfile_print(boot, draft.stream);
+        err = fc_file_draft_close(&draft, 0644, printed == FC_OK);
+        err = printed == FC_OK ? err : printed;
+    }
+    if (err == FC_OK && input->txt)
+        note_unconnected(cli, client, &status.node_key, boot);
+    if (boot->node_count == 0)
+        fc_cli_note(cli, "The file lists no nodes, because none has a public endpoint.");
+    return err == FC_OK ? FC_EXIT_OK
+                        : fc_cli_fail(cli, err, "%s", input->out ? input->out : "output");
+}
+
+static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    const struct input *input = ctx;
+    struct fc_bootfile boot = {0};
+    struct fc_config *config = NULL;
+    struct fc_unpack in;
+    char fault[300];
+    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+        return fc_cli_exit(err);
+    }
+    err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
+    if (err == FC_OK)
+        err = read_bootstrap(&in, &boot);
+    enum fc_exit status = err == FC_OK ? add_seeds(cli, input, config, &boot)
+                                       : fc_client_fail(cli, client, err, "bootstrap");
+    if (status == FC_EXIT_OK && input->txt && boot.node_count == 0) {
+        fc_cli_warn(cli, "no node has a public endpoint: set \"announce\" and start this node");
+        status = FC_EXIT_MISSING;
+    }
+    if (status == FC_EXIT_OK)
+        status = write_output(cli, client, input, config, &boot);
+    fc_bootfile_finish(&boot);
+    fc_config_free(config);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_run(cli, argc, argv, &input, bootstrap);
+}
+
+const struct fc_command fc_command_bootstrap = {
+    .name = "bootstrap",
+    .family = "life",
+    .summary = "Write a bootstrap file for new nodes to join with",
+    .help = "The file contains the federation's id and first charter, the endpoints and keys of "
+            "this node and some others, and the DNS seeds that this node knows. With --txt, the "
+            "same nodes are printed as lines of a DNS zone file.",
+    .example = "fedcat bootstrap --seed seed.nimbus.example --out bootstrap.json",
+    .options = options,
+    .check = check,
+    .run = run,
+};

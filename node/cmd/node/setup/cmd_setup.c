@@ -1,0 +1,305 @@
+/* `fedcat setup`: founds a federation and its first node. It can be repeated to resume. */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/cmd/node/setup/draft.h"
+#include "node/cmd/node/setup/enter.h"
+#include "node/cmd/node/setup/next_steps.h"
+#include "node/cmd/node/setup/operator.h"
+#include "node/cmd/review/quorum/founding.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/control/cli/client.h"
+#include "node/control/cli/passphrase.h"
+
+struct input {
+    const char *federation, *governor, *key, *copy;
+    char *others[FC_GOVERNORS_MAX - 1];
+    uint32_t other_count;
+    uint64_t quorum, admit;
+    struct fc_operator operator;
+};
+
+static const struct fc_option options[] = {
+    {"federation", 'f', "NAME", "Name of the federation", FC_TEXT(federation)},
+    FC_OPERATOR_OPTIONS,
+    {"governor-name", 0, "NAME", "Your name as a governor (default: the legal name)",
+     FC_TEXT(governor)},
+    {"key", 'k', "KEY", "Your existing governor key, if any: a file, or a name in keys/",
+     FC_TEXT(key)},
+    {"governor", 'g', "NAME,COUNTRY,KEY",
+     "Another governor; KEY is 64 hexadecimal digits or a key file (may be repeated)",
+     FC_TEXTS(others, other_count)},
+    {"quorum", 0, "N", "Signatures required for the next charter (default: more than half)",
+     FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
+    {"admit", 0, "N", "Signatures required to admit, revoke and take down (default: the quorum)",
+     FC_NUMBER(admit, FC_GOVERNORS_MAX)},
+    FC_ARGUMENT(copy, NULL),
+    {0}};
+
+/* -- prompts ----------------------------------------------------------------------------------- */
+
+static void ask_governors(struct fc_ask *ask, struct input *input)
+{
+    static const struct fc_question more = {
+        "--governor", "Another governor, as NAME,COUNTRY,KEY (Enter: no more)", "", NULL};
+    const struct fc_question self = {"--governor-name", "Your name as a governor",
+                                     input->operator.name, fc_governance_text};
+    fc_ask_text(ask, &self, &input->governor);
+    bool given = input->other_count > 0;
+    while (ask->terminal && !given && ask->status == FC_EXIT_OK &&
+           input->other_count < FC_GOVERNORS_MAX - 1) {
+        const char *text = NULL;
+        fc_ask_text(ask, &more, &text);
+        if (!text || !*text)
+            break;
+        char *copy = strdup(text); /* parsing modifies it */
+        struct fc_governor governor;
+        if (copy && fc_governance_governor(ask->cli, copy, &governor) == FC_EXIT_OK)
+            input->others[input->other_count++] =
+                ask->answers[ask->count - 1] + (text - ask->answers[ask->count - 1]);
+        free(copy);
+    }
+}
+
+static enum fc_exit ask_all(struct fc_ask *ask, struct input *input)
+{
+    static const struct fc_question name = {"--federation", "Name of the new federation", NULL,
+                                            fc_governance_text};
+    struct fc_cli *cli = ask->cli;
+    if (ask->terminal)
+        fprintf(stderr, "This founds a federation and creates its first node in %s.\n",
+                cli->home.path);
+    fc_ask_text(ask, &name, &input->federation);
+    fc_operator_ask(ask, &input->operator, true);
+    ask_governors(ask, input);
+    if (!input->operator.sealed && !fc_home_exists(&cli->home))
+        input->operator.sealed = ask->terminal &&
+            fc_ask_yes(ask, "Protect the governor and recovery keys with a passphrase", true);
+    return fc_ask_end(ask);
+}
+
+/* -- founding ---------------------------------------------------------------------------------- */
+
+static enum fc_exit write_charter(struct fc_cli *cli, const struct input *input, const char *key,
+                                  struct fc_buf *body)
+{
+    char *governors[FC_GOVERNORS_MAX] = {NULL}, hex[65];
+    struct fc_keyfile own;
+    enum fc_err err = fc_keyfile_read(key, &own);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", key);
+    fc_hex(own.public_key.b, 32, hex);
+    const struct fc_founding terms = {.name = input->federation,
+                                      .governors = governors,
+                                      .governor_count = input->other_count + 1,
+                                      .quorum = input->quorum,
+                                      .admit = input->admit,
+                                      .heartbeat_ms = FC_FOUNDING_HEARTBEAT_MS,
+                                      .entries = FC_FOUNDING_ENTRIES,
+                                      .bytes = FC_FOUNDING_BYTES,
+                                      .ops = FC_OPS_MAX,
+                                      .nodes = FC_FOUNDING_NODES};
+    if (asprintf(&governors[0], "%s,%s,%s", input->governor, input->operator.country, hex) < 0)
+        return fc_cli_fail(cli, FC_E_NOMEM, "cannot create the charter");
+    for (uint32_t i = 0; i < input->other_count; i++)
+        governors[i + 1] = input->others[i];
+    enum fc_exit status = fc_founding_body(cli, &terms, body);
+    free(governors[0]);
+    return status;
+}
+
+/* Finds the governor key: the one given with --key, else one named like the operator's keys. */
+static enum fc_exit find_key(struct fc_cli *cli, const struct input *input, char **path)
+{
+    struct fc_key public_key;
+    const char *name = input->key ? input->key : "operator";
+    if (input->key && fc_governance_is_file(name)) {
+        *path = strdup(name);
+        return *path ? FC_EXIT_OK : fc_cli_fail(cli, FC_E_NOMEM, "%s", name);
+    }
+    if (input->key) /* an existing key: never create one in its place */
+        return fc_cli_key_path(cli, "governor", name, path);
+    enum fc_exit status =
+        fc_new_node_key(cli, FC_KEY_GOVERNOR, name, input->operator.sealed, &public_key);
+    return status == FC_EXIT_OK ? fc_cli_key_path(cli, "governor", name, path) : status;
+}
+
+static enum fc_exit begin(struct fc_cli *cli, struct input *input, const char *draft)
+{
+    struct fc_buf charter = {0}, application = {0};
+    struct fc_hash participant;
+    char *key = NULL;
+    enum fc_exit status = fc_operator_make(cli, &input->operator);
+    if (status == FC_EXIT_OK)
+        status = find_key(cli, input, &key);
+    if (status == FC_EXIT_OK)
+        status = write_charter(cli, input, key, &charter);
+    if (status == FC_EXIT_OK) {
+        struct fc_hash federation = fc_record_hash(FC_RECORD_CHARTER, fc_buf_span(&charter));
+        status = fc_operator_apply(cli, &input->operator, & federation, &application, &participant);
+    }
+    if (status == FC_EXIT_OK)
+        status = fc_draft_write(cli, draft, fc_buf_span(&charter), fc_buf_span(&application), key);
+    fc_buf_finish(&charter);
+    fc_buf_finish(&application);
+    free(key);
+    return status;
+}
+
+/* Enters the node into its federation with the fully signed records. */
+static enum fc_exit enter(struct fc_cli *cli, const char *path, const struct fc_draft *draft)
+{
+    struct fc_bootfile boot = {.federation = draft->charter->hash};
+    fc_buf_append(&boot.charter, draft->charter->bytes.data, draft->charter->bytes.len);
+    enum fc_exit status = fc_enter(cli, path, &boot);
+    fc_bootfile_finish(&boot);
+    if (status != FC_EXIT_OK)
+        return status;
+    bool quiet = cli->quiet;
+    cli->quiet = true; /* "already stored" is expected */
+    status = fc_governance_submit(cli, draft->certificate->bytes, NULL);
+    cli->quiet = quiet;
+    return status;
+}
+
+/* -- output ------------------------------------------------------------------------------------ */
+
+static enum fc_exit report_json(struct fc_cli *cli, const char *path, const struct fc_draft *draft)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "home", cli->home.path);
+    fc_json_hash(json, "federation", &draft->charter->hash);
+    fc_json_span(json, "name", draft->terms->name);
+    fc_json_hash(json, "participant", &draft->operator->participant);
+    fc_json_bool(json, "complete", fc_draft_complete(draft));
+    fc_json_text(json, "file", path);
+    fc_json_uint(json, "signatures", draft->charter_tally.have);
+    fc_json_uint(json, "needed", draft->charter_tally.need);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static void report_waiting(const char *path, const struct fc_draft *draft)
+{
+    const struct fc_charter *terms = draft->terms;
+    uint32_t charter = fc_tally_missing(&draft->charter_tally);
+    uint32_t certificate = fc_tally_missing(&draft->certificate_tally);
+    const char *name = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
+    printf("%.*s needs signatures from %u more of its governors:", (int)terms->name.len,
+           (const char *)terms->name.data, charter > certificate ? charter : certificate);
+    for (uint32_t i = 0; i < terms->governor_count; i++)
+        if (!fc_record_signed_by(draft->charter, &terms->governors[i].key))
+            printf("\n  %.*s", (int)terms->governors[i].name.len,
+                   (const char *)terms->governors[i].name.data);
+    printf("\n\nSend them %s. Each reviews and signs it:\n  fedcat cosign %s --key KEY\nWhen you "
+           "have it back, run:\n  fedcat setup %s\n",
+           path, name, name);
+}
+
+static void report_founded(struct fc_cli *cli, const struct fc_draft *draft, bool runs)
+{
+    char hex[65];
+    const struct fc_certificate *operator= draft->operator;
+    fc_hex(draft->charter->hash.b, 32, hex);
+    printf("%.*s is founded, and this is its first node.\n  federation  %s\n"
+           "  operator    %.*s (%.*s)\n  keys        %s/keys\n",
+           (int)draft->terms->name.len, (const char *)draft->terms->name.data, hex,
+           (int)operator->name.len, (const char *)operator->name.data, (int)operator->country.len,
+           (const char *)operator->country.data, cli->home.path);
+    fc_next_start(cli, runs);
+    fc_next_line("publish offers/", "publish entries");
+    fc_next_line("bootstrap -o join.json", "write the file that new nodes join with");
+    fc_next_line("review", "admit applicants");
+    if (draft->terms->governor_count > 1)
+        puts("\nOnce other governors run nodes, list their URLs under governance.forward_to in\n"
+             "fedcat.yaml, and have them list this one: pending decisions then reach all of you.");
+    fc_cli_note(cli, "\nStore keys/governor-*.key and keys/recovery-*.key off this machine: you "
+                     "need them to admit participants and to replace a lost or stolen feed key.");
+}
+
+static enum fc_exit go_on(struct fc_cli *cli, const char *path)
+{
+    struct fc_draft draft;
+    enum fc_exit status = fc_draft_read(cli, path, &draft);
+    if (status != FC_EXIT_OK)
+        return status;
+    bool complete = fc_draft_complete(&draft), runs = fc_client_node_runs(cli);
+    if (complete && !runs)
+        status = enter(cli, path, &draft);
+    if (status == FC_EXIT_OK && cli->json)
+        status = report_json(cli, path, &draft);
+    else if (status == FC_EXIT_OK && complete)
+        report_founded(cli, &draft, runs);
+    else if (status == FC_EXIT_OK)
+        report_waiting(path, &draft);
+    fc_draft_finish(&draft);
+    return status;
+}
+
+/* -- the command ------------------------------------------------------------------------------- */
+
+static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *draft)
+{
+    struct fc_ask ask;
+    bool begun = access(draft, F_OK) == 0;
+    if (!begun && fc_next_is_member(cli)) {
+        fc_cli_warn(cli,
+                    "%s: this node already belongs to a federation (see fedcat status); use a "
+                    "different --home for a new one",
+                    cli->home.path);
+        return FC_EXIT_REFUSED;
+    }
+    if (!begun && input->copy) {
+        fc_cli_warn(
+            cli,
+            "%s: no federation is being founded in %s; run fedcat setup without a file to start",
+            input->copy, cli->home.path);
+        return FC_EXIT_MISSING;
+    }
+    enum fc_exit status = FC_EXIT_OK;
+    if (!begun) {
+        fc_ask_begin(&ask, cli);
+        status = ask_all(&ask, input);
+        if (status == FC_EXIT_OK)
+            status = begin(cli, input, draft);
+        fc_ask_finish(&ask);
+    } else if (input->copy) {
+        status = fc_draft_gather(cli, draft, input->copy);
+    }
+    return status == FC_EXIT_OK ? go_on(cli, draft) : status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct fc_buf passphrase = {0};
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK)
+        return status;
+    char *draft = fc_home_path(&cli->home, "founding.fcr");
+    if (!draft)
+        return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    fc_passphrase_keep(cli, &passphrase);
+    status = set_up(cli, &input, draft);
+    fc_passphrase_forget(cli);
+    free(draft);
+    return status;
+}
+
+const struct fc_command fc_command_setup = {
+    .name = "setup",
+    .family = "life",
+    .args = "[FILE]",
+    .summary = "Found a federation with this node as its first",
+    .help = "Prompts for missing options, then creates the keys, configuration, charter and "
+            "certificate. Existing files are kept, so running it again resumes an unfinished "
+            "setup. With several governors, it writes a file for the others to sign; pass the "
+            "signed file as FILE to finish. To join an existing federation, use fedcat join.",
+    .example = "fedcat setup --federation \"Example Data Space\" --name \"Nimbus Cloud SAS\" "
+               "--country FR --url https://nimbus.example --address catalogue.nimbus.example",
+    .options = options,
+    .home = FC_HOME_NEW_NODE,
+    .run = run,
+};

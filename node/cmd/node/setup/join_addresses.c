@@ -1,0 +1,333 @@
+#include "node/cmd/node/setup/join_addresses.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/cmd/node/setup/enter.h"
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+#include "node/state/config/seed_record.h"
+#include "node/state/home/keyfile.h"
+#include "store/util/append.h"
+#include "store/util/os/file.h"
+
+enum fc_join_kind fc_join_kind_of(const char *text)
+{
+    if (fc_member_is_url(text))
+        return FC_JOIN_URL;
+    if (strncmp(text, "tcp://", 6) == 0)
+        return FC_JOIN_ENDPOINT;
+    return strncmp(text, "dns:", 4) == 0 ? FC_JOIN_SEED : FC_JOIN_FILE;
+}
+
+/* FC_EXIT_OK while any address is left; otherwise the status of the first. */
+static enum fc_exit outcome(const struct fc_join *join)
+{
+    for (size_t i = 0; i < join->count; i++)
+        if (join->addresses[i].status == FC_EXIT_OK)
+            return FC_EXIT_OK;
+    return join->addresses[0].status;
+}
+
+static bool home_federation(const struct fc_cli *cli, struct fc_hash *out)
+{
+    struct fc_bootfile stored;
+    bool joined = fc_bootfile_load(&cli->home, &stored) == FC_OK;
+    *out = stored.federation;
+    fc_bootfile_finish(&stored);
+    return joined;
+}
+
+/* An IPv4 address or HOST:PORT, with or without a path. */
+static bool looks_like_host(const char *text)
+{
+    size_t len = strcspn(text, "/");
+    const char *colon = memrchr(text, ':', len);
+    if (colon)
+        return colon[1] >= '0' && colon[1] <= '9';
+    return text[0] != '.' && memchr(text, '.', len) && strspn(text, "0123456789.") == len;
+}
+
+static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct fc_bootfile *out)
+{
+    struct fc_buf bytes = {0};
+    struct fc_seed_address name;
+    char fault[200] = "";
+    enum fc_err err = fc_file_read(path, FC_BOOTFILE_BYTES_MAX, &bytes);
+    if (err == FC_OK)
+        err = fc_bootfile_parse(fc_buf_span(&bytes), out, fault, sizeof fault);
+    else if (err == FC_E_MISSING && looks_like_host(path))
+        snprintf(fault, sizeof fault,
+                 "no such file; for a member's page, put http:// or https:// before the address");
+    else if (err == FC_E_MISSING && fc_seed_address_parse(path, &name))
+        snprintf(fault, sizeof fault, "no such file; a URL starts with https://, a seed with dns:");
+    fc_buf_finish(&bytes);
+    if (!fault[0])
+        return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    fc_cli_warn(cli, "%s: %s", path, fault);
+    return fc_cli_exit(err);
+}
+
+/* A seed is only parsed here: it is looked up once the other addresses have named a federation. */
+static enum fc_exit read_address(struct fc_cli *cli, struct fc_join_address *address)
+{
+    const char *text = address->text, *expected = "";
+    enum fc_exit status;
+    switch (address->kind) {
+    case FC_JOIN_FILE:
+        return read_file(cli, text, &address->boot);
+    case FC_JOIN_URL:
+        status = fc_member_open(cli, text, &address->member);
+        return status == FC_EXIT_OK ? fc_member_federation(address->member, &address->boot)
+                                    : status;
+    case FC_JOIN_ENDPOINT:
+        if (fc_bootfile_from_endpoint(text, &address->boot) == FC_OK)
+            return FC_EXIT_OK;
+        expected = "endpoint: expected tcp://HOST:PORT#NODE-KEY@FEDERATION-ID";
+        break;
+    case FC_JOIN_SEED:
+        if (fc_bootfile_add_seed(&address->boot, text) == FC_OK)
+            return FC_EXIT_OK;
+        expected = "DNS seed: expected dns:NAME or dns://SERVER-IP:PORT/NAME";
+        break;
+    }
+    fc_cli_warn(cli, "%.300s: invalid %s", text, expected);
+    return FC_EXIT_USAGE;
+}
+
+/* Adopts the federation of the first address, and refuses any other. */
+static enum fc_exit agree(struct fc_join *join, const char *text, const struct fc_hash *federation)
+{
+    char first[65], other[65];
+    if (!join->source) {
+        join->source = text;
+        join->boot.federation = *federation;
+    }
+    if (fc_hash_eq(&join->boot.federation, federation))
+        return FC_EXIT_OK;
+    fc_hex(join->boot.federation.b, 32, first);
+    fc_hex(federation->b, 32, other);
+    fc_cli_warn(join->cli,
+                "refused: the addresses belong to different federations: %s to %s, and %s to %s",
+                join->source, first, text, other);
+    return FC_EXIT_REFUSED;
+}
+
+static void look_up(const struct fc_join *join, const struct fc_seed_address *seed,
+                    struct fc_seed_listing *out)
+{
+    struct fc_hash federation = join->boot.federation;
+    bool known = join->source || (join->expected ? fc_cli_hash(join->expected, &federation) == FC_OK
+                                                 : home_federation(join->cli, &federation));
+    uint64_t deadline_us = fc_clock_mono_us() + FC_SEED_TIMEOUT_MS * 1000ull;
+    struct fc_dns_lookup *lookup = fc_dns_start(&seed->query);
+    while (lookup && !fc_dns_poll(lookup) && fc_clock_mono_us() < deadline_us)
+        usleep(2000);
+    fc_seed_listing_read(lookup ? fc_dns_poll(lookup) : NULL, known ? &federation : NULL, out);
+    fc_dns_release(lookup);
+    if (!known && out->foreign > 0) {
+        fc_bootfile_finish(&out->peers);
+        snprintf(out->summary, sizeof out->summary,
+                 "lists several federations; choose one with --federation");
+    } else if (out->peers.node_count > 0 && out->malformed + out->excess > 0) {
+        fc_cli_note(join->cli, "%s: %s", seed->text, out->summary);
+    }
+    if (out->peers.node_count == 0)
+        fc_cli_warn(join->cli, "%s: %s", seed->text, out->summary);
+}
+
+/* Adds the peers of the address's seeds. A file stays valid even if its seeds are gone. */
+static enum fc_exit resolve_seeds(struct fc_join *join, struct fc_join_address *address)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    for (uint32_t i = 0; i < address->boot.seed_count; i++) {
+        struct fc_seed_listing listing;
+        look_up(join, &address->boot.seeds[i], &listing);
+        if (listing.peers.node_count > 0) {
+            status = agree(join, address->text, &listing.peers.federation);
+            fc_bootfile_merge(&address->boot, &listing.peers);
+            if (!join->url[0])
+                memcpy(join->url, listing.url, sizeof join->url);
+        } else if (address->kind == FC_JOIN_SEED) {
+            address->status = listing.foreign > 0 ? FC_EXIT_REFUSED : FC_EXIT_MISSING;
+            if (listing.foreign > 0 && join->source)
+                status = agree(join, address->text, &listing.foreign_federation);
+            else if (listing.foreign > 0)
+                status = FC_EXIT_REFUSED;
+        }
+        fc_bootfile_finish(&listing.peers);
+    }
+    return status;
+}
+
+enum fc_exit fc_join_open(struct fc_join *join, struct fc_cli *cli, char *const *texts,
+                          size_t count, const char *expected)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    *join = (struct fc_join){.cli = cli, .expected = expected};
+    join->addresses = calloc(count, sizeof *join->addresses);
+    if (!join->addresses)
+        return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    join->count = count;
+    for (size_t i = 0; i < count && status == FC_EXIT_OK; i++) {
+        struct fc_join_address *address = &join->addresses[i];
+        address->text = texts[i];
+        address->kind = fc_join_kind_of(texts[i]);
+        address->status = read_address(cli, address);
+        if (address->status != FC_EXIT_OK)
+            fc_bootfile_finish(&address->boot);
+        else if (address->kind != FC_JOIN_SEED)
+            status = agree(join, address->text, &address->boot.federation);
+        if (join->boot.charter.len == 0)
+            fc_buf_put(&join->boot.charter, fc_buf_span(&address->boot.charter));
+    }
+    for (size_t i = 0; i < count && status == FC_EXIT_OK; i++)
+        status = resolve_seeds(join, &join->addresses[i]);
+    return status == FC_EXIT_OK ? outcome(join) : status;
+}
+
+/* The name is as trustworthy as the id, because the charter hashes to the id. */
+static void show_federation(const struct fc_bootfile *boot, const char *source)
+{
+    struct fc_record record;
+    struct fc_charter *charter = calloc(1, sizeof *charter);
+    char hex[65];
+    fc_hex(boot->federation.b, 32, hex);
+    fprintf(stderr, "%s belongs to this federation:\n  ", source);
+    if (charter && fc_record_parse(fc_buf_span(&boot->charter), &record) == FC_OK &&
+        fc_charter_parse(&record, charter) == FC_OK) {
+        fc_terminal_put(stderr, charter->name, FC_TEXT_BYTES_MAX, false);
+        fputs("\n  ", stderr);
+    }
+    fprintf(stderr, "%s\n", hex);
+    free(charter);
+}
+
+/* Whether the user supplied the id, in a file or an endpoint, or has joined with it before. */
+static bool is_trusted(const struct fc_join *join)
+{
+    struct fc_hash joined;
+    for (size_t i = 0; i < join->count; i++) {
+        const struct fc_join_address *address = &join->addresses[i];
+        if (address->status == FC_EXIT_OK &&
+            (address->kind == FC_JOIN_FILE || address->kind == FC_JOIN_ENDPOINT))
+            return true;
+    }
+    return home_federation(join->cli, &joined) && fc_hash_eq(&joined, &join->boot.federation);
+}
+
+enum fc_exit fc_join_confirm(const struct fc_join *join, struct fc_ask *ask)
+{
+    struct fc_hash expected;
+    struct fc_cli *cli = join->cli;
+    if (join->expected && fc_cli_hash(join->expected, &expected) != FC_OK) {
+        fc_cli_warn(
+            cli, "--federation: \"%.80s\" is not a federation id: expected 64 hexadecimal digits",
+            join->expected);
+        return FC_EXIT_USAGE;
+    }
+    if (join->expected ? fc_hash_eq(&expected, &join->boot.federation) : is_trusted(join))
+        return FC_EXIT_OK;
+    show_federation(&join->boot, join->source);
+    if (join->expected) {
+        fc_cli_warn(cli, "refused: this federation does not match --federation");
+        return FC_EXIT_REFUSED;
+    }
+    if (!ask->terminal) {
+        fc_cli_warn(cli, "compare this id with one obtained through another channel, then pass it "
+                         "with --federation");
+        return FC_EXIT_USAGE;
+    }
+    fputs("Compare this id with one obtained through another channel, such as by phone.\n", stderr);
+    if (fc_ask_yes(ask, "Do they match", false))
+        return FC_EXIT_OK;
+    if (ask->status == FC_EXIT_OK)
+        fc_cli_warn(cli, "cancelled: nothing was created");
+    return FC_EXIT_REFUSED;
+}
+
+static enum fc_exit fetch_peers(struct fc_cli *cli, struct fc_join_address *address)
+{
+    struct fc_keyfile key;
+    char *path = fc_home_path(&cli->home, "keys/node.key");
+    enum fc_err err = path ? fc_keyfile_read(path, &key) : FC_E_NOMEM;
+    enum fc_exit status = err == FC_OK
+                              ? fc_member_nodes(address->member, &key.public_key, &address->boot)
+                              : fc_cli_fail(cli, err, "%s", path);
+    fc_keyfile_wipe(&key);
+    free(path);
+    return status;
+}
+
+/* Takes one entry from each address in turn, so that none can crowd out the others. A seed that is
+ * down now is kept, because the node retries it. */
+static void merge(struct fc_join *join)
+{
+    uint32_t dropped = 0;
+    for (uint32_t rank = 0; rank < FC_BOOTFILE_NODES_MAX; rank++) {
+        for (size_t i = 0; i < join->count; i++) {
+            const struct fc_bootfile *from = &join->addresses[i].boot;
+            if (rank < from->node_count)
+                dropped += fc_bootfile_add(&join->boot, &from->nodes[rank].key,
+                                           fc_span_str(from->nodes[rank].endpoint)) != FC_OK;
+            if (rank < from->seed_count)
+                dropped += fc_bootfile_add_seed(&join->boot, from->seeds[rank].text) != FC_OK;
+        }
+    }
+    for (size_t i = 0; i < join->count; i++) {
+        const struct fc_join_address *address = &join->addresses[i];
+        if (address->status != FC_EXIT_OK && address->boot.seed_count > 0)
+            fc_cli_note(join->cli, "%s stays in bootstrap.json, and the node will retry it",
+                        address->text);
+    }
+    if (dropped > 0)
+        fc_cli_warn(join->cli, "left out %u entries: a node stores %d peers and %d seeds", dropped,
+                    FC_BOOTFILE_NODES_MAX, FC_BOOTFILE_SEEDS_MAX);
+}
+
+enum fc_exit fc_join_enter(struct fc_join *join)
+{
+    for (size_t i = 0; i < join->count; i++) {
+        struct fc_join_address *address = &join->addresses[i];
+        if (address->kind == FC_JOIN_URL && address->status == FC_EXIT_OK)
+            address->status = fetch_peers(join->cli, address);
+    }
+    if (outcome(join) != FC_EXIT_OK)
+        return outcome(join);
+    merge(join);
+    return fc_enter_or_update(join->cli, join->source, &join->boot);
+}
+
+enum fc_exit fc_join_submit(struct fc_join *join, struct fc_span application)
+{
+    for (size_t i = 0; i < join->count; i++) {
+        struct fc_join_address *address = &join->addresses[i];
+        if (address->kind == FC_JOIN_URL && address->status == FC_EXIT_OK)
+            address->status = fc_member_hand_in(address->member, application);
+    }
+    return outcome(join);
+}
+
+void fc_join_json(const struct fc_join *join, struct fc_json *json)
+{
+    fc_json_hash(json, "federation", &join->boot.federation);
+    fc_json_uint(json, "nodes", join->boot.node_count);
+    fc_json_bool(json, "charter", join->boot.charter.len > 0);
+    fc_json_uint(json, "seeds", join->boot.seed_count);
+    fc_json_array(json, "failed");
+    for (size_t i = 0; i < join->count; i++)
+        if (join->addresses[i].status != FC_EXIT_OK)
+            fc_json_text(json, NULL, join->addresses[i].text);
+    fc_json_end(json);
+}
+
+void fc_join_close(struct fc_join *join)
+{
+    for (size_t i = 0; i < join->count; i++) {
+        fc_member_close(join->addresses[i].member);
+        fc_bootfile_finish(&join->addresses[i].boot);
+    }
+    free(join->addresses);
+    fc_bootfile_finish(&join->boot);
+}

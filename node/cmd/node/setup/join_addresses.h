@@ -1,0 +1,43 @@
+/* The addresses given to `join`: URLs, files, endpoints and DNS seeds. One that fails is reported
+ * and skipped; a step fails only when none is left. All these functions print their errors. */
+#ifndef FC_NODE_CMD_NODE_SETUP_JOIN_ADDRESSES_H
+#define FC_NODE_CMD_NODE_SETUP_JOIN_ADDRESSES_H
+
+#include "node/cmd/review/quorum/member_client.h"
+#include "node/control/cli/prompt.h"
+
+enum fc_join_kind { FC_JOIN_FILE, FC_JOIN_ENDPOINT, FC_JOIN_URL, FC_JOIN_SEED };
+enum fc_join_kind fc_join_kind_of(const char *text);
+
+struct fc_join_address {
+    const char *text;
+    enum fc_join_kind kind;
+    enum fc_exit status; /* FC_EXIT_OK until it fails */
+    struct fc_bootfile boot;
+    struct fc_member *member; /* of a URL */
+};
+struct fc_join {
+    struct fc_cli *cli;
+    const char *expected; /* --federation; or NULL */
+    struct fc_join_address *addresses;
+    size_t count;
+    struct fc_bootfile boot;         /* merged from all addresses */
+    const char *source;              /* an address that worked, for messages */
+    char url[FC_TEXT_BYTES_MAX + 1]; /* a member's page according to a seed; or "" */
+};
+
+/* Reads or asks each address. Refuses addresses of different federations. Finish it either way. */
+enum fc_exit fc_join_open(struct fc_join *join, struct fc_cli *cli, char *const *texts,
+                          size_t count, const char *expected);
+/* Checks the federation's id against --federation, or has the user confirm one that only came over
+ * the network. */
+enum fc_exit fc_join_confirm(const struct fc_join *join, struct fc_ask *ask);
+/* Asks the URLs for peers, merges the peers of all addresses, and stores them in the home. */
+enum fc_exit fc_join_enter(struct fc_join *join);
+/* Submits the application to every URL. */
+enum fc_exit fc_join_submit(struct fc_join *join, struct fc_span application);
+/* Adds the members that all JSON results of `join` have. */
+void fc_join_json(const struct fc_join *join, struct fc_json *json);
+void fc_join_close(struct fc_join *join);
+
+#endif

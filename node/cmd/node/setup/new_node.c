@@ -1,0 +1,117 @@
+#include "node/cmd/node/setup/new_node.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/cmd/review/quorum/identity.h"
+#include "node/control/cli/passphrase.h"
+#include "node/state/config/config.h"
+#include "store/util/os/file.h"
+
+static char **copy_list(const char *const *list, uint32_t count)
+{
+    char **copy = calloc(count ? count : 1, sizeof *copy);
+    for (uint32_t i = 0; copy && i < count; i++) {
+        copy[i] = strdup(list[i]);
+    }
+    return copy;
+}
+
+static enum fc_exit write_config(struct fc_cli *cli, const struct fc_new_node *plan)
+{
+    struct fc_config *config = NULL;
+    struct fc_buf text = {0};
+    char *path = fc_home_path(&cli->home, "fedcat.yaml");
+    enum fc_err err = path ? fc_config_default(&config) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        free(config->listen);
+        free(config->announce);
+        free(config->region);
+        free(config->operator_name);
+        config->listen = copy_list(plan->listen, plan->listen_count);
+        config->listen_count = plan->listen_count;
+        config->announce = copy_list(plan->announce, plan->announce_count);
+        config->announce_count = plan->announce_count;
+        config->region = strdup(plan->region ? plan->region : "");
+        config->operator_name = strdup(plan->operator_name);
+        err = fc_config_write(config, &text);
+    }
+    if (err == FC_OK) {
+        err = fc_file_write(path, fc_buf_span(&text), 0600, true);
+    }
+    enum fc_exit status = FC_EXIT_OK;
+    if (err == FC_E_KNOWN) {
+        fc_cli_note(cli, "%s already exists and was not changed", path);
+    } else if (err != FC_OK) {
+        status = fc_cli_fail(cli, err, "%s", path);
+    }
+    fc_config_free(config);
+    fc_buf_finish(&text);
+    free(path);
+    return status;
+}
+
+enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
+                             bool sealed, struct fc_key *public_key)
+{
+    char *path = NULL;
+    enum fc_exit status = fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path);
+    if (status == FC_EXIT_OK && access(path, F_OK) == 0) {
+        struct fc_keyfile key;
+        enum fc_err err = fc_keyfile_read(path, &key);
+        *public_key = key.public_key;
+        if (err != FC_OK) {
+            status = fc_cli_fail(cli, err, "%s", path);
+        }
+    } else if (status == FC_EXIT_OK) {
+        enum fc_err err = fc_passphrase_create_key(cli, path, kind, sealed, public_key, &status);
+        status = err == FC_OK ? FC_EXIT_OK : status;
+    }
+    free(path);
+    return status;
+}
+
+/* Whether this home has had keys for this operator. The configuration is written after them. */
+static bool had_keys(const struct fc_home *home, const char *name)
+{
+    struct fc_config *config = NULL;
+    char fault[200], *path = fc_home_path(home, "fedcat.yaml");
+    bool configured = path && access(path, F_OK) == 0;
+    free(path);
+    if (!configured) {
+        return false;
+    }
+    if (fc_identity_has_key(home, "feed", name) || fc_identity_has_key(home, "recovery", name)) {
+        return true;
+    }
+    bool same = fc_home_exists(home) &&
+                fc_config_load(home, &config, fault, sizeof fault) == FC_OK &&
+                strcmp(config->operator_name, name) == 0;
+    fc_config_free(config);
+    return same;
+}
+
+enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan,
+                              struct fc_new_node_keys *keys)
+{
+    const char *name = plan->operator_name;
+    bool fresh = !had_keys(&cli->home, name);
+    enum fc_exit status = FC_EXIT_OK;
+    *keys = (struct fc_new_node_keys){0};
+    enum fc_err err = fc_home_create(&cli->home);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "%s", cli->home.path);
+    }
+    /* First the key that may need a passphrase: if that fails, no half identity is left. */
+    if ((fresh && !plan->recovery_elsewhere) || fc_identity_has_key(&cli->home, "recovery", name)) {
+        status = fc_new_node_key(cli, FC_KEY_RECOVERY, name, plan->sealed, &keys->recovery);
+    }
+    if (status == FC_EXIT_OK && (fresh || fc_identity_has_key(&cli->home, "feed", name))) {
+        status = fc_new_node_key(cli, FC_KEY_FEED, name, false, &keys->feed);
+    }
+    if (status == FC_EXIT_OK) {
+        status = fc_new_node_key(cli, FC_KEY_NODE, "", false, &keys->node);
+    }
+    return status == FC_EXIT_OK ? write_config(cli, plan) : status;
+}

@@ -1,0 +1,33 @@
+#include "node/cmd/node/setup/next_steps.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+bool fc_next_is_member(const struct fc_cli *cli)
+{
+    char *path = fc_home_path(&cli->home, "bootstrap.json");
+    bool there = path && access(path, F_OK) == 0;
+    free(path);
+    return there;
+}
+
+void fc_next_line(const char *command, const char *what)
+{
+    printf("  fedcat %-24s %s\n", command, what);
+}
+
+void fc_next_start(const struct fc_cli *cli, bool runs)
+{
+    if (cli->directory)
+        printf("\nNext, each with --home %s:\n", cli->directory);
+    else
+        puts("\nNext:");
+    if (runs)
+        fc_next_line("status", "check the node, which is already running");
+    else if (strcmp(cli->home.path, "/var/lib/fedcat") == 0)
+        puts("  sudo systemctl enable --now fedcat    start the node");
+    else
+        fc_next_line("run", "start the node");
+}

@@ -1,0 +1,14 @@
+/* "Next steps" hints: the commands that an operator should run next. */
+#ifndef FC_NODE_CMD_NODE_SETUP_NEXT_STEPS_H
+#define FC_NODE_CMD_NODE_SETUP_NEXT_STEPS_H
+
+#include "node/control/cli/cli.h"
+
+/* Whether the node in this home belongs to a federation. */
+bool fc_next_is_member(const struct fc_cli *cli);
+/* Prints "Next:" and, unless the node is running, how to start it. */
+void fc_next_start(const struct fc_cli *cli, bool runs);
+/* "  fedcat COMMAND   what it does" */
+void fc_next_line(const char *command, const char *what);
+
+#endif

@@ -1,0 +1,25 @@
+/* The part of `status` on why a node has no peers: a revocation, bootstrap peers and DNS seeds. */
+#ifndef FC_NODE_CMD_NODE_STATUS_BOOTSTRAP_H
+#define FC_NODE_CMD_NODE_STATUS_BOOTSTRAP_H
+
+#include "node/control/cli/client.h"
+
+struct fc_status_bootstrap {
+    struct fc_buf report;            /* JSON; empty if the node is stopped */
+    enum fc_revocation_mode revoked; /* of this node's operator; 0: not revoked */
+    struct fc_hash participant;
+    struct fc_buf reason;
+    bool retired; /* with its operator's feed key */
+};
+/* The result is empty if the node runs a release without this report. */
+void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_status_bootstrap *out);
+void fc_status_bootstrap_finish(struct fc_status_bootstrap *bootstrap);
+/* Prints the revocation or retirement, if any. */
+void fc_status_revocation_print(const struct fc_status_bootstrap *bootstrap);
+/* Adds the members "revocation" and "bootstrap" to an open object. */
+void fc_status_bootstrap_json(struct fc_json *json, const struct fc_status_bootstrap *bootstrap);
+/* Prints the report's problem and failed seeds, if any. Returns true if no peer could be reached,
+ * in which case the node cannot know whether it has been admitted. */
+bool fc_status_bootstrap_print(struct fc_span report);
+
+#endif

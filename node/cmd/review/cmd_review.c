@@ -1,0 +1,545 @@
+/* `fedcat review`: lets a governor review and sign pending items. */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/cmd/review/quorum/entry_preview.h"
+#include "node/cmd/review/quorum/member_client.h"
+#include "node/cmd/review/quorum/outcome.h"
+#include "node/cmd/review/quorum/own_keys.h"
+#include "node/cmd/review/quorum/review.h"
+#include "node/cmd/review/quorum/review_forwarded.h"
+#include "node/cmd/review/quorum/signed_decisions.h"
+#include "node/cmd/review/quorum/signing.h"
+#include "node/cmd/review/quorum/summary.h"
+#include "node/cmd/review/review_charters.h"
+#include "node/cmd/review/review_declines.h"
+#include "node/cmd/review/review_json.h"
+#include "node/cmd/review/review_lapsed.h"
+#include "node/cmd/review/review_readmission.h"
+#include "node/cmd/review/review_warnings.h"
+#include "node/control/cli/passphrase.h"
+#include "node/control/cli/prompt.h"
+#include "node/os/terminal.h"
+#include "node/state/pending/outbox.h"
+#include "store/core/ledger/lapse.h"
+#include "store/core/proof/proof.h"
+
+enum { ONLY_MAX = 256, ID_DIGITS = 8, MEMBERS_MAX = 32 };
+
+struct input {
+    const char *keys[FC_GOVERNANCE_KEYS_MAX], *only[ONLY_MAX];
+    uint32_t key_count, only_count;
+    const char *records, *out, *members[MEMBERS_MAX];
+    uint32_t member_count;
+    const char *dismiss[ONLY_MAX];
+    uint32_t dismiss_count;
+    const char *hash, *decline;
+    bool yes;
+    char **paths;
+    int path_count;
+};
+
+static const struct fc_option options[] = {
+    {"key", 'k', "KEY",
+     "Sign with this key: a file, or a name in keys/ (may be repeated; default: the governor key "
+     "in keys/)",
+     FC_TEXTS(keys, key_count)},
+    {"yes", 'y', NULL,
+     "Sign everything pending without prompting, not only FILE; skips readmissions and possible "
+     "duplicates",
+     FC_FLAG(yes)},
+    {"only", 0, "ID", "Sign only the item with this id prefix (may be repeated)",
+     FC_TEXTS(only, only_count)},
+    {"hash", 0, "HASH",
+     "Sign only the record with exactly this hash, which --json shows as record.hash",
+     FC_TEXT(hash)},
+    {"decline", 0, "REASON",
+     "Decline the items of --only or --hash instead; the applicant and the other governors can "
+     "read the reason",
+     FC_TEXT(decline)},
+    {"dismiss", 0, "ID",
+     "Stop offering the lapsed decision with this id prefix, or with \"unverified\" all that no "
+     "current governor signed (may be repeated)",
+     FC_TEXTS(dismiss, dismiss_count)},
+    {"records", 0, "FILE",
+     "Validate against the records in FILE (charters first) instead of this node's",
+     FC_TEXT(records)},
+    {"out", 'o', "FILE",
+     "Output file for records that need more signatures (default: to-sign.fcr in the node's "
+     "directory)",
+     FC_TEXT(out)},
+    {"send", 's', "URL",
+     "Send the signed records to the node at this URL now; its governors find those that need more "
+     "signatures with fedcat review (may be repeated, or several URLs)",
+     FC_TEXTS(members, member_count)},
+    FC_ARGUMENTS(paths, path_count, NULL),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    int files = 0;
+    for (int i = 0; i < input->path_count; i++) { /* --send URL URL... */
+        if (input->member_count == 0 || !fc_member_is_url(input->paths[i]))
+            input->paths[files++] = input->paths[i];
+        else if (input->member_count < MEMBERS_MAX)
+            input->members[input->member_count++] = input->paths[i];
+        else
+            argp_error(state, "--send takes at most %d URLs", MEMBERS_MAX);
+    }
+    input->path_count = files;
+    if (input->hash && (input->only_count > 0 || input->yes))
+        argp_error(state, "--hash cannot be combined with --only or --yes");
+    if (input->decline && (input->records || (!input->hash && input->only_count == 0)))
+        argp_error(state, "--decline requires a node, and --only ID or --hash HASH");
+    if (input->decline && !fc_text_valid(fc_span_str(input->decline), 1, FC_TEXT_BYTES_MAX))
+        argp_error(state, "--decline takes one line of at most %d bytes", FC_TEXT_BYTES_MAX);
+    if (input->records && (!input->out || input->path_count == 0))
+        argp_error(state, "--records requires FILE and --out, because no node is consulted");
+}
+
+/* -- choosing ---------------------------------------------------------------------------------- */
+
+static void show_signers(const struct fc_review_item *item, const struct fc_ledger *ledger)
+{
+    struct fc_span names[FC_TALLY_SIGNERS_MAX];
+    uint32_t count = fc_tally_signers(&item->parsed, ledger, names);
+    if (count == 0)
+        return;
+    printf("    signed by %u of %u%s", item->tally.have, item->tally.need,
+           item->signed_here ? ", including you" : "");
+    for (uint32_t i = 0; i < count; i++) {
+        fputs(i == 0 ? ": " : ", ", stdout);
+        fc_terminal_put(stdout, names[i], FC_TEXT_BYTES_MAX, false);
+    }
+    putchar('\n');
+}
+
+static void show(const struct fc_cli *cli, const struct fc_review *review,
+                 const struct fc_ledger *ledger)
+{
+    char hex[65];
+    printf("%zu to review\n", review->count);
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        fc_hex(item->stable_id.b, 32, hex);
+        printf("\n%zu  %.*s  ", i + 1, ID_DIGITS, hex);
+        fc_summary_print(&item->parsed, ledger, stdout);
+        fc_entry_preview_record(cli, &item->parsed, stdout);
+        if (strcmp(item->what, "takedown") == 0)
+            puts("    a new version of a blocked key: nodes of earlier releases still show it");
+        if (item->readmits)
+            puts("    READMISSION: it lifts a revocation; sign it only by its number or with "
+                 "--only");
+        fc_review_lapsed_print(item, ledger);
+        fc_review_duplicates_print(item);
+        fc_review_declines_print(cli, ledger, item);
+        show_signers(item, ledger);
+    }
+    fflush(stdout);
+}
+
+static enum fc_exit choose_ids(struct fc_cli *cli, const struct input *input,
+                               struct fc_review *review)
+{
+    for (uint32_t i = 0; i < input->only_count; i++) {
+        size_t found = 0;
+        for (size_t j = 0; j < review->count; j++) {
+            if (fc_review_has_id(&review->items[j], input->only[i])) {
+                review->items[j].chosen = true;
+                found++;
+            }
+        }
+        if (found != 1) {
+            fc_cli_warn(cli, "--only %.64s: %s; nothing was signed", input->only[i],
+                        found == 0 ? "no pending item has that id" : "the id prefix is ambiguous");
+            return found == 0 ? FC_EXIT_MISSING : FC_EXIT_USAGE;
+        }
+    }
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit choose_hash(struct fc_cli *cli, const char *text, struct fc_review *review)
+{
+    struct fc_hash hash;
+    if (fc_cli_hash(text, &hash) != FC_OK) {
+        fc_cli_warn(cli, "invalid --hash: expected 64 hexadecimal digits");
+        return FC_EXIT_USAGE;
+    }
+    for (size_t i = 0; i < review->count; i++) {
+        if (fc_hash_eq(&review->items[i].parsed.hash, &hash)) {
+            review->items[i].chosen = true;
+            return FC_EXIT_OK;
+        }
+    }
+    fc_cli_warn(cli, "--hash %s: no pending record has that hash; nothing was signed", text);
+    return FC_EXIT_MISSING;
+}
+
+static void choose_all(const struct fc_cli *cli, struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++)
+        review->items[i].chosen = !review->items[i].signed_here && !review->items[i].unverified;
+    fc_review_skip_declined(cli, review);
+    fc_review_skip_readmissions(cli, review);
+    fc_review_skip_duplicates(cli, review);
+}
+
+/* Parses "all", "none" or "1 3 4"; returns false for anything else. */
+static bool choose_numbers(const struct fc_cli *cli, struct fc_review *review, const char *text)
+{
+    if (strcmp(text, "all") == 0)
+        choose_all(cli, review);
+    if (strcmp(text, "all") == 0 || strcmp(text, "none") == 0)
+        return true;
+    for (size_t i = 0; i < review->count; i++)
+        review->items[i].chosen = false;
+    while (*text) {
+        char *end = NULL;
+        unsigned long number = strtoul(text, &end, 10);
+        if (end == text || number == 0 || number > review->count)
+            return false;
+        review->items[number - 1].chosen = true;
+        text = end + strspn(end, " ,");
+    }
+    return true;
+}
+
+static enum fc_exit ask_which(struct fc_cli *cli, struct fc_review *review)
+{
+    static const struct fc_question which = {
+        "--yes", "\nSign which? all, none, or numbers such as 1 3", "none", NULL};
+    struct fc_ask ask;
+    fc_ask_begin(&ask, cli);
+    bool understood = !ask.terminal;
+    while (!understood && ask.status == FC_EXIT_OK) {
+        const char *text = NULL;
+        fc_ask_text(&ask, &which, &text);
+        understood = text && choose_numbers(cli, review, text);
+    }
+    if (!ask.terminal)
+        fc_cli_note(cli, "\nTo sign, use --yes for all items or --only ID");
+    enum fc_exit status = ask.status;
+    fc_ask_finish(&ask);
+    return status;
+}
+
+/* Returns whether a chosen rule set was skipped because it does not load. */
+static bool skip_unloadable(const struct fc_cli *cli, struct fc_review *review)
+{
+    bool skipped = false;
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        if (item->chosen && !fc_entry_preview_allows(cli, &item->parsed)) {
+            item->chosen = false;
+            skipped = true;
+        }
+    }
+    return skipped;
+}
+
+/* -- signing ----------------------------------------------------------------------------------- */
+
+/* Leaves the item unchanged on failure. */
+static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signing,
+                              struct fc_review_item *item)
+{
+    struct fc_buf record = {0};
+    struct fc_record parsed;
+    enum fc_exit status = fc_signing_add(cli, signing, &item->parsed, &record);
+    enum fc_err err = status == FC_EXIT_OK ? fc_record_parse(fc_buf_span(&record), &parsed) : FC_OK;
+    if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "signing");
+    if (status != FC_EXIT_OK) {
+        fc_buf_finish(&record);
+        return status;
+    }
+    fc_buf_finish(&item->record);
+    item->record = record;
+    item->parsed = parsed;
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
+                         const struct fc_rotation_guard *guard, struct fc_review *review,
+                         bool *refused)
+{
+    const struct fc_ledger *ledger = guard->ledger;
+    struct fc_signing signing;
+    enum fc_exit status = fc_signing_open(cli, own->names, own->count, &signing);
+    struct fc_buf decisions = {0};
+    bool warned = false, decided = false; /* warn once, not for every item */
+    for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
+        struct fc_review_item *item = &review->items[i];
+        if (!item->chosen)
+            continue;
+        if (!warned)
+            fc_signing_warn(cli, &signing, &item->parsed, ledger);
+        warned = true;
+        if (item->parsed.type == FC_RECORD_CHARTER)
+            continue;
+        if (!decided)
+            fc_rotation_warn_pending(cli, ledger, &signing, &item->parsed);
+        decided = true;
+        status = sign_item(cli, &signing, item);
+        fc_buf_append(&decisions, item->record.data, item->record.len);
+    }
+    if (status == FC_EXIT_OK && decided)
+        fc_signed_decisions_add(cli, &signing, ledger, fc_buf_span(&decisions));
+    fc_buf_finish(&decisions);
+    if (status == FC_EXIT_OK)
+        status = fc_review_sign_charters(cli, guard, &signing, review, refused);
+    fc_signing_close(&signing);
+    fc_review_count(review, ledger, own->keys, own->count);
+    return status;
+}
+
+/* -- the command ------------------------------------------------------------------------------- */
+
+static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const char *path,
+                           const struct fc_ledger *ledger, const struct fc_review *review)
+{
+    size_t kept = 0, complete = 0, written = 0;
+    /* Write the file first, so that no signature is lost if the node rejects a record. */
+    enum fc_exit status =
+        fc_outcome_keep(cli, path, true, input->records ? ledger : NULL, review, &written);
+    kept = written;
+    if (status == FC_EXIT_OK && !input->records)
+        status = fc_outcome_hand_in(cli, review, &complete);
+    if (status == FC_EXIT_OK && !input->records) {
+        fc_outcome_drop(cli, review);
+        status = fc_outcome_keep(cli, path, false, NULL, review, &kept);
+        if (status == FC_EXIT_OK && kept == 0 && written > 0)
+            unlink(path);
+    }
+    if (status == FC_EXIT_OK && complete > 0)
+        status = fc_outcome_report(cli, ledger, review, complete);
+    bool saved = status == FC_EXIT_OK;
+    for (uint32_t i = 0; i < input->member_count && saved; i++) {
+        enum fc_exit sent = fc_outcome_send(cli, input->members[i], !input->records, review);
+        status = status == FC_EXIT_OK ? sent : status;
+    }
+    if (cli->json)
+        return status == FC_EXIT_OK
+                   ? fc_review_print_json(cli, review, ledger, kept > 0 ? path : NULL)
+                   : status;
+    if (status != FC_EXIT_OK || kept == 0 || input->member_count > 0)
+        return status;
+    if (input->records)
+        printf("%zu written to %s: send it back, to be passed to fedcat review\n", kept, path);
+    else if (!input->out && fc_outbox_forwards(&cli->home))
+        printf("%zu need more signatures: the running node forwards them to the other governors; "
+               "see fedcat status\n",
+               kept);
+    else
+        printf("%zu need more signatures: send %s to another governor to pass to fedcat review, or "
+               "use --send with a governor's node\n",
+               kept, path);
+    return status;
+}
+
+static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const char *path,
+                           const struct fc_ledger *ledger, struct fc_review *review)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    review->naming = true;
+    for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
+        status = fc_review_file(cli, input->paths[i], ledger, review);
+        if (status == FC_EXIT_MISSING)
+            fc_cli_fail(cli, FC_E_MISSING, "%s", input->paths[i]);
+    }
+    review->naming = false;
+    for (size_t i = 0; i < review->count; i++)
+        review->items[i].named = true;
+    if (status != FC_EXIT_OK || input->records)
+        return status;
+    size_t named = review->count;
+    status = fc_review_file(cli, path, ledger, review);
+    for (size_t i = named; i < review->count; i++)
+        review->items[i].saved = strcmp(review->items[i].what, "signature") == 0;
+    if (status == FC_EXIT_OK || status == FC_EXIT_MISSING)
+        status = fc_review_applications(cli, ledger, review);
+    if (status == FC_EXIT_OK)
+        status = fc_review_drafts(cli, ledger, review);
+    if (status == FC_EXIT_OK)
+        status = fc_review_blocked(cli, ledger, review);
+    return status == FC_EXIT_OK ? fc_review_ending(cli, ledger, review) : status;
+}
+
+static bool lacks_some(const struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++)
+        if (!fc_tally_complete(&review->items[i].tally))
+            return true;
+    return false;
+}
+
+static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
+                           const struct fc_own_keys *own, struct fc_review *review)
+{
+    if (own->count == 0 && (input->yes || input->only_count > 0 || input->hash)) {
+        fc_cli_warn(cli, "no governor key found: specify yours with --key");
+        return FC_EXIT_USAGE;
+    }
+    if (input->hash)
+        return choose_hash(cli, input->hash, review);
+    if (input->only_count > 0)
+        return choose_ids(cli, input, review);
+    if (input->yes)
+        choose_all(cli, review);
+    else if (own->count > 0 && review->count > 0 && !cli->json)
+        return ask_which(cli, review);
+    else if (lacks_some(review) && !cli->json)
+        fc_cli_note(cli, "\nTo sign, specify your governor key with --key");
+    return FC_EXIT_OK;
+}
+
+/* Under a charter that the ledger lacks, any key may count. */
+static bool would_count(const struct fc_own_keys *own, const struct fc_ledger *ledger,
+                        const struct fc_record *record)
+{
+    struct fc_charter next;
+    bool is_charter = record->type == FC_RECORD_CHARTER && fc_charter_parse(record, &next) == FC_OK;
+    const struct fc_held *held =
+        is_charter ? fc_ledger_find(ledger, &next.previous) : fc_ledger_charter_of(ledger, record);
+    bool counts = !held || held->record.type != FC_RECORD_CHARTER;
+    for (uint32_t i = 0; i < own->count && !counts; i++)
+        counts = fc_proof_governs(&held->charter, &own->keys[i]) ||
+                 (is_charter && fc_proof_governs(&next, &own->keys[i]));
+    return counts;
+}
+
+/* Deselects what the keys cannot sign. Returns true if that leaves nothing of the choice. */
+static bool skip_uncounted(const struct fc_cli *cli, const struct fc_own_keys *own,
+                           const struct fc_ledger *ledger, struct fc_review *review)
+{
+    size_t skipped = 0, left = 0;
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        if (item->chosen && !would_count(own, ledger, &item->parsed)) {
+            item->chosen = false;
+            skipped += !fc_tally_complete(&item->tally);
+        }
+        left += item->chosen;
+    }
+    if (skipped == 0)
+        return false;
+    fc_cli_warn(
+        cli,
+        "%zu not signed: %s is not a governor key in the charter, so its signature does not count",
+        skipped, own->names[0]);
+    review->skipped = true;
+    return left == 0;
+}
+
+/* Warns if so: a retired governor's script must not go on succeeding. */
+static bool is_retired(const struct fc_cli *cli, const struct fc_own_keys *own,
+                       const struct fc_ledger *ledger)
+{
+    for (uint32_t i = 0; i < own->count; i++)
+        if (fc_proof_governs(&fc_ledger_charter(ledger, NULL)->charter, &own->keys[i]))
+            return false;
+    fc_cli_warn(cli, "%s is not a governor key in the charter: its signature does not count",
+                own->names[0]);
+    return true;
+}
+
+static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, const char *path,
+                                 const struct fc_ledger *ledger, const struct fc_own_keys *own)
+{
+    struct fc_review review = {0};
+    bool any = false, ready = false; /* a returned file may already be fully signed */
+    bool queued = input->yes && input->path_count > 0 && !input->records; /* to be forwarded */
+    bool refused = false;
+    struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->records != NULL};
+    if (!input->records)
+        fc_review_warn_unsubmitted(cli, ledger);
+    enum fc_exit status = gather(cli, input, path, ledger, &review);
+    if (status == FC_EXIT_OK)
+        status = fc_review_lapsed(cli, ledger, !input->records, &review);
+    fc_review_assign_ids(&review);
+    if (status == FC_EXIT_OK)
+        status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
+    fc_review_find_readmissions(&review, ledger);
+    if (status == FC_EXIT_OK)
+        status = fc_review_check_charters(cli, &guard, input->yes, &review, &refused);
+    if (status == FC_EXIT_OK)
+        status = fc_review_find_duplicates(cli, ledger, input->records, &review);
+    fc_review_count(&review, ledger, own->keys, own->count);
+    fc_review_keep_one_certificate(&review);
+    fc_review_assign_ids(&review); /* fewer items may share an id now */
+    fc_review_find_declined(cli, own, ledger, &review);
+    if (status == FC_EXIT_OK && !cli->json)
+        show(cli, &review, ledger);
+    if (status == FC_EXIT_OK)
+        status = choose(cli, input, own, &review);
+    if (status == FC_EXIT_OK && (skip_uncounted(cli, own, ledger, &review) || review.named_void))
+        refused = true;
+    if (status == FC_EXIT_OK && input->decline)
+        status = fc_review_decline(cli, own, ledger, input->decline, &review);
+    if (status == FC_EXIT_OK && skip_unloadable(cli, &review))
+        refused = true;
+    for (size_t i = 0; i < review.count; i++) {
+        any = any || review.items[i].chosen;
+        ready = ready || fc_tally_complete(&review.items[i].tally);
+    }
+    if (status == FC_EXIT_OK && input->yes && !any && !ready && !refused)
+        refused = is_retired(cli, own, ledger);
+    if (status == FC_EXIT_OK && any)
+        status = sign(cli, own, &guard, &review, &refused);
+    if (status == FC_EXIT_OK && (any || ready || queued || input->member_count > 0))
+        status = finish(cli, input, path, ledger, &review);
+    else if (status == FC_EXIT_OK && cli->json)
+        status = fc_review_print_json(cli, &review, ledger, NULL);
+    if (status == FC_EXIT_OK && review.skipped && !refused)
+        status = FC_EXIT_PARTLY;
+    fc_review_finish(&review);
+    return status == FC_EXIT_OK && refused ? FC_EXIT_REFUSED : status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct fc_ledger *ledger = NULL;
+    struct fc_own_keys own = {0};
+    struct fc_buf passphrase = {0};
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK)
+        return status;
+    fc_passphrase_keep(cli, &passphrase);
+    status =
+        fc_governance_open(cli, input.records, &ledger); /* may switch to the system-wide node */
+    char *path = input.out ? strdup(input.out) : fc_home_path(&cli->home, "to-sign.fcr");
+    if (status == FC_EXIT_OK && !path)
+        status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    const struct fc_held *charter =
+        status == FC_EXIT_OK ? fc_governance_charter(cli, ledger, &status) : NULL;
+    if (charter)
+        status = fc_own_keys_find(cli, input.keys, input.key_count, &charter->charter, &own);
+    if (status == FC_EXIT_OK)
+        status = look_through(cli, &input, path, ledger, &own);
+    fc_passphrase_forget(cli);
+    fc_own_keys_finish(&own);
+    free(path);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+const struct fc_command fc_command_review = {
+    .name = "review",
+    .family = "governance",
+    .args = "[FILE...]",
+    .summary = "Review and sign pending applications and records",
+    .help = "Shows applications received over HTTP, records that lack signatures, decisions that "
+            "lapsed in a charter rotation and certificates "
+            "that expire within 30 days, and signs all of them or those you choose. Records that "
+            "then have enough signatures are submitted. The rest are collected in to-sign.fcr for "
+            "another governor to review, and forwarded to the nodes in governance.forward_to or "
+            "--send. FILE adds "
+            "applications, certificates, revocations, takedowns or charters that someone sent you.",
+    .example = "fedcat review --key alice.key",
+    .options = options,
+    .check = check,
+    .run = run,
+};

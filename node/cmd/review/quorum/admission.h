@@ -1,0 +1,37 @@
+/* Admission: turns an application into a certificate for governors to sign. */
+#ifndef FC_NODE_CMD_REVIEW_QUORUM_ADMISSION_H
+#define FC_NODE_CMD_REVIEW_QUORUM_ADMISSION_H
+
+#include "node/control/cli/cli.h"
+#include "store/core/ledger/ledger.h"
+
+#define FC_ADMISSION_AS_BEFORE UINT64_MAX
+enum { FC_ADMISSION_DAYS = 1095, FC_ADMISSION_DAYS_MAX = 36500 };
+/* The terms to grant. FC_ADMISSION_AS_BEFORE: as in the previous certificate, else the charter. */
+struct fc_admission {
+    uint64_t entries, bytes, ops, nodes, days;
+    fc_version spent; /* restart the feed after this version (store/core/ledger/restart.h); 0:
+                         continue it */
+};
+#define FC_ADMISSION_DEFAULT                                                                       \
+    {                                                                                              \
+        FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE,                    \
+            FC_ADMISSION_AS_BEFORE, FC_ADMISSION_DAYS, 0                                           \
+    }
+
+/* Appends the unsigned certificate for an application. Rejects the application, printing the reason
+ * after `from`, if the keys it names did not sign it, it is for another federation, or its recovery
+ * key is not the participant's. */
+enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
+                                      const struct fc_record *application,
+                                      const struct fc_ledger *ledger,
+                                      const struct fc_admission *terms, struct fc_buf *out);
+/* The same for a federation's first certificate, whose charter may still lack signatures. */
+enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *application,
+                                const struct fc_record *charter, struct fc_buf *out);
+/* The same for renewing a participant's current certificate: only its validity changes. */
+enum fc_exit fc_admission_renewal(struct fc_cli *cli, const struct fc_participant *participant,
+                                  const struct fc_ledger *ledger, const struct fc_admission *terms,
+                                  struct fc_buf *out);
+
+#endif

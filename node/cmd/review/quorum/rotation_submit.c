@@ -1,0 +1,96 @@
+/* Submits governors' records to this node, with the checks and reports that a rotation needs. */
+#include <stdlib.h>
+
+#include "node/cmd/review/quorum/no_effect.h"
+#include "node/cmd/review/quorum/rotation_guard.h"
+#include "node/control/cli/client.h"
+#include "store/core/ledger/lapse.h"
+
+/* Leaves *ledger NULL on a node that has no charter yet. */
+static enum fc_exit open_ledger(struct fc_cli *cli, struct fc_ledger **ledger)
+{
+    struct fc_client *client = NULL;
+    struct fc_buf charter = {0};
+    *ledger = NULL;
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    enum fc_exit status = fc_client_charter(client, 1, &charter, NULL) == FC_E_MISSING
+                              ? FC_EXIT_OK
+                              : fc_governance_from(cli, client, ledger);
+    fc_buf_finish(&charter);
+    fc_client_close(client);
+    return status;
+}
+
+/* Each record joins `ledger` after its check, so that two rivals in one file are noticed too. */
+static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_file *file,
+                                   struct fc_ledger *ledger, bool allow_rival)
+{
+    struct fc_span bytes = fc_buf_span(&file->bytes);
+    struct fc_rotation_guard guard = {
+        .ledger = ledger, .pending = bytes, .allow_rival = allow_rival};
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < file->count && status == FC_EXIT_OK; i++) {
+        struct fc_next_charter draft;
+        struct fc_ledger_change change = {0};
+        if (fc_next_charter_read(&file->records[i], bytes, &draft) &&
+            fc_next_charter_complete(draft.record, ledger))
+            status = fc_rotation_check_submission(cli, &guard, &draft);
+        if (fc_ledger_add(ledger, &file->records[i], &change) == FC_E_NOMEM)
+            status = fc_cli_fail(cli, FC_E_NOMEM, "cannot check the next charter");
+        fc_buf_finish(&change.evidence);
+    }
+    return status;
+}
+
+static enum fc_exit report_void(struct fc_cli *cli, const struct fc_record_file *file,
+                                const struct fc_ledger *ledger, enum fc_submitted *became)
+{
+    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < file->count && charter; i++) {
+        const struct fc_record *record = &file->records[i];
+        char line[FC_RECORD_LINE_BYTES];
+        const struct fc_held *held = fc_ledger_find(ledger, &record->hash);
+        if (!fc_record_is_governed(record->type) || !held)
+            continue;
+        bool counts = fc_ledger_in_force(ledger, &record->hash);
+        if (counts && !fc_no_effect_stored(cli, ledger, held))
+            continue;
+        if (!counts && !fc_no_effect_pending(cli, ledger, record))
+            fc_cli_warn(cli,
+                        "%s is stored but has no effect: it was not signed under the charter in "
+                        "force; governors can sign it again with fedcat review",
+                        fc_record_line(record, line));
+        if (became)
+            became[i] = FC_SUBMITTED_VOID;
+        status = FC_EXIT_REFUSED;
+    }
+    return status;
+}
+
+enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool allow_rival,
+                                enum fc_submitted *became)
+{
+    struct fc_record_file file = {0};
+    struct fc_ledger *ledger = NULL;
+    fc_buf_append(&file.bytes, records.data, records.len);
+    enum fc_err err = fc_buf_check(&file.bytes);
+    if (err == FC_OK)
+        err = fc_record_file_split(&file);
+    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "records");
+    bool has_charter = err == FC_OK && fc_record_file_last(&file, FC_RECORD_CHARTER);
+    if (has_charter)
+        status = open_ledger(cli, &ledger);
+    if (ledger)
+        status = check_charters(cli, &file, ledger, allow_rival);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_submit(cli, records, became);
+    if (status == FC_EXIT_OK && !has_charter)
+        status = open_ledger(cli, &ledger);
+    if (status == FC_EXIT_OK && !has_charter && ledger)
+        status = report_void(cli, &file, ledger, became);
+    fc_ledger_destroy(ledger);
+    fc_record_file_finish(&file);
+    return status;
+}

@@ -1,0 +1,143 @@
+#include "node/cmd/review/review_charters.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "store/core/ledger/lapse.h"
+
+static enum fc_err collect_complete(const struct fc_review *review, const struct fc_ledger *ledger,
+                                    struct fc_buf *out)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        struct fc_tally tally = fc_tally_of(&item->parsed, ledger, NULL);
+        if (fc_record_is_governed(item->parsed.type) && fc_tally_complete(&tally) &&
+            !fc_review_is_on_hold(item))
+            fc_buf_append(out, item->record.data, item->record.len);
+    }
+    return fc_buf_check(out);
+}
+
+static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                               const struct fc_review_item *item,
+                               const struct fc_next_charter *draft)
+{
+    struct fc_tally tally = fc_tally_of(draft->record, guard->ledger, NULL);
+    if (fc_tally_complete(&tally) && !item->came_complete)
+        return fc_rotation_check_merged(cli, guard, draft);
+    if (tally.have_before > 0) { /* for charter refresh, and the warning of a pending rotation */
+        char *path = fc_drafts_path(cli, NULL);
+        if (fc_drafts_add(path, draft, false) == FC_E_NOMEM)
+            fc_cli_note(cli, "cannot remember the draft of the next charter");
+        free(path);
+    }
+    return fc_rotation_check_draft(cli, guard, draft);
+}
+
+/* Whether the rotation is over, or the draft is out of date and the review has a fuller one. */
+static bool is_replaced(const struct fc_review *review, const struct fc_ledger *ledger,
+                        const struct fc_review_item *item, const struct fc_next_charter *draft)
+{
+    struct fc_decisions omitted;
+    bool fuller = false;
+    if (fc_ledger_successor(ledger, &draft->charter.previous))
+        return true;
+    for (size_t i = 0; i < review->count && !fuller; i++) {
+        struct fc_next_charter other;
+        fuller = fc_next_charter_read(&review->items[i].parsed, (struct fc_span){0}, &other) &&
+                 fc_hash_eq(&other.charter.previous, &draft->charter.previous) &&
+                 other.charter.carried_count > draft->charter.carried_count;
+    }
+    if (!fuller || item->came_complete ||
+        fc_ledger_omitted(ledger, draft->hashes, &omitted) != FC_OK)
+        return false;
+    free(omitted.list);
+    return omitted.count > 0;
+}
+
+enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                      bool signing, struct fc_review *review, bool *refused)
+{
+    struct fc_rotation_guard with_pending = *guard;
+    struct fc_buf pending = {0};
+    enum fc_err err = collect_complete(review, guard->ledger, &pending);
+    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "review");
+    with_pending.pending = fc_buf_span(&pending);
+    for (size_t i = review->count; i-- > 0 && status == FC_EXIT_OK;) {
+        const struct fc_review_item *item = &review->items[i];
+        struct fc_next_charter draft;
+        if (!fc_next_charter_read(&item->parsed, fc_buf_span(&item->before), &draft))
+            continue;
+        bool silent = !item->named && is_replaced(review, guard->ledger, item, &draft);
+        status = silent ? FC_EXIT_REFUSED : check_item(cli, &with_pending, item, &draft);
+        if (status == FC_EXIT_REFUSED) {
+            *refused = *refused || item->named || item->chosen || (signing && !silent);
+            fc_review_remove(review, i);
+            status = FC_EXIT_OK;
+        }
+    }
+    fc_buf_finish(&pending);
+    return status;
+}
+
+static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                              const struct fc_signing *signing, struct fc_review_item *item)
+{
+    struct fc_buf record = {0};
+    enum fc_exit status =
+        fc_rotation_sign(cli, guard, signing, &item->parsed, fc_buf_span(&item->before), &record);
+    if (status != FC_EXIT_OK) {
+        fc_buf_finish(&record);
+        return status;
+    }
+    fc_buf_finish(&item->record);
+    item->record = record;
+    enum fc_err err = fc_record_parse(fc_buf_span(&record), &item->parsed);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "signing");
+}
+
+enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                     const struct fc_signing *signing, struct fc_review *review,
+                                     bool *refused)
+{
+    enum fc_exit status = fc_review_check_charters(cli, guard, false, review, refused);
+    bool completed = false;
+    for (size_t i = 0; i < review->count; i++)
+        completed =
+            completed || (review->items[i].parsed.type == FC_RECORD_CHARTER &&
+                          fc_next_charter_complete(&review->items[i].parsed, guard->ledger));
+    for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
+        struct fc_review_item *item = &review->items[i];
+        if (!item->chosen || item->parsed.type != FC_RECORD_CHARTER)
+            continue;
+        if (completed && !fc_next_charter_complete(&item->parsed, guard->ledger)) {
+            fc_cli_warn(cli, "a draft of the next charter was not signed: another one is complete");
+            status = FC_EXIT_REFUSED;
+        } else {
+            status = sign_item(cli, guard, signing, item);
+        }
+        if (status == FC_EXIT_REFUSED) {
+            *refused = true;
+            fc_review_remove(review, i--);
+            status = FC_EXIT_OK;
+        }
+    }
+    return status;
+}
+
+void fc_review_warn_unsubmitted(struct fc_cli *cli, const struct fc_ledger *ledger)
+{
+    struct fc_record_file file;
+    char *path = fc_drafts_path(cli, NULL);
+    (void)fc_drafts_read(cli, path, &file); /* a failure is printed, and leaves `file` empty */
+    for (size_t i = 0; i < file.count; i++) {
+        struct fc_next_charter draft;
+        if (fc_next_charter_read(&file.records[i], (struct fc_span){0}, &draft) &&
+            !fc_ledger_successor(ledger, &draft.charter.previous) &&
+            fc_next_charter_complete(draft.record, ledger))
+            fc_cli_warn(cli, "charter %" PRIu64 " is complete but not submitted: fedcat submit %s",
+                        draft.charter.version, path);
+    }
+    fc_record_file_finish(&file);
+    free(path);
+}

@@ -1,0 +1,229 @@
+#include "node/cmd/review/review_lapsed.h"
+
+#include <inttypes.h>
+#include <unistd.h>
+
+#include "node/control/render/record_text.h"
+#include "node/os/terminal.h"
+#include "node/state/home/lapsed.h"
+#include "store/core/proof/proof.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+
+struct offering {
+    const struct fc_ledger *ledger;
+    const struct fc_held *charter; /* in force */
+    struct fc_review *review;
+    struct fc_buf dismissed;
+    struct fc_buf unfinished; /* the next contents of HOME/lapsed.fcr */
+};
+
+static bool is_vouched_for(const struct fc_record *record, const struct fc_charter *charter)
+{
+    for (uint32_t i = 0; i < charter->governor_count; i++)
+        if (fc_record_signed_by(record, &charter->governors[i].key))
+            return true;
+    return false;
+}
+
+static bool has_record(const struct fc_review *review, const struct fc_hash *hash)
+{
+    for (size_t i = 0; i < review->count; i++)
+        if (fc_hash_eq(&review->items[i].parsed.hash, hash))
+            return true;
+    return false;
+}
+
+/* Adds the decision anew, unless it was dismissed or that has been done. */
+static enum fc_err offer(struct offering *at, const struct fc_record *old)
+{
+    struct fc_review *review = at->review;
+    struct fc_review_item item = {.id = old->hash, .what = "lapsed"};
+    if (fc_carry_lists(fc_buf_span(&at->dismissed), &old->hash))
+        return FC_OK;
+    fc_buf_append(&item.lapsed, old->bytes.data, old->bytes.len);
+    enum fc_err err = fc_buf_check(&item.lapsed);
+    if (err == FC_OK)
+        err = fc_ledger_reissue(at->ledger, old, &item.record);
+    if (err == FC_OK)
+        err = fc_record_parse(fc_buf_span(&item.record), &item.parsed);
+    bool wanted = err == FC_OK && !fc_ledger_find(at->ledger, &item.parsed.hash) &&
+                  !has_record(review, &item.parsed.hash);
+    if (wanted && fc_list_room_of(review->items, review->count)) {
+        item.unverified = !is_vouched_for(old, &at->charter->charter);
+        review->items[review->count++] = item;
+        if (!fc_ledger_find(at->ledger, &old->hash))
+            fc_buf_append(&at->unfinished, old->bytes.data, old->bytes.len);
+        return FC_OK;
+    }
+    fc_buf_finish(&item.lapsed);
+    fc_buf_finish(&item.record);
+    return wanted || err == FC_E_NOMEM ? FC_E_NOMEM : FC_OK; /* a recovery cannot be reissued */
+}
+
+/* Replaces the items that name another charter: further signatures would not make them count. */
+static enum fc_err offer_unfinished(struct offering *at)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = at->review->count; i-- > 0 && err == FC_OK;) {
+        struct fc_record old = at->review->items[i].parsed;
+        const struct fc_held *under = fc_ledger_charter_of(at->ledger, &old);
+        if (under && under != at->charter) {
+            err = offer(at, &old);
+            fc_review_remove(at->review, i);
+        }
+    }
+    return err;
+}
+
+static enum fc_err offer_complete(struct offering *at)
+{
+    struct fc_decisions lapsed;
+    enum fc_err err = fc_ledger_lapsed(at->ledger, &lapsed);
+    for (size_t i = 0; i < lapsed.count && err == FC_OK; i++)
+        err = offer(at, &lapsed.list[i]->record);
+    free(lapsed.list);
+    return err;
+}
+
+/* Whether the review has a certificate or revocation of the participant that governors signed. */
+static bool is_being_decided(const struct fc_review *review, const struct fc_hash *participant)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        struct fc_revocation revocation;
+        struct fc_certificate certificate;
+        if (item->parsed.type == FC_RECORD_REVOCATION &&
+            fc_revocation_parse(&item->parsed, &revocation) == FC_OK &&
+            fc_hash_eq(&revocation.participant, participant))
+            return true;
+        if (item->lapsed.len > 0 && item->parsed.type == FC_RECORD_CERTIFICATE &&
+            fc_certificate_parse(&item->parsed, &certificate) == FC_OK &&
+            fc_hash_eq(&certificate.participant, participant))
+            return true;
+    }
+    return false;
+}
+
+static void hold_back_certificates(struct fc_cli *cli, struct fc_review *review)
+{
+    for (size_t i = review->count; i-- > 0;) {
+        const struct fc_review_item *item = &review->items[i];
+        char line[FC_RECORD_LINE_BYTES];
+        if (!item->certifies || strcmp(item->what, "signature") == 0 ||
+            !is_being_decided(review, &item->participant))
+            continue;
+        fc_cli_note(cli, "%s: not offered until the other decision on this participant is settled",
+                    fc_record_line(&item->parsed, line));
+        fc_review_remove(review, i);
+    }
+}
+
+static enum fc_err save_unfinished(const char *path, const struct fc_buf *records)
+{
+    enum fc_err err = fc_buf_check(records);
+    if (err == FC_OK && records->len > 0)
+        return fc_file_write(path, fc_buf_span(records), 0644, false);
+    if (err == FC_OK)
+        unlink(path);
+    return err;
+}
+
+enum fc_exit fc_review_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
+                              struct fc_review *review)
+{
+    bool disputed = false;
+    struct offering at = {
+        .ledger = ledger, .charter = fc_ledger_charter(ledger, &disputed), .review = review};
+    if (!at.charter || disputed)
+        return FC_EXIT_OK;
+    char *path = fc_home_path(&cli->home, "lapsed.fcr");
+    enum fc_exit status = on_node && path ? fc_review_file(cli, path, ledger, review) : FC_EXIT_OK;
+    if (status != FC_EXIT_OK && status != FC_EXIT_MISSING) {
+        free(path);
+        return status;
+    }
+    enum fc_err err = path ? fc_dismissed_read(&cli->home, &at.dismissed) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = offer_unfinished(&at);
+    if (err == FC_OK)
+        err = offer_complete(&at);
+    if (err == FC_OK && on_node)
+        err = save_unfinished(path, &at.unfinished);
+    hold_back_certificates(cli, review);
+    fc_buf_finish(&at.dismissed);
+    fc_buf_finish(&at.unfinished);
+    free(path);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot list the lapsed decisions");
+}
+
+void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_ledger *ledger)
+{
+    struct fc_record old;
+    if (item->lapsed.len == 0 || fc_record_parse(fc_buf_span(&item->lapsed), &old) != FC_OK)
+        return;
+    const struct fc_held *under = fc_ledger_charter_of(ledger, &old);
+    const struct fc_charter *current = &fc_ledger_charter(ledger, NULL)->charter;
+    size_t signers = 0;
+    printf("    lapsed: %s under charter %" PRIu64 " by ",
+           fc_ledger_find(ledger, &old.hash) ? "signed" : "partly signed",
+           under ? under->charter.version : 0);
+    for (uint32_t i = 0; under && i < under->charter.governor_count; i++) {
+        const struct fc_governor *governor = &under->charter.governors[i];
+        if (!fc_record_signed_by(&old, &governor->key))
+            continue;
+        fputs(signers++ ? ", " : "", stdout);
+        fc_terminal_put(stdout, governor->name, 80, false);
+        fputs(fc_proof_governs(current, &governor->key) ? "" : " (retired)", stdout);
+    }
+    puts(signers ? "" : "no governor");
+    if (item->unverified)
+        puts(
+            "    UNVERIFIED: no current governor signed it, so it may be backdated. Check that it "
+            "was decided,\n    then sign it by its number or with --only; otherwise use --dismiss");
+}
+
+static bool is_named(const struct fc_review_item *item, const char *id)
+{
+    return item->lapsed.len > 0 &&
+           (strcmp(id, "unverified") == 0 ? item->unverified : fc_review_has_id(item, id));
+}
+
+static enum fc_exit check_id(struct fc_cli *cli, const struct fc_review *review, const char *id)
+{
+    size_t found = 0;
+    for (size_t i = 0; i < review->count; i++)
+        found += is_named(&review->items[i], id);
+    if (found == 1 || strcmp(id, "unverified") == 0)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "--dismiss %.64s: %s; nothing was dismissed", id,
+                found == 0 ? "no lapsed decision has that id" : "the id prefix is ambiguous");
+    return found == 0 ? FC_EXIT_MISSING : FC_EXIT_USAGE;
+}
+
+enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint32_t count,
+                               struct fc_review *review)
+{
+    struct fc_buf hashes = {0};
+    enum fc_exit status = FC_EXIT_OK;
+    for (uint32_t i = 0; i < count && status == FC_EXIT_OK; i++)
+        status = check_id(cli, review, ids[i]);
+    if (status != FC_EXIT_OK || count == 0)
+        return status;
+    for (size_t i = review->count; i-- > 0;) {
+        bool named = false;
+        for (uint32_t j = 0; j < count && !named; j++)
+            named = is_named(&review->items[i], ids[j]);
+        if (named) {
+            fc_buf_append(&hashes, review->items[i].id.b, 32);
+            fc_review_remove(review, i);
+        }
+    }
+    enum fc_err err = fc_buf_check(&hashes);
+    if (err == FC_OK)
+        err = fc_dismissed_add(&cli->home, fc_buf_span(&hashes));
+    if (err == FC_OK)
+        fc_cli_note(cli, "%zu dismissed, on this node only", hashes.len / 32);
+    fc_buf_finish(&hashes);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot record what is dismissed");
+}

@@ -1,0 +1,79 @@
+#include "node/cmd/review/review_warnings.h"
+
+#include <string.h>
+
+#include "node/cmd/review/quorum/duplicates.h"
+#include "node/cmd/review/quorum/records_age.h"
+
+static enum fc_err describe(const struct fc_duplicates *index, struct fc_review_item *item)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_array(json, NULL);
+    fc_duplicates_describe(index, &item->parsed, &item->duplicates, json);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, &item->conflicts);
+    fc_json_destroy(json);
+    return err == FC_OK ? fc_buf_check(&item->duplicates) : err;
+}
+
+enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                       const char *records, struct fc_review *review)
+{
+    for (size_t i = 0; records && i < review->count; i++)
+        if (fc_records_warn_behind(cli, records, ledger, &review->items[i].parsed))
+            break;
+    struct fc_duplicates *index = fc_duplicates_create(ledger);
+    enum fc_err err = index ? FC_OK : FC_E_NOMEM;
+    for (size_t i = 0; i < review->count && err == FC_OK; i++)
+        err = fc_duplicates_add(index, &review->items[i].parsed);
+    for (size_t i = 0; i < review->count && err == FC_OK; i++)
+        err = describe(index, &review->items[i]);
+    fc_duplicates_destroy(index);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot check for duplicates");
+}
+
+/* Reads the line at `*at`, without its line feed; returns false at the end. */
+static bool next_line(const struct fc_buf *lines, size_t *at, struct fc_span *line)
+{
+    const uint8_t *end =
+        *at < lines->len ? memchr(lines->data + *at, '\n', lines->len - *at) : NULL;
+    if (!end)
+        return false;
+    *line = fc_span(lines->data + *at, (size_t)(end - lines->data) - *at);
+    *at += line->len + 1;
+    return true;
+}
+
+void fc_review_duplicates_print(const struct fc_review_item *item)
+{
+    struct fc_span line;
+    for (size_t at = 0; next_line(&item->duplicates, &at, &line);)
+        printf("    WARNING: possible duplicate: %.*s\n", (int)line.len, (const char *)line.data);
+}
+
+void fc_review_duplicates_json(struct fc_json *json, const struct fc_review_item *item)
+{
+    struct fc_span line;
+    fc_json_array(json, "duplicates");
+    for (size_t at = 0; next_line(&item->duplicates, &at, &line);)
+        fc_json_span(json, NULL, line);
+    fc_json_end(json);
+    fc_json_made(json, "conflicts", fc_buf_span(&item->conflicts));
+}
+
+void fc_review_skip_duplicates(const struct fc_cli *cli, struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        char hex[65];
+        if (!item->chosen || item->duplicates.len == 0 || fc_tally_complete(&item->tally))
+            continue;
+        item->chosen = false;
+        review->skipped = true;
+        fc_hex(item->stable_id.b, 32, hex);
+        fc_cli_warn(cli,
+                    "%.8s was not signed: its name, URL or key is already another "
+                    "participant's. If it is no duplicate, sign it with --only %.8s",
+                    hex, hex);
+    }
+}

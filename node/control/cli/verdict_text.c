@@ -1,0 +1,131 @@
+#include "node/control/cli/verdict_text.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "node/os/terminal.h"
+
+enum { INDENT = 14, STATUS_INDENT = 12 }; /* of the values in `get --about` and `status` */
+
+static void print_member(const struct fc_json_value *object, const char *member)
+{
+    const char *text = fc_json_get_text(object, member);
+    fc_terminal_put_unwrapped(stdout, fc_span_str(text ? text : ""));
+}
+
+static void print_line(const struct fc_json_value *object, const char *member, const char *label,
+                       int indent)
+{
+    const char *text = fc_json_get_text(object, member);
+    if (!text || !text[0])
+        return;
+    printf("%*s%s", indent, "", label);
+    print_member(object, member);
+    putchar('\n');
+}
+
+void fc_verdict_print_violation(const struct fc_json_value *violation, int indent)
+{
+    const char *severity = fc_json_get_text(violation, "severity");
+    if (severity && strcmp(severity, "violation") != 0)
+        printf("%s: ", severity);
+    print_member(violation, "problem");
+    putchar('\n');
+    print_line(violation, "message", "rule: ", indent);
+    print_line(violation, "expected", "expected: ", indent);
+    print_line(violation, "fix", "fix: ", indent);
+}
+
+/* *answer is NULL if there is nothing to show. */
+static enum fc_err fetch(struct fc_client *client, const struct fc_message_entry *entry,
+                         struct fc_json_value **answer)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    *answer = NULL;
+    fc_pack_array(&arguments, 2);
+    fc_message_put_hash(&arguments, &entry->participant);
+    fc_message_put_hash(&arguments, &entry->entry.key_hash);
+    enum fc_err err = fc_client_call(client, FC_VERB_VERDICT, &arguments, &in);
+    if (err != FC_OK)
+        return err == FC_E_FORMAT || err == FC_E_MISSING ? FC_OK : err;
+    fc_unpack_array(&in, 1, 1);
+    err = fc_json_parse(fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX), answer, NULL);
+    if (err == FC_OK && !fc_json_get_text(*answer, "conforms")) {
+        fc_json_free(*answer);
+        *answer = NULL;
+    }
+    return err;
+}
+
+enum fc_err fc_verdict_print_entry(struct fc_client *client, const struct fc_message_entry *entry)
+{
+    static const char *const words[FC_VERDICTS] = {
+        [FC_VERDICT_NONE] = "unknown",
+        [FC_VERDICT_YES] = "yes",
+        [FC_VERDICT_NO] = "no",
+        [FC_VERDICT_NO_RULE] = "no rule applies to this entry",
+        [FC_VERDICT_UNCHECKED] = "could not be checked",
+        [FC_VERDICT_PENDING] = "pending: not checked against the rules in force yet",
+    };
+    struct fc_json_value *answer;
+    enum fc_err err = fetch(client, entry, &answer);
+    if (!answer)
+        return err;
+    const struct fc_json_value *results = fc_json_get(answer, "results");
+    int64_t total = fc_json_as_int(fc_json_get(answer, "violations")) +
+                    fc_json_as_int(fc_json_get(answer, "warnings"));
+    printf("%-*s%s\n", INDENT, "conforms",
+           words[fc_verdict_find(fc_span_str(fc_json_get_text(answer, "conforms")))]);
+    print_line(answer, "detail", "", INDENT);
+    for (size_t i = 0; i < fc_json_count(results); i++) {
+        printf("%*s- ", INDENT, "");
+        fc_verdict_print_violation(fc_json_at(results, i), INDENT + 2);
+    }
+    if (total > (int64_t)fc_json_count(results))
+        printf("%*sand %" PRId64 " more\n", INDENT, "", total - (int64_t)fc_json_count(results));
+    fc_json_free(answer);
+    return FC_OK;
+}
+
+enum fc_err fc_verdict_entry_json(struct fc_json *json, struct fc_client *client,
+                                  const struct fc_message_entry *entry)
+{
+    struct fc_json_value *answer;
+    struct fc_buf text = {0};
+    enum fc_err err = fetch(client, entry, &answer);
+    if (answer && (err = fc_json_dump(answer, &text)) == FC_OK) {
+        fc_json_text(json, "conforms", fc_json_get_text(answer, "conforms"));
+        fc_json_made(json, "validation", fc_buf_span(&text));
+    }
+    fc_buf_finish(&text);
+    fc_json_free(answer);
+    return err;
+}
+
+void fc_verdict_print_counts(const uint64_t entries[FC_VERDICTS])
+{
+    uint64_t yes = entries[FC_VERDICT_YES], no = entries[FC_VERDICT_NO];
+    printf("%" PRIu64 " %s, %" PRIu64 " %s not", yes,
+           yes == 1 ? "entry conforms" : "entries conform", no, no == 1 ? "does" : "do");
+    if (entries[FC_VERDICT_NO_RULE] > 0)
+        printf(", no rule applies to %" PRIu64, entries[FC_VERDICT_NO_RULE]);
+    if (entries[FC_VERDICT_UNCHECKED] > 0)
+        printf(", %" PRIu64 " could not be checked", entries[FC_VERDICT_UNCHECKED]);
+}
+
+void fc_verdict_print_status(const struct fc_verdict_counts *counts, bool running)
+{
+    uint64_t total = 0, pending = counts->entries[FC_VERDICT_PENDING];
+    if (fc_hash_is_zero(&counts->rules))
+        return;
+    for (size_t i = 0; i < FC_VERDICTS; i++)
+        total += counts->entries[i];
+    printf("%-*s", STATUS_INDENT, "validation");
+    fc_verdict_print_counts(counts->entries);
+    putchar('\n');
+    if (pending > 0)
+        printf("%*s%" PRIu64 " of %" PRIu64 " entries checked so far; %s\n", STATUS_INDENT, "",
+               total - pending, total,
+               running ? "the others are pending" : "the node checks the others when it starts");
+}

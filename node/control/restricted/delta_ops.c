@@ -1,0 +1,63 @@
+/* Collects the operations and documents of a rewritten delta. */
+#include "node/control/restricted/rewrite.h"
+#include "store/util/list.h"
+
+enum fc_err fc_rewrite_keep(struct fc_rewrite *rewrite, const struct fc_op *op,
+                            const struct fc_content *content)
+{
+    struct fc_encrypted_batch *out = rewrite->out;
+    if (!fc_list_room_of(out->ops, out->op_count) ||
+        (content && !fc_list_room_of(out->contents, out->content_count))) {
+        return FC_E_NOMEM;
+    }
+    out->ops[out->op_count++] = *op;
+    if (content) {
+        out->contents[out->content_count++] = *content;
+        rewrite->bytes += content->bytes.len;
+    }
+    return FC_OK;
+}
+
+/* Frees `memory` with the batch, or at once if that fails. */
+static bool own(struct fc_encrypted_batch *out, void *memory)
+{
+    if (!memory || !fc_list_room_of(out->owned, out->owned_count)) {
+        free(memory);
+        return false;
+    }
+    out->owned[out->owned_count++] = memory;
+    return true;
+}
+
+static bool set_key(struct fc_encrypted_batch *out, struct fc_span key, struct fc_op *op)
+{
+    uint8_t *copy = fc_span_dup(key);
+    op->key = fc_span(copy, key.len);
+    op->key_hash = fc_key_hash(key);
+    return own(out, copy);
+}
+
+enum fc_err fc_rewrite_put(struct fc_rewrite *rewrite, struct fc_span key, const char *media_type,
+                           struct fc_buf *document)
+{
+    struct fc_content content = {.bytes = fc_buf_span(document)};
+    struct fc_op op = {
+        .kind = FC_OP_PUT,
+        .media_type = fc_span_str(media_type),
+        .size = document->len,
+        .status = FC_STATUS_ACTIVE,
+    };
+    bool is_owned = own(rewrite->out, document->data);
+    *document = (struct fc_buf){0};
+    if (!is_owned || !set_key(rewrite->out, key, &op)) {
+        return FC_E_NOMEM;
+    }
+    content.key_hash = op.key_hash;
+    return fc_rewrite_keep(rewrite, &op, &content);
+}
+
+enum fc_err fc_rewrite_delete(struct fc_rewrite *rewrite, struct fc_span key)
+{
+    struct fc_op op = {.kind = FC_OP_DELETE};
+    return set_key(rewrite->out, key, &op) ? fc_rewrite_keep(rewrite, &op, NULL) : FC_E_NOMEM;
+}

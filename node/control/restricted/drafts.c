@@ -1,0 +1,304 @@
+/* The groups that a delta uses or changes: checking them, new keys, and writing their entries. */
+#include <stdio.h>
+
+#include "node/control/restricted/rewrite.h"
+#include "node/formats/restricted/reading_key.h"
+#include "store/util/list.h"
+#include "store/util/os/entropy.h"
+
+enum fc_err fc_rewrite_publish_key(struct fc_rewrite *rewrite)
+{
+    struct fc_buf document = {0};
+    enum fc_err err = fc_reading_key_entry_write(&rewrite->owner.key.public_key, &document);
+    if (err == FC_OK) {
+        err = fc_rewrite_put(rewrite, fc_span_str(FC_READING_KEY_ENTRY), FC_READING_KEY_MEDIA_TYPE,
+                             &document);
+    }
+    rewrite->owner.has_key = rewrite->owner.has_published_key = err == FC_OK;
+    fc_buf_finish(&document);
+    return err;
+}
+
+enum fc_err fc_rewrite_need_key(struct fc_rewrite *rewrite)
+{
+    struct fc_group_owner *owner = &rewrite->owner;
+    enum fc_err err = owner->has_key ? FC_OK : fc_group_owner_find_key(owner);
+    if (err != FC_OK || owner->has_key) {
+        return err;
+    }
+    if (owner->has_published_key) {
+        return fc_group_owner_fail(owner, FC_E_DENIED,
+                                   "the participant's reading key is not on this node: add it with "
+                                   "fedcat reading-key import, or replace it with fedcat "
+                                   "reading-key new --replace");
+    }
+    /* A key that is here already may have been withdrawn because it was stolen. */
+    const struct fc_home *home = owner->context.home;
+    struct fc_key public_key;
+    err = fc_reading_key_create(home, &owner->participant, &public_key);
+    if (err == FC_OK) {
+        rewrite->out->made_key = public_key;
+        err = fc_reading_key_load(home, &owner->participant, &public_key, &owner->key);
+    }
+    if (err != FC_OK) {
+        return fc_group_owner_fail(owner, FC_E_DENIED, "cannot save a reading key in keys/: %s",
+                                   fc_err_text(err));
+    }
+    rewrite->out->extra_count++;
+    return fc_rewrite_publish_key(rewrite);
+}
+
+static enum fc_err add_key(struct fc_restricted_group *group)
+{
+    struct fc_group_key *keys = calloc(group->key_count + 1, sizeof *keys);
+    enum fc_err err = keys ? fc_entropy_fill((uint8_t *)keys, sizeof *keys) : FC_E_NOMEM;
+    if (err != FC_OK) {
+        free(keys);
+        return err;
+    }
+    if (group->key_count > 0) {
+        memcpy(keys + 1, group->keys, group->key_count * sizeof *keys);
+        fc_wipe(group->keys, group->key_count * sizeof *keys);
+    }
+    free(group->keys);
+    group->keys = keys;
+    group->key_count++;
+    return FC_OK;
+}
+
+enum fc_err fc_rewrite_rotate(struct fc_group_draft *draft)
+{
+    enum fc_err err = draft->has_new_key ? FC_OK : add_key(&draft->group);
+    draft->is_changed = draft->has_new_key = true;
+    return err;
+}
+
+/* Takes over `group`, whose members are up to date. */
+static enum fc_err add_draft(struct fc_rewrite *rewrite, struct fc_restricted_group *group,
+                             enum fc_roster_change change, struct fc_group_draft **out)
+{
+    struct fc_group_draft *draft = calloc(1, sizeof *draft);
+    if (!draft) {
+        return FC_E_NOMEM;
+    }
+    draft->group = *group;
+    fc_wipe(group, sizeof *group);
+    draft->is_changed = change != FC_ROSTER_SAME;
+    draft->next = rewrite->drafts;
+    *out = rewrite->drafts = draft;
+    return change == FC_ROSTER_SHRANK ? fc_rewrite_rotate(draft) : FC_OK;
+}
+
+static struct fc_group_draft *find_draft(const struct fc_rewrite *rewrite, const char *name)
+{
+    struct fc_group_draft *draft = rewrite->drafts;
+    while (draft && strcmp(draft->group.name, name) != 0) {
+        draft = draft->next;
+    }
+    return draft;
+}
+
+static enum fc_err add_to_index(struct fc_rewrite *rewrite, const char *name)
+{
+    struct fc_group_owner *owner = &rewrite->owner;
+    struct fc_restricted_group *index = &owner->index;
+    enum fc_err err = FC_OK;
+    if (!owner->has_index) {
+        snprintf(index->name, sizeof index->name, "%s", FC_GROUP_INDEX_NAME);
+        err = fc_entropy_fill(index->naming_secret.b, sizeof index->naming_secret.b);
+        err = err == FC_OK ? add_key(index) : err;
+        owner->has_index = true;
+        rewrite->out->is_checked = false;
+    }
+    struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
+    if (err != FC_OK || fc_roster_member(index, &key_hash)) {
+        return err;
+    }
+    if (index->member_count >= FC_PROVIDER_GROUPS_MAX) {
+        return fc_group_owner_fail(owner, FC_E_BOUND,
+                                   "a participant can have at most 4,095 groups");
+    }
+    struct fc_restricted_member *rows =
+        realloc(index->members, (index->member_count + 1) * sizeof *rows);
+    if (!rows) {
+        return FC_E_NOMEM;
+    }
+    index->members = rows;
+    rows[index->member_count++] = (struct fc_restricted_member){.participant = key_hash};
+    fc_roster_sort(index);
+    rewrite->index_is_changed = true;
+    return FC_OK;
+}
+
+enum fc_err fc_rewrite_new_group(struct fc_rewrite *rewrite, const char *name,
+                                 struct fc_group_draft **out)
+{
+    struct fc_restricted_group group = {0};
+    enum fc_roster_change change;
+    snprintf(group.name, sizeof group.name, "%s", name);
+    enum fc_err err = fc_rewrite_need_key(rewrite);
+    if (err == FC_OK) {
+        err = add_to_index(rewrite, name);
+    }
+    if (err == FC_OK) {
+        group.naming_secret = rewrite->owner.index.naming_secret;
+        err = fc_roster_update(&rewrite->roster, &rewrite->owner.participant, &group, &change);
+    }
+    if (err == FC_OK) {
+        err = add_draft(rewrite, &group, FC_ROSTER_SHRANK, out);
+    }
+    fc_restricted_group_finish(&group);
+    return err;
+}
+
+enum fc_err fc_rewrite_use_group(struct fc_rewrite *rewrite, const char *name,
+                                 struct fc_group_draft **out)
+{
+    struct fc_restricted_group group;
+    enum fc_roster_change change = FC_ROSTER_SAME;
+    bool is_stale = false;
+    *out = find_draft(rewrite, name);
+    if (*out) {
+        return FC_OK;
+    }
+    enum fc_err err = fc_group_owner_load_named(&rewrite->owner, name, &group, &is_stale);
+    if (err == FC_E_ARG && strcmp(name, FC_GROUP_OF_MEMBERS) == 0) {
+        rewrite->owner.context.text[0] = '\0';
+        return fc_rewrite_new_group(rewrite, name, out);
+    }
+    if (err == FC_OK) {
+        err = fc_rewrite_need_key(rewrite);
+    }
+    if (err == FC_OK) {
+        err = fc_group_owner_remember(&rewrite->owner, &group);
+    }
+    if (err == FC_OK) {
+        err = fc_roster_update(&rewrite->roster, &rewrite->owner.participant, &group, &change);
+    }
+    if (err == FC_OK) {
+        err = add_draft(rewrite, &group, is_stale ? FC_ROSTER_SHRANK : change, out);
+    }
+    fc_restricted_group_finish(&group);
+    return err;
+}
+
+/* At least the size of the group's entry: lists are padded to up to four times their length. */
+static size_t entry_bytes(const struct fc_restricted_group *group)
+{
+    enum { BASE_BYTES = 8192, MEMBER_BYTES = 4 * 200, KEY_BYTES = 4 * 100 };
+    size_t bytes = BASE_BYTES + group->member_count * MEMBER_BYTES + group->key_count * KEY_BYTES;
+    return bytes < FC_CONTENT_BYTES_MAX ? bytes : FC_CONTENT_BYTES_MAX;
+}
+
+struct room {
+    size_t ops, bytes; /* taken so far */
+    bool is_complete;  /* no group had to be left for a later delta */
+};
+
+static enum fc_err refresh_group(struct fc_rewrite *rewrite, const struct fc_hash *key_hash,
+                                 struct room *room)
+{
+    struct fc_restricted_group group;
+    struct fc_group_draft *draft;
+    enum fc_roster_change change = FC_ROSTER_SAME;
+    bool is_stale;
+    enum fc_err err = fc_group_owner_load(&rewrite->owner, key_hash, &group, &is_stale);
+    if (err != FC_OK) {
+        room->is_complete = room->is_complete && err != FC_E_AGAIN;
+        return fc_group_error_is_fatal(err) ? err : FC_OK;
+    }
+    err = fc_roster_update(&rewrite->roster, &rewrite->owner.participant, &group, &change);
+    change = is_stale ? FC_ROSTER_SHRANK : change;
+    /* A group beyond its limits is refused when it is used; it must not stop other changes. */
+    bool is_writable =
+        group.member_count < FC_RESTRICTED_MEMBERS_MAX && group.key_count < FC_RESTRICTED_KEYS_MAX;
+    if (err == FC_OK && change != FC_ROSTER_SAME && is_writable &&
+        !find_draft(rewrite, group.name)) {
+        room->ops++;
+        room->bytes += entry_bytes(&group);
+        if (room->ops <= rewrite->ops_max && room->bytes <= FC_REWRITE_BYTES) {
+            err = add_draft(rewrite, &group, change, &draft);
+        } else {
+            room->is_complete = false;
+        }
+    }
+    fc_restricted_group_finish(&group);
+    return err;
+}
+
+enum fc_err fc_rewrite_refresh(struct fc_rewrite *rewrite)
+{
+    struct fc_group_owner *owner = &rewrite->owner;
+    const struct fc_group_context *context = &owner->context;
+    struct fc_group_check *check = &rewrite->out->check;
+    struct fc_feed feed;
+    if (!owner->has_index || owner->locked != FC_OK || !owner->has_key) {
+        return FC_OK;
+    }
+    check->participant = owner->participant;
+    bool has_feed = fc_replica_feed_kept(context->replica, &owner->participant, &feed) == FC_OK;
+    check->version = has_feed ? feed.version : 0;
+    enum fc_err err = fc_roster_fingerprint(context->replica, context->now_ms, &check->roster);
+    struct room room = {rewrite->out->op_count + rewrite->index_is_changed, rewrite->bytes, true};
+    for (const struct fc_group_draft *draft = rewrite->drafts; draft; draft = draft->next) {
+        room.ops += draft->is_changed;
+        room.bytes += draft->is_changed ? entry_bytes(&draft->group) : 0;
+    }
+    if (owner->index_is_stale && !rewrite->index_is_changed) {
+        room.is_complete = rewrite->index_is_changed = ++room.ops <= rewrite->ops_max;
+        room.bytes += entry_bytes(&owner->index);
+    }
+    bool is_known = !owner->index_is_stale && fc_group_checks_has(context->checks, check);
+    for (size_t i = 0; i < owner->index.member_count && !is_known && err == FC_OK; i++) {
+        err = refresh_group(rewrite, &owner->index.members[i].participant, &room);
+    }
+    rewrite->out->is_checked = room.is_complete;
+    return err;
+}
+
+static enum fc_err write_group(struct fc_rewrite *rewrite, const struct fc_restricted_group *group,
+                               const struct fc_restricted_id *id)
+{
+    struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(id->text)};
+    struct fc_restricted_fault fault = {""};
+    struct fc_restricted_seed seed;
+    struct fc_buf document = {0};
+    enum fc_err err = fc_rewrite_need_key(rewrite);
+    if (err != FC_OK) {
+        return err;
+    }
+    err = fc_entropy_fill(seed.b, sizeof seed.b);
+    if (err == FC_OK) {
+        err = fc_restricted_group_seal(group, &place, &rewrite->owner.key.secret, &seed, &document,
+                                       &fault);
+    }
+    if (err == FC_OK) {
+        rewrite->out->extra_count++;
+        err = fc_rewrite_put(rewrite, place.key, FC_RESTRICTED_MEDIA_TYPE, &document);
+    } else if (fault.text[0]) {
+        err =
+            fc_group_owner_fail(&rewrite->owner, err, "group \"%s\": %s", group->name, fault.text);
+    }
+    fc_wipe(&seed, sizeof seed);
+    fc_buf_finish(&document);
+    return err;
+}
+
+enum fc_err fc_rewrite_write_groups(struct fc_rewrite *rewrite)
+{
+    const struct fc_restricted_group *index = &rewrite->owner.index;
+    enum fc_err err = fc_rewrite_drop_unused_keys(rewrite);
+    for (struct fc_group_draft *at = rewrite->drafts; at && err == FC_OK; at = at->next) {
+        if (at->is_changed) {
+            struct fc_restricted_id id =
+                fc_restricted_group_id(&index->naming_secret, fc_span_str(at->group.name));
+            err = write_group(rewrite, &at->group, &id);
+        }
+    }
+    if (err != FC_OK || !rewrite->index_is_changed) {
+        return err;
+    }
+    struct fc_restricted_id id = fc_group_index_id();
+    return index->member_count > 0 ? write_group(rewrite, index, &id)
+                                   : fc_rewrite_delete(rewrite, fc_span_str(id.text));
+}

@@ -1,0 +1,125 @@
+/* Finds out which group keys a feed's offers still use, in one pass that ends when all were seen.
+ */
+#include <stdlib.h>
+
+#include "node/control/restricted/rewrite.h"
+
+struct search {
+    struct fc_group_owner *owner;
+    struct fc_group_key *keys; /* those that no offer has used so far come first */
+    size_t unused_count;
+    size_t stop_at; /* the value of `unused_count` that ends the pass */
+    struct fc_buf document;
+    bool is_incomplete; /* an offer's document is not here, so any key may be in use */
+};
+
+static bool is_withheld_only_here(const struct fc_group_owner *owner, const struct fc_entry *entry)
+{
+    return !fc_ledger_takedown(fc_replica_ledger(owner->context.replica), &owner->participant,
+                               &entry->key_hash, &entry->commitment);
+}
+
+static enum fc_err examine(void *ctx, const struct fc_entry *entry)
+{
+    struct search *search = ctx;
+    if (fc_restricted_kind(entry->key) != FC_RESTRICTED_OFFER) {
+        return FC_OK;
+    }
+    struct fc_restricted_place place = {search->owner->participant, entry->key};
+    size_t found = 0;
+    fc_buf_clear(&search->document);
+    enum fc_err err = fc_replica_content(search->owner->context.replica, &place.participant,
+                                         &entry->key_hash, &search->document);
+    if (err == FC_E_MISSING || err == FC_E_WITHHELD) {
+        search->is_incomplete = search->is_incomplete || err == FC_E_MISSING ||
+                                is_withheld_only_here(search->owner, entry);
+        return FC_OK;
+    }
+    if (err == FC_OK) {
+        err = fc_restricted_offer_find_key(fc_buf_span(&search->document), &place, search->keys,
+                                           search->unused_count, &found);
+    }
+    if (err != FC_OK) {
+        return fc_group_error_is_fatal(err) ? err : FC_OK;
+    }
+    search->keys[found] = search->keys[--search->unused_count];
+    return search->unused_count <= search->stop_at ? FC_E_CLOSED : FC_OK;
+}
+
+static enum fc_err run(struct search *search)
+{
+    enum fc_err err = fc_replica_entries_all(search->owner->context.replica,
+                                             &search->owner->participant, NULL, examine, search);
+    fc_buf_finish(&search->document);
+    return err == FC_E_CLOSED || err == FC_E_MISSING ? FC_OK : err;
+}
+
+static int by_bytes(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct fc_group_key));
+}
+
+static void drop(struct fc_restricted_group *group, const struct search *search)
+{
+    size_t kept = 1;
+    for (size_t i = 1; i < group->key_count; i++) {
+        if (!bsearch(&group->keys[i], search->keys, search->unused_count, sizeof *search->keys,
+                     by_bytes)) {
+            group->keys[kept++] = group->keys[i];
+        }
+    }
+    fc_wipe(group->keys + kept, (group->key_count - kept) * sizeof *group->keys);
+    group->key_count = kept;
+}
+
+enum fc_err fc_rewrite_drop_unused_keys(struct fc_rewrite *rewrite)
+{
+    struct search search = {.owner = &rewrite->owner};
+    size_t count = 0;
+    for (const struct fc_group_draft *at = rewrite->drafts; at; at = at->next) {
+        count += at->is_changed ? at->group.key_count - 1 : 0;
+    }
+    if (count == 0) {
+        return FC_OK;
+    }
+    search.keys = calloc(count, sizeof *search.keys);
+    if (!search.keys) {
+        return FC_E_NOMEM;
+    }
+    for (const struct fc_group_draft *at = rewrite->drafts; at; at = at->next) {
+        for (size_t i = 1; at->is_changed && i < at->group.key_count; i++) {
+            search.keys[search.unused_count++] = at->group.keys[i];
+        }
+    }
+    enum fc_err err = run(&search);
+    qsort(search.keys, search.unused_count, sizeof *search.keys, by_bytes);
+    for (struct fc_group_draft *at = rewrite->drafts; at && err == FC_OK; at = at->next) {
+        if (at->is_changed && !search.is_incomplete) {
+            drop(&at->group, &search);
+        }
+    }
+    fc_wipe(search.keys, count * sizeof *search.keys);
+    free(search.keys);
+    return err;
+}
+
+enum fc_err fc_rewrite_group_has_offers(struct fc_rewrite *rewrite,
+                                        const struct fc_restricted_group *group, bool *has_offers)
+{
+    size_t bytes = group->key_count * sizeof *group->keys;
+    struct search search = {
+        .owner = &rewrite->owner,
+        .keys = malloc(bytes),
+        .unused_count = group->key_count,
+        .stop_at = group->key_count - 1,
+    };
+    if (!search.keys) {
+        return FC_E_NOMEM;
+    }
+    memcpy(search.keys, group->keys, bytes);
+    enum fc_err err = run(&search);
+    *has_offers = search.is_incomplete || search.unused_count < group->key_count;
+    fc_wipe(search.keys, bytes);
+    free(search.keys);
+    return err;
+}

@@ -1,0 +1,292 @@
+/* Rewrites operations on real keys into operations on public and encrypted entries. */
+#include "node/control/restricted/forbidden.h"
+#include "node/control/restricted/rewrite.h"
+#include "node/state/home/marks.h"
+#include "store/core/record/part.h"
+#include "store/util/os/entropy.h"
+
+/* An operation of the request, and what the feed has under its key now. */
+struct target {
+    const struct fc_op *op;
+    const struct fc_content *content;
+    bool is_public, is_restricted;
+    enum fc_status status; /* of the entry; 0 if there is none, or it cannot be opened */
+    struct fc_restricted_id id;
+    struct fc_restricted_opened opened;
+    const char *group; /* NULL unless it was opened */
+};
+
+static enum fc_err refuse(const struct fc_rewrite *rewrite, enum fc_err err, const char *why)
+{
+    return fc_group_owner_fail(&rewrite->owner, err, "%s", why);
+}
+
+static enum fc_err look_up(struct fc_rewrite *rewrite, struct target *target)
+{
+    struct fc_group_owner *owner = &rewrite->owner;
+    struct fc_entry entry;
+    enum fc_err err = fc_group_owner_entry(owner, &target->op->key_hash, &entry);
+    target->is_public = err == FC_OK;
+    target->status = target->is_public ? entry.status : 0;
+    if ((err != FC_OK && err != FC_E_MISSING) || !owner->has_index || owner->locked != FC_OK) {
+        return err == FC_E_MISSING ? FC_OK : err;
+    }
+    if (fc_restricted_kind(target->op->key) == FC_RESTRICTED_OFFER && !rewrite->forces) {
+        target->is_public = false; /* it is named by the key of its encrypted entry */
+        memcpy(target->id.text, target->op->key.data, target->op->key.len);
+    } else {
+        target->id = fc_group_owner_offer_id(owner, &target->op->key_hash);
+    }
+    struct fc_hash stored = fc_key_hash(fc_span_str(target->id.text));
+    err = fc_group_owner_open_offer(owner, &stored, &target->opened, &target->group);
+    target->is_restricted = err != FC_E_MISSING;
+    if (err == FC_OK) {
+        target->status = target->opened.offer.status;
+    }
+    if (err == FC_E_AGAIN && !fc_restricted_is(target->op->key)) {
+        return refuse(rewrite, err, "the restricted offer has not arrived from peers yet");
+    }
+    return fc_group_error_is_fatal(err) ? err : FC_OK;
+}
+
+static enum fc_err check_confirmed(const struct fc_rewrite *rewrite)
+{
+    const struct fc_group_owner *owner = &rewrite->owner;
+    const struct fc_home *home = owner->context.home;
+    if (!home || fc_mark_find(home, FC_MARK_UNCONFIRMED, owner->participant.b) == FC_E_MISSING) {
+        return FC_OK;
+    }
+    return refuse(rewrite, FC_E_DENIED,
+                  "a recovery may have put a removed member back into the participant's groups: "
+                  "the node's operator must check them, and then run fedcat group confirm");
+}
+
+static enum fc_err seal(struct fc_rewrite *rewrite, const struct target *target,
+                        const struct fc_restricted_offer *offer, const struct fc_group_draft *draft)
+{
+    struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(target->id.text)};
+    struct fc_restricted_fault fault = {""};
+    struct fc_restricted_seed seed;
+    struct fc_buf document = {0};
+    enum fc_err err = fc_entropy_fill(seed.b, sizeof seed.b);
+    if (err == FC_OK) {
+        err = fc_restricted_offer_seal(offer, &place, &draft->group.keys[0], &seed, &document,
+                                       &fault);
+    }
+    err = err == FC_OK ? fc_rewrite_put(rewrite, place.key, FC_RESTRICTED_MEDIA_TYPE, &document)
+                       : refuse(rewrite, err, fault.text);
+    if (err == FC_OK && rewrite->bytes > FC_REWRITE_BYTES) {
+        err = refuse(
+            rewrite, FC_E_BOUND,
+            "the encrypted documents exceed the limit of 6 MiB per delta: send fewer at once");
+    }
+    fc_wipe(&seed, sizeof seed);
+    fc_buf_finish(&document);
+    return err;
+}
+
+/* Deletes a part of a restricted offer, unless the request or the delta deals with it already. */
+static enum fc_err delete_part(void *ctx, struct fc_span key)
+{
+    struct fc_rewrite *rewrite = ctx;
+    const struct fc_author *author = rewrite->request->author;
+    struct fc_hash real = fc_key_hash(key);
+    struct fc_restricted_id id = fc_group_owner_offer_id(&rewrite->owner, &real);
+    struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
+    struct fc_entry entry;
+    bool skips = rewrite->out->op_count + author->op_count >= rewrite->ops_max;
+    for (uint32_t i = 0; i < author->op_count && !skips; i++) {
+        skips = fc_hash_eq(&author->ops[i].key_hash, &real) ||
+                fc_hash_eq(&author->ops[i].key_hash, &stored);
+    }
+    for (uint32_t i = 0; i < rewrite->out->op_count && !skips; i++) {
+        skips = fc_hash_eq(&rewrite->out->ops[i].key_hash, &stored);
+    }
+    enum fc_err err = skips ? FC_E_MISSING : fc_group_owner_entry(&rewrite->owner, &stored, &entry);
+    if (err != FC_OK) {
+        return err == FC_E_MISSING ? FC_OK : err;
+    }
+    rewrite->out->extra_count++;
+    return fc_rewrite_delete(rewrite, fc_span_str(id.text));
+}
+
+static enum fc_err delete_restricted(struct fc_rewrite *rewrite, const struct target *target)
+{
+    enum fc_err err = fc_rewrite_delete(rewrite, fc_span_str(target->id.text));
+    const struct fc_restricted_offer *offer = &target->opened.offer;
+    if (err == FC_OK && target->group && !fc_part_is(offer->key)) {
+        err = fc_part_named(offer->key, offer->document, delete_part, rewrite);
+    }
+    return err;
+}
+
+/* An entry keeps its status when it is published again, also when it moves. */
+static enum fc_status status_of_put(const struct fc_rewrite *rewrite, const struct target *target)
+{
+    bool keeps = target->status != 0 && !rewrite->request->author->puts_set_status;
+    return keeps ? target->status : target->op->status;
+}
+
+static enum fc_err put_restricted(struct fc_rewrite *rewrite, const struct target *target,
+                                  const struct fc_group_draft *draft)
+{
+    const struct fc_op *op = target->op;
+    if (!target->content || target->content->compressed) {
+        return FC_E_ARG;
+    }
+    struct fc_restricted_offer offer = {op->key, op->media_type, status_of_put(rewrite, target),
+                                        target->content->bytes};
+    bool is_same = target->group && strcmp(target->group, draft->group.name) == 0 &&
+                   fc_span_eq(target->opened.offer.document, offer.document) &&
+                   fc_span_eq(target->opened.offer.media_type, offer.media_type);
+    enum fc_err err = is_same ? FC_OK : seal(rewrite, target, &offer, draft);
+    if (err == FC_OK && target->is_public) {
+        rewrite->out->extra_count += !is_same;
+        err = fc_rewrite_delete(rewrite, op->key);
+    }
+    return err;
+}
+
+static enum fc_err put_public(struct fc_rewrite *rewrite, const struct target *target)
+{
+    struct fc_op op = *target->op;
+    bool is_meant = rewrite->request->audience.is_public;
+    const struct fc_group_owner *owner = &rewrite->owner;
+    if (owner->locked != FC_OK && !target->is_public && !is_meant) {
+        return fc_group_owner_fail(
+            owner, owner->locked == FC_E_AGAIN ? FC_E_AGAIN : FC_E_DENIED,
+            "this node cannot open the participant's groups, so it cannot tell whether the offer "
+            "is restricted: run fedcat reading-key %s, or say --public (over HTTP, public=true) to "
+            "show it to everybody",
+            owner->has_index ? "import" : "new --replace --discard-groups");
+    }
+    if (!target->is_restricted) {
+        return fc_rewrite_keep(rewrite, &op, target->content);
+    }
+    if (!is_meant) {
+        return refuse(rewrite, FC_E_DENIED,
+                      "the offer is restricted now: name its group with --for, or say --public to "
+                      "show it to everybody (over HTTP, for=GROUP or public=true)");
+    }
+    op.status = status_of_put(rewrite, target);
+    rewrite->out->extra_count++;
+    enum fc_err err = fc_rewrite_keep(rewrite, &op, target->content);
+    return err == FC_OK ? delete_restricted(rewrite, target) : err;
+}
+
+static enum fc_err set_status(struct fc_rewrite *rewrite, const struct target *target)
+{
+    struct fc_restricted_offer offer = target->opened.offer;
+    struct fc_group_draft *draft;
+    if (!target->group) {
+        return refuse(rewrite, FC_E_DENIED,
+                      "the restricted offer cannot be opened: publish it again, or delete it");
+    }
+    if (offer.status == target->op->status) {
+        return FC_OK;
+    }
+    offer.status = target->op->status;
+    enum fc_err err = check_confirmed(rewrite);
+    err = err == FC_OK ? fc_rewrite_use_group(rewrite, target->group, &draft) : err;
+    return err == FC_OK ? seal(rewrite, target, &offer, draft) : err;
+}
+
+static enum fc_err delete_or_set_status(struct fc_rewrite *rewrite, const struct target *target)
+{
+    const struct fc_op *op = target->op;
+    enum fc_err err = target->is_public ? fc_rewrite_keep(rewrite, op, NULL) : FC_OK;
+    if (err != FC_OK || !target->is_restricted) {
+        return err;
+    }
+    return op->kind == FC_OP_DELETE ? delete_restricted(rewrite, target)
+                                    : set_status(rewrite, target);
+}
+
+/* Contents mostly come in the order of their operations, so the search starts after the last. */
+static const struct fc_content *find_content(const struct fc_author *author, const struct fc_op *op,
+                                             uint32_t *next)
+{
+    for (uint32_t i = 0; op->kind == FC_OP_PUT && i < author->content_count; i++) {
+        uint32_t at = (*next + i) % author->content_count;
+        if (fc_hash_eq(&author->contents[at].key_hash, &op->key_hash)) {
+            *next = at + 1;
+            return &author->contents[at];
+        }
+    }
+    return NULL;
+}
+
+/* For a request without documents: whether the group could be used, without creating anything. */
+static enum fc_err check_group(struct fc_rewrite *rewrite, const char *name)
+{
+    struct fc_restricted_group group = {0};
+    bool is_stale;
+    enum fc_err err = strcmp(name, FC_GROUP_OF_MEMBERS) == 0
+                          ? fc_group_owner_require(&rewrite->owner)
+                          : fc_group_owner_load_named(&rewrite->owner, name, &group, &is_stale);
+    fc_restricted_group_finish(&group);
+    return err;
+}
+
+static enum fc_err open_group(struct fc_rewrite *rewrite, const char *name,
+                              struct fc_group_draft **draft)
+{
+    enum fc_err err = FC_OK;
+    if (rewrite->puts || rewrite->request->author->op_count == 0) {
+        err = fc_restricted_check_allowed(&rewrite->owner.context);
+        err = err == FC_OK ? check_confirmed(rewrite) : err;
+    }
+    if (err != FC_OK) {
+        return err;
+    }
+    return rewrite->puts ? fc_rewrite_use_group(rewrite, name, draft) : check_group(rewrite, name);
+}
+
+/* `draft` is the group that the request names, or NULL. */
+static enum fc_err change(struct fc_rewrite *rewrite, struct target *target,
+                          struct fc_group_draft *draft)
+{
+    const struct fc_publish_request *request = rewrite->request;
+    const bool is_put = target->op->kind == FC_OP_PUT;
+    const bool needs_entry = !is_put || request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
+    const bool may_read = request->asker >= FC_ASKER_OWNER;
+    if (!may_read && !is_put) {
+        target->is_restricted = false;
+    }
+    if (needs_entry && !target->is_public && !(target->is_restricted && may_read)) {
+        enum fc_err err = fc_group_owner_require(&rewrite->owner);
+        return err == FC_OK ? FC_E_MISSING : err;
+    }
+    if (!is_put) {
+        return delete_or_set_status(rewrite, target);
+    }
+    const bool stays = draft && target->group && strcmp(target->group, draft->group.name) == 0;
+    if (target->is_restricted && !may_read && fc_audience_is_set(&request->audience) && !stays) {
+        return refuse(rewrite, FC_E_DENIED,
+                      "the offer is restricted, and changing its audience needs the right to read");
+    }
+    if (needs_entry && !fc_audience_is_set(&request->audience) && !target->is_public &&
+        target->group) {
+        enum fc_err err = open_group(rewrite, target->group, &draft);
+        if (err != FC_OK) {
+            return err;
+        }
+    }
+    return draft ? put_restricted(rewrite, target, draft) : put_public(rewrite, target);
+}
+
+enum fc_err fc_rewrite_offers(struct fc_rewrite *rewrite)
+{
+    const struct fc_author *author = rewrite->request->author;
+    const char *group = rewrite->request->audience.group;
+    struct fc_group_draft *draft = NULL;
+    enum fc_err err = group ? open_group(rewrite, group, &draft) : FC_OK;
+    for (uint32_t i = 0, next = 0; i < author->op_count && err == FC_OK; i++) {
+        const struct fc_op *op = &author->ops[i];
+        struct target target = {.op = op, .content = find_content(author, op, &next)};
+        err = look_up(rewrite, &target);
+        err = err == FC_OK ? change(rewrite, &target, draft) : err;
+        fc_restricted_opened_finish(&target.opened);
+    }
+    return err;
+}

@@ -1,0 +1,287 @@
+#include "node/control/restricted/owner.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/control/restricted/roster.h"
+#include "store/util/list.h"
+#include "store/util/pack.h"
+
+enum { GROUPS_PER_ATTEMPT = 16 };
+
+struct fc_restricted_id fc_group_index_id(void)
+{
+    static const struct fc_naming_secret none;
+    return fc_restricted_group_id(&none, fc_span_str(FC_GROUP_INDEX_NAME));
+}
+
+static struct fc_hash index_hash(void)
+{
+    struct fc_restricted_id id = fc_group_index_id();
+    return fc_key_hash(fc_span_str(id.text));
+}
+
+enum fc_err fc_group_indexes(struct fc_replica *replica,
+                             enum fc_err (*each)(void *ctx, const struct fc_hash *participant,
+                                                 const struct fc_entry *entry),
+                             void *ctx)
+{
+    struct fc_hash key_hash = index_hash();
+    return fc_replica_holders(replica, &key_hash, each, ctx);
+}
+
+bool fc_group_error_is_fatal(enum fc_err err)
+{
+    return err == FC_E_NOMEM || err == FC_E_IO || err == FC_E_CORRUPT || err == FC_E_FULL ||
+           err == FC_E_MAP_FULL;
+}
+
+enum fc_err fc_group_owner_fail(const struct fc_group_owner *owner, enum fc_err err,
+                                const char *format, ...)
+{
+    char *text = owner->context.text;
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(text, owner->context.text_bytes, format, arguments);
+    va_end(arguments);
+    /* A text that was cut inside a character would make the response malformed. */
+    for (size_t len = strlen(text); !fc_utf8_valid(fc_span(text, len));) {
+        text[--len] = '\0';
+    }
+    return err;
+}
+
+enum fc_err fc_group_owner_require(const struct fc_group_owner *owner)
+{
+    if (owner->locked == FC_OK) {
+        return FC_OK;
+    }
+    if (owner->locked == FC_E_AGAIN) {
+        return fc_group_owner_fail(owner, FC_E_AGAIN,
+                                   "the participant's groups have not arrived from peers yet");
+    }
+    if (!owner->has_index) {
+        return fc_group_owner_fail(owner, FC_E_DENIED,
+                                   "the participant has restricted offers, but the list of its "
+                                   "groups was deleted: remove them with fedcat reading-key new "
+                                   "--replace --discard-groups, and publish them again");
+    }
+    return fc_group_owner_fail(owner, FC_E_DENIED,
+                               "this node cannot open the participant's groups: add its reading "
+                               "key with fedcat reading-key import, or replace a lost one with "
+                               "fedcat reading-key new --replace --discard-groups");
+}
+
+enum fc_err fc_group_owner_entry(const struct fc_group_owner *owner, const struct fc_hash *key_hash,
+                                 struct fc_entry *out)
+{
+    struct fc_buf hold = {0};
+    enum fc_err err =
+        fc_replica_entry(owner->context.replica, &owner->participant, key_hash, &hold, out);
+    out->key = out->media_type = fc_span(NULL, 0);
+    fc_buf_finish(&hold);
+    return err;
+}
+
+enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner)
+{
+    struct fc_key published;
+    enum fc_err err =
+        fc_roster_published_key(owner->context.replica, &owner->participant, &published);
+    owner->has_published_key = err != FC_E_MISSING;
+    owner->has_key = err == FC_OK && owner->context.home &&
+                     fc_reading_key_load(owner->context.home, &owner->participant, &published,
+                                         &owner->key) == FC_OK;
+    return fc_group_error_is_fatal(err) ? err : FC_OK;
+}
+
+struct stored {
+    struct fc_buf row, document;
+    struct fc_restricted_place place;
+};
+
+static enum fc_err read_stored(const struct fc_group_owner *owner, const struct fc_hash *key_hash,
+                               struct stored *out)
+{
+    struct fc_replica *replica = owner->context.replica;
+    struct fc_entry entry;
+    enum fc_err err = fc_replica_entry(replica, &owner->participant, key_hash, &out->row, &entry);
+    if (err != FC_OK) {
+        return err;
+    }
+    out->place = (struct fc_restricted_place){owner->participant, entry.key};
+    err = fc_replica_content(replica, &owner->participant, key_hash, &out->document);
+    return err == FC_E_MISSING ? FC_E_AGAIN : err;
+}
+
+static void stored_finish(struct stored *stored)
+{
+    fc_buf_finish(&stored->row);
+    fc_buf_finish(&stored->document);
+}
+
+static enum fc_err recover_with_others(struct fc_group_owner *owner, const struct stored *stored,
+                                       struct fc_restricted_group *out)
+{
+    const struct fc_home *home = owner->context.home;
+    if (!owner->has_others && home) {
+        owner->has_others = true;
+        if (fc_reading_keys_load(home, &owner->participant, &owner->others) == FC_E_NOMEM) {
+            return FC_E_NOMEM;
+        }
+    }
+    enum fc_err err = FC_E_DENIED;
+    for (size_t i = 0; i < owner->others.count && err == FC_E_DENIED; i++) {
+        err = fc_restricted_group_recover(fc_buf_span(&stored->document), &stored->place,
+                                          &owner->others.list[i].secret, out, NULL);
+    }
+    return err;
+}
+
+enum fc_err fc_group_owner_load(struct fc_group_owner *owner, const struct fc_hash *key_hash,
+                                struct fc_restricted_group *out, bool *is_stale)
+{
+    struct stored stored = {0};
+    *out = (struct fc_restricted_group){0};
+    *is_stale = false;
+    enum fc_err err = read_stored(owner, key_hash, &stored);
+    if (err == FC_OK) {
+        err = owner->has_key
+                  ? fc_restricted_group_recover(fc_buf_span(&stored.document), &stored.place,
+                                                &owner->key.secret, out, NULL)
+                  : FC_E_DENIED;
+    }
+    if (err == FC_E_DENIED) {
+        *is_stale = true;
+        err = recover_with_others(owner, &stored, out);
+    }
+    stored_finish(&stored);
+    return err;
+}
+
+enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *name,
+                                      struct fc_restricted_group *out, bool *is_stale)
+{
+    *out = (struct fc_restricted_group){0};
+    enum fc_err err = fc_group_owner_require(owner);
+    if (err != FC_OK) {
+        return err;
+    }
+    struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
+    err = owner->has_index ? fc_group_owner_load(owner, &key_hash, out, is_stale) : FC_E_MISSING;
+    if (err == FC_E_MISSING) {
+        return fc_group_owner_fail(owner, FC_E_ARG,
+                                   "there is no group \"%.128s\": see fedcat group list", name);
+    }
+    if (err == FC_OK || fc_group_error_is_fatal(err)) {
+        return err;
+    }
+    return fc_group_owner_fail(owner, err == FC_E_AGAIN ? err : FC_E_DENIED,
+                               "cannot open the group \"%.128s\": %s", name,
+                               err == FC_E_DENIED  ? "its reading key is not on this node"
+                               : err == FC_E_AGAIN ? "it has not arrived from peers yet"
+                                                   : fc_err_text(err));
+}
+
+enum fc_err fc_group_owner_open(const struct fc_group_context *context,
+                                const struct fc_hash *participant, struct fc_group_owner *out)
+{
+    struct fc_hash key_hash = index_hash();
+    struct fc_entry entry;
+    *out = (struct fc_group_owner){.context = *context, .participant = *participant};
+    enum fc_err err = fc_group_owner_entry(out, &key_hash, &entry);
+    if (err != FC_OK) {
+        return err == FC_E_MISSING ? FC_OK : err;
+    }
+    out->has_index = true;
+    err = fc_group_owner_find_key(out);
+    out->locked =
+        err == FC_OK ? fc_group_owner_load(out, &key_hash, &out->index, &out->index_is_stale) : err;
+    return fc_group_error_is_fatal(out->locked) ? out->locked : FC_OK;
+}
+
+void fc_group_owner_finish(struct fc_group_owner *owner)
+{
+    fc_restricted_group_finish(&owner->index);
+    fc_reading_keys_finish(&owner->others);
+    if (owner->ring) {
+        fc_wipe(owner->ring, owner->ring_count * sizeof *owner->ring);
+    }
+    free(owner->ring);
+    fc_home_names_free(owner->ring_names, owner->ring_count);
+    fc_wipe(owner, sizeof *owner);
+}
+
+struct fc_hash fc_group_owner_group_hash(const struct fc_group_owner *owner, const char *name)
+{
+    struct fc_restricted_id id =
+        fc_restricted_group_id(&owner->index.naming_secret, fc_span_str(name));
+    return fc_key_hash(fc_span_str(id.text));
+}
+
+struct fc_restricted_id fc_group_owner_offer_id(const struct fc_group_owner *owner,
+                                                const struct fc_hash *real_key_hash)
+{
+    return fc_restricted_offer_id(&owner->index.naming_secret,
+                                  fc_span(real_key_hash->b, sizeof real_key_hash->b));
+}
+
+enum fc_err fc_group_owner_remember(struct fc_group_owner *owner,
+                                    const struct fc_restricted_group *group)
+{
+    for (size_t i = 0; i < group->key_count; i++) {
+        char *name = strdup(group->name);
+        if (!name || !fc_list_room_of(owner->ring, owner->ring_count) ||
+            !fc_list_room_of(owner->ring_names, owner->ring_count)) {
+            free(name);
+            return FC_E_NOMEM;
+        }
+        owner->ring[owner->ring_count] = group->keys[i];
+        owner->ring_names[owner->ring_count++] = name;
+    }
+    return FC_OK;
+}
+
+static enum fc_err remember_more(struct fc_group_owner *owner)
+{
+    for (int i = 0; i < GROUPS_PER_ATTEMPT && owner->ring_groups < owner->index.member_count; i++) {
+        struct fc_restricted_group group;
+        bool is_stale;
+        const struct fc_hash *key_hash = &owner->index.members[owner->ring_groups++].participant;
+        enum fc_err err = fc_group_owner_load(owner, key_hash, &group, &is_stale);
+        if (err == FC_OK) {
+            err = fc_group_owner_remember(owner, &group);
+        }
+        fc_restricted_group_finish(&group);
+        if (fc_group_error_is_fatal(err) || err == FC_E_AGAIN) {
+            return err;
+        }
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner, const struct fc_hash *key_hash,
+                                      struct fc_restricted_opened *out, const char **group)
+{
+    struct stored stored = {0};
+    *out = (struct fc_restricted_opened){0};
+    enum fc_err err = read_stored(owner, key_hash, &stored);
+    for (size_t tried = 0; err == FC_OK;) {
+        err = tried == owner->ring_count
+                  ? FC_E_DENIED
+                  : fc_restricted_offer_open(fc_buf_span(&stored.document), &stored.place,
+                                             owner->ring + tried, owner->ring_count - tried, out,
+                                             NULL);
+        if (err == FC_OK) {
+            *group = owner->ring_names[tried + out->key_index];
+        }
+        if (err != FC_E_DENIED || owner->ring_groups >= owner->index.member_count) {
+            break;
+        }
+        tried = owner->ring_count;
+        err = remember_more(owner);
+    }
+    stored_finish(&stored);
+    return err;
+}

@@ -1,0 +1,86 @@
+/* A participant's own groups and restricted offers, read back from its feed with its reading key.
+ * The feed is the only state, so a restored node, or one that took the feed over, needs only the
+ * key.
+ *
+ * The group index is a group entry without readers, under the same key in every feed. It holds the
+ * naming secret and lists H(key) of each group in place of members. One look-up therefore tells
+ * whether a feed has groups, and none of them has to be searched for. */
+#ifndef FC_NODE_CONTROL_RESTRICTED_OWNER_H
+#define FC_NODE_CONTROL_RESTRICTED_OWNER_H
+
+#include "node/control/restricted/context.h"
+#include "node/formats/restricted/group.h"
+#include "node/formats/restricted/offer.h"
+#include "node/state/restricted/reading_keys.h"
+
+#define FC_GROUP_INDEX_NAME ".index"
+
+struct fc_group_owner {
+    struct fc_group_context context;
+    struct fc_hash participant;
+    bool has_index;
+    enum fc_err locked; /* why the index cannot be opened; FC_OK if it is open or there is none */
+    struct fc_restricted_group index;
+    bool index_is_stale; /* it was encrypted with a reading key that has been replaced */
+    bool has_published_key, has_key;
+    struct fc_reading_key key;     /* the published reading key, if `has_key` */
+    struct fc_reading_keys others; /* all of its keys in the home; loaded when `key` fails */
+    bool has_others;
+    /* The group keys loaded so far, and the name of the group of each. */
+    struct fc_group_key *ring;
+    char **ring_names;
+    size_t ring_count, ring_groups;
+};
+
+struct fc_restricted_id fc_group_index_id(void);
+/* Calls back for the group index of each feed that has one. */
+FC_MUST_USE enum fc_err fc_group_indexes(struct fc_replica *replica,
+                                         enum fc_err (*each)(void *ctx,
+                                                             const struct fc_hash *participant,
+                                                             const struct fc_entry *entry),
+                                         void *ctx);
+/* Whether the error is the store's or a lack of memory, rather than a fact about one entry. */
+bool fc_group_error_is_fatal(enum fc_err err);
+
+/* Fails only with errors of the store; see `locked`. Finish `out` in any case. */
+FC_MUST_USE enum fc_err fc_group_owner_open(const struct fc_group_context *context,
+                                            const struct fc_hash *participant,
+                                            struct fc_group_owner *out);
+void fc_group_owner_finish(struct fc_group_owner *owner);
+/* Sets the response's text and returns `err`. */
+__attribute__((format(printf, 3, 4))) enum fc_err fc_group_owner_fail(
+    const struct fc_group_owner *owner, enum fc_err err, const char *format, ...);
+/* Returns `locked`, and explains it in the response. */
+FC_MUST_USE enum fc_err fc_group_owner_require(const struct fc_group_owner *owner);
+/* Loads the published reading key into `key`, if it is in the home. Errors of the store. */
+FC_MUST_USE enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner);
+
+/* The entry under H(key), without its key and media type. FC_E_MISSING. */
+FC_MUST_USE enum fc_err fc_group_owner_entry(const struct fc_group_owner *owner,
+                                             const struct fc_hash *key_hash, struct fc_entry *out);
+/* H(key) of the entry of a group. The index is open. */
+struct fc_hash fc_group_owner_group_hash(const struct fc_group_owner *owner, const char *name);
+/* The key of the entry that holds the offer with this H(real key). The index is open. */
+struct fc_restricted_id fc_group_owner_offer_id(const struct fc_group_owner *owner,
+                                                const struct fc_hash *real_key_hash);
+
+/* Opens the group under H(key). `*is_stale`: it was encrypted with a replaced reading key.
+ * FC_E_MISSING; FC_E_AGAIN: its document has not arrived; FC_E_WITHHELD; errors of
+ * fc_restricted_group_recover. */
+FC_MUST_USE enum fc_err fc_group_owner_load(struct fc_group_owner *owner,
+                                            const struct fc_hash *key_hash,
+                                            struct fc_restricted_group *out, bool *is_stale);
+/* The same by name, with the error explained in the response. FC_E_ARG: there is no such group. */
+FC_MUST_USE enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *name,
+                                                  struct fc_restricted_group *out, bool *is_stale);
+/* Makes fc_group_owner_open_offer try this group's keys before it opens other groups. */
+FC_MUST_USE enum fc_err fc_group_owner_remember(struct fc_group_owner *owner,
+                                                const struct fc_restricted_group *group);
+/* Opens the offer stored under H(key). `*group` is valid until the owner is finished. Errors as of
+ * fc_group_owner_load. */
+FC_MUST_USE enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner,
+                                                  const struct fc_hash *key_hash,
+                                                  struct fc_restricted_opened *out,
+                                                  const char **group);
+
+#endif

@@ -1,0 +1,319 @@
+/* Handlers of the verbs that read a participant's own groups and restricted offers. */
+#include "node/control/restricted/owner.h"
+#include "node/control/restricted/roster.h"
+#include "node/control/rpc/call.h"
+#include "node/control/rpc/own_offer.h"
+#include "node/control/rpc/write_request.h"
+#include "node/formats/restricted/exported.h"
+#include "store/util/list.h"
+
+static enum fc_err begin(struct fc_call *call, const struct fc_hash *participant,
+                         struct fc_group_owner *owner)
+{
+    *owner = (struct fc_group_owner){0};
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK) {
+        err = fc_group_owner_open(FC_CALL_GROUP_CONTEXT(call), participant, owner);
+    }
+    return err == FC_OK ? fc_group_owner_require(owner) : err;
+}
+
+static enum fc_err put_offer(struct fc_group_owner *owner, const struct fc_entry *stored,
+                             bool with_document, struct fc_buf *out)
+{
+    struct fc_restricted_opened opened;
+    const char *group = NULL;
+    enum fc_err err = fc_group_owner_open_offer(owner, &stored->key_hash, &opened, &group);
+    if (err != FC_OK) {
+        return err;
+    }
+    struct fc_own_offer offer = {
+        .entry = {owner->participant, *stored,
+                  fc_replica_hidden(owner->context.replica, &owner->participant, stored->version)},
+        .stored = stored->key_hash,
+        .group = fc_span_str(group),
+        .document = with_document ? opened.offer.document : fc_span(NULL, 0),
+    };
+    struct fc_entry *entry = &offer.entry.entry;
+    entry->key = opened.offer.key;
+    entry->key_hash = fc_key_hash(entry->key);
+    entry->media_type = opened.offer.media_type;
+    entry->size = opened.offer.document.len;
+    entry->status = opened.offer.status;
+    fc_own_offer_put(out, &offer);
+    fc_restricted_opened_finish(&opened);
+    return FC_OK;
+}
+
+struct listing {
+    struct fc_page page;
+    struct fc_group_owner owner;
+    struct fc_entry *entries; /* without spans */
+    size_t count;
+    bool has_more;
+    /* Appends an offer to the page and counts it, or skips it. */
+    enum fc_err (*add)(struct listing *listing, const struct fc_entry *stored);
+    uint32_t failed;     /* in an export: offers that could not be opened */
+    const char *problem; /* why the last of them could not */
+};
+
+static enum fc_err add_listed(struct listing *listing, const struct fc_entry *stored)
+{
+    enum fc_err err = put_offer(&listing->owner, stored, false, &listing->page.items);
+    listing->page.count += err == FC_OK;
+    return fc_group_error_is_fatal(err) || err == FC_E_AGAIN ? err : FC_OK;
+}
+
+static const char *explain_unopened(enum fc_err err)
+{
+    if (err == FC_E_AGAIN) {
+        return "the offer or its group has not arrived from peers yet: export again later";
+    }
+    if (err == FC_E_WITHHELD) {
+        return "the offer was taken down or hidden: ask the governors to lift that";
+    }
+    return err == FC_E_DENIED ? "no key on this node opens the offer: add an earlier reading key "
+                                "with fedcat reading-key import, or delete the offer"
+                              : "the offer is damaged: publish it again, or delete it";
+}
+
+static enum fc_err add_exported(struct listing *listing, const struct fc_entry *stored)
+{
+    struct fc_group_owner *owner = &listing->owner;
+    struct fc_replica *replica = owner->context.replica;
+    struct fc_restricted_opened opened = {0};
+    struct fc_exported_offer line = {0};
+    struct fc_buf hold = {0};
+    enum fc_err err =
+        fc_replica_hidden(replica, &owner->participant, stored->version)
+            ? FC_E_WITHHELD
+            : fc_group_owner_open_offer(owner, &stored->key_hash, &opened, &line.group);
+    line.offer = opened.offer;
+    if (err != FC_OK && !fc_group_error_is_fatal(err)) {
+        struct fc_entry entry = {0};
+        line.error = listing->problem = explain_unopened(err);
+        listing->failed++;
+        err = fc_replica_entry(replica, &owner->participant, &stored->key_hash, &hold, &entry);
+        line.offer.key = entry.key;
+    }
+    if (err == FC_OK) {
+        listing->page.count++;
+        err = fc_exported_offer_write(&line, &listing->page.items);
+    }
+    fc_buf_finish(&hold);
+    fc_restricted_opened_finish(&opened);
+    return err;
+}
+
+static enum fc_err collect_offer(void *ctx, const struct fc_entry *entry)
+{
+    enum { ENTRIES_PER_PASS = 1024 };
+    struct listing *listing = ctx;
+    if (fc_restricted_kind(entry->key) != FC_RESTRICTED_OFFER) {
+        return FC_OK;
+    }
+    if (listing->count == ENTRIES_PER_PASS) {
+        listing->has_more = true;
+        return FC_E_CLOSED;
+    }
+    if (!fc_list_room_of(listing->entries, listing->count)) {
+        return FC_E_NOMEM;
+    }
+    listing->entries[listing->count++] = *entry;
+    return FC_OK;
+}
+
+/* Entries are collected first: outside a transaction, the replica cannot be read in a callback. */
+static enum fc_err list_some(struct listing *listing, struct fc_hash *after, bool has_after)
+{
+    struct fc_group_owner *owner = &listing->owner;
+    listing->count = 0;
+    listing->has_more = false;
+    enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant,
+                                             has_after ? after : NULL, collect_offer, listing);
+    err = err == FC_E_CLOSED ? FC_OK : err;
+    for (size_t i = 0; i < listing->count && err == FC_OK; i++) {
+        if (!fc_page_room(&listing->page)) {
+            listing->has_more = false;
+            break;
+        }
+        *after = listing->entries[i].key_hash;
+        err = listing->add(listing, &listing->entries[i]);
+    }
+    free(listing->entries);
+    listing->entries = NULL;
+    return err;
+}
+
+enum fc_err fc_service_own_offers(struct fc_call *call)
+{
+    struct listing listing = {.page = {.call = call}, .add = add_listed};
+    struct fc_hash after, participant = fc_message_get_hash(&call->in);
+    bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
+    listing.page.max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX);
+    enum fc_err err = begin(call, &participant, &listing.owner);
+    for (listing.has_more = listing.owner.has_index; listing.has_more && err == FC_OK;
+         has_after = true) {
+        err = list_some(&listing, &after, has_after);
+    }
+    fc_group_owner_finish(&listing.owner);
+    if (err != FC_OK) { /* fc_page_end would take FC_E_AGAIN for a full page */
+        fc_buf_finish(&listing.page.items);
+        return err;
+    }
+    return fc_page_end(&listing.page, err);
+}
+
+/* Unlike the list, this also reports offers whose group index is gone. */
+enum fc_err fc_service_own_export(struct fc_call *call)
+{
+    enum { PAGE_OFFERS = 256 };
+    struct listing listing = {.page = {.call = call, .max = PAGE_OFFERS}, .add = add_exported};
+    struct fc_hash after, participant = fc_message_get_hash(&call->in);
+    bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
+    enum fc_err err = begin(call, &participant, &listing.owner);
+    for (listing.has_more = true; listing.has_more && err == FC_OK; has_after = true) {
+        err = list_some(&listing, &after, has_after);
+    }
+    fc_pack_array(&call->body, 5);
+    fc_pack_bin(&call->body, fc_buf_span(&listing.page.items));
+    fc_pack_uint(&call->body, listing.page.count);
+    fc_pack_uint(&call->body, listing.failed);
+    fc_pack_str(&call->body, fc_span_str(listing.problem ? listing.problem : ""));
+    fc_message_put_hash_or_nil(&call->body, listing.page.more ? &after : NULL);
+    fc_buf_finish(&listing.page.items);
+    fc_group_owner_finish(&listing.owner);
+    return err == FC_E_MISSING && listing.page.count == 0 ? FC_OK : err; /* the feed is empty */
+}
+
+enum fc_err fc_service_own_offer(struct fc_call *call)
+{
+    struct fc_group_owner owner;
+    struct fc_entry entry;
+    struct fc_hash participant = fc_message_get_hash(&call->in);
+    struct fc_hash key_hash = fc_message_get_hash(&call->in);
+    enum fc_err err = begin(call, &participant, &owner);
+    if (err == FC_OK) {
+        struct fc_restricted_id id = fc_group_owner_offer_id(&owner, &key_hash);
+        struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
+        err = owner.has_index ? fc_group_owner_entry(&owner, &stored, &entry) : FC_E_MISSING;
+    }
+    if (err == FC_OK) {
+        err = put_offer(&owner, &entry, true, &call->body);
+    }
+    fc_group_owner_finish(&owner);
+    return err;
+}
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(a, b);
+}
+
+enum fc_err fc_service_groups(struct fc_call *call)
+{
+    struct fc_group_owner owner;
+    struct fc_hash participant = fc_message_get_hash(&call->in);
+    enum fc_err err = begin(call, &participant, &owner);
+    char(*names)[FC_RESTRICTED_NAME_BYTES_MAX + 1] =
+        calloc(owner.index.member_count + 1, sizeof *names);
+    uint32_t count = 0;
+    err = err == FC_OK && !names ? FC_E_NOMEM : err;
+    for (size_t i = 0; i < owner.index.member_count && err == FC_OK; i++) {
+        struct fc_restricted_group group;
+        bool is_stale;
+        err = fc_group_owner_load(&owner, &owner.index.members[i].participant, &group, &is_stale);
+        if (err == FC_OK) {
+            memcpy(names[count++], group.name, sizeof *names);
+        }
+        err = fc_group_error_is_fatal(err) || err == FC_E_AGAIN ? err : FC_OK;
+        fc_restricted_group_finish(&group);
+    }
+    if (err == FC_OK) {
+        qsort(names, count, sizeof *names, by_name);
+        fc_pack_array(&call->body, 1);
+        fc_pack_array(&call->body, count);
+        for (uint32_t i = 0; i < count; i++) {
+            fc_pack_str(&call->body, fc_span_str(names[i]));
+        }
+    }
+    free(names);
+    fc_group_owner_finish(&owner);
+    return err;
+}
+
+/* Appends [id, name, state]. */
+static enum fc_err put_member(struct fc_roster *roster, const struct fc_restricted_group *group,
+                              const struct fc_hash *id, struct fc_buf *out)
+{
+    const struct fc_restricted_member *listed = fc_roster_member(group, id);
+    struct fc_participant member;
+    enum fc_reader_state state;
+    struct fc_key key;
+    enum fc_err err = fc_roster_find(roster, id, &state, &key);
+    if (state == FC_READER_READS && group->key_count > 0 &&
+        (!listed || !fc_key_eq(&listed->reading_key, &key))) {
+        state = FC_READER_PENDING;
+    }
+    bool is_known = fc_ledger_participant(fc_replica_ledger(roster->replica), id, &member) == FC_OK;
+    fc_pack_array(out, 3);
+    fc_message_put_hash(out, id);
+    fc_pack_str(out, is_known ? member.certificate->certificate.name : fc_span(NULL, 0));
+    fc_pack_uint(out, state);
+    return err;
+}
+
+static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provider,
+                               const struct fc_restricted_group *group, bool is_built_in)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
+    struct fc_roster roster = {.replica = call->replica, .now_ms = call->now_ms};
+    struct fc_buf items = {0};
+    uint32_t count = 0;
+    enum fc_err err = FC_OK;
+    size_t total = is_built_in ? fc_ledger_participant_count(ledger) : group->member_count;
+    for (size_t i = 0; i < total && err == FC_OK; i++) {
+        struct fc_participant member = {0};
+        if (is_built_in) {
+            fc_ledger_participant_at(ledger, i, &member);
+        } else {
+            member.id = group->members[i].participant;
+        }
+        if (!member.revocation && !fc_hash_eq(&member.id, provider)) {
+            err = put_member(&roster, group, &member.id, &items);
+            count++;
+        }
+    }
+    fc_pack_array(&call->body, 2);
+    fc_pack_uint(&call->body, group->key_count);
+    fc_pack_array(&call->body, count);
+    fc_buf_append(&call->body, items.data, items.len);
+    err = err == FC_OK ? fc_buf_check(&items) : err;
+    fc_buf_finish(&items);
+    fc_roster_finish(&roster);
+    return err;
+}
+
+enum fc_err fc_service_group(struct fc_call *call)
+{
+    struct fc_group_owner owner;
+    struct fc_restricted_group group = {0};
+    struct fc_hash participant = fc_message_get_hash(&call->in);
+    char *name = (char *)fc_span_dup(fc_unpack_str(&call->in, FC_TEXT_BYTES_MAX));
+    bool is_stale, is_built_in = name && strcmp(name, FC_GROUP_OF_MEMBERS) == 0;
+    enum fc_err err = begin(call, &participant, &owner);
+    if (err == FC_OK) {
+        err = name ? fc_group_owner_load_named(&owner, name, &group, &is_stale) : FC_E_NOMEM;
+    }
+    if (err == FC_E_ARG && is_built_in) { /* it has not been used yet */
+        call->text[0] = '\0';
+        err = FC_OK;
+    }
+    if (err == FC_OK) {
+        err = put_members(call, &participant, &group, is_built_in);
+    }
+    free(name);
+    fc_restricted_group_finish(&group);
+    fc_group_owner_finish(&owner);
+    return err;
+}

@@ -1,0 +1,88 @@
+#include "node/control/rpc/key_gaps.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "node/control/restricted/roster.h"
+#include "node/control/rpc/call.h"
+#include "node/state/home/key_set.h"
+#include "node/state/home/marks.h"
+#include "node/state/restricted/reading_keys.h"
+#include "store/util/append.h"
+
+struct search {
+    struct fc_call *call;
+    const struct fc_home *home;
+    struct fc_key_set feed, recovery, governor;
+    struct fc_buf items;
+    uint32_t count;
+};
+
+static void add(struct search *search, enum fc_key_gap gap, const uint8_t id[32],
+                struct fc_span name)
+{
+    fc_pack_array(&search->items, 3);
+    fc_pack_uint(&search->items, gap);
+    fc_pack_bin(&search->items, fc_span(id, 32));
+    fc_pack_str(&search->items, name);
+    search->count++;
+}
+
+static bool is_unsaved(const struct search *search, const struct fc_key *key)
+{
+    return fc_mark_find(search->home, FC_MARK_EXPORTED, key->b) != FC_OK;
+}
+
+static void examine(struct search *search, const struct fc_certificate *certificate)
+{
+    const struct fc_hash *id = &certificate->participant;
+    struct fc_key key;
+    enum fc_err published = fc_roster_published_key(search->call->replica, id, &key);
+    char *path = published == FC_OK ? fc_reading_key_path(search->home, id, &key) : NULL;
+    bool is_here = path && access(path, F_OK) == 0;
+    free(path);
+    if (fc_key_set_find(&search->feed, &certificate->feed_key)) {
+        if (published == FC_OK && !is_here)
+            add(search, FC_GAP_READING_KEY_MISSING, id->b, certificate->name);
+        if (published == FC_E_MISSING && fc_mark_find(search->home, FC_MARK_STOLEN, id->b) == FC_OK)
+            add(search, FC_GAP_READING_KEY_WITHDRAWN, id->b, certificate->name);
+        if (fc_mark_find(search->home, FC_MARK_UNCONFIRMED, id->b) == FC_OK)
+            add(search, FC_GAP_GROUPS_UNCONFIRMED, id->b, certificate->name);
+    }
+    if (is_here && is_unsaved(search, &key))
+        add(search, FC_GAP_READING_KEY_UNSAVED, id->b, certificate->name);
+    if (fc_key_set_find(&search->recovery, &certificate->recovery_key) &&
+        is_unsaved(search, &certificate->recovery_key))
+        add(search, FC_GAP_RECOVERY_KEY_UNSAVED, id->b, certificate->name);
+}
+
+enum fc_err fc_service_key_gaps(struct fc_call *call)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
+    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    struct search search = {.call = call, .home = call->service->home};
+    enum fc_err err = search.home ? fc_call_ready(call) : FC_E_MISSING;
+    err = err == FC_OK ? fc_key_set_load(search.home, FC_KEY_FEED, &search.feed) : err;
+    err = err == FC_OK ? fc_key_set_load(search.home, FC_KEY_RECOVERY, &search.recovery) : err;
+    err = err == FC_OK ? fc_key_set_load(search.home, FC_KEY_GOVERNOR, &search.governor) : err;
+    for (size_t i = 0; err == FC_OK && i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        if (!member.revocation)
+            examine(&search, &member.certificate->certificate);
+    }
+    for (uint32_t i = 0; err == FC_OK && charter && i < charter->charter.governor_count; i++) {
+        const struct fc_governor *governor = &charter->charter.governors[i];
+        if (fc_key_set_find(&search.governor, &governor->key) &&
+            is_unsaved(&search, &governor->key))
+            add(&search, FC_GAP_GOVERNOR_KEY_UNSAVED, governor->key.b, governor->name);
+    }
+    fc_pack_array(&call->body, search.count);
+    fc_buf_put(&call->body, fc_buf_span(&search.items));
+    err = err == FC_OK ? fc_buf_check(&search.items) : err;
+    fc_buf_finish(&search.items);
+    free(search.feed.list);
+    free(search.recovery.list);
+    free(search.governor.list);
+    return err;
+}

@@ -1,0 +1,361 @@
+#include "node/formats/convert/ckan_package.h"
+
+#include "store/model/codes/codes.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+
+#define ADMS   "http://www.w3.org/ns/adms#"
+#define DCATAP "http://data.europa.eu/r5r/"
+#define SPDX   "http://spdx.org/rdf/terms#"
+
+enum {
+    ONE = FC_JSON_RULE_ONE,
+    REQUIRED = FC_JSON_RULE_REQUIRED,
+    ENCODED = FC_JSON_RULE_ENCODED,
+    LIST = FC_JSON_RULE_ENCODED | FC_JSON_RULE_COMMAS,
+};
+
+struct package {
+    const struct fc_json_view *fields;
+    const char *site; /* NULL: unknown */
+    const char *key;
+};
+
+static const struct fc_json_view *find_extra(const struct fc_json_view *object, struct fc_span name)
+{
+    const struct fc_json_view *extras = fc_json_view_get(object, "extras");
+    bool listed = fc_json_view_is_array(extras); /* in the oldest API they are an object */
+    if (!listed && !fc_json_view_is_object(extras)) {
+        return NULL;
+    }
+    for (const struct fc_json_view *extra = extras->first; extra; extra = extra->next) {
+        const char *key = listed ? fc_json_view_text(fc_json_view_get(extra, "key"))
+                                 : (const char *)extra->name.data;
+        if (key && fc_span_eq(fc_span_str(key), name)) {
+            const struct fc_json_view *value = listed ? fc_json_view_get(extra, "value") : extra;
+            return fc_json_view_is(value, "None") ? NULL : value; /* Python's null */
+        }
+    }
+    return NULL;
+}
+
+/* CKAN writes its times in UTC, without a zone. */
+static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                     const struct fc_json_view *value)
+{
+    struct fc_date date;
+    const char *text = fc_json_map_text(map, value, "");
+    if (text && fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date) &&
+        date.precision == FC_DATE_TIME && !date.zone) {
+        text = fc_json_map_format(map, "%sZ", text);
+    }
+    fc_json_map_add(map, subject, property, FC_JSON_AS_DATE, text);
+}
+
+/* The first of the identifier, URL and title that is a known licence; else the URL or a name. */
+static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                        const struct fc_json_view *value)
+{
+    static const char *const paths[] = {"license_url", "license_id", "license_title", "license"};
+    const char *text = fc_json_map_text(map, value, "license_url|license_title|license_id|license");
+    if (!text || strcmp(text, "License not specified") == 0 || strcmp(text, "notspecified") == 0) {
+        return;
+    }
+    /* "cc-by" has no version and thus no IRI, but a name that the licence filter knows. */
+    const char *id = fc_json_map_text(map, value, "license_id");
+    const struct fc_code *known = id ? fc_code_find(FC_CODES_LICENSE, fc_span_str(id)) : NULL;
+    if (known && strncmp(id, "other", 5) != 0 && !fc_json_map_text(map, value, "license_url")) {
+        text = known->name;
+    }
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+        const char *name = fc_json_map_text(map, value, paths[i]);
+        const struct fc_code *code =
+            name ? fc_code_find(FC_CODES_LICENSE, fc_span_str(name)) : NULL;
+        if (code && code->iri) {
+            text = name;
+            break;
+        }
+    }
+    fc_json_map_add(map, subject, property, FC_JSON_AS_LICENSE, text);
+}
+
+/* A checksum needs its algorithm, which CKAN leaves to be told from the length. */
+static void add_checksum(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                         const struct fc_json_view *value)
+{
+    const char *hash = fc_json_map_text(map, value, "");
+    hash = hash && strchr(hash, ':') ? strchr(hash, ':') + 1 : hash;
+    size_t len = hash ? strspn(hash, "0123456789abcdefABCDEF") : 0;
+    const char *algorithm = len == 32    ? SPDX "checksumAlgorithm_md5"
+                            : len == 40  ? SPDX "checksumAlgorithm_sha1"
+                            : len == 64  ? SPDX "checksumAlgorithm_sha256"
+                            : len == 128 ? SPDX "checksumAlgorithm_sha512"
+                                         : NULL;
+    if (algorithm && !hash[len]) {
+        fc_rdf_id node = fc_json_map_node(map, NULL);
+        fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, SPDX "Checksum");
+        fc_json_map_add(map, node, SPDX "algorithm", FC_JSON_AS_IRI, algorithm);
+        fc_json_map_add(map, node, SPDX "checksumValue", FC_JSON_AS_HEX, hash);
+        fc_json_map_link(map, subject, property, node);
+    }
+}
+
+static const struct fc_json_rule resource_rules[] = {
+    FC_JSON_RULE("name_translated|title|name", FC_DCT "title", TEXT, ENCODED),
+    FC_JSON_RULE("description_translated|description", FC_DCT "description", TEXT, ENCODED),
+    FC_JSON_RULE("access_url|url", FC_DCAT "accessURL", IRI, 0),
+    FC_JSON_RULE("download_url", FC_DCAT "downloadURL", IRI, 0),
+    FC_JSON_RULE("format", FC_DCT "format", FORMAT, ONE),
+    FC_JSON_RULE("mimetype|media_type", FC_DCAT "mediaType", MEDIA_TYPE, ONE),
+    FC_JSON_RULE("size|byte_size", FC_DCAT "byteSize", COUNT, ONE),
+    FC_JSON_CUSTOM("issued|created", FC_DCT "issued", add_time, ONE),
+    FC_JSON_CUSTOM("modified|last_modified", FC_DCT "modified", add_time, ONE),
+    FC_JSON_CUSTOM("hash", SPDX "checksum", add_checksum, ONE),
+    FC_JSON_RULE("rights", FC_DCT "rights", RESOURCE, ONE),
+    FC_JSON_RULE("language", FC_DCT "language", LANGUAGE, LIST),
+    FC_JSON_RULE("conforms_to", FC_DCT "conformsTo", RESOURCE, ENCODED),
+    FC_JSON_RULE("documentation", FC_FOAF "page", RESOURCE, ENCODED),
+    FC_JSON_RULE("availability", DCATAP "availability", RESOURCE, ONE),
+    FC_JSON_RULE("applicable_legislation", DCATAP "applicableLegislation", IRI, ENCODED),
+    FC_JSON_END};
+static const struct fc_json_shape resource_shape = {FC_DCAT "Distribution", resource_rules, NULL};
+
+static void add_resource(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                         const struct fc_json_view *resource)
+{
+    const struct package *package = map->ctx;
+    const char *id = fc_json_map_text(map, resource, "id"), *page = NULL;
+    if (!fc_json_view_is_object(resource) ||
+        fc_json_view_is(fc_json_view_get(resource, "state"), "deleted")) {
+        return;
+    }
+    if (id && package->site) {
+        page = fc_json_map_format(map, "%s/resource/%s", package->key, fc_json_map_escape(map, id));
+    }
+    fc_rdf_id node = fc_json_map_node(map, page);
+    fc_json_map_describe(map, node, &resource_shape, resource);
+    if (!fc_json_map_find(map, resource, "access_url|url")) {
+        fc_json_map_add(map, node, FC_DCAT "accessURL", FC_JSON_AS_IRI, page);
+    }
+    if (fc_json_view_is(fc_json_view_get(resource, "url_type"), "upload") &&
+        !fc_json_map_find(map, resource, "download_url")) {
+        fc_json_map_add(map, node, FC_DCAT "downloadURL", FC_JSON_AS_IRI,
+                        fc_json_map_text(map, resource, "url"));
+    }
+    bool own = fc_json_map_text(map, resource, "license_url|license_id|license") != NULL;
+    add_license(map, node, FC_DCT "license", own ? resource : package->fields);
+    fc_json_map_link(map, subject, property, node);
+}
+
+/* Agents are blank nodes: each package has its own copy of its organisation, of its own age. */
+FC_JSON_SHAPE(
+    agent, FC_FOAF "Agent",
+    FC_JSON_RULE("title_translated|name_translated|title|display_name|name|publisher_name|",
+                 FC_FOAF "name", TEXT, REQUIRED | ENCODED),
+    FC_JSON_RULE("email|publisher_email", FC_FOAF "mbox", MAILTO, 0),
+    FC_JSON_RULE("url|publisher_url", FC_FOAF "homepage", IRI, ONE),
+    FC_JSON_RULE("identifier|uri|publisher_uri", FC_DCT "identifier", PLAIN, ONE));
+FC_JSON_SHAPE(flat_publisher, FC_FOAF "Agent",
+              FC_JSON_RULE("publisher_name", FC_FOAF "name", TEXT, REQUIRED | ENCODED),
+              FC_JSON_RULE("publisher_email", FC_FOAF "mbox", MAILTO, 0),
+              FC_JSON_RULE("publisher_url", FC_FOAF "homepage", IRI, ONE),
+              FC_JSON_RULE("publisher_identifier|publisher_uri", FC_DCT "identifier", PLAIN, ONE));
+FC_JSON_SHAPE(contact, FC_VCARD "Kind",
+              FC_JSON_RULE("name_translated|name|contact_name", FC_VCARD "fn", TEXT, 0),
+              FC_JSON_RULE("email|contact_email", FC_VCARD "hasEmail", MAILTO, 0));
+FC_JSON_SHAPE(flat_contact, FC_VCARD "Kind",
+              FC_JSON_RULE("contact_name|contact-name", FC_VCARD "fn", TEXT, ENCODED),
+              FC_JSON_RULE("contact_email|contact-email", FC_VCARD "hasEmail", MAILTO, 0));
+FC_JSON_SHAPE(maintainer, FC_VCARD "Kind",
+              FC_JSON_RULE("maintainer.name|maintainer", FC_VCARD "fn", TEXT, ENCODED),
+              FC_JSON_RULE("maintainer_email|maintainer.email", FC_VCARD "hasEmail", MAILTO,
+                           ENCODED));
+FC_JSON_SHAPE(author, FC_VCARD "Kind",
+              FC_JSON_RULE("author.name|author", FC_VCARD "fn", TEXT, ENCODED),
+              FC_JSON_RULE("author_email", FC_VCARD "hasEmail", MAILTO, REQUIRED));
+FC_JSON_SHAPE(period, FC_DCT "PeriodOfTime",
+              FC_JSON_RULE("start|start_date", FC_DCAT "startDate", DATE, ONE),
+              FC_JSON_RULE("end|end_date", FC_DCAT "endDate", DATE, ONE));
+FC_JSON_SHAPE(
+    flat_period, FC_DCT "PeriodOfTime",
+    FC_JSON_RULE("temporal_start|temporal_coverage_from|temporal_coverage-from|"
+                 "temporal-extent-begin|time_period_coverage_start",
+                 FC_DCAT "startDate", DATE, ONE),
+    FC_JSON_RULE("temporal_end|temporal_coverage_to|temporal_coverage-to|temporal-extent-end|"
+                 "time_period_coverage_end",
+                 FC_DCAT "endDate", DATE, ONE));
+#define PREF_LABEL "http://www.w3.org/2004/02/skos/core#prefLabel"
+FC_JSON_SHAPE(place, FC_DCT "Location", FC_JSON_RULE("text", PREF_LABEL, TEXT, 0),
+              FC_JSON_RULE("geom", "http://www.w3.org/ns/locn#geometry", GEOMETRY, ONE),
+              FC_JSON_RULE("bbox", FC_DCAT "bbox", GEOMETRY, ONE),
+              FC_JSON_RULE("centroid", FC_DCAT "centroid", GEOMETRY, ONE));
+FC_JSON_SHAPE(geometry, FC_DCT "Location",
+              FC_JSON_RULE("", "http://www.w3.org/ns/locn#geometry", GEOMETRY, ONE));
+FC_JSON_SHAPE(place_name, FC_DCT "Location", FC_JSON_RULE("", PREF_LABEL, TEXT, 0));
+FC_JSON_SHAPE(other_id, ADMS "Identifier",
+              FC_JSON_RULE("", "http://www.w3.org/2004/02/skos/core#notation", PLAIN, ONE));
+
+/* "spatial" is GeoJSON for the spatial extension, and a place's name or IRI elsewhere. */
+static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                        const struct fc_json_view *value)
+{
+    struct fc_bbox box;
+    const char *text = fc_json_view_text(value);
+    if (text && fc_ascii_begins(value->text, "http")) {
+        fc_json_map_add(map, subject, property, FC_JSON_AS_RESOURCE, text);
+        return;
+    }
+    bool shaped = text ? fc_bbox_parse(value->text, &box) : fc_json_view_get(value, "type") != NULL;
+    fc_json_map_nest(map, subject, property, shaped ? &geometry : &place_name, value);
+}
+
+/* CKAN's form calls "url" the source, so it often holds the name of an office. */
+static void add_source(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                       const struct fc_json_view *value)
+{
+    const char *text = fc_json_map_text(map, value, "");
+    if (text && (strstr(text, "://") || fc_ascii_begins(fc_span_str(text), "www."))) {
+        fc_json_map_add(map, subject, property, FC_JSON_AS_IRI, text);
+    } else {
+        fc_json_map_add(map, subject, FC_DCT "source", FC_JSON_AS_RESOURCE, text);
+    }
+}
+
+/* DCAT-AP allows one publisher: a stated one wins over the package's organisation. */
+static void add_publisher(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                          const struct fc_json_view *package)
+{
+    uint64_t before = map->statements;
+    fc_json_map_nest(map, subject, property, &agent, fc_json_map_find(map, package, "publisher"));
+    if (map->statements == before) {
+        fc_json_map_nest(map, subject, property, &flat_publisher, package);
+    }
+    if (map->statements == before) {
+        fc_json_map_nest(map, subject, property, &agent,
+                         fc_json_map_find(map, package, "organization"));
+    }
+}
+
+static const struct fc_json_rule package_rules[] = {
+    FC_JSON_RULE("title_translated|title|name", FC_DCT "title", TEXT, ENCODED),
+    FC_JSON_RULE("notes_translated|notes|description", FC_DCT "description", TEXT, ENCODED),
+    FC_JSON_RULE("identifier|guid|id", FC_DCT "identifier", PLAIN, ONE),
+    FC_JSON_NODE("alternate_identifier|doi", ADMS "identifier", &other_id, ENCODED),
+    FC_JSON_RULE("uri", "http://www.w3.org/2002/07/owl#sameAs", IRI, ONE),
+    FC_JSON_CUSTOM("url|landing_page", FC_DCAT "landingPage", add_source, 0),
+    FC_JSON_RULE("tags_translated|tags.display_name|tags.name|tags", FC_DCAT "keyword", TEXT,
+                 ENCODED),
+    FC_JSON_RULE("keywords", FC_DCAT "keyword", TEXT, LIST),
+    FC_JSON_RULE("theme.theme|theme", FC_DCAT "theme", THEME, ENCODED),
+    FC_JSON_RULE("groups.title|groups.display_name|groups.name|groups", FC_DCAT "theme", THEME,
+                 ENCODED),
+    FC_JSON_RULE("version", FC_DCAT "version", PLAIN, ONE),
+    FC_JSON_RULE("version_notes", ADMS "versionNotes", TEXT, ENCODED),
+    FC_JSON_CUSTOM("issued|metadata_created", FC_DCT "issued", add_time, ONE),
+    FC_JSON_CUSTOM("modified|metadata_modified", FC_DCT "modified", add_time, ONE),
+    FC_JSON_RULE("language", FC_DCT "language", LANGUAGE, LIST),
+    FC_JSON_RULE("frequency|accrual_periodicity|update_frequency|frequency-of-update",
+                 FC_DCT "accrualPeriodicity", FREQUENCY, ONE),
+    FC_JSON_RULE("access_rights", FC_DCT "accessRights", ACCESS, ONE),
+    FC_JSON_RULE("provenance|lineage", FC_DCT "provenance", RESOURCE, 0),
+    FC_JSON_RULE("dcat_type", FC_DCT "type", RESOURCE, 0),
+    FC_JSON_RULE("conforms_to", FC_DCT "conformsTo", RESOURCE, ENCODED),
+    FC_JSON_RULE("documentation", FC_FOAF "page", RESOURCE, ENCODED),
+    FC_JSON_RULE("related_resource", FC_DCT "relation", RESOURCE, ENCODED),
+    FC_JSON_RULE("is_referenced_by", FC_DCT "isReferencedBy", RESOURCE, ENCODED),
+    FC_JSON_RULE("applicable_legislation", DCATAP "applicableLegislation", IRI, ENCODED),
+    FC_JSON_RULE("hvd_category", DCATAP "hvdCategory", RESOURCE, ENCODED),
+    FC_JSON_RULE("temporal_resolution", FC_DCAT "temporalResolution", DURATION, ONE | ENCODED),
+    FC_JSON_RULE("spatial_resolution_in_meters", FC_DCAT "spatialResolutionInMeters", DECIMAL,
+                 ONE | ENCODED),
+    FC_JSON_CUSTOM("", FC_DCT "license", add_license, 0),
+    FC_JSON_CUSTOM("", FC_DCT "publisher", add_publisher, 0),
+    FC_JSON_NODE("creator|creator_name|author", FC_DCT "creator", &agent, ENCODED),
+    FC_JSON_NODE("contact|contact_points|contact_point", FC_DCAT "contactPoint", &contact, ENCODED),
+    FC_JSON_NODE("", FC_DCAT "contactPoint", &flat_contact, 0),
+    FC_JSON_NODE("", FC_DCAT "contactPoint", &maintainer, 0),
+    FC_JSON_NODE("", FC_DCAT "contactPoint", &author, 0),
+    FC_JSON_NODE("temporal_coverage|temporals", FC_DCT "temporal", &period, ENCODED),
+    FC_JSON_NODE("", FC_DCT "temporal", &flat_period, 0),
+    FC_JSON_NODE("spatial_coverage", FC_DCT "spatial", &place, ENCODED),
+    FC_JSON_RULE("spatial_coverage.uri|spatial_uri", FC_DCT "spatial", RESOURCE, ENCODED),
+    FC_JSON_NODE("spatial_text", FC_DCT "spatial", &place_name, 0),
+    FC_JSON_CUSTOM("spatial", FC_DCT "spatial", add_spatial, 0),
+    FC_JSON_CUSTOM("resources", FC_DCAT "distribution", add_resource, 0),
+    FC_JSON_END};
+static const struct fc_json_shape package_shape = {FC_DCAT "Dataset", package_rules, NULL};
+
+static bool is_public_dataset(const struct fc_json_view *package)
+{
+    const struct fc_json_view *private = fc_json_view_get(package, "private");
+    const struct fc_json_view *state = fc_json_view_get(package, "state");
+    const struct fc_json_view *type = fc_json_view_get(package, "type");
+    return !(private && private->kind == FC_JSON_BOOL && private->truth) &&
+           !(fc_json_view_text(private) && fc_ascii_eq(private->text, "true")) &&
+           (!fc_json_view_text(state) || fc_json_view_is(state, "active")) &&
+           !fc_json_view_is(type, "harvest") && !fc_json_view_is(type, "showcase");
+}
+
+/* The link to the original record shows that the package was added. */
+static bool is_added(const struct fc_json_map *map, const char *original)
+{
+    return fc_rdf_find_iri(map->catalogue->rdf, original) != FC_RDF_NONE;
+}
+
+void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
+                         const struct fc_json_view *fields)
+{
+    struct fc_inventory *inventory = &map->catalogue->inventory;
+    struct package package = {.fields = fields};
+    const char *id = fc_json_map_text(map, fields, "id|name");
+    const char *name = fc_json_map_text(map, fields, "name|id");
+    if (!id) {
+        fc_json_map_report(map, "the package is skipped: it has neither an id nor a name");
+        fc_inventory_record(inventory, map->record, NULL);
+        inventory->unidentified++;
+        return;
+    }
+    name = name ? name : id; /* it may be an object */
+    if (!is_public_dataset(fields)) {
+        fc_inventory_deleted(inventory, id);
+        return;
+    }
+    const char *escaped = fc_json_map_escape(map, id), *original = NULL;
+    if (site.len > 0) {
+        package.site = fc_json_map_format(map, "%.*s", (int)site.len, (const char *)site.data);
+        package.key = fc_json_map_format(map, "%s/dataset/%s", package.site, escaped);
+        original =
+            fc_json_map_format(map, "%s/api/3/action/package_show?id=%s", package.site, escaped);
+    } else {
+        bool uuid = strlen(id) == 36 && strspn(id, "0123456789abcdef-") == 36;
+        package.key = fc_json_map_format(map, "urn:%s:%s", uuid ? "uuid" : "ckan", escaped);
+    }
+    if (map->err != FC_OK || is_added(map, original ? original : package.key)) {
+        return;
+    }
+    map->record = name;
+    map->base = package.site ? package.key : NULL;
+    map->ctx = &package;
+    map->fallback = find_extra;
+    fc_rdf_id node = fc_json_map_node(map, package.key);
+    fc_json_map_describe(map, node, &package_shape, fields);
+    if (package.site) {
+        fc_json_map_add(map, node, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI, original);
+        fc_json_map_add(
+            map, node, FC_DCAT "landingPage", FC_JSON_AS_IRI,
+            fc_json_map_format(map, "%s/dataset/%s", package.site, fc_json_map_escape(map, name)));
+    }
+    fc_inventory_record(inventory, id, package.key);
+    map->ctx = NULL;
+    map->base = NULL;
+    map->fallback = NULL;
+}
+
+struct fc_span fc_ckan_site(const char *url)
+{
+    const char *api = strstr(url, "/api/3/action/");
+    api = api ? api : strstr(url, "/api/action/");
+    return api && api < url + strcspn(url, "?#") ? fc_span(url, (size_t)(api - url))
+                                                 : fc_span(NULL, 0);
+}

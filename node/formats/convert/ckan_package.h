@@ -1,0 +1,20 @@
+/* CKAN packages as DCAT-AP datasets. Field names are those of CKAN, of the DCAT, scheming, fluent
+ * and spatial extensions, and common variants; a field may also be one of the package's extras. */
+#ifndef FC_NODE_FORMATS_CONVERT_CKAN_PACKAGE_H
+#define FC_NODE_FORMATS_CONVERT_CKAN_PACKAGE_H
+
+#include "node/formats/convert/json_map/json_map.h"
+#include "node/formats/dcat_import/converter.h"
+
+/* Adds a package and reports it in the inventory. `site` is the portal's URL, without a trailing
+ * slash; empty: unknown. The key is SITE/dataset/ID, as CKAN's DCAT extension has it, or else a
+ * URN. Packages that are not public datasets, and repetitions, are left out. */
+void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
+                         const struct fc_json_view *package);
+/* The part of an action's URL before "/api/"; empty if it is not the URL of an action. */
+struct fc_span fc_ckan_site(const char *url);
+
+/* Saved responses of the action API, and dumps: an array of packages, or one on each line. */
+extern const struct fc_converter fc_ckan_converter;
+
+#endif

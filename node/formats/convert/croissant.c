@@ -1,0 +1,29 @@
+#include "node/formats/convert/json_map/skim.h"
+#include "node/formats/convert/schema_org_documents.h"
+
+static bool is(struct fc_span text)
+{
+    static const char vocabulary[] = "mlcommons.org/croissant";
+    const struct fc_span context = fc_json_skim_member(text, "@context");
+    const struct fc_span type = context.len > 0 ? fc_json_skim_member(text, "@type") : context;
+    return type.len > 0 && memmem(context.data, context.len, vocabulary, strlen(vocabulary)) &&
+           !memmem(type.data, type.len, "dcat", 4);
+}
+
+/* Names such as "train.csv" get a base of their own, so that two datasets share no node. */
+static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
+                           struct fc_rdf_fault *fault)
+{
+    enum { HASH_BYTES = 16 };
+    char hex[(2 * HASH_BYTES) + 1], base[80];
+    struct fc_hasher hasher;
+    fc_hasher_init(&hasher, "fedcat.croissant");
+    fc_hasher_add(&hasher, fc_json_skim_member(file->bytes, "url"));
+    fc_hasher_add(&hasher, fc_json_skim_member(file->bytes, "name"));
+    const struct fc_hash hash = fc_hasher_end(&hasher);
+    fc_hex(hash.b, HASH_BYTES, hex);
+    fc_rdf_format(base, sizeof base, "urn:fedcat:croissant:%s/", hex);
+    return fc_catalogue_add(catalogue, file->name, FC_RDF_JSON_LD, file->bytes, base, fault);
+}
+
+const struct fc_converter fc_croissant_converter = {"croissant", is, convert};

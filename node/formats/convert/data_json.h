@@ -1,0 +1,11 @@
+/* Converter for data.json, the catalogue format of DCAT-US 1.1 (Project Open Data) that ArcGIS Hub,
+ * Socrata and DKAN serve, and for the bare arrays of version 1.0. One record is parsed at a time.
+ */
+#ifndef FC_NODE_FORMATS_CONVERT_DATA_JSON_H
+#define FC_NODE_FORMATS_CONVERT_DATA_JSON_H
+
+#include "node/formats/dcat_import/converter.h"
+
+extern const struct fc_converter fc_data_json_converter;
+
+#endif

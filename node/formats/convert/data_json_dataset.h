@@ -1,0 +1,12 @@
+/* The mapping of one data.json record to DCAT. */
+#ifndef FC_NODE_FORMATS_CONVERT_DATA_JSON_DATASET_H
+#define FC_NODE_FORMATS_CONVERT_DATA_JSON_DATASET_H
+
+#include "node/formats/convert/json_map/json_map.h"
+
+/* Turns strings that stand for a missing value into null, at any depth. */
+void fc_data_json_clear_placeholders(const struct fc_json_view *record);
+void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id dataset,
+                           const struct fc_json_view *record);
+
+#endif

@@ -1,0 +1,16 @@
+/* Conversion of DataCite 3 and 4 records (https://schema.datacite.org) to DCAT, also in the
+ * oai_datacite wrapper and in OpenAIRE's profile. */
+#ifndef FC_NODE_FORMATS_CONVERT_DATACITE_H
+#define FC_NODE_FORMATS_CONVERT_DATACITE_H
+
+#include "node/formats/dcat_import/converter.h"
+
+/* Adds the record of a document to the catalogue's graph, which exists, as the entry `key`.
+ * FC_E_FORMAT with the fault; FC_E_BOUND, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key,
+                                        struct fc_span bytes, struct fc_rdf_fault *fault);
+
+/* For files with one or more records; the key of each is the URL of its DOI or other identifier. */
+extern const struct fc_converter fc_datacite_converter;
+
+#endif

@@ -1,0 +1,78 @@
+/* The mapping table for csw:Record, the Dublin Core form that every CSW offers. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/formats/convert/iso/internal.h"
+
+static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    struct fc_iso_record *record = map->ctx;
+    struct fc_xml_subject statement = {
+        .type = FC_DCT "RightsStatement", .parent = subject, .property = rule->property};
+    if (!record->license) {
+        bool linked = strcmp(node->name, "license") == 0 && fc_xml_is_url(node->text);
+        record->license = linked ? node->text : fc_iso_license_in(node->text);
+        fc_xml_add_iri(map, subject, FC_DCT "license", record->license);
+    }
+    if (fc_xml_has(subject, FC_DCT "accessRights") ||
+        !fc_iso_add_code(map, subject, FC_DCT "accessRights", FC_CODES_ACCESS, node->text)) {
+        fc_xml_add_text(map, &statement, FC_ISO_LABEL, node->text, map->language);
+    }
+}
+
+static void add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const struct fc_iso_link link = {.url = node->text,
+                                     .protocol = fc_xml_text(node, "@protocol|scheme"),
+                                     .function = "",
+                                     .format = "",
+                                     .title = fc_xml_first(node, "@name"),
+                                     .description = fc_xml_first(node, "@description")};
+    (void)rule;
+    fc_iso_add_link(map, subject, &link);
+}
+
+/* EPSG:4326 has the latitude first. GeoNetwork names that system but writes "east south" and
+ * "west north", which shows in the order of the first numbers. */
+static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                    const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    char a[2][40], b[2][40];
+    (void)rule;
+    if (sscanf(fc_xml_text(node, "LowerCorner"), "%39s %39s", a[0], a[1]) != 2 ||
+        sscanf(fc_xml_text(node, "UpperCorner"), "%39s %39s", b[0], b[1]) != 2) {
+        return;
+    }
+    if (!strstr(fc_xml_text(node, "@crs"), "4326")) {
+        fc_iso_add_box(map, subject, (const char *[]){a[0], a[1], b[0], b[1]});
+    } else if (strtod(a[0], NULL) > strtod(b[0], NULL)) {
+        fc_iso_add_box(map, subject, (const char *[]){b[0], a[1], a[0], b[1]});
+    } else {
+        fc_iso_add_box(map, subject, (const char *[]){a[1], a[0], b[1], b[0]});
+    }
+}
+
+const struct fc_xml_rule fc_iso_dublin_core_rules[] = {
+    FC_XML_RULE("title", FC_DCT "title", FC_XML_TEXT),
+    FC_XML_RULE("alternative", FC_DCT "alternative", FC_XML_TEXT),
+    FC_XML_RULE("abstract|description", FC_DCT "description", FC_XML_TEXT),
+    FC_XML_RULE("identifier", FC_DCT "identifier", FC_XML_PLAIN),
+    FC_XML_RULE("subject", FC_DCAT "keyword", FC_XML_TEXT),
+    FC_XML_RULE("type", FC_DCT "type", FC_XML_IRI),
+    FC_XML_RULE("publisher", FC_DCT "publisher", FC_XML_AGENT, .once = true),
+    FC_XML_RULE("creator", FC_DCT "creator", FC_XML_AGENT),
+    FC_XML_RULE("contributor", FC_DCT "contributor", FC_XML_AGENT),
+    FC_XML_RULE("created", FC_DCT "created", FC_XML_DATE, .once = true),
+    FC_XML_RULE("issued", FC_DCT "issued", FC_XML_DATE, .once = true),
+    FC_XML_RULE("modified,date", FC_DCT "modified", FC_XML_DATE, .once = true),
+    FC_XML_RULE("format", FC_DCT "format", FC_XML_PLAIN),
+    FC_XML_RULE("relation", FC_DCT "relation", FC_XML_IRI),
+    FC_ISO_CALL("source", FC_DCT "provenance", fc_iso_texts, .type = FC_DCT "ProvenanceStatement"),
+    FC_ISO_CALL("spatial|coverage", FC_DCT "spatial", fc_iso_texts, .type = FC_DCT "Location"),
+    FC_ISO_CALL("language", FC_DCT "language", fc_iso_language_iri),
+    FC_ISO_CALL("license,accessRights,rights", FC_DCT "rights", add_rights),
+    FC_ISO_CALL("URI|references", NULL, add_link),
+    FC_ISO_CALL("BoundingBox|WGS84BoundingBox", NULL, add_box),
+    FC_XML_END};

@@ -1,0 +1,62 @@
+/* Shared by the files of the ISO mapping. One table serves both encodings: ISO alternates between
+ * property elements and class elements, and paths step over the latter with a wildcard. */
+#ifndef FC_NODE_FORMATS_CONVERT_ISO_INTERNAL_H
+#define FC_NODE_FORMATS_CONVERT_ISO_INTERNAL_H
+
+#include "node/formats/convert/iso/record.h"
+#include "node/formats/convert/xml_map/xml_map.h"
+#include "store/model/codes/codes.h"
+#include "store/rdf/graph/names.h"
+
+#define FC_ISO_GEODCAT "http://data.europa.eu/930/"
+#define FC_ISO_INSPIRE "http://inspire.ec.europa.eu/"
+#define FC_ISO_LABEL   "http://www.w3.org/2000/01/rdf-schema#label"
+#define FC_ISO_SKOS    "http://www.w3.org/2004/02/skos/core#"
+
+#define FC_ISO_CALL(from, to, ...) FC_XML_RULE(from, to, FC_XML_CALL, .call = __VA_ARGS__)
+
+struct fc_iso_record { /* the map's context */
+    const struct fc_xml_node *root;
+    const struct fc_xml_node *resource; /* its identification section */
+    const struct fc_iso_origin *origin;
+    const struct fc_xml_node *const *locales;
+    bool is_service;
+    const char *license; /* an IRI, or NULL */
+};
+
+/* values.c. These take a property element, which may be NULL; absent values are "". */
+const char *fc_iso_value(const struct fc_xml_node *property);
+const char *fc_iso_value_at(const struct fc_xml_node *node, const char *path);
+const char *fc_iso_href(const struct fc_xml_node *property); /* of its anchor */
+const struct fc_code *fc_iso_language(const char *text);     /* NULL: unknown */
+/* Adds the text in each of its languages. */
+void fc_iso_add_texts(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                      const struct fc_xml_node *node);
+/* Adds the preferred IRI of a code, and returns whether the list has one for the text. */
+bool fc_iso_add_code(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                     enum fc_code_list list, const char *text);
+/* The decoded value of a URL's query parameter, whose name may be in any case. */
+const char *fc_iso_parameter(struct fc_xml_map *map, const char *url, const char *name);
+/* The key of the record with this identifier; NULL if that is empty. */
+const char *fc_iso_key(struct fc_xml_map *map, const char *id);
+fc_xml_call fc_iso_texts, fc_iso_plain, fc_iso_code_iri, fc_iso_language_iri, fc_iso_reference;
+
+/* extents.c: west, south, east and north, as written. */
+void fc_iso_add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                    const char *const sides[4]);
+/* rights.c: the IRI of the licence that a text names or links to, or NULL. */
+const char *fc_iso_license_in(const char *text);
+/* resources.c */
+struct fc_iso_link {
+    const char *url, *protocol, *function;
+    const char *format;                            /* if neither protocol nor URL shows it */
+    const struct fc_xml_node *title, *description; /* may be NULL */
+};
+void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                     const struct fc_iso_link *link);
+
+fc_xml_call fc_iso_parties, fc_iso_keywords, fc_iso_topic, fc_iso_rights, fc_iso_online,
+    fc_iso_format, fc_iso_operation, fc_iso_coupled;
+extern const struct fc_xml_rule fc_iso_rules[], fc_iso_extent_rules[], fc_iso_dublin_core_rules[];
+
+#endif

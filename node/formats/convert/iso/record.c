@@ -1,0 +1,215 @@
+#include "node/formats/convert/iso/record.h"
+
+#include "node/formats/convert/iso/internal.h"
+#include "node/formats/convert/xml_map/xml_sniff.h"
+
+enum { KEY_BYTES = 1000 };
+
+static bool is_dublin_core(const char *name)
+{
+    return strcmp(name, "Record") == 0 || strcmp(name, "SummaryRecord") == 0 ||
+           strcmp(name, "BriefRecord") == 0;
+}
+
+/* Profiles add a prefix, as in CHE_MD_Metadata. */
+bool fc_iso_is_record(const char *name)
+{
+    size_t len = strlen(name), tail = strlen("MD_Metadata");
+    return len >= tail && (strcmp(name + len - tail, "MD_Metadata") == 0 ||
+                           strcmp(name + len - tail, "MI_Metadata") == 0);
+}
+
+static const char *class_of(const struct fc_iso_record *record, bool dublin_core)
+{
+    static const char *const classes[][2] = {
+        {"service", FC_DCAT "DataService"},    {"series", FC_DCAT "DatasetSeries"},
+        {"software", FC_DCAT "Resource"},      {"application", FC_DCAT "Resource"},
+        {"document", FC_DCAT "Resource"},      {"text", FC_DCAT "Resource"},
+        {"featureCatalog", FC_DCAT "Resource"}};
+    const char *level = fc_iso_value_at(
+        record->root, dublin_core ? "type" : "hierarchyLevel,metadataScope/*/resourceScope");
+    if (record->resource && strstr(record->resource->name, "ServiceIdentification")) {
+        return FC_DCAT "DataService";
+    }
+    level = strrchr(level, '/') ? strrchr(level, '/') + 1 : level;
+    for (size_t i = 0; i < sizeof classes / sizeof classes[0]; i++) {
+        if (strcasecmp(level, classes[i][0]) == 0) {
+            return classes[i][1];
+        }
+    }
+    return FC_DCAT "Dataset";
+}
+
+/* Links to the original record, or else says how to find it. */
+static void add_original(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *id)
+{
+    const struct fc_iso_record *record = map->ctx;
+    const struct fc_iso_origin *origin = record->origin;
+    const char *url = fc_iso_value_at(record->root, "metadataLinkage/*/linkage");
+    if (origin->service && id[0]) {
+        url = fc_xml_format(map,
+                            "%s?service=CSW&version=2.0.2&request=GetRecordById"
+                            "&elementSetName=full&outputSchema=%s&id=%s",
+                            origin->service, fc_xml_escape(map, origin->schema, true),
+                            fc_xml_escape(map, id, true));
+    }
+    if (fc_xml_is_url(url)) {
+        fc_xml_add_iri(map, subject, FC_FOAF "isPrimaryTopicOf", url);
+        return;
+    }
+    struct fc_xml_subject original = {.parent = subject, .property = FC_FOAF "isPrimaryTopicOf"};
+    fc_xml_add_text(map, &original, FC_DCT "identifier", id, NULL);
+    fc_xml_add_iri(map, &original, FC_DCT "source", origin->file);
+}
+
+/* Marks a key as described, with a blank node that no statement uses. */
+static bool is_repeated(struct fc_xml_map *map, const char *key)
+{
+    char label[24];
+    fc_rdf_id id;
+    map->err = fc_rdf_intern_iri(map->rdf, key, &id);
+    if (map->err != FC_OK) {
+        return false;
+    }
+    fc_rdf_format(label, sizeof label, "iso/%u", id);
+    const struct fc_rdf_term mark = fc_rdf_blank(label);
+    if (fc_rdf_find(map->rdf, &mark) != FC_RDF_NONE) {
+        return true;
+    }
+    map->err = fc_rdf_intern(map->rdf, &mark, &id);
+    return false;
+}
+
+static void describe(struct fc_xml_map *map, const char *key, const char *id, bool dublin_core)
+{
+    struct fc_iso_record *record = map->ctx;
+    struct fc_xml_subject subject = {.iri = key, .type = class_of(record, dublin_core)};
+    const struct fc_code *language =
+        fc_iso_language(fc_iso_value_at(record->root, "language,defaultLocale/*/language"));
+    /* In Dublin Core, it is the language of the resource and not of the record. */
+    map->language = language && !dublin_core ? language->code : NULL;
+    record->is_service = strcmp(subject.type, FC_DCAT "DataService") == 0;
+    record->locales = fc_xml_select(map, record->root, "locale|defaultLocale|otherLocale/*");
+    fc_xml_map(map, &subject, record->root, dublin_core ? fc_iso_dublin_core_rules : fc_iso_rules);
+    add_original(map, &subject, id);
+}
+
+static const char *identifier_of(const struct fc_xml_node *root, bool dublin_core)
+{
+    return fc_xml_text(root, dublin_core ? "identifier"
+                                         : "fileIdentifier/*,metadataIdentifier/*/code/*,@uuid");
+}
+
+enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node *record,
+                       const struct fc_iso_origin *origin)
+{
+    struct fc_iso_record context = {
+        .root = record, .resource = fc_xml_first(record, "identificationInfo/*"), .origin = origin};
+    struct fc_xml_map map = {.rdf = catalogue->rdf, .odds = &catalogue->odds, .ctx = &context};
+    bool dublin_core = is_dublin_core(record->name);
+    const char *id = identifier_of(record, dublin_core), *problem = NULL;
+    const char *key = origin->key ? origin->key : fc_iso_key(&map, id);
+    if (!dublin_core && !fc_iso_is_record(record->name)) {
+        problem = "skipped: it is neither an ISO 19115 record nor a Dublin Core record";
+    } else if (!dublin_core && !context.resource) {
+        problem = "skipped: the record has no identificationInfo";
+    } else if (key && !origin->key &&
+               (strlen(key) > KEY_BYTES || !fc_rdf_iri_ok(fc_span_str(key)))) {
+        problem = "skipped: the record's identifier is too long or not valid";
+    } else if (!key || !is_repeated(&map, key)) {
+        describe(&map, key, id, dublin_core);
+    } else if (!origin->service) { /* pages of a service may overlap */
+        problem = "skipped: an earlier record has the same identifier";
+    }
+    if (problem) {
+        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                     fc_span_str(id[0] ? id : record->name), fc_span_str(problem));
+    }
+    if (origin->service && id[0]) {
+        fc_inventory_record(&catalogue->inventory, id, problem ? NULL : key);
+    } else if (problem && !origin->key) {
+        catalogue->inventory.unidentified++;
+    }
+    return fc_xml_map_finish(&map);
+}
+
+struct reading {
+    struct fc_catalogue *catalogue;
+    struct fc_iso_origin origin;
+    unsigned results_depth; /* of the records in a CSW response; 0: outside one */
+};
+
+static bool is_record(void *ctx, const char *name, const char **attributes, unsigned depth)
+{
+    struct reading *reading = ctx;
+    (void)attributes;
+    if (depth < reading->results_depth) {
+        reading->results_depth = 0;
+    }
+    if (strcmp(name, "SearchResults") == 0) {
+        reading->results_depth = depth + 1;
+    }
+    return (depth > 0 && depth == reading->results_depth) || fc_iso_is_record(name) ||
+           is_dublin_core(name);
+}
+
+static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
+{
+    struct reading *reading = ctx;
+    return fc_iso_add(reading->catalogue, record, &reading->origin);
+}
+
+enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes)
+{
+    struct reading reading = {.catalogue = catalogue, .origin = {.key = key}};
+    struct fc_xml_records records = {.ctx = &reading, .each = add_record};
+    struct fc_rdf_fault fault = {0};
+    enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, &fault);
+    if (err == FC_E_FORMAT) {
+        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                     fc_span_str(key ? key : "record"), fc_span_str(fault.text));
+    }
+    return err == FC_E_FORMAT ? FC_OK : err;
+}
+
+static bool contains(struct fc_span text, const char *part)
+{
+    return text.len > 0 && memmem(text.data, text.len, part, strlen(part));
+}
+
+/* The first element that is a record or RDF decides. OAI-PMH has a harvester of its own. */
+static bool is_iso(struct fc_span text)
+{
+    enum { HEAD_BYTES = 64 * 1024 };
+    char name[FC_XML_NAME_BYTES];
+    text.len = text.len < HEAD_BYTES ? text.len : HEAD_BYTES;
+    bool csw = contains(text, "opengis.net/cat/csw");
+    struct fc_span rest = text;
+    if (!fc_xml_begins(text) ||
+        !(csw || contains(text, "isotc211.org") || contains(text, "standards.iso.org"))) {
+        return false;
+    }
+    while (fc_xml_next_name(&rest, name)) {
+        if (fc_iso_is_record(name) || (csw && is_dublin_core(name))) {
+            return true;
+        }
+        if (strcmp(name, "RDF") == 0 || strcmp(name, "OAI-PMH") == 0 || strcmp(name, "html") == 0) {
+            break;
+        }
+    }
+    return false;
+}
+
+static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
+                           struct fc_rdf_fault *fault)
+{
+    struct reading reading = {.catalogue = catalogue};
+    struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = add_record};
+    reading.origin.file = file->base && fc_xml_is_url(file->base) ? file->base : NULL;
+    catalogue->odds.file = file->name;
+    enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, fault);
+    catalogue->inventory.unidentified += records.skipped;
+    return err;
+}
+
+const struct fc_converter fc_iso_converter = {.name = "iso19139", .is = is_iso, .convert = convert};

@@ -1,0 +1,191 @@
+/* Online resources of ISO records: distributions, web pages, service endpoints and formats. */
+#include "node/formats/convert/iso/internal.h"
+#include "store/model/document/text.h"
+
+/* Service protocols, by a part of their name or IRI, and their formats. */
+static const char *const protocols[][2] = {{"wmts", "WMTS_SRVC"},
+                                           {"wms", "WMS_SRVC"},
+                                           {"wfs", "WFS_SRVC"},
+                                           {"wcs", "WCS_SRVC"},
+                                           {"web map service", "WMS_SRVC"},
+                                           {"web feature service", "WFS_SRVC"},
+                                           {"atom", "ATOM"},
+                                           {"rfc4287", "ATOM"},
+                                           {"esri:rest", "REST"},
+                                           {"kml", "KML"},
+                                           {"ogc:", "API"},
+                                           {"ogc api", "API"},
+                                           {"opendap", "API"}};
+
+static const char *service_format(const char *protocol)
+{
+    for (size_t i = 0; i < sizeof protocols / sizeof protocols[0]; i++) {
+        if (strcasestr(protocol, protocols[i][0])) {
+            return protocols[i][1];
+        }
+    }
+    return NULL;
+}
+
+/* By the extension of the URL's path; NULL for web pages. */
+static const char *file_format(const char *url)
+{
+    const char *path = strchr(strstr(url, "://") + 3, '/');
+    size_t len = path ? strcspn(path, "?#") : 0;
+    const char *dot = len > 0 ? memrchr(path, '.', len) : NULL;
+    if (!dot || memchr(dot, '/', (size_t)(path + len - dot))) {
+        return NULL;
+    }
+    const struct fc_code *code =
+        fc_code_find(FC_CODES_FORMAT, fc_span(dot + 1, (size_t)(path + len - dot - 1)));
+    return code && !strstr(code->code, "HTML") ? code->code : NULL;
+}
+
+static void add_format(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *name)
+{
+    struct fc_xml_subject other = {
+        .type = FC_DCT "MediaTypeOrExtent", .parent = subject, .property = FC_DCT "format"};
+    if (!fc_iso_add_code(map, subject, FC_DCT "format", FC_CODES_FORMAT, name)) {
+        fc_xml_add_text(map, &other, FC_ISO_LABEL, name, NULL);
+    }
+}
+
+static const char *format_name(const struct fc_xml_node *format)
+{
+    const char *name = fc_iso_value_at(format, "name,formatSpecificationCitation/*/title");
+    return strcasecmp(name, "unknown") == 0 || strcasecmp(name, "N/A") == 0 ? "" : name;
+}
+
+void fc_iso_format(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    (void)rule;
+    add_format(map, subject, format_name(node));
+}
+
+static void add_endpoint(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *url)
+{
+    const char *request = fc_iso_parameter(map, url, "request");
+    if (strcasecmp(request, "GetCapabilities") == 0) {
+        fc_xml_add_iri(map, subject, FC_DCAT "endpointDescription", url);
+    }
+    /* MapServer needs its parameter to find the service. */
+    if (request[0] && !fc_iso_parameter(map, url, "map")[0]) {
+        url = fc_xml_format(map, "%.*s", (int)strcspn(url, "?"), url);
+    }
+    fc_xml_add_iri(map, subject, FC_DCAT "endpointURL", url);
+}
+
+void fc_iso_operation(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const char *url = fc_iso_value_at(node, "connectPoint/*/linkage");
+    (void)rule;
+    if (fc_xml_is_url(url)) {
+        add_endpoint(map, subject, url);
+    }
+}
+
+static void add_page(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *url,
+                     bool is_file)
+{
+    bool lands = !is_file && !fc_xml_has(subject, FC_DCAT "landingPage");
+    fc_xml_add_iri(map, subject, lands ? FC_DCAT "landingPage" : FC_FOAF "page", url);
+}
+
+static bool is_word_of(const char *words, const char *word)
+{
+    size_t len = strlen(word);
+    const char *at = len > 0 ? strcasestr(words, word) : NULL;
+    return at && at > words && at[-1] == ' ' && at[len] == ' ';
+}
+
+/* Any scheme but "file", whose paths mean nothing elsewhere. */
+static bool is_link(const char *url)
+{
+    size_t len = strspn(url, "abcdefghijklmnopqrstuvwxyz0123456789");
+    return fc_xml_is_url(url) || (len > 1 && strncmp(url + len, "://", 3) == 0 &&
+                                  strncmp(url, "file:", 5) != 0 && fc_iri_ok(url));
+}
+
+void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                     const struct fc_iso_link *link)
+{
+    const struct fc_iso_record *record = map->ctx;
+    const char *url = link->url;
+    if (strncasecmp(url, "www.", 4) == 0) {
+        url = fc_xml_format(map, "http://%s", url);
+    }
+    if (!is_link(url)) {
+        if (url[0]) {
+            (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(url),
+                                         fc_span_str("is not a URL: the link is skipped"));
+        }
+        return;
+    }
+    const char *service = service_format(link->protocol), *file = file_format(url);
+    service = service ? service : service_format(fc_iso_parameter(map, url, "service"));
+    bool download =
+        strcasestr(link->protocol, "download") || strcasecmp(link->function, "download") == 0;
+    bool informs = is_word_of(" information search browsing browseGraphic completeMetadata ",
+                              link->function) ||
+                   strcasestr(link->protocol, "WWW:LINK");
+    if (record->is_service && service) {
+        if (!fc_xml_has(subject, FC_DCAT "endpointURL")) {
+            add_endpoint(map, subject, url);
+        }
+        add_format(map, subject, service);
+    } else if (record->is_service ||
+               !(service || download || (file && !informs) ||
+                 is_word_of(" order offlineAccess fileAccess ", link->function))) {
+        add_page(map, subject, url, file);
+    } else {
+        struct fc_xml_subject node = {
+            .type = FC_DCAT "Distribution", .parent = subject, .property = FC_DCAT "distribution"};
+        fc_xml_add_iri(map, &node, FC_DCAT "accessURL", url);
+        fc_xml_add_iri(map, &node, FC_DCAT "downloadURL", file && !service ? url : NULL);
+        fc_iso_add_texts(map, &node, FC_DCT "title", link->title);
+        fc_iso_add_texts(map, &node, FC_DCT "description", link->description);
+        const char *format = service ? service : file;
+        add_format(map, &node, format ? format : link->format);
+        fc_xml_add_iri(map, &node, FC_DCT "license", record->license);
+    }
+}
+
+void fc_iso_online(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const struct fc_iso_record *record = map->ctx;
+    const struct fc_xml_node *const *formats =
+        fc_xml_select(map, node, "distributionInfo/**/distributionFormat|distributorFormat/*");
+    const struct fc_xml_node *const *links = fc_xml_select(
+        map, node, "distributionInfo/**/onLine/*,identificationInfo/*/citation/*/onlineResource/*");
+    const char *format = formats[0] && !formats[1] ? format_name(formats[0]) : "";
+    (void)rule;
+    for (const struct fc_xml_node *const *at = links; *at; at++) {
+        const struct fc_xml_node *protocol = fc_xml_first(*at, "protocol");
+        const struct fc_iso_link link = {
+            .url = fc_iso_value_at(*at, "linkage"),
+            .protocol = fc_xml_format(map, "%s %s", fc_iso_value(protocol), fc_iso_href(protocol)),
+            .function = fc_iso_value_at(*at, "function"),
+            .format = format,
+            .title = fc_xml_first(*at, "name"),
+            .description = fc_xml_first(*at, "description")};
+        fc_iso_add_link(map, subject, &link);
+    }
+    /* INSPIRE gives a service's endpoint as its resource locator, often without a protocol. */
+    for (; record->is_service && *links && !fc_xml_has(subject, FC_DCAT "endpointURL"); links++) {
+        add_endpoint(map, subject, fc_iso_value_at(*links, "linkage"));
+    }
+}
+
+/* A dataset that a service operates on: the key of its record where that can be told. */
+void fc_iso_coupled(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                    const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const char *href = fc_xml_text(node, "@href"), *id = fc_iso_parameter(map, href, "id");
+    if (!id[0] && (!fc_xml_is_url(href) || strstr(href, "/srv/"))) { /* GeoNetwork's own links */
+        id = fc_xml_text(node, "@uuidref");
+    }
+    fc_xml_add_iri(map, subject, rule->property, id[0] ? fc_iso_key(map, id) : href);
+}

@@ -1,0 +1,167 @@
+/* Values of ISO records: strings, anchors, codes, translations and identifiers. */
+#include "node/formats/convert/iso/internal.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+#include "store/util/percent.h"
+
+const char *fc_iso_value(const struct fc_xml_node *property)
+{
+    return fc_xml_text(property, "*/@codeListValue,*,.,*/textGroup/*,*/URLGroup/*");
+}
+
+const char *fc_iso_value_at(const struct fc_xml_node *node, const char *path)
+{
+    return fc_iso_value(fc_xml_first(node, path));
+}
+
+const char *fc_iso_href(const struct fc_xml_node *property)
+{
+    return fc_xml_text(property, "Anchor/@href,@href");
+}
+
+const struct fc_code *fc_iso_language(const char *text)
+{
+    const struct fc_code *code = fc_code_find(FC_CODES_LANGUAGE, fc_span_str(text));
+    /* The North American profile adds a country: "eng; CAN". */
+    return code ? code : fc_code_find(FC_CODES_LANGUAGE, fc_span(text, strcspn(text, ";,-_ ")));
+}
+
+/* Records often refer to locales that they do not declare, such as "#DE" or "#locale-en". */
+static const char *language_of(const struct fc_xml_map *map, const struct fc_xml_node *translation)
+{
+    enum { LOCALES_SEARCHED = 100 };
+    const struct fc_iso_record *record = map->ctx;
+    const char *id = fc_xml_text(translation, "@locale");
+    const struct fc_code *code = NULL;
+    id += id[0] == '#';
+    for (size_t i = 0; i < LOCALES_SEARCHED && record->locales[i] && !code; i++) {
+        if (strcmp(fc_xml_text(record->locales[i], "@id"), id) == 0) {
+            code = fc_iso_language(fc_iso_value_at(record->locales[i], "languageCode|language"));
+        }
+    }
+    if (!code) {
+        code = fc_iso_language(fc_ascii_begins(fc_span_str(id), "locale-") ? id + 7 : id);
+    }
+    return code ? code->code : NULL;
+}
+
+void fc_iso_add_texts(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                      const struct fc_xml_node *node)
+{
+    const char *text = fc_xml_text(node, "*,.,Anchor/@title");
+    bool translated = false; /* into the record's own language */
+    const struct fc_xml_node *const *at = fc_xml_select(map, node, "PT_FreeText/textGroup/*");
+    for (; *at; at++) {
+        const char *language = language_of(map, *at);
+        bool own = language && map->language && strcmp(language, map->language) == 0;
+        translated = translated || (own && (*at)->text[0]);
+        fc_xml_add_text(map, subject, property, (*at)->text, language);
+    }
+    if (!translated) {
+        fc_xml_add_text(map, subject, property, text, map->language);
+    }
+}
+
+bool fc_iso_add_code(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                     enum fc_code_list list, const char *text)
+{
+    const struct fc_code *code = fc_code_find(list, fc_span_str(text));
+    fc_xml_add_iri(map, subject, property, code ? code->iri : NULL);
+    return code && code->iri;
+}
+
+const char *fc_iso_parameter(struct fc_xml_map *map, const char *url, const char *name)
+{
+    size_t len = strlen(name);
+    for (const char *at = strchr(url, '?'); at; at = strchr(at + 1, '&')) {
+        if (strncasecmp(at + 1, name, len) == 0 && at[1 + len] == '=') {
+            struct fc_buf decoded = {0};
+            const char *value = at + len + 2;
+            enum fc_err err =
+                fc_percent_decode(fc_span(value, strcspn(value, "&#")), true, &decoded);
+            value = err == FC_OK && decoded.len > 0
+                        ? fc_xml_format(map, "%.*s", (int)decoded.len, (const char *)decoded.data)
+                        : "";
+            fc_buf_finish(&decoded);
+            return value;
+        }
+    }
+    return "";
+}
+
+static bool is_uuid(const char *text)
+{
+    static const char shape[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
+    size_t i = 0;
+    while (shape[i] && (shape[i] == '-' ? text[i] == '-' : fc_ascii_hex((uint8_t)text[i]) >= 0)) {
+        i++;
+    }
+    return !shape[i] && !text[i];
+}
+
+const char *fc_iso_key(struct fc_xml_map *map, const char *id)
+{
+    const char *service = ((const struct fc_iso_record *)map->ctx)->origin->service;
+    struct fc_span text = fc_span_str(id);
+    if (!id[0]) {
+        return NULL;
+    }
+    if (is_uuid(id)) {
+        return fc_xml_format(map, "urn:uuid:%s", id);
+    }
+    bool urn = fc_ascii_begins(text, "urn:") && !fc_ascii_begins(text, "urn:fedcat:");
+    if ((urn || fc_xml_is_url(id)) && fc_iri_ok(id)) {
+        return id;
+    }
+    id = fc_xml_escape(map, id, true);
+    return service ? fc_xml_format(map, "%s#%s", service, id)
+                   : fc_xml_format(map, FC_ISO_KEY_PREFIX "%s", id);
+}
+
+/* With `type`, the texts are the labels of a node of that class. */
+void fc_iso_texts(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                  const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    struct fc_xml_subject inner = {
+        .type = rule->type, .parent = subject, .property = rule->property};
+    if (rule->type) {
+        fc_iso_add_texts(map, &inner, FC_ISO_LABEL, node);
+    } else {
+        fc_iso_add_texts(map, subject, rule->property, node);
+    }
+}
+
+void fc_iso_plain(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                  const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    fc_xml_add_typed(map, subject, rule->property, fc_iso_value(node), rule->type);
+}
+
+/* A value of the code list whose IRIs begin with `type`. */
+void fc_iso_code_iri(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const char *code = fc_iso_value(node);
+    if (code[0]) {
+        fc_xml_add_iri(map, subject, rule->property,
+                       fc_xml_format(map, "%s%s", rule->type, fc_xml_escape(map, code, true)));
+    }
+}
+
+void fc_iso_language_iri(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const struct fc_code *code = fc_iso_language(fc_iso_value(node));
+    if (code && code->iri) {
+        fc_xml_add_iri(map, subject, rule->property, code->iri);
+    } else {
+        fc_xml_add_text(map, subject, rule->property, fc_iso_value(node), NULL);
+    }
+}
+
+/* The identifier of another record. */
+void fc_iso_reference(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    fc_xml_add_iri(map, subject, rule->property, fc_iso_key(map, fc_iso_value(node)));
+}

@@ -1,0 +1,56 @@
+#include "node/formats/convert/json_map/coverage.h"
+
+#include "node/formats/dcat_ap/values.h"
+#include "store/rdf/graph/names.h"
+
+static bool is_date(const char *text)
+{
+    char room[FC_DCAT_ROOM_BYTES];
+    const struct fc_rdf_term given = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
+    struct fc_rdf_term fitted;
+    return text[0] && fc_dcat_value_fit(FC_DCAT_DATE, &given, &fitted, room) != FC_DCAT_UNFIT;
+}
+
+static bool is_open(const char *text)
+{
+    return !text[strspn(text, ". ")];
+}
+
+void fc_coverage_period(struct fc_json_map *map, fc_rdf_id dataset, const char *text)
+{
+    const char *slash = strchr(text, '/'), *from = text;
+    if (text[0] == 'R' && slash) {
+        from = slash + 1;
+        slash = strchr(from, '/');
+    }
+    const char *start = slash ? fc_json_map_format(map, "%.*s", (int)(slash - from), from) : from;
+    const char *end = slash ? slash + 1 : from;
+    bool starts = is_date(start), ends = is_date(end);
+    if (is_open(start) && is_open(end)) {
+        return;
+    }
+    fc_rdf_id period = fc_json_map_node(map, NULL);
+    fc_json_map_link(map, dataset, FC_DCT "temporal", period);
+    fc_json_map_add(map, period, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "PeriodOfTime");
+    fc_json_map_add(map, period, FC_DCAT "startDate", FC_JSON_AS_DATE, starts ? start : NULL);
+    fc_json_map_add(map, period, FC_DCAT "endDate", FC_JSON_AS_DATE, ends ? end : NULL);
+    if ((!starts && !is_open(start)) || (!ends && !is_open(end))) {
+        fc_json_map_add(map, period, "http://www.w3.org/2000/01/rdf-schema#label", FC_JSON_AS_PLAIN,
+                        text);
+    }
+}
+
+void fc_coverage_box(struct fc_json_map *map, fc_rdf_id location, const struct fc_bbox *box)
+{
+    const double w = box->west, s = box->south, e = box->east, n = box->north;
+    if (w >= e && w <= e && s >= n) {
+        fc_json_map_add(map, location, FC_DCAT "centroid", FC_JSON_AS_GEOMETRY,
+                        fc_json_map_format(map, "POINT(%.10g %.10g)", w, s));
+        return;
+    }
+    fc_json_map_add(
+        map, location, FC_DCAT "bbox", FC_JSON_AS_GEOMETRY,
+        fc_json_map_format(map,
+                           "POLYGON((%.10g %.10g,%.10g %.10g,%.10g %.10g,%.10g %.10g,%.10g %.10g))",
+                           w, s, e, s, e, n, w, n, w, s));
+}

@@ -1,0 +1,14 @@
+/* Spatial and temporal coverage that is written as one string. */
+#ifndef FC_NODE_FORMATS_CONVERT_JSON_MAP_COVERAGE_H
+#define FC_NODE_FORMATS_CONVERT_JSON_MAP_COVERAGE_H
+
+#include "node/formats/convert/json_map/json_map.h"
+#include "store/model/codes/codes.h"
+
+/* Adds dct:temporal for a date or an ISO 8601 interval: "2020/2022", "2020-01-01/..",
+ * "R/2020-01-01/P1M". Text that is not made of dates becomes the period's label. */
+void fc_coverage_period(struct fc_json_map *map, fc_rdf_id dataset, const char *text);
+/* Adds dcat:bbox to a location, or dcat:centroid if the box is a point. */
+void fc_coverage_box(struct fc_json_map *map, fc_rdf_id location, const struct fc_bbox *box);
+
+#endif

@@ -1,0 +1,238 @@
+/* The mapper's conversions of a text to an RDF term. */
+#include "node/formats/convert/json_map/json_map.h"
+#include "node/formats/dcat_ap/values.h"
+#include "store/model/codes/codes.h"
+#include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+#include "store/util/text.h"
+#include "store/util/text/theme.h"
+
+#define LABEL     "http://www.w3.org/2000/01/rdf-schema#label"
+#define GEOSPARQL "http://www.opengis.net/ont/geosparql#"
+#define THEMES    "http://publications.europa.eu/resource/authority/data-theme/"
+
+struct slot {
+    struct fc_json_map *map;
+    fc_rdf_id subject;
+    const char *property;
+};
+
+static void add_literal(const struct slot *slot, const char *text, const char *datatype,
+                        const char *language)
+{
+    struct fc_rdf_term term = {
+        .kind = FC_RDF_LITERAL, .text = fc_span_str(text), .datatype = fc_span_str(datatype)};
+    if (language && fc_rdf_language_ok(fc_span_str(language))) {
+        term.language = fc_span_str(language);
+    }
+    fc_json_map_term(slot->map, slot->subject, slot->property, &term);
+}
+
+static void complain(const struct slot *slot, const char *text, const char *problem)
+{
+    const char *name = slot->property + strlen(slot->property);
+    while (name > slot->property && name[-1] != '/' && name[-1] != '#') {
+        name--;
+    }
+    int len = (int)fc_utf8_fit(fc_span_str(text), 60);
+    fc_json_map_report(slot->map,
+                       fc_json_map_format(slot->map, "%s \"%.*s\" %s", name, len, text, problem));
+}
+
+static void add_iri(const struct slot *slot, const char *text)
+{
+    struct fc_buf whole = {0}, iri = {0};
+    const struct fc_span given = fc_span_str(text);
+    const char *base = slot->map->base;
+    if (fc_iri_is_absolute(given)) {
+        fc_buf_append(&whole, given.data, given.len);
+    } else if (!fc_iri_typed(given, &whole) && base && strchr("/.?", text[0])) {
+        fc_iri_resolve(fc_span_str(base), given, &whole);
+    }
+    if (whole.len > 0) {
+        fc_iri_mend(fc_buf_span(&whole), &iri);
+    }
+    const struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = fc_buf_span(&iri)};
+    if (whole.failed || iri.failed) {
+        slot->map->err = FC_E_NOMEM;
+    } else if (iri.len > 0 && fc_rdf_iri_ok(term.text)) {
+        fc_json_map_term(slot->map, slot->subject, slot->property, &term);
+    } else {
+        complain(slot, text, "is not a URL: skipped");
+    }
+    fc_buf_finish(&whole);
+    fc_buf_finish(&iri);
+}
+
+static void add_mailto(const struct slot *slot, const char *text)
+{
+    text += fc_ascii_begins(fc_span_str(text), "mailto:") ? strlen("mailto:") : 0;
+    for (text += strspn(text, " ,;"); *text; text += strspn(text, " ,;")) {
+        size_t len = strcspn(text, ",;");
+        const struct fc_span address = fc_ascii_trim(fc_span(text, len));
+        const char *iri = fc_json_map_format(slot->map, "mailto:%.*s", (int)address.len, text);
+        if (strchr(iri, '@') && !strchr(iri, ' ')) {
+            add_iri(slot, iri);
+        } else {
+            complain(slot, text, "is not an email address: skipped");
+        }
+        text += len;
+    }
+}
+
+/* Adds the value as DCAT-AP wants it; false if it has no such form. */
+static bool add_fitted(const struct slot *slot, enum fc_dcat_value kind, const char *text)
+{
+    char room[FC_DCAT_ROOM_BYTES];
+    const struct fc_rdf_term given = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
+    struct fc_rdf_term fitted = given;
+    if (fc_dcat_value_fit(kind, &given, &fitted, room) == FC_DCAT_UNFIT) {
+        return false;
+    }
+    fc_json_map_term(slot->map, slot->subject, slot->property, &fitted);
+    return true;
+}
+
+static void add_typed(const struct slot *slot, enum fc_dcat_value kind, const char *text,
+                      const char *problem)
+{
+    if (!add_fitted(slot, kind, text)) {
+        complain(slot, text, problem);
+        add_literal(slot, text, "", NULL);
+    }
+}
+
+static bool is_iri(const char *text)
+{
+    const struct fc_span span = fc_span_str(text);
+    return !strpbrk(text, " \n") &&
+           (fc_ascii_begins(span, "http://") || fc_ascii_begins(span, "https://") ||
+            fc_ascii_begins(span, "urn:"));
+}
+
+static void add_resource(const struct slot *slot, const char *text)
+{
+    if (is_iri(text)) {
+        add_iri(slot, text);
+        return;
+    }
+    const struct slot label = {slot->map, fc_json_map_node(slot->map, NULL), LABEL};
+    add_literal(&label, text, "", slot->map->language);
+    fc_json_map_link(slot->map, slot->subject, slot->property, label.subject);
+}
+
+static void add_code(const struct slot *slot, enum fc_code_list list, const char *text)
+{
+    const struct fc_code *code = is_iri(text) ? NULL : fc_code_find(list, fc_span_str(text));
+    add_resource(slot, code && code->iri ? code->iri : text);
+}
+
+static void add_theme(const struct slot *slot, const char *text)
+{
+    const char *code = fc_theme_find(fc_span_str(text));
+    if (is_iri(text)) {
+        add_iri(slot, text);
+    } else if (code) {
+        char upper[16] = "";
+        for (size_t i = 0; code[i] && i + 1 < sizeof upper; i++) {
+            upper[i] = (char)(fc_ascii_letter((uint8_t)code[i]) ? code[i] & ~0x20 : code[i]);
+        }
+        add_iri(slot, fc_json_map_format(slot->map, THEMES "%s", upper));
+    } else {
+        const struct slot keyword = {slot->map, slot->subject, FC_DCAT "keyword"};
+        add_literal(&keyword, text, "", slot->map->language);
+    }
+}
+
+static void add_geometry(const struct slot *slot, const char *text)
+{
+    struct fc_bbox box;
+    if (text[0] == '{') {
+        add_literal(slot, text, GEOSPARQL "geoJSONLiteral", NULL);
+    } else {
+        bool wkt = strchr(text, '(') && fc_bbox_parse(fc_span_str(text), &box);
+        add_literal(slot, text, wkt ? GEOSPARQL "wktLiteral" : "", NULL);
+    }
+}
+
+static void add_form(const struct slot *slot, enum fc_json_form form, const char *text)
+{
+    switch (form) {
+    case FC_JSON_AS_TEXT:
+        add_literal(slot, text, "", slot->map->language);
+        break;
+    case FC_JSON_AS_PLAIN:
+    case FC_JSON_AS_NODE:
+    case FC_JSON_AS_CUSTOM:
+        add_literal(slot, text, "", NULL);
+        break;
+    case FC_JSON_AS_IRI:
+        add_iri(slot, text);
+        break;
+    case FC_JSON_AS_MAILTO:
+        add_mailto(slot, text);
+        break;
+    case FC_JSON_AS_DATE:
+        add_typed(slot, FC_DCAT_DATE, text, "is not a date: kept as text");
+        break;
+    case FC_JSON_AS_COUNT:
+        add_typed(slot, FC_DCAT_COUNT, text, "is not a whole number: kept as text");
+        break;
+    case FC_JSON_AS_DECIMAL:
+        add_typed(slot, FC_DCAT_DECIMAL, text, "is not a number: kept as text");
+        break;
+    case FC_JSON_AS_DURATION:
+        add_typed(slot, FC_DCAT_DURATION, text, "is not a duration: kept as text");
+        break;
+    case FC_JSON_AS_HEX:
+        add_typed(slot, FC_DCAT_HEX, text, "is not hexadecimal: kept as text");
+        break;
+    case FC_JSON_AS_RESOURCE:
+        add_resource(slot, text);
+        break;
+    case FC_JSON_AS_FORMAT:
+        add_code(slot, FC_CODES_FORMAT, text);
+        break;
+    case FC_JSON_AS_MEDIA_TYPE:
+        if (!add_fitted(slot, FC_DCAT_MEDIA, text)) {
+            add_resource(slot, text);
+        }
+        break;
+    case FC_JSON_AS_LANGUAGE:
+        add_code(slot, FC_CODES_LANGUAGE, text);
+        break;
+    case FC_JSON_AS_FREQUENCY:
+        add_code(slot, FC_CODES_FREQUENCY, text);
+        break;
+    case FC_JSON_AS_ACCESS:
+        add_code(slot, FC_CODES_ACCESS, text);
+        break;
+    case FC_JSON_AS_LICENSE:
+        add_code(slot, FC_CODES_LICENSE, text);
+        break;
+    case FC_JSON_AS_THEME:
+        add_theme(slot, text);
+        break;
+    case FC_JSON_AS_GEOMETRY:
+        add_geometry(slot, text);
+        break;
+    }
+}
+
+void fc_json_map_add(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                     enum fc_json_form form, const char *text)
+{
+    const struct slot slot = {map, subject, property};
+    if (!text || map->err != FC_OK) {
+        return;
+    }
+    text += strspn(text, " \t\r\n");
+    size_t len = strlen(text);
+    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1])) {
+        len--;
+    }
+    if (len > 0) {
+        add_form(&slot, form, text[len] ? fc_json_map_format(map, "%.*s", (int)len, text) : text);
+    }
+}

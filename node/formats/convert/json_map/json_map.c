@@ -1,0 +1,249 @@
+/* The mapper's paths and rules. */
+#include "node/formats/convert/json_map/json_map.h"
+
+#include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+
+/* A walk over the values at a path. Without a rule it only finds the first. */
+struct walk {
+    struct fc_json_map *map;
+    const struct fc_json_rule *rule;
+    fc_rdf_id subject;
+    const struct fc_json_view *first;
+};
+
+static bool is_blank(const struct fc_json_view *value)
+{
+    const char *text = fc_json_view_text(value);
+    if (fc_json_view_is_array(value) || fc_json_view_is_object(value)) {
+        const struct fc_json_view *item = value->first;
+        while (item && is_blank(item)) {
+            item = item->next;
+        }
+        return !item;
+    }
+    return !value || value->kind == FC_JSON_NULL || (text && !text[strspn(text, " \t\r\n")]);
+}
+
+static const char *scalar_text(struct fc_json_map *map, const struct fc_json_view *value)
+{
+    if (value && (value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL)) {
+        return fc_json_map_format(map, "%.*s", (int)value->text.len,
+                                  (const char *)value->text.data);
+    }
+    return fc_json_view_text(value);
+}
+
+static const struct fc_json_view *member(const struct fc_json_view *object, struct fc_span name)
+{
+    const struct fc_json_view *item = fc_json_view_is_object(object) ? object->first : NULL;
+    while (item && !fc_span_eq(item->name, name)) {
+        item = item->next;
+    }
+    return item;
+}
+
+/* `filter` is "name=text", or empty. */
+static bool passes(const struct fc_json_view *value, struct fc_span filter)
+{
+    const uint8_t *equals = filter.len ? memchr(filter.data, '=', filter.len) : NULL;
+    if (!equals) {
+        return true;
+    }
+    size_t len = (size_t)(equals - filter.data);
+    value = member(value, fc_span(filter.data, len));
+    return fc_json_view_text(value) &&
+           fc_span_eq(value->text, fc_span(equals + 1, filter.len - len - 1));
+}
+
+static void add_node(const struct walk *walk, const struct fc_json_view *value)
+{
+    struct fc_json_map *map = walk->map;
+    const struct fc_json_shape *shape = walk->rule->shape;
+    for (const struct fc_json_rule *rule = shape->rules; rule->path; rule++) {
+        if (rule->flags & FC_JSON_RULE_REQUIRED && !fc_json_map_find(map, value, rule->path)) {
+            return;
+        }
+    }
+    const struct fc_json_shape untyped = {.rules = shape->rules};
+    fc_rdf_id node =
+        fc_json_map_node(map, shape->iri ? fc_json_map_text(map, value, shape->iri) : NULL);
+    uint64_t before = map->statements;
+    fc_json_map_describe(map, node, &untyped, value);
+    bool described = map->statements > before;
+    if (described) {
+        fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, shape->type);
+    }
+    if (map->err == FC_OK && (described || fc_rdf_kind(map->catalogue->rdf, node) == FC_RDF_IRI)) {
+        fc_json_map_link(map, walk->subject, walk->rule->property, node);
+    }
+}
+
+static void add_text(const struct walk *walk, const char *text)
+{
+    const struct fc_json_rule *rule = walk->rule;
+    for (size_t len; rule->flags & FC_JSON_RULE_COMMAS && text[len = strcspn(text, ",")];
+         text += len + 1) {
+        fc_json_map_add(walk->map, walk->subject, rule->property, rule->form,
+                        fc_json_map_format(walk->map, "%.*s", (int)len, text));
+    }
+    fc_json_map_add(walk->map, walk->subject, rule->property, rule->form, text);
+}
+
+/* Accepts "de", "pt_BR" and "sr-Latn", but not a member such as "name" or "url". */
+static const char *language_tag(struct fc_json_map *map, struct fc_span name)
+{
+    const char *text = (const char *)name.data;
+    size_t len = strcspn(text, "_-");
+    if (len < 2 || len > 3 || fc_ascii_eq(name, "url") || fc_ascii_eq(name, "uri")) {
+        return NULL;
+    }
+    text = text[len] ? fc_json_map_format(map, "%.*s-%s", (int)len, text, text + len + 1) : text;
+    return fc_rdf_language_ok(fc_span_str(text)) ? text : NULL;
+}
+
+static bool add_language_map(const struct walk *walk, const struct fc_json_view *object)
+{
+    struct fc_json_map *map = walk->map;
+    const char *language = map->language;
+    for (const struct fc_json_view *list = object->first; list; list = list->next) {
+        if (!language_tag(map, list->name)) {
+            return false;
+        }
+    }
+    for (const struct fc_json_view *list = object->first; list; list = list->next) {
+        map->language = language_tag(map, list->name);
+        for (const struct fc_json_view *item = fc_json_view_first(list); item;
+             item = fc_json_view_after(list, item)) {
+            const char *text = scalar_text(map, item);
+            add_text(walk, text ? text : "");
+        }
+    }
+    map->language = language;
+    return true;
+}
+
+static void add_geojson(const struct walk *walk, const struct fc_json_view *object)
+{
+    struct fc_buf text = {0};
+    fc_json_view_write(object, &text);
+    fc_buf_append(&text, "", 1);
+    if (text.failed) {
+        walk->map->err = FC_E_NOMEM;
+    }
+    fc_json_map_add(walk->map, walk->subject, walk->rule->property, FC_JSON_AS_GEOMETRY,
+                    (const char *)text.data);
+    fc_buf_finish(&text);
+}
+
+static void add_value(const struct walk *walk, const struct fc_json_view *value)
+{
+    const struct fc_json_rule *rule = walk->rule;
+    const char *text = scalar_text(walk->map, value);
+    bool object = fc_json_view_is_object(value);
+    if (rule->form == FC_JSON_AS_CUSTOM) {
+        rule->convert(walk->map, walk->subject, rule->property, value);
+    } else if (rule->form == FC_JSON_AS_NODE) {
+        add_node(walk, value);
+    } else if (text) {
+        add_text(walk, text);
+    } else if (object && rule->form == FC_JSON_AS_GEOMETRY) {
+        add_geojson(walk, value);
+    } else if (!object || !add_language_map(walk, value)) {
+        fc_json_map_report(walk->map,
+                           fc_json_map_format(walk->map, "\"%.*s\" is not text: skipped",
+                                              (int)strcspn(rule->path, "|"), rule->path));
+    }
+}
+
+/* The array or object that a string holds, or else the value itself. */
+static const struct fc_json_view *decoded(struct fc_json_map *map, const struct fc_json_view *value)
+{
+    const char *text = fc_json_view_text(value);
+    const struct fc_json_view *inner = NULL;
+    struct fc_strict_fault fault;
+    if (!text || (text[0] != '[' && text[0] != '{')) {
+        return value;
+    }
+    enum fc_err err = fc_json_view_load(&map->arena, value->text, false, &inner, &fault);
+    if (err == FC_E_NOMEM) {
+        map->err = err;
+    }
+    return err == FC_OK ? inner : value;
+}
+
+/* Follows the rest of one alternative from a value that must pass the filter. */
+static void follow(struct walk *walk, const struct fc_json_view *value, struct fc_span filter,
+                   const char *path)
+{
+    const struct fc_json_rule *rule = walk->rule;
+    if (walk->map->err != FC_OK || (walk->first && (!rule || rule->flags & FC_JSON_RULE_ONE))) {
+        return;
+    }
+    value = rule && rule->flags & FC_JSON_RULE_ENCODED ? decoded(walk->map, value) : value;
+    if (fc_json_view_is_array(value)) {
+        for (const struct fc_json_view *item = value->first; item; item = item->next) {
+            follow(walk, item, filter, path);
+        }
+    } else if (is_blank(value) || !passes(value, filter)) {
+        return;
+    } else if (!*path || *path == '|') {
+        walk->first = walk->first ? walk->first : value;
+        if (rule) {
+            add_value(walk, value);
+        }
+    } else {
+        const struct fc_span name = fc_span(path, strcspn(path, ".[|"));
+        const struct fc_json_view *next = member(value, name);
+        if (is_blank(next) && walk->map->fallback && fc_json_view_is_object(value)) {
+            next = walk->map->fallback(value, name);
+        }
+        path += name.len;
+        filter = *path == '[' ? fc_span(path + 1, strcspn(path + 1, "]")) : fc_span(NULL, 0);
+        path += *path == '[' ? filter.len + 2 : 0;
+        follow(walk, next, filter, path + (*path == '.'));
+    }
+}
+
+static void follow_alternatives(struct walk *walk, const struct fc_json_view *from,
+                                const char *path)
+{
+    while (path && !walk->first) {
+        follow(walk, from, fc_span(NULL, 0), path);
+        path = strchr(path, '|');
+        path = path ? path + 1 : NULL;
+    }
+}
+
+const struct fc_json_view *fc_json_map_find(struct fc_json_map *map,
+                                            const struct fc_json_view *from, const char *path)
+{
+    struct walk walk = {.map = map};
+    follow_alternatives(&walk, from, path);
+    return walk.first;
+}
+
+const char *fc_json_map_text(struct fc_json_map *map, const struct fc_json_view *from,
+                             const char *path)
+{
+    return scalar_text(map, fc_json_map_find(map, from, path));
+}
+
+void fc_json_map_describe(struct fc_json_map *map, fc_rdf_id subject,
+                          const struct fc_json_shape *shape, const struct fc_json_view *value)
+{
+    fc_json_map_add(map, subject, FC_RDF_TYPE, FC_JSON_AS_IRI, shape->type);
+    for (const struct fc_json_rule *rule = shape->rules; rule->path; rule++) {
+        struct walk walk = {.map = map, .rule = rule, .subject = subject};
+        follow_alternatives(&walk, value, rule->path);
+    }
+}
+
+void fc_json_map_nest(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                      const struct fc_json_shape *shape, const struct fc_json_view *value)
+{
+    const struct fc_json_rule rule =
+        FC_JSON_NODE("", property, shape, FC_JSON_RULE_ONE | FC_JSON_RULE_ENCODED);
+    struct walk walk = {.map = map, .rule = &rule, .subject = subject};
+    follow_alternatives(&walk, value, rule.path);
+}

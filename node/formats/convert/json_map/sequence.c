@@ -1,0 +1,87 @@
+#include "node/formats/convert/json_map/sequence.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "node/formats/convert/json_map/skim.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+
+const struct fc_json_view *fc_json_sequence_load(struct fc_json_sequence *sequence,
+                                                 struct fc_json_map *map, struct fc_span text)
+{
+    char place[32];
+    (void)snprintf(place, sizeof place, "record %" PRIu64, ++sequence->records);
+    const struct fc_json_view *record = fc_json_map_load(map, text, place);
+    if (!record) {
+        char id[256];
+        fc_json_skim_text(fc_json_skim_member(text, "id"), id, sizeof id);
+        fc_inventory_record(&map->catalogue->inventory, id[0] ? id : place, NULL);
+        map->catalogue->inventory.unidentified += !id[0];
+    }
+    return record;
+}
+
+void fc_json_sequence_total(struct fc_json_map *map, uint64_t total)
+{
+    fc_json_map_add(map, fc_json_map_node(map, NULL), FC_HYDRA "totalItems", FC_JSON_AS_COUNT,
+                    fc_json_map_format(map, "%" PRIu64, total));
+}
+
+/* The length of the array or object at the start of the text; 0: it is broken. */
+static size_t value_len(struct fc_span text)
+{
+    struct fc_json_skim skim;
+    struct fc_span item;
+    bool more = fc_json_skim_open(&skim, text);
+    while (more) {
+        more = fc_json_skim_next(&skim, NULL, &item);
+    }
+    return skim.broken ? 0 : (size_t)(skim.at - text.data);
+}
+
+static struct fc_span first_line(struct fc_span text)
+{
+    const uint8_t *end = text.len ? memchr(text.data, '\n', text.len) : NULL;
+    return end ? fc_span(text.data, (size_t)(end - text.data)) : text;
+}
+
+enum fc_err fc_json_sequence_convert(
+    struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
+    void (*add)(struct fc_json_map *map, const struct fc_catalogue_file *file,
+                struct fc_json_sequence *sequence, struct fc_span value),
+    struct fc_rdf_fault *fault)
+{
+    struct fc_json_map map = {.catalogue = catalogue};
+    struct fc_json_sequence sequence = {0};
+    const struct fc_span all = file->bytes;
+    const bool lines = fc_json_skim_is_whole(first_line(all));
+    for (size_t at = 0, len; at < all.len && map.err == FC_OK; at += len) {
+        struct fc_span rest = fc_span(all.data + at, all.len - at);
+        len = 1;
+        if (fc_ascii_space(rest.data[0])) {
+            continue;
+        }
+        rest = lines ? first_line(rest) : rest;
+        len = value_len(rest);
+        if (len > 0) {
+            add(&map, file, &sequence, fc_span(rest.data, len));
+            if (sequence.broken && map.err == FC_OK) {
+                fc_json_view_place(all, sequence.broken, &fault->line, &fault->column);
+                (void)snprintf(fault->text, sizeof fault->text,
+                               "the list of records is malformed here: save the file again");
+                map.err = FC_E_FORMAT;
+            }
+        } else if (lines && at + rest.len < all.len) { /* a cut-off file has no final line end */
+            len = rest.len;
+            (void)fc_json_sequence_load(&sequence, &map, rest);
+        } else {
+            fc_json_view_place(all, rest.data, &fault->line, &fault->column);
+            (void)snprintf(
+                fault->text, sizeof fault->text,
+                "the JSON that starts here is cut off or malformed: save the file again");
+            map.err = FC_E_FORMAT;
+        }
+    }
+    return fc_json_map_finish(&map);
+}

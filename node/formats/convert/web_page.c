@@ -1,0 +1,169 @@
+#include "node/formats/convert/json_map/json_map.h"
+#include "node/formats/convert/schema_org.h"
+#include "node/formats/convert/schema_org_documents.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/append.h"
+#include "store/util/ascii.h"
+
+/* The text from the first occurrence of a word, in any case; empty if there is none. */
+static struct fc_span from_word(struct fc_span text, const char *word)
+{
+    while (text.len > 0 &&
+           ((text.data[0] | 0x20) != (word[0] | 0x20) || !fc_ascii_begins(text, word))) {
+        text = fc_span(text.data + 1, text.len - 1);
+    }
+    return text;
+}
+
+static struct fc_span until_word(struct fc_span text, const char *word)
+{
+    return fc_span(text.data, text.len - from_word(text, word).len);
+}
+
+static bool contains(struct fc_span text, const char *word)
+{
+    return text.len > 0 && memmem(text.data, text.len, word, strlen(word));
+}
+
+/* Finds the next JSON-LD script, and moves `rest` behind it. */
+static bool next_script(struct fc_span *rest, struct fc_span *script)
+{
+    while ((*rest = from_word(*rest, "<")).len > 0) {
+        if (fc_ascii_begins(*rest, "<!--")) {
+            *rest = from_word(*rest, "-->");
+        } else if (!fc_ascii_begins(*rest, "<script")) {
+            *rest = fc_span(rest->data + 1, rest->len - 1);
+        } else {
+            const struct fc_span tag = until_word(*rest, ">");
+            *rest = fc_span(rest->data + tag.len, rest->len - tag.len);
+            *script = until_word(*rest, "</script");
+            *rest = fc_span(rest->data + script->len, rest->len - script->len);
+            if (from_word(tag, "application/ld").len > 0) { /* "+" may be a character reference */
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static bool has_datasets(struct fc_span script)
+{
+    return contains(script, "Dataset\"") ||
+           (contains(script, "DataCatalog\"") && contains(script, "\"dataset\""));
+}
+
+static bool is(struct fc_span text)
+{
+    enum { HEAD_BYTES = 4096 };
+    struct fc_span head = fc_span(text.data, text.len < HEAD_BYTES ? text.len : HEAD_BYTES), script;
+    while (head.len > 0 && fc_ascii_space(head.data[0])) {
+        head = fc_span(head.data + 1, head.len - 1);
+    }
+    bool html = fc_ascii_begins(head, "<!doctype html") || fc_ascii_begins(head, "<html") ||
+                fc_ascii_begins(head, "<head>") || fc_ascii_begins(head, "<script") ||
+                ((fc_ascii_begins(head, "<!--") || fc_ascii_begins(head, "<?xml")) &&
+                 from_word(head, "<html").len > 0 && !contains(head, ":RDF"));
+    while (html && next_script(&text, &script)) {
+        if (has_datasets(script)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Appends the JSON without a comment or CDATA section around it. Templates leave line breaks and
+ * tabs in strings, which search engines accept; they are escaped. */
+static void repair(struct fc_span script, struct fc_buf *out)
+{
+    struct fc_span cdata = from_word(until_word(script, "{"), "<![CDATA[");
+    size_t at = cdata.len > 0 ? (size_t)(cdata.data - script.data) + strlen("<![CDATA[") : 0;
+    size_t depth = 0;
+    bool string = false;
+    while (at < script.len && script.data[at] != '{' && script.data[at] != '[') {
+        at++;
+    }
+    for (; at < script.len && (depth > 0 || out->len == 0) && !out->failed; at++) {
+        uint8_t c = script.data[at];
+        size_t len = string && c == '\\' && at + 1 < script.len ? 2 : 1;
+        if (string && c < ' ') {
+            fc_buf_text(out, c == '\n' ? "\\n" : c == '\r' ? "" : " ");
+            continue;
+        }
+        fc_buf_append(out, script.data + at, len);
+        at += len - 1;
+        string = string != (c == '"');
+        depth += !string && (c == '{' || c == '[');
+        depth -= !string && (c == '}' || c == ']');
+    }
+}
+
+/* An invalid script must not leave statements behind, so it is tried on its own first. */
+static enum fc_err add_script(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
+                              struct fc_span script, struct fc_rdf_fault *fault)
+{
+    struct fc_catalogue trial = {.contexts = catalogue->contexts};
+    struct fc_buf json = {0};
+    repair(script, &json);
+    enum fc_err err = fc_buf_check(&json);
+    if (err == FC_OK && json.len > 0) {
+        err = fc_catalogue_add(&trial, file->name, FC_RDF_JSON_LD, fc_buf_span(&json), file->base,
+                               fault);
+    }
+    if (err == FC_OK && json.len > 0) {
+        err = fc_catalogue_add(catalogue, file->name, FC_RDF_JSON_LD, fc_buf_span(&json),
+                               file->base, fault);
+    }
+    fc_catalogue_finish(&trial);
+    fc_buf_finish(&json);
+    return err;
+}
+
+/* Links the datasets among the statements from `first` on to the page. */
+static enum fc_err link_to_page(struct fc_catalogue *catalogue, size_t first, const char *url)
+{
+    struct fc_json_map map = {.catalogue = catalogue};
+    size_t count, now;
+    (void)fc_rdf_all(catalogue->rdf, &count);
+    for (size_t i = first; i < count && url; i++) {
+        const struct fc_rdf_triple triple = fc_rdf_all(catalogue->rdf, &now)[i];
+        if (fc_schema_org_is_dataset(catalogue->rdf, &triple)) {
+            fc_json_map_add(&map, triple.s, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI,
+                            fc_json_map_format(&map, "%.*s", (int)strcspn(url, "#"), url));
+        }
+    }
+    return fc_json_map_finish(&map);
+}
+
+static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
+                           struct fc_rdf_fault *fault)
+{
+    struct fc_span rest = file->bytes, script;
+    struct fc_rdf_fault found;
+    size_t first, good = 0;
+    char place[48];
+    (void)fc_rdf_all(catalogue->rdf, &first);
+    for (unsigned number = 1; next_script(&rest, &script); number++) {
+        /* Other scripts may describe a dataset's publisher. */
+        bool wanted = has_datasets(script);
+        enum fc_err err = wanted || contains(script, "schema.org")
+                              ? add_script(catalogue, file, script, &found)
+                              : FC_OK;
+        if (err != FC_OK && err != FC_E_FORMAT) {
+            return err;
+        }
+        good += wanted && err == FC_OK;
+        if (wanted && err != FC_OK) {
+            fc_rdf_format(place, sizeof place, "JSON-LD script %u is skipped", number);
+            fc_rdf_say(fault, 0, 0, "JSON-LD script %u is invalid: %s", number, found.text);
+            (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                         fc_span_str(place), fc_span_str(found.text));
+        }
+    }
+    if (good == 0) {
+        fc_rdf_say(fault, 0, 0, "the web page has no JSON-LD script with a schema.org Dataset");
+        return FC_E_FORMAT;
+    }
+    return link_to_page(catalogue, first, file->base);
+}
+
+const struct fc_converter fc_web_page_converter = {"html", is, convert};

@@ -1,0 +1,282 @@
+#include "node/formats/convert/xml_map/xml_map.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "store/model/document/text.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+
+struct fc_xml_used { /* a property that a subject has */
+    const char *property;
+    struct fc_xml_used *next;
+};
+
+static void *allocate(struct fc_xml_map *map, size_t bytes)
+{
+    void *memory = map->err == FC_OK ? fc_arena_take(&map->arena, bytes) : NULL;
+    if (!memory && map->err == FC_OK) {
+        map->err = fc_arena_fault(&map->arena);
+    }
+    return memory;
+}
+
+const char *fc_xml_format(struct fc_xml_map *map, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    int len = vsnprintf(NULL, 0, format, arguments);
+    va_end(arguments);
+    char *text = len > 0 ? allocate(map, (size_t)len + 1) : NULL;
+    if (!text) {
+        return "";
+    }
+    va_start(arguments, format);
+    (void)vsnprintf(text, (size_t)len + 1, format, arguments);
+    va_end(arguments);
+    return text;
+}
+
+const char *fc_xml_escape(struct fc_xml_map *map, const char *text, bool all)
+{
+    char *out = allocate(map, (3 * strlen(text)) + 1), *at = out;
+    if (!out) {
+        return "";
+    }
+    for (; *text; text++) {
+        uint8_t c = (uint8_t)*text;
+        bool plain = all ? fc_ascii_letter(c) || fc_ascii_digit(c) || strchr("-._~", c)
+                         : c > ' ' && c != 0x7f && !strchr("<>\"{}|\\^`", c);
+        if (plain) {
+            *at++ = *text;
+        } else {
+            at += snprintf(at, 4, "%%%02X", c);
+        }
+    }
+    *at = 0;
+    return out;
+}
+
+struct selection {
+    const struct fc_xml_node **nodes; /* NULL: only count */
+    size_t count;
+};
+
+static bool collect(void *ctx, const struct fc_xml_node *node)
+{
+    struct selection *selection = ctx;
+    if (selection->nodes) {
+        selection->nodes[selection->count] = node;
+    }
+    selection->count++;
+    return true;
+}
+
+const struct fc_xml_node *const *fc_xml_select(struct fc_xml_map *map,
+                                               const struct fc_xml_node *node, const char *path)
+{
+    static const struct fc_xml_node *const none[] = {NULL};
+    struct selection selection = {NULL, 0};
+    (void)fc_xml_each(node, path, collect, &selection);
+    if (selection.count > 0) {
+        selection.nodes =
+            (const struct fc_xml_node **)allocate(map, (selection.count + 1) * sizeof(void *));
+    }
+    if (!selection.nodes) {
+        return none;
+    }
+    selection.count = 0;
+    (void)fc_xml_each(node, path, collect, &selection);
+    selection.nodes[selection.count] = NULL;
+    return selection.nodes;
+}
+
+bool fc_xml_has(const struct fc_xml_subject *subject, const char *property)
+{
+    const struct fc_xml_used *used = subject->used;
+    while (used && strcmp(used->property, property) != 0) {
+        used = used->next;
+    }
+    return used != NULL;
+}
+
+/* A value that the graph refuses is reported and skipped. */
+static bool intern(struct fc_xml_map *map, const struct fc_rdf_term *term, fc_rdf_id *id)
+{
+    if (map->err != FC_OK) {
+        return false;
+    }
+    bool large = term->text.len > FC_RDF_TERM_BYTES_MAX;
+    enum fc_err err = large ? FC_E_FORMAT : fc_rdf_intern(map->rdf, term, id);
+    if (err == FC_E_FORMAT) {
+        (void)fc_rdf_diagnostics_add(
+            map->odds, FC_RDF_DIAGNOSTIC_TEXT, term->text,
+            fc_span_str(large ? "is longer than 1 MiB: skipped" : "is not a valid value: skipped"));
+    } else {
+        map->err = err;
+    }
+    return err == FC_OK;
+}
+
+static void add_id(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                   fc_rdf_id object);
+
+static bool add_subject(struct fc_xml_map *map, struct fc_xml_subject *subject)
+{
+    char label[24];
+    fc_rdf_format(label, sizeof label, "xml/%u", fc_rdf_term_count(map->rdf));
+    const struct fc_rdf_term term = subject->iri ? fc_rdf_iri(subject->iri) : fc_rdf_blank(label);
+    subject->added = intern(map, &term, &subject->id);
+    if (subject->added) {
+        fc_xml_add_iri(map, subject, FC_RDF_TYPE, subject->type);
+    }
+    if (subject->added && subject->parent) {
+        add_id(map, subject->parent, subject->property, subject->id);
+    }
+    return subject->added;
+}
+
+static void add_id(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                   fc_rdf_id object)
+{
+    const struct fc_rdf_term term = fc_rdf_iri(property);
+    fc_rdf_id predicate;
+    if ((!subject->added && !add_subject(map, subject)) || !intern(map, &term, &predicate)) {
+        return;
+    }
+    map->err = fc_rdf_add_ids(map->rdf, subject->id, predicate, object);
+    struct fc_xml_used *used = fc_xml_has(subject, property) ? NULL : allocate(map, sizeof *used);
+    if (used) {
+        *used = (struct fc_xml_used){property, subject->used};
+        subject->used = used;
+    }
+}
+
+static void add_term(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                     const struct fc_rdf_term *term)
+{
+    fc_rdf_id object;
+    if (term->text.len > 0 && intern(map, term, &object)) {
+        add_id(map, subject, property, object);
+    }
+}
+
+void fc_xml_add_text(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                     const char *text, const char *language)
+{
+    struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
+    if (language && language[0] && fc_rdf_language_ok(fc_span_str(language))) {
+        term.language = fc_span_str(language);
+    }
+    add_term(map, subject, property, &term);
+}
+
+void fc_xml_add_typed(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                      const char *text, const char *datatype)
+{
+    struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
+    if (datatype) {
+        term.datatype = fc_span_str(datatype);
+    }
+    add_term(map, subject, property, &term);
+}
+
+void fc_xml_add_date(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                     const char *text)
+{
+    struct fc_date date;
+    const char *datatype = NULL;
+    if (fc_date_parse(fc_span_str(text), FC_DATE_XSD, &date)) {
+        datatype = date.precision == FC_DATE_TIME ? FC_XSD "dateTime" : FC_XSD "date";
+    } else if (fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date)) {
+        if (date.precision == FC_DATE_DAY) {
+            text = fc_xml_format(map, "%04u-%02u-%02u", date.year, date.month, date.day);
+        }
+        static const char *const by_precision[] = {FC_XSD "gYear", FC_XSD "gYearMonth",
+                                                   FC_XSD "date", NULL};
+        datatype = by_precision[date.precision];
+    }
+    fc_xml_add_typed(map, subject, property, text, datatype);
+}
+
+void fc_xml_add_iri(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                    const char *iri)
+{
+    if (iri && !fc_iri_ok(iri) && fc_xml_is_url(iri)) {
+        iri = fc_xml_escape(map, iri, false);
+    }
+    if (iri && fc_iri_ok(iri)) {
+        const struct fc_rdf_term term = fc_rdf_iri(iri);
+        add_term(map, subject, property, &term);
+    }
+}
+
+bool fc_xml_is_url(const char *text)
+{
+    static const char *const schemes[] = {"https://", "http://", "ftp://", "ftps://", "sftp://"};
+    for (size_t i = 0; i < sizeof schemes / sizeof schemes[0]; i++) {
+        if (fc_ascii_begins(fc_span_str(text), schemes[i])) {
+            return text[strlen(schemes[i])] != 0;
+        }
+    }
+    return false;
+}
+
+static void apply(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                  const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    struct fc_xml_subject inner = {.parent = subject, .property = rule->property};
+    const char *text = node->text, *language = fc_xml_text(node, "@lang");
+    language = language[0] ? language : map->language;
+    switch (rule->form) {
+    case FC_XML_LINK:
+    case FC_XML_TEXT:
+        if (rule->form == FC_XML_LINK && fc_xml_is_url(text) && fc_iri_ok(text)) {
+            fc_xml_add_iri(map, subject, rule->property, text);
+        } else {
+            fc_xml_add_text(map, subject, rule->property, text, language);
+        }
+        break;
+    case FC_XML_PLAIN:
+        fc_xml_add_typed(map, subject, rule->property, text, rule->type);
+        break;
+    case FC_XML_DATE:
+        fc_xml_add_date(map, subject, rule->property, text);
+        break;
+    case FC_XML_IRI:
+        if (rule->type && text[0] && !fc_ascii_begins(fc_span_str(text), rule->type)) {
+            text = fc_xml_format(map, "%s%s", rule->type, text);
+        }
+        fc_xml_add_iri(map, subject, rule->property, text);
+        break;
+    case FC_XML_AGENT:
+        inner.type = FC_FOAF "Agent";
+        fc_xml_add_text(map, &inner, FC_FOAF "name", text, NULL);
+        break;
+    case FC_XML_NODE:
+        inner.type = rule->type;
+        fc_xml_map(map, rule->property ? &inner : subject, node, rule->rules);
+        break;
+    case FC_XML_CALL:
+        rule->call(map, subject, node, rule);
+        break;
+    }
+}
+
+void fc_xml_map(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                const struct fc_xml_node *node, const struct fc_xml_rule *rules)
+{
+    for (const struct fc_xml_rule *rule = rules; rule->path; rule++) {
+        const struct fc_xml_node *const *match = fc_xml_select(map, node, rule->path);
+        for (; *match && !(rule->once && fc_xml_has(subject, rule->property)); match++) {
+            apply(map, subject, *match, rule);
+        }
+    }
+}
+
+enum fc_err fc_xml_map_finish(struct fc_xml_map *map)
+{
+    fc_arena_finish(&map->arena);
+    return map->err;
+}

@@ -1,0 +1,92 @@
+/* Table-driven mapper from the tree of an XML record to RDF statements. Errors are sticky: write
+ * straight-line code and check the result of fc_xml_map_finish. Empty values give no statement. */
+#ifndef FC_NODE_FORMATS_CONVERT_XML_MAP_XML_MAP_H
+#define FC_NODE_FORMATS_CONVERT_XML_MAP_XML_MAP_H
+
+#include "node/formats/convert/xml_map/xml_tree.h"
+#include "store/rdf/graph/rdf.h"
+#include "store/util/arena.h"
+
+/* Set `iri` for a named subject. Any subject is added to the graph, with its class and the link
+ * from its parent, only when it gets a statement, so that empty elements leave no empty nodes. */
+struct fc_xml_subject {
+    const char *iri; /* NULL: a blank node */
+    const char *type;
+    struct fc_xml_subject *parent;
+    const char *property; /* from the parent */
+    /* Private; initially zero. */
+    bool added;
+    fc_rdf_id id;
+    struct fc_xml_used *used;
+};
+
+struct fc_xml_map;
+struct fc_xml_rule;
+typedef void fc_xml_call(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                         const struct fc_xml_node *node, const struct fc_xml_rule *rule);
+
+enum fc_xml_form {
+    FC_XML_TEXT,  /* a literal in the language of xml:lang, else in that of the map */
+    FC_XML_PLAIN, /* a literal without a language; `type` is its datatype, if any */
+    FC_XML_DATE,  /* a literal with the datatype that fits its precision */
+    FC_XML_IRI,   /* an IRI, after the prefix `type` if any; other values are skipped */
+    FC_XML_LINK,  /* an IRI if the value is a URL, else as FC_XML_TEXT */
+    FC_XML_AGENT, /* a foaf:Agent with this name */
+    FC_XML_NODE,  /* a blank node of class `type` with `rules`; no property: the same subject */
+    FC_XML_CALL,  /* whatever `call` adds */
+};
+struct fc_xml_rule { /* a table ends with a NULL path */
+    const char *path;
+    const char *property;
+    enum fc_xml_form form;
+    bool once; /* only while the subject lacks the property: earlier rules and matches win */
+    const char *type;
+    const struct fc_xml_rule *rules;
+    fc_xml_call *call;
+};
+/* Rows, for example FC_XML_RULE("title", FC_DCT "title", FC_XML_TEXT, .once = true). */
+#define FC_XML_RULE(from, to, ...)                                                                 \
+    {                                                                                              \
+        .path = (from), .property = (to), .form = __VA_ARGS__                                      \
+    }
+#define FC_XML_END                                                                                 \
+    {                                                                                              \
+        .path = NULL                                                                               \
+    }
+
+struct fc_xml_map { /* for one record; set the first four members, the rest is zero */
+    struct fc_rdf *rdf;
+    struct fc_rdf_diagnostics *odds; /* for values that the graph refuses */
+    const char *language;            /* may be NULL */
+    void *ctx;                       /* for calls */
+    struct fc_arena arena;
+    enum fc_err err;
+};
+void fc_xml_map(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                const struct fc_xml_node *node, const struct fc_xml_rule *rules);
+/* Frees the map's memory and returns its first error: FC_E_BOUND or FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_xml_map_finish(struct fc_xml_map *map);
+
+/* For calls. `language` and `datatype` may be NULL; an invalid language tag is left out. */
+void fc_xml_add_text(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                     const char *text, const char *language);
+void fc_xml_add_typed(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                      const char *text, const char *datatype);
+void fc_xml_add_date(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                     const char *text);
+/* Spaces and the like are percent-encoded. `iri` may be NULL; what is no IRI is skipped. */
+void fc_xml_add_iri(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                    const char *iri);
+bool fc_xml_has(const struct fc_xml_subject *subject, const char *property);
+bool fc_xml_is_url(const char *text); /* http, https, ftp, ftps or sftp */
+
+/* These results are valid until the map is finished, and are empty after an error. */
+const char *fc_xml_format(struct fc_xml_map *map, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* Percent-encodes what an IRI cannot contain; with `all`, everything but unreserved characters. */
+const char *fc_xml_escape(struct fc_xml_map *map, const char *text, bool all);
+/* The matches of a path, ending with NULL. */
+const struct fc_xml_node *const *fc_xml_select(struct fc_xml_map *map,
+                                               const struct fc_xml_node *node, const char *path);
+
+#endif

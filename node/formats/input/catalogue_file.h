@@ -1,0 +1,28 @@
+/* Reads a catalogue file in any supported format: RDF, or one that has a converter, also compressed
+ * or in an archive. */
+#ifndef FC_NODE_FORMATS_INPUT_CATALOGUE_FILE_H
+#define FC_NODE_FORMATS_INPUT_CATALOGUE_FILE_H
+
+#include "node/formats/input/converters.h"
+
+struct fc_file_format { /* all zero: detect it */
+    enum fc_rdf_syntax syntax;
+    const struct fc_converter *converter;
+    enum fc_rdf_syntax otherwise; /* if it is detected to be RDF; 0: by its name and content */
+};
+/* Looks up an RDF syntax or a converter by name. False: there is none. */
+bool fc_file_format_named(const char *name, struct fc_file_format *format);
+/* Writes all names, as "a, b or c"; returns `out`. */
+char *fc_file_format_names(char *out, size_t size);
+
+/* Whether the bytes, which may be only the start of a file, are compressed or have a converter. */
+bool fc_catalogue_file_is_converted(struct fc_span bytes);
+/* Adds the file's statements. An invalid file in an archive is skipped, reported and counted in
+ * `unread_files`. FC_E_ARG: its format cannot be detected. Otherwise like
+ * fc_catalogue_add. */
+FC_MUST_USE enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
+                                              const struct fc_catalogue_file *file,
+                                              const struct fc_file_format *format,
+                                              struct fc_rdf_fault *fault);
+
+#endif

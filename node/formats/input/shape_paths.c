@@ -1,0 +1,168 @@
+#include "node/formats/input/shape_paths.h"
+
+#include <sys/stat.h>
+
+#include "node/os/directory.h"
+#include "store/util/append.h"
+#include "store/util/ascii.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+
+/* A copy with a NUL after it; NULL: out of memory. */
+static char *keep(struct fc_shape_paths *out, struct fc_span bytes)
+{
+    char *copy = fc_arena_take(&out->memory, bytes.len + 1);
+    if (copy && bytes.len > 0)
+        memcpy(copy, bytes.data, bytes.len);
+    if (copy)
+        copy[bytes.len] = '\0';
+    return copy;
+}
+
+/* NULL: it has none, like standard input. */
+static const char *file_url(struct fc_shape_paths *out, const char *path)
+{
+    char *real = strcmp(path, "-") == 0 ? NULL : realpath(path, NULL);
+    struct fc_buf url = {0};
+    fc_buf_text(&url, "file://");
+    for (const uint8_t *at = (const uint8_t *)real; at && *at; at++) {
+        char escaped[4];
+        fc_rdf_format(escaped, sizeof escaped, "%%%02X", *at);
+        if (*at <= ' ' || *at >= 0x7f || strchr("\"#%<>?[\\]^`{|}", *at))
+            fc_buf_text(&url, escaped);
+        else
+            fc_buf_append(&url, at, 1);
+    }
+    const char *kept = real && !url.failed ? keep(out, fc_buf_span(&url)) : NULL;
+    fc_buf_finish(&url);
+    free(real);
+    return kept;
+}
+
+/* Reads the file that `file.name` names. */
+static enum fc_err add_file(struct fc_shape_paths *out, struct fc_shape_file file)
+{
+    struct fc_buf bytes = {0};
+    file.name = keep(out, fc_span_str(file.name));
+    enum fc_err err =
+        file.name ? fc_file_read(file.name, FC_SHAPE_FILE_BYTES_MAX, &bytes) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        file.bytes = fc_span(keep(out, fc_buf_span(&bytes)), bytes.len);
+        file.base = file.base ? file.base : file_url(out, file.name);
+        if (file.bytes.data && fc_list_room_of(out->files, out->count))
+            out->files[out->count++] = file;
+        else
+            err = FC_E_NOMEM;
+    }
+    out->loaded.failed = err == FC_OK ? NULL : file.name;
+    fc_buf_finish(&bytes);
+    return err;
+}
+
+/* An IRI may contain "=", so the last one separates it from the file. */
+static enum fc_err add_mapped(struct fc_shape_paths *out, const char *mapping)
+{
+    const char *sign = strrchr(mapping, '=');
+    if (!sign || sign == mapping || !sign[1]) {
+        out->loaded.failed = mapping;
+        fc_rdf_say(&out->loaded.fault, 0, 0, "expected IRI=FILE");
+        return FC_E_ARG;
+    }
+    const char *iri = keep(out, fc_span(mapping, (size_t)(sign - mapping)));
+    const struct fc_shape_file file = {.name = sign + 1, .iri = iri, .optional = true};
+    return iri ? add_file(out, file) : FC_E_NOMEM;
+}
+
+static bool is_listed(const struct fc_shape_paths *out, const char *path)
+{
+    for (size_t i = 0; i < out->count; i++)
+        if (strcmp(out->files[i].name, path) == 0)
+            return true;
+    return false;
+}
+
+static bool has_rdf_extension(const char *path)
+{
+    const char *dot = strrchr(path, '.');
+    return fc_rdf_guess(path, fc_span("", 0)) || (dot && strcasecmp(dot, ".owl") == 0);
+}
+
+/* A file that cannot be read, or is too large, is no candidate. */
+static enum fc_err add_candidate(struct fc_shape_paths *out, const char *path, size_t *bytes_left)
+{
+    struct stat about;
+    if (!has_rdf_extension(path) || is_listed(out, path) || stat(path, &about) != 0 ||
+        !S_ISREG(about.st_mode) || (uint64_t)about.st_size > *bytes_left)
+        return FC_OK;
+    *bytes_left -= (size_t)about.st_size;
+    enum fc_err err = add_file(out, (struct fc_shape_file){.name = path, .optional = true});
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+static enum fc_err add_neighbours(struct fc_shape_paths *out, const char *path, size_t *bytes_left)
+{
+    const char *slash = strrchr(path, '/');
+    const char *folder = keep(out, fc_span(path, slash ? (size_t)(slash - path) + 1 : 0));
+    char **names = NULL;
+    size_t count = 0;
+    enum fc_err err =
+        folder ? fc_directory_names(slash ? folder : ".", &names, &count) : FC_E_NOMEM;
+    err = err == FC_E_NOMEM ? err : FC_OK;
+    for (size_t i = 0; i < count; i++) {
+        char *below = NULL;
+        if (err == FC_OK && asprintf(&below, "%s%s", folder, names[i]) < 0) {
+            below = NULL;
+            err = FC_E_NOMEM;
+        }
+        if (err == FC_OK && names[i][0] != '.')
+            err = add_candidate(out, below, bytes_left);
+        free(below);
+        free(names[i]);
+    }
+    free(names);
+    return err;
+}
+
+/* Offers the files that may resolve the missing imports: those that a relative import points at,
+ * and the neighbours of the files in use. */
+static enum fc_err add_candidates(struct fc_shape_paths *out, size_t *bytes_left)
+{
+    const size_t count = out->count;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < out->loaded.missing_count && err == FC_OK; i++) {
+        const char *iri = out->loaded.missing[i].iri;
+        if (strncmp(iri, "file:///", 8) == 0)
+            err = add_candidate(out, iri + strlen("file://"), bytes_left);
+    }
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        if (out->files[i].used)
+            err = add_neighbours(out, out->files[i].name, bytes_left);
+    return err;
+}
+
+enum fc_err fc_shape_paths_load(const struct fc_shape_request *request, struct fc_shape_paths *out)
+{
+    size_t bytes_left = FC_SHAPE_NEIGHBOUR_BYTES_MAX;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < request->path_count && err == FC_OK; i++)
+        err = add_file(out, (struct fc_shape_file){request->paths[i], request->base});
+    for (size_t i = 0; i < request->mapping_count && err == FC_OK; i++)
+        err = add_mapped(out, request->mappings[i]);
+    for (size_t tried = 0; err == FC_OK && tried < out->count;) {
+        tried = out->count;
+        fc_shape_files_finish(&out->loaded);
+        err = fc_shape_files_load(out->files, out->count, request->contexts, &out->loaded);
+        if (err == FC_OK && out->loaded.missing_count > 0)
+            err = add_candidates(out, &bytes_left);
+    }
+    return err;
+}
+
+void fc_shape_paths_finish(struct fc_shape_paths *paths)
+{
+    fc_shape_files_finish(&paths->loaded);
+    fc_arena_finish(&paths->memory);
+    free(paths->files);
+    paths->files = NULL;
+    paths->count = 0;
+}

@@ -1,0 +1,35 @@
+/* Loads shape and vocabulary files from disk, with what they import: files that the user maps to
+ * an IRI, and files in the same folders. Nothing is fetched. */
+#ifndef FC_NODE_FORMATS_INPUT_SHAPE_PATHS_H
+#define FC_NODE_FORMATS_INPUT_SHAPE_PATHS_H
+
+#include "store/rdf/shacl/report/shape_files.h"
+
+enum {
+    FC_SHAPE_FILE_BYTES_MAX = 256 * 1024 * 1024,
+    FC_SHAPE_NEIGHBOUR_BYTES_MAX =
+        64 * 1024 * 1024, /* of all files that are searched for imports */
+};
+
+struct fc_shape_request {
+    const char *const *paths;
+    size_t path_count;
+    const char *const *mappings; /* "IRI=FILE" */
+    size_t mapping_count;
+    const char *base; /* of the named files; NULL: their file: URLs */
+    const struct fc_contexts *contexts;
+};
+struct fc_shape_paths {          /* all zero is empty */
+    struct fc_shape_file *files; /* see their `used` */
+    size_t count;
+    struct fc_shape_files loaded;
+    struct fc_arena memory;
+};
+
+/* Always finish `out`. After an error, `loaded.failed` names the file, and `loaded.fault` says why
+ * unless it is one of fc_file_read's errors. FC_E_ARG: a mapping has no "=". */
+FC_MUST_USE enum fc_err fc_shape_paths_load(const struct fc_shape_request *request,
+                                            struct fc_shape_paths *out);
+void fc_shape_paths_finish(struct fc_shape_paths *paths);
+
+#endif

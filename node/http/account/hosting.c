@@ -1,0 +1,260 @@
+/* Routes for applying to be hosted by this node, and for following an application. */
+#include <string.h>
+
+#include "node/http/server/browser.h"
+#include "node/state/access/hosting.h"
+#include "node/state/home/key_name.h"
+#include "node/state/home/token.h"
+#include "store/util/os/entropy.h"
+
+enum { FORM_BYTES = 8 * 1024, PROGRESS_REQUEST_BYTES = 16 * 1024, TOKEN_NAME_RANDOM_BYTES = 6 };
+
+/* Copies a member without the blanks around it. False: it is absent, too long or not one line. */
+static bool get_line(const struct fc_json_value *form, const char *key, char *out, size_t size)
+{
+    const char *text = fc_json_get_text(form, key);
+    if (!text)
+        return false;
+    text += strspn(text, " \t\r\n");
+    size_t len = strlen(text);
+    while (len > 0 && strchr(" \t\r\n", text[len - 1]))
+        len--;
+    if (!fc_text_valid(fc_span(text, len), 1, size - 1))
+        return false;
+    memcpy(out, text, len);
+    out[len] = 0;
+    return true;
+}
+
+static bool is_url_or_did(const char *text)
+{
+    static const char *const starts[] = {"https://", "http://", "did:"};
+    char key_name[FC_HOME_NAME_BYTES_MAX + 1];
+    fc_hosted_key(text, key_name);
+    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
+        if (strncmp(text, starts[i], strlen(starts[i])) == 0)
+            return text[strlen(starts[i])] && key_name[0] && !strchr(text, ' ');
+    return false;
+}
+
+/* False: the call has been answered. */
+static bool read_form(struct fc_http_call *call, struct fc_hosting *out)
+{
+    struct fc_json_value *form = NULL;
+    bool valid = false;
+    if (fc_json_parse(fc_http_body(call), &form, NULL) != FC_OK)
+        fc_http_fail(call, 400, "JSON", "The body must be JSON with name, country and url.");
+    else if (!get_line(form, "name", out->name, sizeof out->name))
+        fc_http_fail(call, 422, "NAME", "name must be one line of 1 to %d bytes.",
+                     FC_TEXT_BYTES_MAX);
+    else if (!get_line(form, "country", out->country, sizeof out->country) ||
+             strspn(out->country, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != 2)
+        fc_http_fail(call, 422, "COUNTRY", "country must be two capital letters, such as DE.");
+    else if (!get_line(form, "url", out->url, sizeof out->url) || !is_url_or_did(out->url))
+        fc_http_fail(call, 422, "URL", "url must be an HTTP(S) URL or a DID of at most %d bytes.",
+                     FC_TEXT_BYTES_MAX);
+    else
+        valid = true;
+    fc_json_free(form);
+    return valid;
+}
+
+static void put_application(struct fc_json *json, const struct fc_home *home,
+                            const struct fc_charter *charter, const struct fc_hosting *it)
+{
+    struct fc_declines declines = {.count = 0};
+    if (it->state == FC_HOSTING_WAITING || it->state == FC_HOSTING_DECLINED)
+        fc_declines_read(home, charter, &it->subject, NULL, &declines);
+    fc_json_object(json, "application");
+    fc_json_text(json, "state", fc_hosting_state_name(it->state));
+    fc_json_hash(json, "participant", &it->participant);
+    fc_json_text(json, "name", it->name);
+    fc_json_text(json, "country", it->country);
+    fc_json_text(json, "url", it->url);
+    fc_json_key(json, "feed_key", &it->feed_key);
+    fc_json_key(json, "recovery_key", &it->recovery_key);
+    fc_json_time(json, "applied", it->applied_ms);
+    fc_json_uint(json, "signatures", it->signatures);
+    fc_json_uint(json, "needed", charter->admit);
+    fc_json_array(json, "declines");
+    fc_declines_json(json, &declines);
+    fc_json_end(json);
+    fc_json_end(json);
+}
+
+/* `it` and `token` may be NULL. */
+static void reply(struct fc_http_call *call, unsigned status, const struct fc_charter *charter,
+                  const struct fc_hosting *it, const char *token)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    if (it)
+        put_application(json, fc_http_home(call), charter, it);
+    else
+        fc_json_null(json, "application");
+    if (token)
+        fc_json_text(json, "token", token);
+    fc_json_end(json);
+    fc_http_reply_json(call, status, json);
+}
+
+/* NULL: the call has been answered. */
+static const struct fc_charter *charter_of(struct fc_http_call *call,
+                                           const struct fc_ledger **ledger)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica)
+        return NULL;
+    *ledger = fc_replica_ledger(replica);
+    const struct fc_held *held = fc_ledger_charter(*ledger, NULL);
+    if (!held)
+        fc_http_fail(call, 503, "FEDERATION", "This node has not joined a federation yet.");
+    return held ? &held->charter : NULL;
+}
+
+static void answer_applied(struct fc_http_call *call, enum fc_err err,
+                           const struct fc_charter *charter, const struct fc_hosting *it,
+                           const char *token)
+{
+    if (err == FC_OK) {
+        fc_http_audit(call, &it->participant, fc_span(NULL, 0));
+        reply(call, 201, charter, it, token);
+    } else if (err == FC_E_KNOWN) {
+        fc_http_fail(call, 409, "WAITING", "Your previous application is still waiting.");
+    } else if (err == FC_E_AGAIN) {
+        fc_http_set(call, "Retry-After", "86400");
+        fc_http_fail(call, 503, "APPLICATIONS",
+                     "Too many applications are waiting; this node hosts at most %d applicants.",
+                     FC_HOSTING_WAITING_MAX);
+    } else {
+        fc_http_fail_err(call, err, "the application was not stored");
+    }
+}
+
+static void get_application(struct fc_http_call *call)
+{
+    const struct fc_ledger *ledger;
+    struct fc_hosting it;
+    const struct fc_charter *charter = charter_of(call, &ledger);
+    if (!charter)
+        return;
+    enum fc_err err = fc_hosting_find(fc_http_home(call), ledger, &fc_http_caller(call)->id,
+                                      fc_http_now_ms(call), &it);
+    if (err == FC_OK || err == FC_E_MISSING)
+        reply(call, 200, charter, err == FC_OK ? &it : NULL, NULL);
+    else
+        fc_http_fail_err(call, err, "the application cannot be read");
+}
+
+static void post_application(struct fc_http_call *call)
+{
+    const struct fc_ledger *ledger;
+    struct fc_hosting it = {.user = *fc_http_caller(call)};
+    const struct fc_charter *charter = charter_of(call, &ledger);
+    if (charter && read_form(call, &it) && fc_http_share(call))
+        answer_applied(call,
+                       fc_hosting_apply(fc_http_home(call), ledger, &it, fc_http_now_ms(call)),
+                       charter, &it, NULL);
+}
+
+/* The token can do nothing but follow the application, until a grant makes it a publisher's. */
+static enum fc_err make_token(struct fc_http_call *call, struct fc_caller *user,
+                              char text[FC_TOKEN_TEXT_BYTES])
+{
+    struct fc_token token = {.role = FC_TOKEN_APPLICANT, .created_ms = fc_http_now_ms(call)};
+    uint8_t random[TOKEN_NAME_RANDOM_BYTES];
+    char digits[2 * sizeof random + 1];
+    enum fc_err err = fc_entropy_fill(random, sizeof random);
+    if (err != FC_OK)
+        return err;
+    fc_hex(random, sizeof random, digits);
+    (void)snprintf(token.name, sizeof token.name, "applicant-%s", digits);
+    err = fc_token_new(fc_http_home(call), &token, text);
+    if (err == FC_OK)
+        err = fc_token_check(fc_http_home(call), fc_span_str(text), &token);
+    if (err == FC_OK)
+        fc_caller_of_token(&token, user);
+    return err;
+}
+
+static void post_without_account(struct fc_http_call *call)
+{
+    const struct fc_home *home = fc_http_home(call);
+    const struct fc_config_sign_in *config = fc_http_sign_in(call);
+    const struct fc_ledger *ledger;
+    struct fc_hosting it = {.owns_token = true};
+    char text[FC_TOKEN_TEXT_BYTES];
+    if (config->oidc.issuer) {
+        fc_http_fail(call, 403, "SIGN_IN", "Sign in, and apply at /v1/account/application.");
+        return;
+    }
+    if (!fc_http_is_secure(call)) {
+        fc_http_fail(call, 403, "INSECURE", "The response contains a token: use HTTPS.");
+        return;
+    }
+    const struct fc_charter *charter = charter_of(call, &ledger);
+    if (!charter || !read_form(call, &it) || !fc_http_share(call))
+        return;
+    enum fc_err err = make_token(call, &it.user, text);
+    if (err == FC_OK) {
+        err = fc_hosting_apply(home, ledger, &it, fc_http_now_ms(call));
+        if (err != FC_OK && fc_token_revoke(home, it.user.subject) != FC_OK)
+            err = FC_E_IO;
+    }
+    fc_http_set(call, "Cache-Control", "no-store");
+    answer_applied(call, err, charter, &it, text);
+    fc_wipe(text, sizeof text);
+}
+
+static bool read_subjects(struct fc_span body, struct fc_hash *subjects, size_t *count)
+{
+    struct fc_json_value *request = NULL;
+    if (fc_json_parse(body, &request, NULL) != FC_OK)
+        return false;
+    const struct fc_json_value *list = fc_json_get(request, "subjects");
+    *count = fc_json_count(list);
+    bool valid = fc_json_kind(list) == FC_JSON_ARRAY && *count <= FC_PROGRESS_SUBJECTS_MAX;
+    for (size_t i = 0; i < *count && valid; i++) {
+        const char *hex = fc_json_as_text(fc_json_at(list, i));
+        valid = hex && fc_unhex(hex, subjects[i].b, sizeof subjects[i].b) == FC_OK;
+    }
+    fc_json_free(request);
+    return valid;
+}
+
+/* Only who has seen an application can compute its subject. */
+static void post_progress(struct fc_http_call *call)
+{
+    const struct fc_ledger *ledger;
+    struct fc_hash subjects[FC_PROGRESS_SUBJECTS_MAX];
+    size_t count = 0;
+    const struct fc_charter *charter = charter_of(call, &ledger);
+    if (!charter)
+        return;
+    if (!read_subjects(fc_http_body(call), subjects, &count)) {
+        fc_http_fail(call, 400, "JSON", "subjects must be an array of at most %d hashes.",
+                     FC_PROGRESS_SUBJECTS_MAX);
+        return;
+    }
+    struct fc_json *json = fc_json_create();
+    enum fc_err err = fc_progress_answer(fc_http_home(call), charter, subjects, count, json);
+    if (err == FC_OK) {
+        fc_http_reply_json(call, 200, json);
+        return;
+    }
+    fc_json_destroy(json);
+    fc_http_fail_err(call, err, "the pending decisions cannot be read");
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/v1/account/application", get_application, 0,
+     FC_HTTP_APPLICANT | FC_HTTP_IF_APPLY},
+    {FC_HTTP_POST, "/v1/account/application", post_application, FORM_BYTES,
+     FC_HTTP_APPLICANT | FC_HTTP_IF_APPLY},
+    {FC_HTTP_POST, "/v1/hosting/applications", post_without_account, FORM_BYTES,
+     FC_HTTP_OPEN | FC_HTTP_IF_APPLY},
+    {FC_HTTP_POST, "/v1/applications/progress", post_progress, PROGRESS_REQUEST_BYTES,
+     FC_HTTP_OPEN | FC_HTTP_NO_CHANGE},
+};
+const struct fc_http_group fc_api_v1_hosting = {"hosting", routes,
+                                                sizeof routes / sizeof routes[0]};

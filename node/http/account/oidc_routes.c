@@ -1,0 +1,159 @@
+/* Signing in with OpenID Connect. The node stores nothing for a sign-in that is under way: its
+ * state, nonce and PKCE verifier are derived from a random cookie, which binds them to the browser.
+ * Every path ends at /account, so there is no address for another site to choose. */
+#include <stdlib.h>
+
+#include "node/http/auth/provider.h"
+#include "node/http/server/access.h"
+#include "node/http/server/browser.h"
+#include "node/http/server/inside.h"
+#include "store/util/os/entropy.h"
+
+#define CALLBACK_PATH "/v1/session/oidc/callback"
+
+struct attempt {
+    char redirect_uri[FC_HTTP_BASE_BYTES + sizeof CALLBACK_PATH];
+    struct fc_oidc_login login;
+    struct fc_oidc *oidc;
+    struct fc_span code;
+    struct fc_session session;
+    enum fc_err err;
+    char fault[FC_OIDC_FAULT_BYTES];
+};
+
+static void redirect(struct fc_http_call *call, const char *location)
+{
+    fc_http_set(call, "Location", location);
+    fc_http_set(call, "Cache-Control", "private, no-store");
+    fc_http_set(call, "Referrer-Policy", "no-referrer");
+    fc_http_reply_empty(call, 303);
+}
+
+static void derive(const struct fc_http_call *call, const struct fc_hash *cookie,
+                   const char *purpose, char out[65])
+{
+    struct fc_span bytes = fc_span(cookie->b, sizeof cookie->b);
+    fc_hex(fc_sessions_derive(call->server->sessions, purpose, bytes).b, 32, out);
+}
+
+static void prepare(const struct fc_http_call *call, const struct fc_hash *cookie,
+                    struct attempt *attempt)
+{
+    char base[FC_HTTP_BASE_BYTES];
+    (void)snprintf(attempt->redirect_uri, sizeof attempt->redirect_uri, "%s" CALLBACK_PATH,
+                   fc_http_base(call, base));
+    attempt->oidc = call->server->oidc;
+    attempt->login.redirect_uri = attempt->redirect_uri;
+    derive(call, cookie, "fedcat.state", attempt->login.state);
+    derive(call, cookie, "fedcat.nonce", attempt->login.nonce);
+    derive(call, cookie, "fedcat.verifier", attempt->login.verifier);
+}
+
+static void send_to_provider(struct fc_http_call *call)
+{
+    struct attempt attempt = {0};
+    struct fc_hash cookie = {0};
+    struct fc_span prompt;
+    struct fc_buf url = {0};
+    enum fc_err err = fc_entropy_fill(&cookie, sizeof cookie);
+    prepare(call, &cookie, &attempt);
+    attempt.login.reauthenticate = fc_http_query(call, "prompt", &prompt);
+    if (err == FC_OK)
+        err = fc_oidc_login_url(attempt.oidc, &attempt.login, &url);
+    if (err == FC_OK)
+        fc_cookie_set(call, FC_COOKIE_LOGIN, &cookie);
+    redirect(call, err == FC_OK ? (const char *)url.data : "/account?error=PROVIDER");
+    fc_buf_finish(&url);
+}
+
+/* False: the call has been answered. */
+static bool is_available(struct fc_http_call *call)
+{
+    if (!call->server->oidc)
+        fc_http_fail(call, 404, "DISABLED", "This node has no identity provider; use a token.");
+    else if (!fc_http_is_secure(call))
+        redirect(call, "/account?error=INSECURE");
+    return call->outcome == FC_HTTP_NOTHING;
+}
+
+static void get_start(struct fc_http_call *call)
+{
+    if (!is_available(call))
+        return;
+    if (fc_oidc_is_due(call->server->oidc)) {
+        fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, send_to_provider);
+    } else {
+        send_to_provider(call);
+    }
+}
+
+static void redeem(void *kept)
+{
+    struct attempt *attempt = kept;
+    attempt->err = fc_oidc_redeem(attempt->oidc, &attempt->login, attempt->code,
+                                  &attempt->session.caller, attempt->fault);
+}
+
+static void give_up(struct fc_http_call *call, const char *fault, const char *location)
+{
+    fc_log_say(call->server->setup.log, FC_LOG_WARNING, "sign-in failed: %s", fault);
+    fc_cookie_set(call, FC_COOKIE_LOGIN, NULL);
+    redirect(call, location);
+}
+
+static void redeemed(struct fc_http_call *call)
+{
+    struct attempt *attempt = fc_http_kept(call);
+    attempt->session.basis = call->server->oidc_settings;
+    enum fc_err err =
+        attempt->err == FC_OK ? fc_http_start_session(call, &attempt->session) : attempt->err;
+    if (err == FC_OK)
+        redirect(call, "/account");
+    else
+        give_up(call, attempt->err == FC_OK ? fc_err_text(err) : attempt->fault,
+                "/account?error=PROVIDER");
+}
+
+static void refuse_response(struct fc_http_call *call)
+{
+    char error[FC_CALLER_TEXT_BYTES], fault[FC_OIDC_FAULT_BYTES];
+    struct fc_span text = fc_span_str("no code");
+    (void)fc_http_query(call, "error", &text);
+    fc_caller_set_text(error, text);
+    (void)snprintf(fault, sizeof fault, "the identity provider answered \"%s\"", error);
+    give_up(call, fault,
+            strcmp(error, "access_denied") == 0 ? "/account?error=REFUSED"
+                                                : "/account?error=PROVIDER");
+}
+
+static void get_callback(struct fc_http_call *call)
+{
+    struct fc_hash cookie = {0};
+    struct fc_span state, issuer;
+    if (!is_available(call))
+        return;
+    struct attempt *attempt = calloc(1, sizeof *attempt);
+    if (!attempt) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return;
+    }
+    fc_http_keep(call, attempt, free);
+    bool has_cookie = fc_cookie_get(call, FC_COOKIE_LOGIN, &cookie);
+    prepare(call, &cookie, attempt);
+    if (!has_cookie || !fc_http_query(call, "state", &state) ||
+        !fc_span_eq(state, fc_span_str(attempt->login.state)))
+        redirect(call, "/account?error=STATE");
+    else if (fc_http_query(call, "iss", &issuer) && /* RFC 9207 */
+             !fc_span_eq(issuer, fc_span_str(fc_http_sign_in(call)->oidc.issuer)))
+        give_up(call, "the response is from another issuer", "/account?error=PROVIDER");
+    else if (!fc_http_query(call, "code", &attempt->code))
+        refuse_response(call);
+    else
+        fc_http_call_provider(call, redeem, attempt, redeemed);
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/v1/session/oidc", get_start, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
+    {FC_HTTP_GET, "/v1/session/oidc/callback", get_callback, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
+};
+const struct fc_http_group fc_oidc_routes = {"oidc", routes, sizeof routes / sizeof routes[0]};

@@ -1,0 +1,309 @@
+/* Routes of the review page. Each runs `fedcat review --json` as a child process: the page gets
+ * every check of the command, and an unlocked governor key never enters the daemon's memory. */
+#include <inttypes.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/control/render/record_text.h"
+#include "node/http/account/guesses.h"
+#include "node/http/server/browser.h"
+#include "node/os/clock.h"
+#include "node/os/spawn_self.h"
+#include "node/state/home/keyfile.h"
+#include "store/util/pack.h"
+
+enum {
+    PASSPHRASE_BYTES = 1000,
+    BODY_BYTES = 2048,
+    OUTPUT_BYTES = 64 * 1024 * 1024,
+    TIMEOUT_MS = 120 * 1000,
+    MESSAGE_BYTES = 600,
+};
+
+/* The command rewrites to-sign.fcr, and hashing a passphrase takes much memory. */
+static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER; /* guards to-sign.fcr */
+
+struct job {
+    const char *arguments[12];
+    char *key_path, hash_option[80];
+    char decline_option[FC_TEXT_BYTES_MAX + 16];
+    struct fc_key key;
+    bool guessed; /* an attempt is counted that has not proved wrong */
+    struct fc_self_run run;
+    enum fc_err err;
+};
+
+static void job_destroy(void *kept)
+{
+    struct job *job = kept;
+    if (job->guessed)
+        fc_guesses_refund(&job->key);
+    fc_buf_finish(&job->run.output);
+    fc_buf_finish(&job->run.errors);
+    free(job->key_path);
+    free(job);
+}
+
+static bool is_stopping(void *call)
+{
+    return fc_http_stopping(call);
+}
+
+/* NULL: the call has been answered. Otherwise the call owns the job. */
+static struct job *job_create(struct fc_http_call *call)
+{
+    struct job *job = calloc(1, sizeof *job);
+    if (!job) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return NULL;
+    }
+    *job = (struct job){
+        .arguments = {"fedcat", "review", "--json", "--home", fc_http_home(call)->path},
+        .run = {.arguments = job->arguments,
+                .timeout_ms = TIMEOUT_MS,
+                .bytes_max = OUTPUT_BYTES,
+                .stop = is_stopping,
+                .ctx = call}};
+    fc_http_keep(call, job, job_destroy);
+    return job;
+}
+
+static void add_argument(struct job *job, const char *argument)
+{
+    size_t count = 0;
+    while (job->arguments[count])
+        count++;
+    job->arguments[count] = argument;
+}
+
+static bool says(const struct job *job, const char *text)
+{
+    return job->run.errors.len > 0 &&
+           memmem(job->run.errors.data, job->run.errors.len, text, strlen(text));
+}
+
+static bool is_wrong_passphrase(const struct job *job)
+{
+    return job->err == FC_OK && job->run.status == FC_EXIT_FAILED &&
+           says(job, ": wrong passphrase");
+}
+
+static void work(void *kept)
+{
+    struct job *job = kept;
+    pthread_mutex_lock(&one_at_a_time);
+    job->err = fc_run_self(&job->run);
+    pthread_mutex_unlock(&one_at_a_time);
+    if (is_wrong_passphrase(job))
+        job->guessed = false;
+}
+
+/* The last of the command's messages, as the cause of a failure is. */
+static struct fc_span last_message(const struct job *job)
+{
+    struct fc_span text = fc_buf_span(&job->run.errors);
+    text.len -= text.len > 0 && text.data[text.len - 1] == '\n';
+    const uint8_t *end = text.len > 0 ? memrchr(text.data, '\n', text.len) : NULL;
+    if (end)
+        text = fc_span(end + 1, text.len - (size_t)(end + 1 - text.data));
+    return text.len > 0 ? fc_span(text.data, fc_utf8_fit(text, MESSAGE_BYTES))
+                        : fc_span_str("fedcat review failed.");
+}
+
+/* Returns false if the command succeeded and the call is still to be answered. */
+static bool answer_failure(struct fc_http_call *call, const struct job *job)
+{
+    struct fc_span message = last_message(job);
+    int status = job->run.status;
+    if (job->err != FC_OK)
+        fc_http_fail_err(call, job->err, "fedcat review did not finish");
+    else if (is_wrong_passphrase(job))
+        fc_http_fail(call, 403, "PASSPHRASE", "The passphrase is wrong; nothing was signed.");
+    else if (status == FC_EXIT_MISSING && says(job, "no pending record has that hash"))
+        fc_http_fail(call, 409, "CHANGED",
+                     "No pending record has this hash any more; nothing was signed.");
+    else if (status != FC_EXIT_OK)
+        fc_http_fail(call, status == FC_EXIT_REFUSED ? 409 : 500,
+                     status == FC_EXIT_REFUSED ? "REFUSED" : "REVIEW", "%.*s", (int)message.len,
+                     (const char *)message.data);
+    return job->err != FC_OK || status != FC_EXIT_OK;
+}
+
+static void put_notes(struct fc_json *json, const struct job *job)
+{
+    struct fc_span rest = fc_buf_span(&job->run.errors);
+    const uint8_t *end;
+    fc_json_array(json, "notes");
+    while (rest.len > 0 && (end = memchr(rest.data, '\n', rest.len))) {
+        struct fc_span line = fc_span(rest.data, (size_t)(end - rest.data));
+        if (line.len > 0 && fc_utf8_valid(line))
+            fc_json_span(json, NULL, line);
+        rest = fc_span(end + 1, rest.len - line.len - 1);
+    }
+    fc_json_end(json);
+}
+
+/* Reads the public part of a governor key in keys/. It need not be in the charter: a new governor
+ * signs the charter that names her. */
+static bool read_key(const struct fc_home *home, const char *name, struct fc_keyfile *key)
+{
+    char *path = NULL;
+    bool found = fc_home_key_path(home, "governor", name, &path) == FC_OK &&
+                 fc_keyfile_read(path, key) == FC_OK;
+    free(path);
+    return found;
+}
+
+static void put_keys(struct fc_json *json, const struct fc_home *home,
+                     const struct fc_ledger *ledger)
+{
+    char **names = NULL, governor[FC_TEXT_BYTES_MAX + 1];
+    size_t count = 0;
+    struct fc_keyfile key;
+    if (fc_home_keys(home, "governor", &names, &count) != FC_OK)
+        count = 0;
+    fc_json_array(json, "keys");
+    for (size_t i = 0; i < count; i++) {
+        if (!read_key(home, names[i], &key))
+            continue;
+        fc_record_signer(ledger, &key.public_key, governor, sizeof governor);
+        fc_json_object(json, NULL);
+        fc_json_text(json, "name", names[i]);
+        fc_json_text(json, "governor", governor);
+        fc_json_key(json, "key", &key.public_key);
+        fc_json_bool(json, "sealed", key.sealed);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_home_names_free(names, count);
+}
+
+static void answer(struct fc_http_call *call)
+{
+    const struct job *job = fc_http_kept(call);
+    struct fc_replica *replica = answer_failure(call, job) ? NULL : fc_http_replica(call);
+    if (!replica)
+        return;
+    const struct fc_ledger *ledger = fc_replica_ledger(replica);
+    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_bool(json, "confidential", fc_http_is_confidential(call));
+    put_keys(json, fc_http_home(call), ledger);
+    if (charter)
+        fc_record_json(json, "charter", &charter->record, ledger);
+    fc_json_embed(json, "review", fc_buf_span(&job->run.output));
+    put_notes(json, job);
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+}
+
+static void get_review(struct fc_http_call *call)
+{
+    if (job_create(call))
+        fc_http_work(call, work, answer);
+}
+
+/* False: the call has been answered. */
+static bool choose_key(struct fc_http_call *call, struct job *job)
+{
+    struct fc_span given = fc_span_str("");
+    struct fc_keyfile key;
+    char name[FC_HOME_NAME_BYTES_MAX + 2];
+    (void)fc_http_query(call, "key", &given);
+    (void)snprintf(name, sizeof name, "%.*s", (int)given.len, (const char *)given.data);
+    if (!read_key(fc_http_home(call), name, &key)) {
+        fc_http_fail(call, 422, "KEY", "key must name a governor key on this node.");
+        return false;
+    }
+    if (!key.sealed) {
+        fc_http_fail(call, 403, "UNSEALED",
+                     "A key without a passphrase is never used from the browser. Protect it with "
+                     "fedcat key seal.");
+        return false;
+    }
+    job->key = key.public_key;
+    if (fc_home_key_path(fc_http_home(call), "governor", name, &job->key_path) == FC_OK)
+        return true;
+    fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    return false;
+}
+
+/* The body is the passphrase and, to decline, a second line with the reason. It is not JSON, so
+ * that no parser leaves copies. False: the call has been answered. */
+static bool read_body(struct fc_http_call *call, bool declining, struct job *job)
+{
+    struct fc_span body = fc_http_body(call), reason = fc_span_str("");
+    const uint8_t *end = body.len > 0 ? memchr(body.data, '\n', body.len) : NULL;
+    job->run.input = end ? fc_span(body.data, (size_t)(end - body.data)) : body;
+    if (end)
+        reason = fc_span(end + 1, body.len - job->run.input.len - 1);
+    if (job->run.input.len == 0 || job->run.input.len > PASSPHRASE_BYTES) {
+        fc_http_fail(call, 403, "PASSPHRASE", "The first line of the body must be the passphrase.");
+        return false;
+    }
+    if (declining && !fc_text_valid(reason, 1, FC_TEXT_BYTES_MAX)) {
+        fc_http_fail(call, 422, "REASON",
+                     "The second line of the body must be a reason of 1 to %d bytes.",
+                     FC_TEXT_BYTES_MAX);
+        return false;
+    }
+    if (declining) {
+        (void)snprintf(job->decline_option, sizeof job->decline_option, "--decline=%.*s",
+                       (int)reason.len, (const char *)reason.data);
+        add_argument(job, job->decline_option);
+    }
+    return true;
+}
+
+static void decide(struct fc_http_call *call, bool declining)
+{
+    struct fc_hash hash;
+    char hex[65], seconds[24];
+    if (!fc_http_is_confidential(call)) {
+        fc_http_fail(call, 403, "INSECURE",
+                     "A passphrase is accepted only over HTTPS or from this machine.");
+        return;
+    }
+    struct job *job = fc_http_param_hash(call, "hash", &hash) ? job_create(call) : NULL;
+    if (!job || !choose_key(call, job) || !read_body(call, declining, job))
+        return;
+    uint64_t wait_s = fc_guesses_take(&job->key, fc_clock_mono_us());
+    if (wait_s > 0) {
+        (void)snprintf(seconds, sizeof seconds, "%" PRIu64, wait_s);
+        fc_http_set(call, "Retry-After", seconds);
+        fc_http_fail(call, 429, "GUESSES",
+                     "Too many wrong passphrases for this key; try again in %s seconds.", seconds);
+        return;
+    }
+    job->guessed = true;
+    fc_hex(hash.b, sizeof hash.b, hex);
+    (void)snprintf(job->hash_option, sizeof job->hash_option, "--hash=%s", hex);
+    add_argument(job, job->hash_option);
+    add_argument(job, "--key");
+    add_argument(job, job->key_path);
+    add_argument(job, "--passphrase-file=-");
+    fc_http_work(call, work, answer);
+}
+
+static void post_sign(struct fc_http_call *call)
+{
+    decide(call, false);
+}
+
+static void post_decline(struct fc_http_call *call)
+{
+    decide(call, true);
+}
+
+enum { GOVERNOR = FC_HTTP_GOVERNOR | FC_HTTP_IF_REVIEW };
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/v1/account/review", get_review, 0, GOVERNOR},
+    {FC_HTTP_POST, "/v1/account/review/{hash}/sign", post_sign, BODY_BYTES,
+     GOVERNOR | FC_HTTP_SECRET_BODY},
+    {FC_HTTP_POST, "/v1/account/review/{hash}/decline", post_decline, BODY_BYTES,
+     GOVERNOR | FC_HTTP_SECRET_BODY},
+};
+const struct fc_http_group fc_api_v1_review = {"review", routes, sizeof routes / sizeof routes[0]};

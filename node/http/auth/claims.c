@@ -1,0 +1,214 @@
+#include "node/http/auth/claims.h"
+
+#include <strings.h>
+
+#include "node/http/auth/jws.h"
+#include "store/util/ascii.h"
+
+enum { CLOCK_SKEW_S = 60 };
+
+/* The first value of a claim that is one value or an array; see next_value. */
+static const struct fc_json_view *first_value(const struct fc_json_view *claim)
+{
+    return claim && claim->kind == FC_JSON_ARRAY ? claim->first : claim;
+}
+
+static const struct fc_json_view *next_value(const struct fc_json_view *claim,
+                                             const struct fc_json_view *value)
+{
+    return value == claim ? NULL : value->next;
+}
+
+static bool has_value(const struct fc_json_view *claim, const char *wanted)
+{
+    for (const struct fc_json_view *at = first_value(claim); at; at = next_value(claim, at)) {
+        bool has_text = at->kind == FC_JSON_TEXT || at->kind == FC_JSON_INT;
+        if (has_text && fc_span_eq(at->text, fc_span_str(wanted)))
+            return true;
+        if (at->kind == FC_JSON_BOOL && strcmp(wanted, at->truth ? "true" : "false") == 0)
+            return true;
+    }
+    return false;
+}
+
+static bool text_is(const struct fc_json_view *claims, const char *name, const char *wanted)
+{
+    return fc_span_eq(fc_jws_text(claims, name), fc_span_str(wanted));
+}
+
+static bool read_time(const struct fc_json_view *claims, const char *name, double *seconds)
+{
+    const struct fc_json_view *value = fc_json_view_get(claims, name);
+    bool is_number = value && (value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL);
+    if (is_number)
+        *seconds = fc_json_view_real(value);
+    return is_number;
+}
+
+const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc_json_view *claims,
+                            const char *nonce, uint64_t now_ms)
+{
+    const struct fc_json_view *audience = fc_json_view_get(claims, "aud");
+    const char *ours = !nonce && config->audience ? config->audience : config->client_id;
+    struct fc_span subject = fc_jws_text(claims, "sub");
+    double now_s = (double)now_ms / 1000, time_s = 0;
+    if (!text_is(claims, "iss", config->issuer))
+        return "it is from another issuer (iss)";
+    if (!has_value(audience, ours))
+        return "it is for another audience (aud)";
+    bool shared = audience->kind == FC_JSON_ARRAY && audience->count > 1;
+    if (nonce && (shared || fc_json_view_get(claims, "azp")) && !text_is(claims, "azp", ours))
+        return "it was issued to another client (azp)";
+    if (nonce && !text_is(claims, "nonce", nonce))
+        return "it belongs to another sign-in (nonce)";
+    if (subject.len == 0 || subject.len >= FC_CALLER_TEXT_BYTES)
+        return "it names no user (sub)";
+    if (!read_time(claims, "exp", &time_s))
+        return "it has no expiry time (exp)";
+    if (time_s + CLOCK_SKEW_S <= now_s)
+        return "it has expired (exp)";
+    if (read_time(claims, "nbf", &time_s) && time_s - CLOCK_SKEW_S > now_s)
+        return "it is not valid yet (nbf)";
+    return NULL;
+}
+
+/* Keycloak and Cognito state the type, and only ID tokens have hashes of other tokens. Some
+ * providers copy the nonce into access tokens, but those have a scope. */
+bool fc_claims_are_id_token(const struct fc_json_view *header, const struct fc_json_view *claims)
+{
+    const struct fc_span type = fc_jws_text(header, "typ");
+    if (text_is(claims, "typ", "ID") || text_is(claims, "token_use", "id"))
+        return true;
+    if (fc_ascii_eq(type, "at+jwt") || fc_ascii_eq(type, "application/at+jwt") ||
+        text_is(claims, "typ", "Bearer") || text_is(claims, "token_use", "access"))
+        return false;
+    return fc_json_view_get(claims, "at_hash") || fc_json_view_get(claims, "c_hash") ||
+           (fc_json_view_get(claims, "nonce") && !fc_json_view_get(claims, "scope") &&
+            !fc_json_view_get(claims, "scp"));
+}
+
+void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_json_view *claims,
+                        struct fc_caller *caller)
+{
+    struct fc_span subject = fc_jws_text(claims, "sub");
+    struct fc_span terminated_issuer = fc_span(config->issuer, strlen(config->issuer) + 1);
+    *caller = (struct fc_caller){.method = FC_CALLER_OIDC, .may_apply = true};
+    caller->id = fc_hash2("fedcat.user.1", terminated_issuer, subject);
+    fc_caller_set_text(caller->issuer, fc_span_str(config->issuer));
+    fc_caller_set_text(caller->subject, subject);
+    fc_caller_set_text(caller->name, subject);
+}
+
+/* Finds "realm_access.roles". A name may itself contain dots, as URLs do. */
+static const struct fc_json_view *find_claim(const struct fc_json_view *object, const char *path)
+{
+    const struct fc_json_view *found = fc_json_view_get(object, path);
+    if (found || object->kind != FC_JSON_OBJECT)
+        return found;
+    for (const struct fc_json_view *at = object->first; at && !found; at = at->next) {
+        if (at->name.len < strlen(path) && path[at->name.len] == '.' &&
+            fc_span_begins(fc_span_str(path), at->name))
+            found = find_claim(at, path + at->name.len + 1);
+    }
+    return found;
+}
+
+/* Users can often type any address into their profile, so only a verified one counts. */
+static struct fc_span verified_email(const struct fc_json_view *claims)
+{
+    return has_value(fc_json_view_get(claims, "email_verified"), "true")
+               ? fc_jws_text(claims, "email")
+               : fc_span_str("");
+}
+
+/* `wanted` is an address, or "@" and a domain. */
+static bool email_matches(struct fc_span email, const char *wanted)
+{
+    size_t len = strlen(wanted);
+    return (wanted[0] == '@' ? email.len > len : email.len == len) &&
+           strncasecmp((const char *)email.data + email.len - len, wanted, len) == 0;
+}
+
+static bool has_word(struct fc_span words, const char *wanted)
+{
+    for (size_t start = 0, end = 0; start < words.len; start = ++end) {
+        while (end < words.len && words.data[end] != ' ')
+            end++;
+        if (fc_span_eq(fc_span(words.data + start, end - start), fc_span_str(wanted)))
+            return true;
+    }
+    return false;
+}
+
+static bool role_matches(const struct fc_config_role *role, const struct fc_json_view *claims)
+{
+    if (strcmp(role->claim, "email") == 0)
+        return email_matches(verified_email(claims), role->value);
+    bool is_scope = strcmp(role->claim, "scope") == 0 || strcmp(role->claim, "scp") == 0;
+    return has_value(find_claim(claims, role->claim), role->value) ||
+           (is_scope && has_word(fc_jws_text(claims, role->claim), role->value));
+}
+
+static enum fc_err add_listed(const struct fc_json_view *claim, struct fc_caller *caller)
+{
+    enum fc_err err = FC_OK;
+    for (const struct fc_json_view *at = first_value(claim); at && err == FC_OK;
+         at = next_value(claim, at)) {
+        char digits[65] = "";
+        struct fc_hash participant;
+        if (at->kind != FC_JSON_TEXT || at->text.len != 64)
+            continue;
+        memcpy(digits, at->text.data, 64);
+        if (fc_unhex(digits, participant.b, sizeof participant.b) == FC_OK)
+            err = fc_caller_add_participant(caller, &participant);
+    }
+    return err;
+}
+
+static void set_name(const struct fc_json_view *claims, struct fc_caller *caller)
+{
+    const struct fc_span email = verified_email(claims);
+    const struct fc_span names[] = {fc_jws_text(claims, "name"),
+                                    fc_jws_text(claims, "preferred_username"), email};
+    if (email.len > 0 && email.len < FC_CALLER_TEXT_BYTES)
+        fc_caller_set_text(caller->email, email);
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if (names[i].len > 0) {
+            fc_caller_set_text(caller->name, names[i]);
+            return;
+        }
+    }
+}
+
+enum fc_err fc_claims_apply(const struct fc_config_oidc *config, const struct fc_json_view *claims,
+                            struct fc_caller *caller)
+{
+    enum fc_err err = FC_OK;
+    set_name(claims, caller);
+    if (config->participants_claim)
+        err = add_listed(find_claim(claims, config->participants_claim), caller);
+    for (uint32_t i = 0; i < config->role_count && err == FC_OK; i++) {
+        const struct fc_config_role *role = &config->roles[i];
+        if (!role_matches(role, claims))
+            continue;
+        if (role->governor)
+            caller->governor = true;
+        else if (role->reads)
+            err = fc_caller_add_reading(caller, &role->participant);
+        else if (role->reader)
+            caller->reader = true;
+        else
+            err = fc_caller_add_participant(caller, &role->participant);
+    }
+    return err;
+}
+
+bool fc_claims_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims)
+{
+    for (uint32_t i = 0; i < config->role_count; i++) {
+        if (!find_claim(claims, config->roles[i].claim))
+            return false;
+    }
+    return fc_json_view_get(claims, "name") && fc_json_view_get(claims, "email_verified") &&
+           (!config->participants_claim || find_claim(claims, config->participants_claim));
+}

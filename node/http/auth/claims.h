@@ -1,0 +1,28 @@
+/* Claims of an identity provider: whether they are meant for this node (OpenID Connect Core,
+ * 3.1.3.7; RFC 9068, 4), and which roles they give. */
+#ifndef FC_NODE_HTTP_AUTH_CLAIMS_H
+#define FC_NODE_HTTP_AUTH_CLAIMS_H
+
+#include "node/state/access/caller.h"
+#include "node/state/config/config_sign_in.h"
+#include "store/util/json/view.h"
+
+/* NULL if the claims are valid now; else a constant phrase that says why not. `nonce` is that of
+ * an ID token, or NULL for a bearer token. */
+const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc_json_view *claims,
+                            const char *nonce, uint64_t now_ms);
+/* Whether a JWT is plainly an ID token. That only tells a client who signed in, and is handled with
+ * less care than an access token. */
+bool fc_claims_are_id_token(const struct fc_json_view *header, const struct fc_json_view *claims);
+/* Makes `caller` the user whom checked claims name, without roles. */
+void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_json_view *claims,
+                        struct fc_caller *caller);
+/* Adds the name, e-mail address and roles of a token or a UserInfo response. FC_E_BOUND: too many
+ * participants. */
+FC_MUST_USE enum fc_err fc_claims_apply(const struct fc_config_oidc *config,
+                                        const struct fc_json_view *claims,
+                                        struct fc_caller *caller);
+/* Whether the name, the e-mail address and every claim that the configuration uses are there. */
+bool fc_claims_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims);
+
+#endif

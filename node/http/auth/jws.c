@@ -1,0 +1,137 @@
+#include "node/http/auth/jws.h"
+
+#include <strings.h>
+
+#include "store/util/json/base64.h"
+#include "store/util/json/view_load.h"
+
+struct fc_span fc_jws_text(const struct fc_json_view *object, const char *name)
+{
+    const struct fc_json_view *value = object ? fc_json_view_get(object, name) : NULL;
+    return value && value->kind == FC_JSON_TEXT ? value->text : fc_span_str("");
+}
+
+static struct fc_hash key_id(const struct fc_json_view *object)
+{
+    return fc_hash("fedcat.kid.1", fc_jws_text(object, "kid"));
+}
+
+static enum fc_err add_key(struct fc_jwks *set, const struct fc_json_view *jwk)
+{
+    struct fc_jwks_key key = {.id = key_id(jwk)};
+    enum fc_err err = fc_did_jwk_key(jwk, &key.key);
+    if (err == FC_OK && set->count < FC_JWKS_KEYS_MAX) {
+        set->keys[set->count++] = key;
+        return FC_OK;
+    }
+    fc_did_key_finish(&key.key);
+    return err == FC_OK ? FC_E_BOUND : err == FC_E_NOMEM ? err : FC_OK;
+}
+
+enum fc_err fc_jwks_read(struct fc_span text, struct fc_jwks *set)
+{
+    struct fc_arena arena = {0};
+    struct fc_strict_fault fault;
+    const struct fc_json_view *root = NULL;
+    set->count = 0;
+    enum fc_err err = fc_json_view_load(&arena, text, true, &root, &fault);
+    const struct fc_json_view *keys = err == FC_OK ? fc_json_view_get(root, "keys") : NULL;
+    const struct fc_json_view *jwk = keys && keys->kind == FC_JSON_ARRAY ? keys->first : NULL;
+    for (; jwk && err == FC_OK; jwk = jwk->next)
+        err = add_key(set, jwk);
+    fc_arena_finish(&arena);
+    return err == FC_OK && set->count == 0 ? FC_E_MISSING : err;
+}
+
+void fc_jwks_finish(struct fc_jwks *set)
+{
+    for (size_t i = 0; i < set->count; i++)
+        fc_did_key_finish(&set->keys[i].key);
+    set->count = 0;
+}
+
+static enum fc_err decode_parts(struct fc_span text, struct fc_jws *jws)
+{
+    size_t start = 0;
+    if (text.len == 0 || text.len > FC_JWS_BYTES_MAX)
+        return FC_E_FORMAT;
+    for (size_t i = 0; i < 3; i++) {
+        const uint8_t *dot = memchr(text.data + start, '.', text.len - start);
+        size_t end = dot ? (size_t)(dot - text.data) : text.len;
+        if ((i < 2) != (dot != NULL) || end == start)
+            return FC_E_FORMAT;
+        enum fc_err err =
+            fc_base64url_decode(fc_span(text.data + start, end - start), &jws->parts[i]);
+        if (err != FC_OK)
+            return err;
+        if (i == 1)
+            jws->signed_bytes = fc_span(text.data, end);
+        start = end + 1;
+    }
+    return FC_OK;
+}
+
+static enum fc_err read_object(struct fc_jws *jws, size_t part, const struct fc_json_view **out)
+{
+    struct fc_json_fault fault;
+    enum fc_err err =
+        fc_json_view_read(&jws->arena, fc_buf_span(&jws->parts[part]), NULL, out, &fault);
+    return err == FC_OK && (*out)->kind != FC_JSON_OBJECT ? FC_E_FORMAT : err;
+}
+
+/* Other JWTs of the same issuer, such as logout tokens, must not sign anyone in (RFC 8725, 3.11).
+ */
+static bool has_known_type(const struct fc_json_view *header)
+{
+    static const char *const types[] = {"", "jwt", "at+jwt", "application/at+jwt"};
+    struct fc_span type = fc_jws_text(header, "typ");
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
+        if (type.len == strlen(types[i]) &&
+            strncasecmp((const char *)type.data, types[i], type.len) == 0)
+            return true;
+    }
+    return false;
+}
+
+enum fc_err fc_jws_open(struct fc_span text, struct fc_jws *jws)
+{
+    char name[16] = "";
+    *jws = (struct fc_jws){0};
+    enum fc_err err = decode_parts(text, jws);
+    if (err == FC_OK)
+        err = read_object(jws, 0, &jws->header);
+    if (err == FC_OK)
+        err = read_object(jws, 1, &jws->claims);
+    if (err != FC_OK)
+        return err == FC_E_NOMEM ? err : FC_E_FORMAT;
+    struct fc_span alg = fc_jws_text(jws->header, "alg");
+    if (alg.len < sizeof name)
+        memcpy(name, alg.data, alg.len);
+    jws->alg = fc_jose_alg(name);
+    return jws->alg && has_known_type(jws->header) && !fc_json_view_get(jws->header, "crit")
+               ? FC_OK
+               : FC_E_FORMAT;
+}
+
+void fc_jws_finish(struct fc_jws *jws)
+{
+    fc_arena_finish(&jws->arena);
+    for (size_t i = 0; i < 3; i++)
+        fc_buf_finish(&jws->parts[i]);
+}
+
+enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_jwks *set)
+{
+    const struct fc_hash id = key_id(jws->header);
+    bool named = fc_jws_text(jws->header, "kid").len > 0;
+    for (size_t i = 0; i < set->count; i++) {
+        const struct fc_did_key *key = &set->keys[i].key;
+        if ((named && !fc_hash_eq(&id, &set->keys[i].id)) ||
+            (key->algorithm[0] && fc_jose_alg(key->algorithm) != jws->alg))
+            continue;
+        if (fc_jose_verify(key->key, jws->alg, jws->signed_bytes, fc_buf_span(&jws->parts[2])) ==
+            FC_OK)
+            return FC_OK;
+    }
+    return FC_E_SIGNATURE;
+}

@@ -1,0 +1,456 @@
+#include "node/http/auth/provider.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+
+#include "node/http/auth/claims.h"
+#include "node/http/auth/jws.h"
+#include "node/os/clock.h"
+#include "node/os/fetch.h"
+#include "store/util/append.h"
+#include "store/util/json/base64.h"
+#include "store/util/os/file.h"
+#include "store/util/percent.h"
+
+enum {
+    OIDC_RESPONSE_BYTES_MAX = 1024 * 1024,
+    SECRET_FILE_BYTES = 4096,
+    TIMEOUT_MS = 10 * 1000,
+    RETRY_MS = 10 * 1000,            /* between two fetches of the keys that clients can cause */
+    FRESH_MS = 15 * 60 * 1000,       /* after which a withdrawn key stops working */
+    USABLE_MS = 24 * 60 * 60 * 1000, /* while the provider cannot be reached */
+};
+
+struct endpoints {
+    char authorization[FC_FETCH_URL_BYTES], token[FC_FETCH_URL_BYTES], keys[FC_FETCH_URL_BYTES];
+    char userinfo[FC_FETCH_URL_BYTES]; /* may be empty */
+    bool secret_in_body;
+};
+
+struct fc_oidc {
+    const struct fc_config_oidc *config;
+    const struct fc_log *log;
+    struct fc_buf secret; /* empty: a public client */
+    atomic_bool stop;
+    pthread_mutex_t fetching; /* guards a whole refresh; taken before `mutex` */
+    pthread_mutex_t mutex;    /* guards the rest; never held during a request */
+    struct endpoints endpoints;
+    struct fc_jwks keys;
+    uint64_t fetched_ms, tried_ms; /* monotonic; 0: never */
+};
+
+/* Editors add a byte order mark and a final newline. */
+static enum fc_err read_secret(const char *path, struct fc_buf *secret)
+{
+    struct fc_buf file = {0};
+    enum fc_err err = fc_file_read(path, SECRET_FILE_BYTES, &file);
+    size_t start = fc_span_begins(fc_buf_span(&file), fc_span_str("\xef\xbb\xbf")) ? 3 : 0;
+    size_t end = file.len;
+    while (end > start && file.data[end - 1] <= ' ')
+        end--;
+    if (err == FC_OK && (end == start || memchr(file.data, 0, end)))
+        err = FC_E_FORMAT;
+    if (err == FC_OK) {
+        fc_buf_append(secret, file.data + start, end - start);
+        err = fc_buf_check(secret);
+        fc_wipe(file.data, file.len);
+    }
+    fc_buf_finish(&file);
+    return err;
+}
+
+enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_home *home,
+                           const struct fc_log *log, struct fc_oidc **out, char *fault,
+                           size_t fault_bytes)
+{
+    const char *file = config->client_secret_file;
+    struct fc_oidc *oidc = *out = calloc(1, sizeof *oidc);
+    if (!oidc)
+        return FC_E_NOMEM;
+    oidc->config = config;
+    oidc->log = log;
+    pthread_mutex_init(&oidc->fetching, NULL);
+    pthread_mutex_init(&oidc->mutex, NULL);
+    if (!file)
+        return FC_OK;
+    char *path = file[0] == '/' ? strdup(file) : fc_home_path(home, file);
+    enum fc_err err = path ? read_secret(path, &oidc->secret) : FC_E_NOMEM;
+    if (err != FC_OK) {
+        (void)snprintf(fault, fault_bytes, "client_secret_file: %s: %s", path ? path : file,
+                       err == FC_E_FORMAT ? "the file must contain the secret as UTF-8 text"
+                                          : fc_file_err_text(err));
+        fc_oidc_destroy(oidc);
+        *out = NULL;
+    }
+    free(path);
+    return err;
+}
+
+void fc_oidc_stop(struct fc_oidc *oidc)
+{
+    if (oidc)
+        atomic_store(&oidc->stop, true);
+}
+
+void fc_oidc_destroy(struct fc_oidc *oidc)
+{
+    if (!oidc)
+        return;
+    if (oidc->secret.data)
+        fc_wipe(oidc->secret.data, oidc->secret.len);
+    fc_buf_finish(&oidc->secret);
+    fc_jwks_finish(&oidc->keys);
+    pthread_mutex_destroy(&oidc->fetching);
+    pthread_mutex_destroy(&oidc->mutex);
+    free(oidc);
+}
+
+struct response {
+    struct fc_buf body;
+    struct fc_arena arena;
+    const struct fc_json_view *json;
+};
+
+static void response_finish(struct response *response)
+{
+    fc_buf_finish(&response->body);
+    fc_arena_finish(&response->arena);
+}
+
+/* Sends a request that must be answered with 200 and JSON. Redirects are not followed: they would
+ * take secrets along. */
+static enum fc_err ask(struct fc_oidc *oidc, const struct fc_fetch_request *request,
+                       struct response *response, char fault[FC_OIDC_FAULT_BYTES])
+{
+    const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
+                                         .bytes_max = OIDC_RESPONSE_BYTES_MAX,
+                                         .accept = "application/json",
+                                         .no_redirects = true,
+                                         .stop = &oidc->stop};
+    struct fc_fetch *fetch = NULL;
+    struct fc_fetch_head head;
+    struct fc_json_fault syntax;
+    char why[FC_CALLER_TEXT_BYTES] = "out of memory";
+    unsigned status = 0;
+    enum fc_err err = fc_fetch_create(&setup, &fetch);
+    if (err == FC_OK)
+        err = fc_fetch_ask(fetch, request, &response->body, &head, &status, why, sizeof why);
+    fc_fetch_destroy(fetch);
+    if (err != FC_OK) {
+        (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "%.140s: %s", request->url, why);
+        return FC_E_IO;
+    }
+    bool is_json =
+        response->body.len > 0 && fc_json_view_read(&response->arena, fc_buf_span(&response->body),
+                                                    NULL, &response->json, &syntax) == FC_OK;
+    if (is_json && status == 200)
+        return FC_OK;
+    fc_caller_set_text(why,
+                       is_json ? fc_jws_text(response->json, "error") : fc_span_str("no JSON"));
+    (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "%.140s: status %u, %.100s", request->url, status,
+                   why);
+    return FC_E_IO;
+}
+
+static bool read_endpoint(const struct fc_json_view *metadata, const char *name,
+                          char url[FC_FETCH_URL_BYTES])
+{
+    struct fc_span text = fc_jws_text(metadata, name);
+    bool fits = text.len < FC_FETCH_URL_BYTES;
+    for (size_t i = 0; i < text.len; i++)
+        fits = fits && text.data[i] > ' ' && text.data[i] < 0x7f;
+    (void)snprintf(url, FC_FETCH_URL_BYTES, "%.*s", fits ? (int)text.len : 0,
+                   (const char *)text.data);
+    if (!fc_url_is_secure(url))
+        url[0] = 0;
+    return url[0] != 0;
+}
+
+/* client_secret_basic is the default (Discovery, section 3). */
+static bool needs_secret_in_body(const struct fc_json_view *metadata)
+{
+    const struct fc_json_view *methods =
+        fc_json_view_get(metadata, "token_endpoint_auth_methods_supported");
+    if (!methods || methods->kind != FC_JSON_ARRAY)
+        return false;
+    for (const struct fc_json_view *at = methods->first; at; at = at->next) {
+        if (fc_json_view_is(at, "client_secret_basic"))
+            return false;
+    }
+    return true;
+}
+
+static enum fc_err discover(struct fc_oidc *oidc, struct endpoints *out,
+                            char fault[FC_OIDC_FAULT_BYTES])
+{
+    const char *issuer = oidc->config->issuer;
+    char url[FC_FETCH_URL_BYTES], named[FC_CALLER_TEXT_BYTES];
+    struct response response = {0};
+    (void)snprintf(url, sizeof url, "%s%s.well-known/openid-configuration", issuer,
+                   issuer[strlen(issuer) - 1] == '/' ? "" : "/");
+    enum fc_err err = ask(oidc, &(struct fc_fetch_request){.url = url}, &response, fault);
+    const struct fc_json_view *metadata = response.json;
+    if (err == FC_OK && !fc_span_eq(fc_jws_text(metadata, "issuer"), fc_span_str(issuer))) {
+        fc_caller_set_text(named, fc_jws_text(metadata, "issuer"));
+        (void)snprintf(fault, FC_OIDC_FAULT_BYTES,
+                       "the provider calls itself \"%s\"; http.sign_in.oidc.issuer must be exactly "
+                       "that",
+                       named);
+        err = FC_E_FORMAT;
+    } else if (err == FC_OK &&
+               (!read_endpoint(metadata, "authorization_endpoint", out->authorization) ||
+                !read_endpoint(metadata, "token_endpoint", out->token) ||
+                !read_endpoint(metadata, "jwks_uri", out->keys))) {
+        (void)snprintf(fault, FC_OIDC_FAULT_BYTES,
+                       "%.200s: authorization_endpoint, token_endpoint and jwks_uri must be https "
+                       "URLs",
+                       url);
+        err = FC_E_FORMAT;
+    } else if (err == FC_OK) {
+        (void)read_endpoint(metadata, "userinfo_endpoint", out->userinfo);
+        out->secret_in_body = needs_secret_in_body(metadata);
+    }
+    response_finish(&response);
+    return err;
+}
+
+static enum fc_err fetch_keys(struct fc_oidc *oidc, const char *url, struct fc_jwks *keys,
+                              char fault[FC_OIDC_FAULT_BYTES])
+{
+    struct response response = {0};
+    enum fc_err err = ask(oidc, &(struct fc_fetch_request){.url = url}, &response, fault);
+    if (err == FC_OK && (err = fc_jwks_read(fc_buf_span(&response.body), keys)) != FC_OK)
+        (void)snprintf(fault, FC_OIDC_FAULT_BYTES,
+                       "%.200s: expected 1 to %d public signing keys (RSA, EC or Ed25519)", url,
+                       FC_JWKS_KEYS_MAX);
+    response_finish(&response);
+    return err;
+}
+
+static uint64_t mono_ms(void)
+{
+    return fc_clock_mono_us() / 1000 + 1;
+}
+
+static bool is_within(uint64_t since_ms, uint64_t span_ms)
+{
+    return since_ms > 0 && mono_ms() - since_ms < span_ms;
+}
+
+static void refresh(struct fc_oidc *oidc, uint64_t unless_within_ms)
+{
+    char fault[FC_OIDC_FAULT_BYTES];
+    struct endpoints endpoints;
+    struct fc_jwks keys = {0};
+    pthread_mutex_lock(&oidc->fetching); /* tried_ms changes only under both mutexes */
+    if (!is_within(oidc->tried_ms, unless_within_ms)) {
+        enum fc_err err = discover(oidc, &endpoints, fault);
+        if (err == FC_OK)
+            err = fetch_keys(oidc, endpoints.keys, &keys, fault);
+        pthread_mutex_lock(&oidc->mutex);
+        oidc->tried_ms = mono_ms();
+        if (err == FC_OK) {
+            fc_jwks_finish(&oidc->keys);
+            oidc->keys = keys;
+            keys.count = 0;
+            oidc->endpoints = endpoints;
+            oidc->fetched_ms = oidc->tried_ms;
+        }
+        pthread_mutex_unlock(&oidc->mutex);
+        if (err != FC_OK)
+            fc_log_say(oidc->log, FC_LOG_WARNING, "sign-in: identity provider: %s", fault);
+    }
+    pthread_mutex_unlock(&oidc->fetching);
+    fc_jwks_finish(&keys);
+}
+
+void fc_oidc_refresh(void *oidc)
+{
+    refresh(oidc, RETRY_MS);
+}
+
+bool fc_oidc_is_due(struct fc_oidc *oidc)
+{
+    pthread_mutex_lock(&oidc->mutex);
+    bool due = !is_within(oidc->fetched_ms, FRESH_MS) && !is_within(oidc->tried_ms, RETRY_MS);
+    pthread_mutex_unlock(&oidc->mutex);
+    return due;
+}
+
+static bool get_endpoints(struct fc_oidc *oidc, struct endpoints *out)
+{
+    pthread_mutex_lock(&oidc->mutex);
+    *out = oidc->endpoints;
+    pthread_mutex_unlock(&oidc->mutex);
+    return out->token[0] != 0;
+}
+
+/* FC_E_IO: there are no keys; FC_E_AGAIN: none fits, but newer ones may; FC_E_SIGNATURE. */
+static enum fc_err verify(struct fc_oidc *oidc, const struct fc_jws *jws)
+{
+    pthread_mutex_lock(&oidc->mutex);
+    enum fc_err err =
+        is_within(oidc->fetched_ms, USABLE_MS) ? fc_jws_verify(jws, &oidc->keys) : FC_E_IO;
+    if (err != FC_OK && !is_within(oidc->tried_ms, RETRY_MS))
+        err = FC_E_AGAIN;
+    pthread_mutex_unlock(&oidc->mutex);
+    return err;
+}
+
+enum fc_err fc_oidc_bearer(struct fc_oidc *oidc, struct fc_span jwt, struct fc_caller *caller,
+                           const char **reason)
+{
+    struct fc_jws jws;
+    enum fc_err err = fc_jws_open(jwt, &jws);
+    *reason = err == FC_OK ? fc_claims_check(oidc->config, jws.claims, NULL, fc_clock_wall_ms())
+                           : "it is not a signed access token";
+    if (!*reason && fc_claims_are_id_token(jws.header, jws.claims))
+        *reason = "it is an ID token; send the access token instead";
+    if (!*reason)
+        err = fc_oidc_is_due(oidc) ? FC_E_AGAIN : verify(oidc, &jws);
+    if (err == FC_E_SIGNATURE)
+        *reason = "no key of the identity provider signed it";
+    if (!*reason && err == FC_OK) {
+        fc_claims_identify(oidc->config, jws.claims, caller);
+        if (fc_claims_apply(oidc->config, jws.claims, caller) != FC_OK)
+            *reason = "it names too many participants";
+    }
+    fc_jws_finish(&jws);
+    return *reason && err != FC_E_NOMEM ? FC_E_DENIED : err;
+}
+
+static void put_field(struct fc_buf *out, const char *prefix, struct fc_span value)
+{
+    fc_buf_text(out, prefix);
+    fc_percent_encode(value, out);
+}
+
+enum fc_err fc_oidc_login_url(struct fc_oidc *oidc, const struct fc_oidc_login *login,
+                              struct fc_buf *url)
+{
+    const struct fc_config_oidc *config = oidc->config;
+    const struct fc_hash challenge = fc_sha256(fc_span_str(login->verifier));
+    const char *scopes = config->scopes ? config->scopes : "openid profile email";
+    struct endpoints endpoints;
+    if (!get_endpoints(oidc, &endpoints))
+        return FC_E_IO;
+    fc_buf_text(url, endpoints.authorization);
+    fc_buf_text(url, strchr(endpoints.authorization, '?') ? "&" : "?");
+    put_field(url, "response_type=code&client_id=", fc_span_str(config->client_id));
+    put_field(url, "&redirect_uri=", fc_span_str(login->redirect_uri));
+    put_field(url, strstr(scopes, "openid") ? "&scope=" : "&scope=openid%20", fc_span_str(scopes));
+    put_field(url, "&state=", fc_span_str(login->state));
+    put_field(url, "&nonce=", fc_span_str(login->nonce));
+    fc_buf_text(url, login->reauthenticate ? "&prompt=login" : "");
+    fc_buf_text(url, "&code_challenge_method=S256&code_challenge=");
+    fc_base64url_encode(fc_span(challenge.b, sizeof challenge.b), url);
+    fc_buf_append(url, "", 1);
+    return fc_buf_check(url);
+}
+
+/* RFC 6749, 2.3.1: both parts are form-encoded first. */
+static void put_basic(const struct fc_oidc *oidc, struct fc_buf *header)
+{
+    struct fc_buf pair = {0};
+    put_field(&pair, "", fc_span_str(oidc->config->client_id));
+    put_field(&pair, ":", fc_buf_span(&oidc->secret));
+    fc_buf_text(header, "Basic ");
+    fc_base64_encode(fc_buf_span(&pair), header);
+    fc_buf_append(header, "", 1);
+    header->failed = header->failed || pair.failed;
+    fc_buf_finish(&pair);
+}
+
+static enum fc_err exchange(struct fc_oidc *oidc, const struct endpoints *endpoints,
+                            const struct fc_oidc_login *login, struct fc_span code,
+                            struct response *tokens, char fault[FC_OIDC_FAULT_BYTES])
+{
+    struct fc_buf form = {0}, header = {0};
+    put_field(&form, "grant_type=authorization_code&code=", code);
+    put_field(&form, "&redirect_uri=", fc_span_str(login->redirect_uri));
+    put_field(&form, "&code_verifier=", fc_span_str(login->verifier));
+    if (oidc->secret.len > 0 && !endpoints->secret_in_body)
+        put_basic(oidc, &header);
+    else
+        put_field(&form, "&client_id=", fc_span_str(oidc->config->client_id));
+    if (oidc->secret.len > 0 && endpoints->secret_in_body)
+        put_field(&form, "&client_secret=", fc_buf_span(&oidc->secret));
+    const struct fc_fetch_request request = {.url = endpoints->token,
+                                             .authorization = (const char *)header.data,
+                                             .type = "application/x-www-form-urlencoded",
+                                             .body = fc_buf_span(&form)};
+    enum fc_err err =
+        form.failed || header.failed ? FC_E_NOMEM : ask(oidc, &request, tokens, fault);
+    fc_buf_finish(&form);
+    fc_buf_finish(&header);
+    return err;
+}
+
+/* This token came straight from the provider, so an unknown key is worth a fetch at once. */
+static enum fc_err check_id_token(struct fc_oidc *oidc, struct fc_span text, const char *nonce,
+                                  struct fc_jws *jws, char fault[FC_OIDC_FAULT_BYTES])
+{
+    const char *reason = fc_jws_open(text, jws) == FC_OK
+                             ? fc_claims_check(oidc->config, jws->claims, nonce, fc_clock_wall_ms())
+                             : "it is missing, or not signed with RSA, ECDSA or Ed25519";
+    if (!reason && verify(oidc, jws) != FC_OK) {
+        refresh(oidc, 0);
+        reason = verify(oidc, jws) == FC_OK ? NULL : "no key of the identity provider signed it";
+    }
+    if (reason)
+        (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the ID token was rejected: %s", reason);
+    return reason ? FC_E_DENIED : FC_OK;
+}
+
+/* Without a UserInfo response the user keeps the ID token's roles, and the operator is told. */
+static enum fc_err add_userinfo(struct fc_oidc *oidc, const char *url, struct fc_span access_token,
+                                struct fc_span subject, struct fc_caller *caller)
+{
+    char fault[FC_OIDC_FAULT_BYTES] = "the response is about another user, or the token is invalid";
+    struct response info = {0};
+    struct fc_buf header = {0};
+    enum fc_err err = FC_OK;
+    fc_buf_text(&header, "Bearer ");
+    fc_buf_put(&header, access_token);
+    fc_buf_append(&header, "", 1);
+    const struct fc_fetch_request request = {.url = url, .authorization = (char *)header.data};
+    if (!header.failed && !strpbrk(request.authorization, "\r\n") &&
+        ask(oidc, &request, &info, fault) == FC_OK &&
+        fc_span_eq(fc_jws_text(info.json, "sub"), subject))
+        err = fc_claims_apply(oidc->config, info.json, caller);
+    else
+        fc_log_say(oidc->log, FC_LOG_WARNING, "sign-in: UserInfo was ignored: %s", fault);
+    response_finish(&info);
+    fc_buf_finish(&header);
+    return err;
+}
+
+enum fc_err fc_oidc_redeem(struct fc_oidc *oidc, const struct fc_oidc_login *login,
+                           struct fc_span code, struct fc_caller *caller,
+                           char fault[FC_OIDC_FAULT_BYTES])
+{
+    struct endpoints endpoints;
+    struct response tokens = {0};
+    struct fc_jws jws = {0};
+    if (fc_oidc_is_due(oidc))
+        fc_oidc_refresh(oidc);
+    (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the identity provider cannot be reached");
+    enum fc_err err = get_endpoints(oidc, &endpoints)
+                          ? exchange(oidc, &endpoints, login, code, &tokens, fault)
+                          : FC_E_IO;
+    if (err == FC_OK)
+        err = check_id_token(oidc, fc_jws_text(tokens.json, "id_token"), login->nonce, &jws, fault);
+    if (err == FC_OK) {
+        fc_claims_identify(oidc->config, jws.claims, caller);
+        err = fc_claims_apply(oidc->config, jws.claims, caller);
+    }
+    if (err == FC_OK && endpoints.userinfo[0] && !fc_claims_complete(oidc->config, jws.claims))
+        err = add_userinfo(oidc, endpoints.userinfo, fc_jws_text(tokens.json, "access_token"),
+                           fc_jws_text(jws.claims, "sub"), caller);
+    if (err == FC_E_BOUND)
+        (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the claims name more than %d participants",
+                       FC_CALLER_PARTICIPANTS_MAX);
+    fc_jws_finish(&jws);
+    response_finish(&tokens);
+    return err;
+}

@@ -1,0 +1,47 @@
+/* Client of the operator's OpenID provider: discovery, signing keys and the authorization code
+ * flow with PKCE (OpenID Connect Core and Discovery; RFC 7636). Thread-safe. Functions that block
+ * run on job threads. */
+#ifndef FC_NODE_HTTP_AUTH_PROVIDER_H
+#define FC_NODE_HTTP_AUTH_PROVIDER_H
+
+#include "node/state/access/caller.h"
+#include "node/state/config/log.h"
+
+enum { FC_OIDC_FAULT_BYTES = 400 };
+
+struct fc_oidc;
+/* Reads the client secret, but sends no request. The arguments are borrowed. FC_E_NOMEM, or an
+ * error of fc_file_read with a message in `fault`. */
+FC_MUST_USE enum fc_err fc_oidc_create(const struct fc_config_oidc *config,
+                                       const struct fc_home *home, const struct fc_log *log,
+                                       struct fc_oidc **oidc, char *fault, size_t fault_bytes);
+void fc_oidc_stop(struct fc_oidc *oidc);    /* aborts requests; NULL is fine */
+void fc_oidc_destroy(struct fc_oidc *oidc); /* NULL is fine */
+
+/* Whether the provider's metadata and keys are missing or old, and may be fetched again now. */
+bool fc_oidc_is_due(struct fc_oidc *oidc);
+/* Blocks. Fetches the metadata and keys, unless that was tried in the last seconds. Failures are
+ * logged. The argument is a struct fc_oidc. */
+void fc_oidc_refresh(void *oidc);
+
+/* The parameters of one sign-in. */
+struct fc_oidc_login {
+    const char *redirect_uri;
+    char state[65], nonce[65], verifier[65];
+    bool reauthenticate; /* ask for the password even if the provider knows the user */
+};
+/* Appends the URL at which the user signs in, and a NUL. FC_E_IO: the provider's metadata is not
+ * known; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_oidc_login_url(struct fc_oidc *oidc, const struct fc_oidc_login *login,
+                                          struct fc_buf *url);
+/* Blocks. Exchanges an authorization code for the user's identity and roles. On any error, `fault`
+ * tells the operator why. */
+FC_MUST_USE enum fc_err fc_oidc_redeem(struct fc_oidc *oidc, const struct fc_oidc_login *login,
+                                       struct fc_span code, struct fc_caller *caller,
+                                       char fault[FC_OIDC_FAULT_BYTES]);
+/* Checks a bearer JWT. FC_E_DENIED with a constant phrase in `reason`; FC_E_AGAIN: call
+ * fc_oidc_refresh and try again; FC_E_IO: the keys cannot be fetched; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_oidc_bearer(struct fc_oidc *oidc, struct fc_span jwt,
+                                       struct fc_caller *caller, const char **reason);
+
+#endif

@@ -1,0 +1,41 @@
+/* Linked Data Event Stream of this node's catalogue, following DCAT-AP Feeds: each member is an
+ * activity (Create, Update, Delete) with an IRI, and the entry is in the graph of that name.
+ * https://semiceu.github.io/LDES-DCAT-AP-feeds/ and https://w3id.org/ldes/specification */
+#ifndef FC_NODE_HTTP_INTEROP_LDES_STREAM_H
+#define FC_NODE_HTTP_INTEROP_LDES_STREAM_H
+
+#include "node/formats/dcat_export/export.h"
+#include "store/derived/changelog/log.h"
+
+enum { FC_LDES_ADDRESS_BYTES = 512 };
+struct fc_ldes_stream {
+    struct fc_rdf *rdf; /* the output graph; the rest is borrowed */
+    const char *base;   /* base URL, without a trailing slash */
+    const char *ending; /* page extension: "trig", "jsonld" */
+    const struct fc_contexts *contexts;
+    struct fc_hash federation; /* the catalogue's federation; zero: omitted */
+    uint32_t graphs;           /* members so far */
+};
+
+/* Describes the stream itself. `title` may be empty. FC_E_FORMAT: the base is not an IRI;
+ * FC_E_NOMEM. The functions below have the same errors. */
+FC_MUST_USE enum fc_err fc_ldes_say_stream(struct fc_ldes_stream *stream, struct fc_span title);
+/* Describes the retention policy: only the last activity of each entry is kept, and deletions for
+ * `seconds`. */
+FC_MUST_USE enum fc_err fc_ldes_say_retention(struct fc_ldes_stream *stream, uint64_t seconds);
+/* Describes the link from `page` to the page of a range. */
+FC_MUST_USE enum fc_err fc_ldes_say_relation(struct fc_ldes_stream *stream, const char *page,
+                                             enum fc_activity_level level,
+                                             const struct fc_activity_range *range);
+/* Describes a member. `entry` is its content, and is ignored for a deletion. An entry whose class
+ * such feeds do not support is omitted. */
+FC_MUST_USE enum fc_err fc_ldes_say_member(struct fc_ldes_stream *stream,
+                                           const struct fc_activity *activity,
+                                           const struct fc_dcat_entry *entry);
+
+/* The URLs of the root and of a range. Both return `out`. */
+char *fc_ldes_root_address(const struct fc_ldes_stream *stream, char out[FC_LDES_ADDRESS_BYTES]);
+char *fc_ldes_range_address(const struct fc_ldes_stream *stream, enum fc_activity_level level,
+                            uint64_t from_ms, char out[FC_LDES_ADDRESS_BYTES]);
+
+#endif

@@ -1,0 +1,135 @@
+#include "node/http/server/readable.h"
+
+#include <stdlib.h>
+
+#include "node/control/rpc/precedence.h"
+#include "node/state/restricted/links.h"
+#include "store/util/list.h"
+
+/* A view lags behind the replica, so the encrypted entry decides whether an offer still exists. */
+enum fc_err fc_readable_entry(const struct fc_readable *readable, const struct fc_hash *participant,
+                              const struct fc_hash *key_hash, struct fc_buf *hold,
+                              struct fc_entry *entry, struct fc_replica **from)
+{
+    *from = readable->replica;
+    enum fc_err err = fc_replica_entry(*from, participant, key_hash, hold, entry);
+    for (size_t i = 0; i < readable->view_count && err == FC_E_MISSING; i++) {
+        struct fc_hash outer;
+        err = fc_opened_outer(readable->views[i], readable->replica, participant, key_hash, &outer);
+        if (err == FC_OK) {
+            *from = readable->views[i];
+            err = fc_replica_entry(*from, participant, key_hash, hold, entry);
+        }
+    }
+    return err;
+}
+
+/* -- holders of a key -------------------------------------------------------------------------- */
+
+struct holders {
+    const struct fc_ledger *ledger;
+    struct fc_precedence *list;
+    size_t count, cap;
+};
+
+static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
+                              const struct fc_entry *entry)
+{
+    struct holders *holders = ctx;
+    if (!fc_list_room(holders->list, holders->count, holders->cap))
+        return FC_E_NOMEM;
+    holders->list[holders->count++] = fc_precedence_of(holders->ledger, participant, entry->key);
+    return FC_OK;
+}
+
+static int by_precedence(const void *a, const void *b)
+{
+    return fc_precedence_compare(a, b);
+}
+
+enum fc_err fc_readable_holders(const struct fc_readable *readable, const struct fc_hash *key_hash,
+                                fc_readable_holder *each, void *ctx)
+{
+    struct holders holders = {.ledger = fc_replica_ledger(readable->replica)};
+    struct fc_buf hold = {0};
+    enum fc_err err = fc_replica_holders(readable->replica, key_hash, add_holder, &holders);
+    for (size_t i = 0; i < readable->view_count && err == FC_OK; i++)
+        err = fc_replica_holders(readable->views[i], key_hash, add_holder, &holders);
+    if (holders.count > 1)
+        qsort(holders.list, holders.count, sizeof *holders.list, by_precedence);
+    for (size_t i = 0; i < holders.count && err == FC_OK; i++) {
+        const struct fc_hash *participant = &holders.list[i].participant;
+        struct fc_replica *from;
+        struct fc_entry entry;
+        if (i > 0 && fc_hash_eq(participant, &holders.list[i - 1].participant))
+            continue;
+        fc_buf_clear(&hold);
+        err = fc_readable_entry(readable, participant, key_hash, &hold, &entry, &from);
+        if (err == FC_OK)
+            err = each(ctx, from, participant, &entry);
+        else if (err == FC_E_MISSING)
+            err = FC_OK;
+    }
+    fc_buf_finish(&hold);
+    free(holders.list);
+    return err;
+}
+
+/* -- restricted offers ------------------------------------------------------------------------- */
+
+static enum fc_err take_first(void *ctx, const struct fc_entry *entry)
+{
+    *(struct fc_hash *)ctx = entry->key_hash;
+    return FC_E_KNOWN;
+}
+
+enum fc_err fc_readable_next_restricted(const struct fc_readable *readable,
+                                        const struct fc_hash *participant,
+                                        const struct fc_hash *after, struct fc_hash *next)
+{
+    bool found = false;
+    for (size_t i = 0; i < readable->view_count; i++) {
+        struct fc_hash first;
+        enum fc_err err =
+            fc_replica_entries(readable->views[i], participant, after, take_first, &first);
+        if (err == FC_OK || err == FC_E_MISSING)
+            continue;
+        if (err != FC_E_KNOWN)
+            return err;
+        if (!found || fc_hash_cmp(&first, next) < 0)
+            *next = first;
+        found = true;
+    }
+    return found ? FC_OK : FC_E_MISSING;
+}
+
+enum fc_err fc_readable_encrypted(const struct fc_readable *readable, struct fc_replica *from,
+                                  const struct fc_hash *participant, const struct fc_hash *key_hash,
+                                  struct fc_buf *hold, struct fc_entry *encrypted)
+{
+    struct fc_hash outer;
+    enum fc_err err = fc_opened_outer(from, readable->replica, participant, key_hash, &outer);
+    return err == FC_OK ? fc_replica_entry(readable->replica, participant, &outer, hold, encrypted)
+                        : err;
+}
+
+bool fc_readable_decrypted(const struct fc_readable *readable, const struct fc_hash *participant,
+                           const struct fc_hash *encrypted_hash, struct fc_hash *key_hash)
+{
+    for (size_t i = 0; i < readable->view_count; i++) {
+        struct fc_replica *view = readable->views[i];
+        struct fc_hash outer;
+        if (fc_opened_inner(view, participant, encrypted_hash, key_hash) == FC_OK &&
+            fc_opened_outer(view, readable->replica, participant, key_hash, &outer) == FC_OK &&
+            fc_hash_eq(&outer, encrypted_hash))
+            return true;
+    }
+    return false;
+}
+
+enum fc_err fc_readable_search(const struct fc_readable *readable, const struct fc_query *query,
+                               struct fc_query_result **result)
+{
+    return fc_query_run_with(readable->replica, readable->views, readable->view_count, query,
+                             result);
+}

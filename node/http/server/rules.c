@@ -1,0 +1,114 @@
+#include "node/http/server/rules.h"
+
+#include <inttypes.h>
+
+#include "store/derived/rules/cache.h"
+
+bool fc_http_ruleset(struct fc_http_call *call, struct fc_ruleset **rules)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    struct fc_ruleset_fault fault;
+    *rules = NULL;
+    if (!replica)
+        return false;
+    enum fc_err err = fc_ruleset_in_force(replica, true, rules, &fault);
+    if (err == FC_E_AGAIN) {
+        fc_http_set(call, "Retry-After", "5");
+        fc_http_fail(call, 503, "RULES_ARRIVING", "The rule set has not reached this node yet.");
+    } else if (err != FC_OK && err != FC_E_MISSING) {
+        fc_http_fail(call, 503, "RULES_UNUSABLE", "This node cannot load the rule set: %s.",
+                     fault.text);
+    }
+    return err == FC_OK || err == FC_E_MISSING;
+}
+
+bool fc_http_judge(struct fc_http_call *call, const struct fc_judge_input *input,
+                   struct fc_http_judged *out)
+{
+    struct fc_ruleset *rules = NULL;
+    enum fc_err err = FC_OK;
+    if (!out->judge && !fc_http_ruleset(call, &rules))
+        return false;
+    if (rules) {
+        out->rules = fc_ruleset_hash(rules);
+        err = fc_judge_create(rules, &out->judge);
+        fc_ruleset_release(rules);
+    }
+    out->judgement = (struct fc_judgement){FC_JUDGED_NO_RULE, "", "", ""};
+    if (err == FC_OK && out->judge)
+        err = fc_judge_document(out->judge, input, &out->judgement);
+    if (err != FC_OK)
+        fc_http_fail_err(call, err, "the document cannot be validated");
+    return err == FC_OK;
+}
+
+void fc_http_judged_finish(struct fc_http_judged *judged)
+{
+    fc_judge_destroy(judged->judge);
+    *judged = (struct fc_http_judged){0};
+}
+
+char *fc_http_judged_text(const struct fc_judgement *judgement, char out[FC_HTTP_JUDGED_TEXT_BYTES])
+{
+    enum { ROOM = FC_HTTP_JUDGED_TEXT_BYTES - 32 }; /* the rest is for the count */
+    const bool unchecked = judgement->outcome == FC_JUDGED_UNCHECKED;
+    const uint32_t count = unchecked ? 1 : judgement->violations;
+    uint32_t shown = 0;
+    size_t len = (size_t)snprintf(out, ROOM, "The document %s the federation's rules",
+                                  unchecked ? "cannot be checked against" : "does not conform to");
+    for (; shown < count && (unchecked || shown < judgement->result_count); shown++) {
+        const char *text = unchecked ? judgement->detail : judgement->results[shown].problem;
+        if (len + strlen(text) + 2 >= ROOM)
+            break;
+        len += (size_t)snprintf(out + len, ROOM - len, "%s %s", shown ? ";" : ":", text);
+    }
+    if (shown < count && !unchecked)
+        len += (size_t)snprintf(out + len, FC_HTTP_JUDGED_TEXT_BYTES - len,
+                                " (%" PRIu32 " violations in all)", count);
+    (void)snprintf(out + len, FC_HTTP_JUDGED_TEXT_BYTES - len, ".");
+    return out;
+}
+
+static void refuse(struct fc_http_call *call, const struct fc_http_judged *judged)
+{
+    char text[FC_HTTP_JUDGED_TEXT_BYTES];
+    struct fc_buf body = {0};
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "type", "about:blank");
+    fc_json_text(json, "title", "Unprocessable Content");
+    fc_json_uint(json, "status", 422);
+    fc_json_text(json, "code", "NONCONFORMING");
+    fc_json_text(json, "detail", fc_http_judged_text(&judged->judgement, text));
+    fc_json_object(json, "validation");
+    fc_json_hash(json, "rules", &judged->rules);
+    fc_judgement_json(json, &judged->judgement);
+    fc_json_end(json);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, &body);
+    if (err == FC_OK)
+        fc_http_reply(call, 422, "application/problem+json", &body);
+    else
+        fc_http_fail_err(call, err, NULL);
+    fc_json_destroy(json);
+    fc_buf_finish(&body);
+}
+
+bool fc_http_conforms(struct fc_http_call *call, struct fc_span document)
+{
+    struct fc_http_judged judged = {0};
+    bool passes = fc_http_judge(call, &(struct fc_judge_input){.content = document}, &judged);
+    if (passes && fc_judgement_fails(&judged.judgement)) {
+        refuse(call, &judged);
+        passes = false;
+    }
+    fc_http_judged_finish(&judged);
+    return passes;
+}
+
+bool fc_http_conforms_if_strict(struct fc_http_call *call, struct fc_span document)
+{
+    bool strict = false;
+    return fc_http_query_bool(call, "strict", &strict) &&
+           (!strict || fc_http_conforms(call, document));
+}

@@ -1,0 +1,64 @@
+#include "node/http/server/views.h"
+
+#include "node/http/server/inside.h"
+
+/* A reader never silently gets the public answer instead. */
+static void refuse(struct fc_http_call *call, enum fc_err err)
+{
+    if (err == FC_E_BOUND) {
+        fc_http_fail(call, 403, "VIEWS",
+                     "You read with more reading keys than the limit of %d. Ask the node's "
+                     "operator for a token for one participant, or to delete replaced keys.",
+                     FC_QUERY_VIEWS_MAX);
+        return;
+    }
+    fc_http_set(call, "Retry-After", "5");
+    fc_http_fail(call, 503, "VIEWS", "Restricted offers cannot be read at the moment: %s.",
+                 err == FC_E_AGAIN ? "they are being decrypted and indexed" : fc_err_text(err));
+}
+
+/* The access check has identified the caller on these routes. */
+bool fc_http_is_reader(const struct fc_http_call *call)
+{
+    return (call->route->flags & FC_HTTP_VIEWS) && call->identity.caller.reads_for_count > 0;
+}
+
+bool fc_http_readable(struct fc_http_call *call, struct fc_readable *readable)
+{
+    const struct fc_caller *caller = &call->identity.caller;
+    *readable = (struct fc_readable){.replica = fc_http_replica(call)};
+    if (!readable->replica || !fc_http_is_reader(call))
+        return readable->replica != NULL;
+    call->touched_views = true;
+    if (!call->has_views) {
+        enum fc_err err =
+            fc_private_snapshot_begin(call->server->setup.private_views, readable->replica,
+                                      caller->reads_for, caller->reads_for_count, &call->views);
+        if (err != FC_OK) {
+            refuse(call, err);
+            return false;
+        }
+        call->has_views = true;
+    }
+    readable->views = call->views.views;
+    readable->view_count = call->views.count;
+    return true;
+}
+
+bool fc_http_readable_for(struct fc_http_call *call, const struct fc_hash *participant,
+                          const struct fc_hash *key_hash, struct fc_readable *readable)
+{
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    *readable = (struct fc_readable){.replica = fc_http_replica(call)};
+    if (!readable->replica || !fc_http_is_reader(call))
+        return readable->replica != NULL;
+    enum fc_err err = fc_replica_entry(readable->replica, participant, key_hash, &hold, &entry);
+    fc_buf_finish(&hold);
+    return err != FC_E_MISSING || fc_http_readable(call, readable);
+}
+
+void fc_http_mark_decrypted(struct fc_http_call *call)
+{
+    call->touched_views = true;
+}

@@ -1,0 +1,137 @@
+/* GET /v1/rules, its files, and POST /v1/validate. */
+#include <stdlib.h>
+
+#include "node/http/server/rules.h"
+#include "store/derived/rules/summary.h"
+#include "store/util/append.h"
+#include "store/util/decode.h"
+
+static void get_rules(struct fc_http_call *call)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    struct fc_ruleset_status status = {0};
+    char href[FC_HTTP_BASE_BYTES + 32];
+    if (!replica)
+        return;
+    (void)fc_ruleset_ruling(fc_replica_ledger(replica), &status.ruling);
+    status.err = fc_ruleset_in_force(replica, true, &status.rules, &status.fault);
+    (void)snprintf(href, sizeof href, "%s/v1/rules/files/", fc_http_root(call));
+    struct fc_json *json = fc_json_create();
+    fc_ruleset_status_json(json, &status, href);
+    fc_http_reply_json(call, 200, json);
+    fc_ruleset_release(status.rules);
+}
+
+void fc_http_reply_ruleset_file(struct fc_http_call *call, const struct fc_ruleset *rules,
+                                const struct fc_ruleset_file *file)
+{
+    const struct fc_hash hash = fc_ruleset_hash(rules);
+    struct fc_buf body = {0};
+    char tag[33];
+    fc_hex(hash.b, 16, tag);
+    fc_http_etag(call, tag);
+    /* A browser would run scripts in an XML file. */
+    fc_http_set(call, "Content-Security-Policy", "default-src 'none'; sandbox");
+    fc_buf_put(&body, file->content);
+    if (body.failed)
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    else
+        fc_http_reply_as(call, 200, file->media_type, &body);
+    fc_buf_finish(&body);
+}
+
+static void get_file(struct fc_http_call *call)
+{
+    struct fc_ruleset *rules;
+    if (!fc_http_ruleset(call, &rules))
+        return;
+    const struct fc_ruleset_file *file =
+        rules ? fc_ruleset_files_find(fc_ruleset_files(rules), fc_http_param(call, "name")) : NULL;
+    if (file)
+        fc_http_reply_ruleset_file(call, rules, file);
+    else
+        fc_http_fail(call, 404, "MISSING", "The rule set in force has no such file.");
+    fc_ruleset_release(rules);
+}
+
+struct validation {
+    struct fc_ruleset *rules; /* NULL: there are none */
+    struct fc_span body;
+    struct fc_buf answer;
+    enum fc_err err;
+};
+
+static void destroy_validation(void *kept)
+{
+    struct validation *job = kept;
+    fc_ruleset_release(job->rules);
+    fc_buf_finish(&job->answer);
+    free(job);
+}
+
+static enum fc_err write_answer(struct validation *job, const struct fc_judgement *judgement)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    if (job->rules) {
+        const struct fc_hash hash = fc_ruleset_hash(job->rules);
+        fc_json_hash(json, "rules", &hash);
+    } else {
+        fc_json_null(json, "rules");
+    }
+    fc_judgement_json(json, judgement);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, &job->answer);
+    fc_json_destroy(json);
+    return err;
+}
+
+/* Runs on a job thread. */
+static void validate(void *kept)
+{
+    struct validation *job = kept;
+    struct fc_judgement judgement = {FC_JUDGED_NO_RULE, "", "", ""};
+    struct fc_judge_input input = {0};
+    struct fc_judge *judge = NULL;
+    struct fc_buf decoded = {0};
+    enum fc_err err = fc_decode(job->body, &decoded, &input.content);
+    if (err == FC_OK && job->rules)
+        err = fc_judge_create(job->rules, &judge);
+    if (judge)
+        err = fc_judge_document(judge, &input, &judgement);
+    job->err = err == FC_OK ? write_answer(job, &judgement) : err;
+    fc_judge_destroy(judge);
+    fc_buf_finish(&decoded);
+}
+
+static void reply_validated(struct fc_http_call *call)
+{
+    struct validation *job = fc_http_kept(call);
+    if (job->err == FC_OK)
+        fc_http_reply(call, 200, "application/json", &job->answer);
+    else
+        fc_http_fail_err(call, job->err, "the document cannot be validated");
+}
+
+static void post_validate(struct fc_http_call *call)
+{
+    struct validation *job = calloc(1, sizeof *job);
+    if (!job) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return;
+    }
+    job->body = fc_http_body(call);
+    fc_http_keep(call, job, destroy_validation);
+    if (job->body.len == 0)
+        fc_http_fail(call, 400, "FORMAT", "Send the document as the body.");
+    else if (fc_http_ruleset(call, &job->rules))
+        fc_http_work(call, validate, reply_validated);
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/v1/rules", get_rules, 0, FC_HTTP_READER},
+    {FC_HTTP_GET, "/v1/rules/files/{name}", get_file, 0, FC_HTTP_READER},
+    {FC_HTTP_POST, "/v1/validate", post_validate, FC_CONTENT_BYTES_MAX,
+     FC_HTTP_READER | FC_HTTP_NO_CHANGE},
+};
+const struct fc_http_group fc_api_v1_rules = {"rules", routes, sizeof routes / sizeof routes[0]};

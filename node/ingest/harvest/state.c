@@ -1,0 +1,231 @@
+#include "node/ingest/harvest/state.h"
+
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
+#include "store/util/sorted.h"
+
+/* The file has these numbers, big-endian, then the records, then the absences. */
+enum field {
+    FORMAT,
+    RECORDS,
+    ABSENCES,
+    COMPLETE_MS,
+    SINCE_MS,
+    ENTRIES,
+    REREADS,
+    SERVER_CLOCK,
+    HAD_TOTAL,
+    FILTERED,
+    UNIDENTIFIED,
+    FIELDS
+};
+enum { THIS_FORMAT = 1, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
+_Static_assert(sizeof(struct fc_absence) == sizeof(struct fc_hash) + 3, "stored without padding");
+
+static enum fc_err decode(struct fc_span file, struct fc_ledger *ledger)
+{
+    uint64_t fields[FIELDS] = {0};
+    for (size_t i = 0; i < HEADER_BYTES && file.len >= HEADER_BYTES; i++)
+        fields[i / FIELD_BYTES] = fields[i / FIELD_BYTES] << 8 | file.data[i];
+    if (fields[FORMAT] != THIS_FORMAT || fields[RECORDS] > file.len || fields[ABSENCES] > file.len)
+        return FC_OK;
+    size_t records = (size_t)fields[RECORDS], absences = (size_t)fields[ABSENCES];
+    size_t record_bytes = records * sizeof(struct fc_inventory_record);
+    size_t absence_bytes = absences * sizeof(struct fc_absence);
+    if (HEADER_BYTES + record_bytes + absence_bytes != file.len)
+        return FC_OK;
+    *ledger = (struct fc_ledger){.records = {malloc(record_bytes + 1), records, records},
+                                 .absences = {malloc(absence_bytes + 1), absences, absences},
+                                 .complete_ms = fields[COMPLETE_MS],
+                                 .since_ms = fields[SINCE_MS],
+                                 .entries = fields[ENTRIES],
+                                 .rereads = fields[REREADS],
+                                 .unidentified = fields[UNIDENTIFIED],
+                                 .server_clock = fields[SERVER_CLOCK] != 0,
+                                 .had_total = fields[HAD_TOTAL] != 0,
+                                 .filtered = fields[FILTERED] != 0};
+    if (!ledger->records.list || !ledger->absences.list) {
+        fc_ledger_finish(ledger);
+        return FC_E_NOMEM;
+    }
+    memcpy(ledger->records.list, file.data + HEADER_BYTES, record_bytes);
+    memcpy(ledger->absences.list, file.data + HEADER_BYTES + record_bytes, absence_bytes);
+    return FC_OK;
+}
+
+enum fc_err fc_ledger_read(const char *folder, struct fc_ledger *ledger)
+{
+    return fc_ledger_read_file(folder, "ledger", ledger);
+}
+
+enum fc_err fc_ledger_write(const char *folder, const struct fc_ledger *ledger)
+{
+    return fc_ledger_write_file(folder, "ledger", ledger);
+}
+
+enum fc_err fc_ledger_read_file(const char *folder, const char *name, struct fc_ledger *ledger)
+{
+    struct fc_buf file = {0};
+    char *path = fc_path_join(folder, name);
+    *ledger = (struct fc_ledger){.entries = 0};
+    enum fc_err err = path ? fc_file_read(path, INT32_MAX, &file) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = decode(fc_buf_span(&file), ledger);
+    fc_buf_finish(&file);
+    free(path);
+    return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
+}
+
+enum fc_err fc_ledger_write_file(const char *folder, const char *name,
+                                 const struct fc_ledger *ledger)
+{
+    const uint64_t fields[FIELDS] = {[FORMAT] = THIS_FORMAT,
+                                     [RECORDS] = ledger->records.count,
+                                     [ABSENCES] = ledger->absences.count,
+                                     [COMPLETE_MS] = ledger->complete_ms,
+                                     [SINCE_MS] = ledger->since_ms,
+                                     [ENTRIES] = ledger->entries,
+                                     [REREADS] = ledger->rereads,
+                                     [SERVER_CLOCK] = ledger->server_clock,
+                                     [HAD_TOTAL] = ledger->had_total,
+                                     [FILTERED] = ledger->filtered,
+                                     [UNIDENTIFIED] = ledger->unidentified};
+    uint8_t header[HEADER_BYTES];
+    struct fc_buf file = {0};
+    for (size_t i = 0; i < HEADER_BYTES; i++)
+        header[i] = (uint8_t)(fields[i / FIELD_BYTES] >> (8 * (FIELD_BYTES - 1 - i % FIELD_BYTES)));
+    fc_buf_append(&file, header, sizeof header);
+    if (ledger->records.count > 0)
+        fc_buf_append(&file, ledger->records.list,
+                      ledger->records.count * sizeof *ledger->records.list);
+    if (ledger->absences.count > 0)
+        fc_buf_append(&file, ledger->absences.list,
+                      ledger->absences.count * sizeof *ledger->absences.list);
+    char *path = fc_path_join(folder, name);
+    enum fc_err err = path ? fc_buf_check(&file) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_buf_span(&file), 0600, false);
+    fc_buf_finish(&file);
+    free(path);
+    return err;
+}
+
+void fc_ledger_finish(struct fc_ledger *ledger)
+{
+    free(ledger->records.list);
+    free(ledger->absences.list);
+    *ledger = (struct fc_ledger){.entries = 0};
+}
+
+const struct fc_absence *fc_ledger_absence(const struct fc_ledger *ledger,
+                                           const struct fc_hash *key)
+{
+    const struct fc_absences *all = &ledger->absences;
+    return all->count > 0
+               ? bsearch(key, all->list, all->count, sizeof *all->list, fc_compare_hashes)
+               : NULL;
+}
+
+/* -- records ----------------------------------------------------------------------------------- */
+
+static int by_id_and_key(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct fc_inventory_record));
+}
+
+static void sort(struct fc_inventory_records *records)
+{
+    size_t kept = 0;
+    if (records->count > 1)
+        qsort(records->list, records->count, sizeof *records->list, by_id_and_key);
+    for (size_t i = 0; i < records->count; i++)
+        if (kept == 0 || by_id_and_key(&records->list[kept - 1], &records->list[i]) != 0)
+            records->list[kept++] = records->list[i];
+    records->count = kept;
+}
+
+void fc_ledger_prepare(struct fc_inventory *inventory)
+{
+    sort(&inventory->records);
+    sort(&inventory->deleted);
+}
+
+/* The last item with this id, which has a key if any of them has; NULL if there is none. */
+static const struct fc_inventory_record *find(const struct fc_inventory_records *records,
+                                              const struct fc_hash *id)
+{
+    size_t end = fc_lower_bound(i, records->count, fc_hash_cmp(&records->list[i].id, id) <= 0);
+    return end > 0 && fc_hash_eq(&records->list[end - 1].id, id) ? &records->list[end - 1] : NULL;
+}
+
+/* Counts the distinct ids that are in neither of the other lists. */
+static uint64_t count_ids(const struct fc_inventory_records *records,
+                          const struct fc_inventory_records *other,
+                          const struct fc_inventory_records *another)
+{
+    uint64_t count = 0;
+    for (size_t i = 0; i < records->count; i++) {
+        const struct fc_hash *id = &records->list[i].id;
+        count += (i == 0 || !fc_hash_eq(id, &records->list[i - 1].id)) && !find(other, id) &&
+                 !(another && find(another, id));
+    }
+    return count;
+}
+
+uint64_t fc_ledger_count_listed(const struct fc_inventory *inventory)
+{
+    return count_ids(&inventory->records, &inventory->deleted, NULL) + inventory->deleted.count;
+}
+
+uint64_t fc_ledger_count_known(const struct fc_ledger *ledger, const struct fc_inventory *changes)
+{
+    return count_ids(&ledger->records, &changes->deleted, &changes->records) +
+           count_ids(&changes->records, &changes->deleted, NULL);
+}
+
+static enum fc_err add(struct fc_inventory_records *records,
+                       const struct fc_inventory_record *record, struct fc_ledger_keys *keys)
+{
+    if (!fc_list_room(records->list, records->count, records->cap))
+        return FC_E_NOMEM;
+    records->list[records->count++] = *record;
+    return fc_harvest_keys_add(&keys->live, &record->key);
+}
+
+enum fc_err fc_ledger_update(struct fc_ledger *ledger, const struct fc_inventory *inventory,
+                             bool whole, struct fc_ledger_keys *keys)
+{
+    struct fc_inventory_records next = {0};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < ledger->records.count && err == FC_OK; i++) {
+        const struct fc_inventory_record *old = &ledger->records.list[i];
+        const struct fc_inventory_record *listed = find(&inventory->records, &old->id);
+        if (find(&inventory->deleted, &old->id))
+            err = fc_harvest_keys_add(&keys->deleted, &old->key);
+        else if (listed && !fc_hash_is_zero(&listed->key))
+            err = fc_harvest_keys_add(&keys->replaced, &old->key);
+        else if (listed || !whole) /* an invalid record keeps its entries */
+            err = add(&next, old, keys);
+    }
+    for (size_t i = 0; i < inventory->records.count && err == FC_OK; i++)
+        if (!find(&inventory->deleted, &inventory->records.list[i].id))
+            err = add(&next, &inventory->records.list[i], keys);
+    for (size_t i = 0; i < inventory->deleted.count && err == FC_OK; i++)
+        err = fc_harvest_keys_add(&keys->deleted, &inventory->deleted.list[i].id);
+    sort(&next);
+    free(ledger->records.list);
+    ledger->records = next;
+    fc_harvest_keys_sort(&keys->live);
+    fc_harvest_keys_sort(&keys->deleted);
+    fc_harvest_keys_sort(&keys->replaced);
+    return err;
+}
+
+void fc_ledger_keys_finish(struct fc_ledger_keys *keys)
+{
+    free(keys->live.list);
+    free(keys->deleted.list);
+    free(keys->replaced.list);
+    *keys = (struct fc_ledger_keys){.live.count = 0};
+}

@@ -1,0 +1,286 @@
+/* Harvester for CKAN's action API (package_search).
+ *
+ * Packages are listed in the order of their id, and each page asks for the ids after the last one
+ * read, so no edit or deletion can shift a later page. A server that ignores the order or the
+ * filter is paged by offset. The state of a harvest is in the URL of its next page. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/formats/convert/ckan_package.h"
+#include "node/formats/convert/json_map/sequence.h"
+#include "node/formats/convert/json_map/skim.h"
+#include "node/ingest/harvesters/portal_query.h"
+#include "node/ingest/harvesters/portals.h"
+#include "store/util/date.h"
+
+/* Our clauses follow the operator's own in the filter query, in this order. */
+#define DATASETS "-dataset_type:harvest -dataset_type:showcase"
+#define SINCE    " +metadata_modified:["
+#define AFTER    " +id:{\""
+#define ORDER    "id asc"
+#define ROWS     "200" /* a server may return fewer */
+
+enum { ID_BYTES = 256 };
+
+struct request {
+    enum {
+        START, /* the source's own URL, which only leads to the list */
+        LIST,
+        SIZE, /* the number of packages, after a list of changes */
+    } role;
+    char filter[FC_FETCH_URL_BYTES]; /* the operator's */
+    char since[FC_DATE_TEXT_BYTES], after[ID_BYTES];
+    bool by_offset;
+    uint64_t offset;
+};
+
+static void copy_clause(const char *clauses, const char *start, const char *end, char *out,
+                        size_t size)
+{
+    const char *at = strstr(clauses, start);
+    at = at ? at + strlen(start) : "";
+    (void)snprintf(out, size, "%.*s", (int)strcspn(at, end), at);
+}
+
+static void request_read(const char *url, struct request *request)
+{
+    char value[FC_FETCH_URL_BYTES];
+    *request = (struct request){.role = START};
+    (void)fc_url_query_get(url, "fq", request->filter);
+    char *ours = strstr(request->filter, DATASETS);
+    if (!ours || !fc_url_query_get(url, "sort", value) || strcmp(value, ORDER) != 0) {
+        return;
+    }
+    copy_clause(ours, SINCE, " ", request->since, sizeof request->since);
+    copy_clause(ours, AFTER, "\"", request->after, sizeof request->after);
+    ours[ours > request->filter ? -1 : 0] = 0;
+    request->role = fc_url_query_get(url, "rows", value) && strcmp(value, "0") == 0 ? SIZE : LIST;
+    request->by_offset = fc_url_query_get(url, "start", value);
+    request->offset = strtoull(value, NULL, 10);
+}
+
+/* Parameters of the operator's that select packages, such as q and ext_bbox, are kept. */
+static bool request_write(const char *url, const struct request *request,
+                          char out[FC_FETCH_URL_BYTES])
+{
+    static const char *const replaced[] = {
+        "fq",    "sort",   "rows", "start",           "fl",
+        "limit", "offset", "page", "include_private", "include_drafts",
+        NULL};
+    char kept[FC_FETCH_URL_BYTES], filter[2 * FC_FETCH_URL_BYTES], offset[24];
+    const struct fc_span site = fc_ckan_site(url);
+    fc_url_query_without(url, replaced, kept);
+    (void)snprintf(filter, sizeof filter, "%s%s" DATASETS "%s%s%s%s%s%s", request->filter,
+                   request->filter[0] ? " " : "", request->since[0] ? SINCE : "", request->since,
+                   request->since[0] ? " TO *]" : "", request->after[0] ? AFTER : "",
+                   request->after, request->after[0] ? "\" TO *}" : "");
+    (void)snprintf(offset, sizeof offset, "%" PRIu64, request->offset);
+    return site.len > 0 &&
+           snprintf(out, FC_FETCH_URL_BYTES, "%.*s/api/3/action/package_search%s", (int)site.len,
+                    url, kept + strcspn(kept, "?")) < FC_FETCH_URL_BYTES &&
+           fc_url_query_add(out, "fq", filter) && fc_url_query_add(out, "sort", ORDER) &&
+           fc_url_query_add(out, "rows", request->role == SIZE ? "0" : ROWS) &&
+           (!request->by_offset || fc_url_query_add(out, "start", offset));
+}
+
+struct listing {
+    struct fc_span packages;
+    uint64_t matches, count;
+    char last[ID_BYTES];
+    bool ascending; /* from the request's `after` on, in ids that a filter can quote */
+};
+
+static bool listing_read(struct fc_span body, const struct request *request,
+                         struct listing *listing)
+{
+    struct fc_json_skim skim;
+    struct fc_span package;
+    const struct fc_span result = fc_json_skim_member(body, "result");
+    *listing = (struct listing){fc_json_skim_member(result, "results"), .ascending = true};
+    memcpy(listing->last, request->after, ID_BYTES);
+    if (!fc_json_skim_count(fc_json_skim_member(result, "count"), &listing->matches) ||
+        !fc_json_skim_open(&skim, listing->packages) || skim.object) {
+        return false;
+    }
+    for (; fc_json_skim_next(&skim, NULL, &package); listing->count++) {
+        char id[ID_BYTES];
+        fc_json_skim_text(fc_json_skim_member(package, "id"), id, sizeof id);
+        if (id[0]) {
+            listing->ascending &= strcmp(id, listing->last) > 0 && !strpbrk(id, "\"\\");
+            memcpy(listing->last, id, ID_BYTES);
+        }
+    }
+    return true;
+}
+
+static bool is(const struct fc_source_page *page)
+{
+    const struct fc_span result = fc_json_skim_member(page->body, "result");
+    return fc_ckan_site(page->url).len > 0 &&
+           (strstr(page->url, "/action/current_package_list_with_resources")
+                ? result.len > 0
+                : strstr(page->url, "/action/package_search") &&
+                      fc_json_skim_member(result, "count").len > 0);
+}
+
+/* Whether a source for one organisation got another's package, from a server without filters. */
+static bool is_foreign(struct fc_json_map *map, const struct request *request,
+                       const struct fc_json_view *package)
+{
+    const char *name = fc_json_map_text(map, package, "organization.name");
+    const char *quote = strchr(request->filter, '"');
+    return fc_span_begins(fc_span_str(request->filter), fc_span_str("organization:\"")) &&
+           strchr(quote + 1, '"') == request->filter + strlen(request->filter) - 1 && name &&
+           strcmp(quote, fc_json_map_format(map, "\"%s\"", name)) != 0;
+}
+
+static enum fc_err add_packages(struct fc_catalogue *catalogue, const char *url,
+                                const struct request *request, struct fc_span packages, char *fault,
+                                size_t fault_bytes)
+{
+    struct fc_json_map map = {.catalogue = catalogue};
+    struct fc_json_sequence sequence = {catalogue->inventory.records.count};
+    struct fc_json_skim skim;
+    struct fc_span text;
+    catalogue->odds.file = "package"; /* a page's URL would not help to find it */
+    (void)fc_json_skim_open(&skim, packages);
+    while (map.err == FC_OK && fc_json_skim_next(&skim, NULL, &text)) {
+        const struct fc_json_view *package = fc_json_sequence_load(&sequence, &map, text);
+        const char *modified = fc_json_map_text(&map, package, "metadata_modified");
+        uint64_t modified_ms;
+        if (package && is_foreign(&map, request, package)) {
+            (void)snprintf(fault, fault_bytes,
+                           "the portal ignores the filter %.100s and lists other organisations' "
+                           "datasets: specify its front page if you want all of them",
+                           request->filter);
+            map.err = FC_E_FORMAT;
+        } else if (package) {
+            fc_ckan_package_add(&map, fc_ckan_site(url), package);
+        }
+        if (modified && fc_time_read(modified, &modified_ms)) {
+            fc_inventory_time(&catalogue->inventory, modified_ms);
+        }
+    }
+    return fc_json_map_finish(&map);
+}
+
+static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                             char *fault, size_t fault_bytes)
+{
+    struct request request;
+    struct listing listing = {.count = 0};
+    request_read(page->url, &request);
+    if (!fc_json_skim_is_whole(page->body) ||
+        !(request.role == START ? is(page) : listing_read(page->body, &request, &listing))) {
+        (void)snprintf(fault, fault_bytes, "it is not a complete result of CKAN's package_search");
+        return FC_E_FORMAT;
+    }
+    if (request.role == LIST && listing.count == 0 && listing.matches > request.offset) {
+        (void)snprintf(fault, fault_bytes, "the portal counts %" PRIu64 " datasets but lists none",
+                       listing.matches - request.offset);
+        return FC_E_FORMAT;
+    }
+    if (request.role == SIZE) {
+        fc_inventory_size(&catalogue->inventory, listing.matches);
+    } else if (request.role == LIST && !request.after[0]) { /* later pages count only the rest */
+        fc_inventory_total(&catalogue->inventory, listing.matches);
+    }
+    return add_packages(catalogue, page->url, &request,
+                        request.role == LIST ? listing.packages : fc_span(NULL, 0), fault,
+                        fault_bytes);
+}
+
+/* Turns a request for a list into the one that follows; false if there is none. */
+static bool advance(struct request *request, const struct listing *listing)
+{
+    bool ignored = request->after[0] && !listing->ascending;
+    if (!ignored && (listing->count == 0 || request->offset + listing->count >= listing->matches)) {
+        bool changes = request->since[0] != 0;
+        request->role = SIZE;
+        request->by_offset = false;
+        request->since[0] = request->after[0] = 0;
+        return changes;
+    }
+    if (!request->by_offset && listing->ascending && strcmp(listing->last, request->after) != 0) {
+        memcpy(request->after, listing->last, ID_BYTES);
+    } else {
+        request->offset = request->after[0] ? 0 : request->offset + listing->count;
+        request->by_offset = true;
+        request->after[0] = 0;
+    }
+    return true;
+}
+
+static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                 const struct fc_source_leads *leads)
+{
+    char url[FC_FETCH_URL_BYTES];
+    struct request request;
+    struct listing listing;
+    (void)catalogue;
+    request_read(page->url, &request);
+    if (request.role == START) {
+        request.role = LIST;
+    } else if (request.role == SIZE || !listing_read(page->body, &request, &listing) ||
+               !advance(&request, &listing)) {
+        return;
+    }
+    if (request_write(page->url, &request, url)) {
+        leads->add(leads->ctx, url);
+    }
+}
+
+static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
+{
+    struct request request;
+    request_read(url, &request);
+    request.role = LIST;
+    fc_time_text((int64_t)(since_ms / 1000), request.since);
+    return request_write(url, &request, out);
+}
+
+static bool address(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
+{
+    static const char dataset[] = "/dataset/";
+    const struct fc_span site = fc_ckan_site(url);
+    return site.len > 0 && fc_span_begins(fc_span_str(key), site) &&
+           fc_span_begins(fc_span_str(key + site.len), fc_span_str(dataset)) &&
+           snprintf(out, FC_FETCH_URL_BYTES, "%.*s/api/3/action/package_show?id=%s", (int)site.len,
+                    url, key + site.len + strlen(dataset)) < FC_FETCH_URL_BYTES;
+}
+
+/* package_show also answers for deleted packages, and for types that are not harvested. */
+static bool is_live(const struct fc_source_page *page)
+{
+    char state[16], type[16];
+    const struct fc_span package = fc_json_skim_member(page->body, "result");
+    fc_json_skim_text(fc_json_skim_member(package, "state"), state, sizeof state);
+    fc_json_skim_text(fc_json_skim_member(package, "type"), type, sizeof type);
+    return strcmp(state, "active") == 0 && strcmp(type, "harvest") != 0 &&
+           strcmp(type, "showcase") != 0 &&
+           !fc_span_begins(fc_json_skim_member(package, "private"), fc_span_str("true"));
+}
+
+static bool is_filtered(const char *url)
+{
+    static const char *const neutral[] = {"fq",    "sort",   "rows", "start", "fl",
+                                          "limit", "offset", "page", NULL};
+    char rest[FC_FETCH_URL_BYTES];
+    struct request request;
+    request_read(url, &request);
+    fc_url_query_without(url, neutral, rest);
+    return request.filter[0] || strchr(rest + strcspn(rest, "?"), '=');
+}
+
+static const char *const places[] = {"api/3/action/package_search?rows=0", NULL};
+
+const struct fc_harvester fc_ckan_harvester = {.name = "ckan",
+                                               .places = places,
+                                               .is = is,
+                                               .read = read_page,
+                                               .next = next,
+                                               .changes = changes,
+                                               .address = address,
+                                               .is_live = is_live,
+                                               .is_filtered = is_filtered};

@@ -1,0 +1,206 @@
+#include "node/ingest/harvesters/csw_request.h"
+
+#include <stdlib.h>
+
+#include "store/rdf/graph/fault.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+#include "store/util/percent.h"
+
+#define CSW_NS "http://www.opengis.net/cat/csw/2.0.2"
+#define GMD_NS "http://www.isotc211.org/2005/gmd"
+
+static const char *const schemas[FC_CSW_SCHEMAS] = {
+    GMD_NS, "http://standards.iso.org/iso/19115/-3/mdb/2.0", "http://www.w3.org/ns/dcat#", CSW_NS};
+static const char mark[] = "#csw";
+
+const char *fc_csw_schema_iri(unsigned schema)
+{
+    return schemas[schema];
+}
+
+unsigned fc_csw_schema_of(const char *iri)
+{
+    unsigned schema = 0;
+    while (schema < FC_CSW_SCHEMAS && strcmp(iri, schemas[schema]) != 0) {
+        schema++;
+    }
+    return schema;
+}
+
+struct fc_csw_request fc_csw_request_of(const char *url)
+{
+    struct fc_csw_request r = {0};
+    unsigned *const fields[] = {&r.step, &r.schema, &r.sort,     &r.since,   &r.start,
+                                &r.size, &r.total,  &r.received, &r.failures};
+    const char *at = strstr(url, mark);
+    at = at ? at + strlen(mark) : "";
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0] && *at == ','; i++) {
+        char *end;
+        *fields[i] = (unsigned)strtoul(at + 1, &end, 10);
+        at = end;
+    }
+    bool valid = r.step < FC_CSW_STEPS && r.schema < FC_CSW_SCHEMAS && r.sort <= FC_CSW_UNSORTED;
+    return valid ? r : (struct fc_csw_request){0};
+}
+
+/* Moves to the next parameter; `*at` is at a separator. */
+static bool next_parameter(const char **at, struct fc_span *name, struct fc_span *whole)
+{
+    if (**at != '?' && **at != '&') {
+        return false;
+    }
+    *name = fc_span(*at + 1, strcspn(*at + 1, "=&#"));
+    *whole = fc_span(*at + 1, strcspn(*at + 1, "&#"));
+    *at += 1 + whole->len;
+    return true;
+}
+
+static void append(struct fc_buf *url, const char *text)
+{
+    fc_buf_append(url, text, strlen(text));
+}
+
+/* Frees the buffer. */
+static bool copy_out(struct fc_buf *text, char *out, size_t size)
+{
+    bool fits = !text->failed && text->len < size;
+    out[0] = 0;
+    if (fits && text->len > 0) {
+        memcpy(out, text->data, text->len);
+        out[text->len] = 0;
+    }
+    fc_buf_finish(text);
+    return fits;
+}
+
+bool fc_csw_parameter(const char *url, const char *name, char *out, size_t size)
+{
+    struct fc_span found, whole;
+    out[0] = 0;
+    for (const char *at = url + strcspn(url, "?#"); next_parameter(&at, &found, &whole);) {
+        if (fc_ascii_eq(found, name) && whole.len > found.len) {
+            struct fc_buf value = {0};
+            struct fc_span text = fc_span(whole.data + found.len + 1, whole.len - found.len - 1);
+            if (fc_percent_decode(text, true, &value) != FC_OK) {
+                value.len = 0;
+            }
+            (void)copy_out(&value, out, size);
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_replaced(struct fc_span name, bool constraint_too)
+{
+    static const char *const names[] = {
+        "service",      "version",       "request",        "acceptVersions", "sections",
+        "resultType",   "typeNames",     "elementSetName", "elementName",    "outputSchema",
+        "outputFormat", "startPosition", "maxRecords",     "sortBy",         "id"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if (fc_ascii_eq(name, names[i])) {
+            return true;
+        }
+    }
+    return name.len == 0 || (constraint_too && fc_ascii_begins(name, "constraint"));
+}
+
+static void begin(struct fc_buf *out, const char *url, const char *operation, bool unconstrained)
+{
+    struct fc_span name, whole;
+    const char *at = url + strcspn(url, "?#");
+    fc_buf_append(out, url, (size_t)(at - url));
+    append(out, "?");
+    while (next_parameter(&at, &name, &whole)) {
+        if (!is_replaced(name, unconstrained)) {
+            fc_buf_append(out, whole.data, whole.len);
+            append(out, "&");
+        }
+    }
+    append(out, "service=CSW&version=2.0.2&request=");
+    append(out, operation);
+}
+
+static void add(struct fc_buf *url, const char *name, const char *value)
+{
+    append(url, "&");
+    append(url, name);
+    append(url, "=");
+    fc_percent_encode(fc_span_str(value), url);
+}
+
+/* By the day, since many records are stamped without a time. */
+static void add_filter(struct fc_buf *url, const struct fc_csw_request *request)
+{
+    char day[FC_DATE_TEXT_BYTES], filter[400];
+    bool iso = request->schema == FC_CSW_ISO19139;
+    fc_time_text((int64_t)request->since * 24 * 60 * 60, day);
+    fc_rdf_format(
+        filter, sizeof filter,
+        "<Filter xmlns=\"http://www.opengis.net/ogc\" xmlns:%s><PropertyIsGreaterThanOrEqualTo>"
+        "<PropertyName>%s</PropertyName><Literal>%.10s</Literal>"
+        "</PropertyIsGreaterThanOrEqualTo></Filter>",
+        iso ? "apiso=\"http://www.opengis.net/cat/csw/apiso/1.0\""
+            : "dct=\"http://purl.org/dc/terms/\"",
+        iso ? "apiso:Modified" : "dct:modified", day);
+    append(url, "&constraintLanguage=FILTER&constraint_language_version=1.1.0");
+    add(url, "constraint", filter);
+}
+
+static void add_query(struct fc_buf *out, const char *url, const struct fc_csw_request *request)
+{
+    static const char *const sorts[FC_CSW_UNSORTED] = {"dc:identifier:A", "Identifier:A"};
+    char text[100];
+    unsigned schema = request->step == FC_CSW_FALLBACK ? FC_CSW_DUBLIN_CORE : request->schema;
+    if (!fc_csw_parameter(url, "namespace", text, sizeof text)) {
+        add(out, "namespace",
+            "xmlns(csw=" CSW_NS "),xmlns(gmd=" GMD_NS
+            "),xmlns(dc=http://purl.org/dc/elements/1.1/)");
+    }
+    append(out, schema == FC_CSW_ISO19139 ? "&typeNames=gmd:MD_Metadata" : "&typeNames=csw:Record");
+    append(out, "&elementSetName=full");
+    add(out, "outputSchema", schemas[schema]);
+    if (request->step != FC_CSW_SIZE && request->sort < FC_CSW_UNSORTED) {
+        add(out, "sortBy", sorts[request->sort]);
+    }
+    if (request->step != FC_CSW_SIZE && request->since > 0) {
+        add_filter(out, request);
+    }
+    if (request->step < FC_CSW_PAGE) {
+        append(out, "&resultType=hits");
+        return;
+    }
+    fc_rdf_format(text, sizeof text, "&resultType=results&maxRecords=%u&startPosition=%u",
+                  request->size, request->start);
+    append(out, text);
+}
+
+bool fc_csw_request_url(const char *url, const struct fc_csw_request *request,
+                        char out[FC_FETCH_URL_BYTES])
+{
+    struct fc_buf text = {0};
+    char state[128];
+    bool capabilities = request->step == FC_CSW_CAPABILITIES;
+    const struct fc_csw_request before = fc_csw_request_of(url);
+    begin(&text, url, capabilities ? "GetCapabilities" : "GetRecords", before.since > 0);
+    if (capabilities) {
+        append(&text, "&acceptVersions=2.0.2");
+    } else {
+        add_query(&text, url, request);
+    }
+    fc_rdf_format(state, sizeof state, "%s,%u,%u,%u,%u,%u,%u,%u,%u,%u", mark, request->step,
+                  request->schema, request->sort, request->since, request->start, request->size,
+                  request->total, request->received, request->failures);
+    append(&text, state);
+    return copy_out(&text, out, FC_FETCH_URL_BYTES);
+}
+
+bool fc_csw_record_url(const char *url, const char *ids, char out[FC_FETCH_URL_BYTES])
+{
+    struct fc_buf text = {0};
+    begin(&text, url, "GetRecordById&elementSetName=brief&id=", true);
+    append(&text, ids);
+    append(&text, FC_CSW_RECORD_MARK);
+    return copy_out(&text, out, FC_FETCH_URL_BYTES);
+}

@@ -1,0 +1,122 @@
+#include "node/ingest/harvesters/csw_response.h"
+
+#include <stdlib.h>
+
+#include "node/formats/convert/xml_map/xml_sniff.h"
+#include "node/ingest/harvesters/csw_request.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+
+enum fc_csw_response_kind fc_csw_response_kind(struct fc_span bytes)
+{
+    static const char space[] = "opengis.net/cat/csw";
+    char root[FC_XML_NAME_BYTES];
+    struct fc_span head = fc_span(bytes.data, bytes.len < 16384 ? bytes.len : 16384), rest = head;
+    if (!fc_xml_begins(head) || !fc_xml_next_name(&rest, root)) {
+        return FC_CSW_IS_OTHER;
+    }
+    if (strcmp(root, "ExceptionReport") == 0 || strcmp(root, "ServiceExceptionReport") == 0) {
+        return FC_CSW_IS_EXCEPTION;
+    }
+    if (strcmp(root, "Capabilities") == 0 && memmem(head.data, head.len, space, sizeof space - 1)) {
+        return FC_CSW_IS_CAPABILITIES;
+    }
+    if (strcmp(root, "GetRecordByIdResponse") == 0) {
+        return FC_CSW_IS_RECORDS_BY_ID;
+    }
+    return strcmp(root, "GetRecordsResponse") == 0 ? FC_CSW_IS_RECORDS : FC_CSW_IS_OTHER;
+}
+
+struct reading {
+    struct fc_csw_response *response;
+    bool in_results;
+};
+
+static const char *attribute(const char **attributes, const char *name)
+{
+    while (attributes[0] && strcmp(attributes[0], name) != 0) {
+        attributes += 2;
+    }
+    return attributes[0] ? attributes[1] : "";
+}
+
+static unsigned number(const char *text)
+{
+    enum { LARGEST = 1000000000 }; /* sums of two fit */
+    unsigned long long value = fc_ascii_digit((uint8_t)text[0]) ? strtoull(text, NULL, 10) : 0;
+    return value < LARGEST ? (unsigned)value : LARGEST;
+}
+
+static bool is_record(void *ctx, const char *name, const char **attributes, unsigned depth)
+{
+    struct reading *reading = ctx;
+    struct fc_csw_response *response = reading->response;
+    bool by_id = response->kind == FC_CSW_IS_RECORDS_BY_ID;
+    if (response->kind == FC_CSW_IS_CAPABILITIES || response->kind == FC_CSW_IS_EXCEPTION) {
+        return true;
+    }
+    if (depth == 1) {
+        reading->in_results = strcmp(name, "SearchResults") == 0;
+    }
+    if (depth == 1 && reading->in_results) {
+        const char *total = attribute(attributes, "numberOfRecordsMatched");
+        response->has_results = true;
+        response->has_total = fc_ascii_digit((uint8_t)total[0]);
+        response->total = number(total);
+        response->returned = number(attribute(attributes, "numberOfRecordsReturned"));
+        response->next = number(attribute(attributes, "nextRecord"));
+    } else if (depth == 1 && strcmp(name, "SearchStatus") == 0) {
+        (void)fc_time_read(attribute(attributes, "timestamp"), &response->time_ms);
+    }
+    bool record = by_id ? depth == 1 : depth == 2 && reading->in_results;
+    response->count += record;
+    return record && response->record;
+}
+
+static bool note_schema(void *ctx, const struct fc_xml_node *value)
+{
+    struct fc_csw_response *response = ctx;
+    response->offered |= 1U << fc_csw_schema_of(value->text);
+    return true;
+}
+
+static enum fc_err on_record(void *ctx, const struct fc_xml_node *node)
+{
+    struct fc_csw_response *response = ((struct reading *)ctx)->response;
+    if (response->kind == FC_CSW_IS_CAPABILITIES) {
+        (void)fc_xml_each(
+            node,
+            "OperationsMetadata/Operation[name=GetRecords]/Parameter[name=outputSchema]/**/Value",
+            note_schema, response);
+    } else if (response->kind == FC_CSW_IS_EXCEPTION) {
+        const char *text = fc_xml_text(node, "*/ExceptionText,*,*/@exceptionCode");
+        fc_rdf_format(response->problem, sizeof response->problem, "the server reports \"%.*s\"",
+                      (int)strcspn(text, "\r\n"), text);
+    } else {
+        return response->record(response->ctx, node);
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *response,
+                                 struct fc_rdf_diagnostics *odds)
+{
+    struct reading reading = {.response = response};
+    struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = on_record};
+    struct fc_rdf_diagnostics ignored = {0};
+    struct fc_rdf_fault fault = {0};
+    response->kind = fc_csw_response_kind(bytes);
+    if (response->kind == FC_CSW_IS_OTHER) {
+        fc_rdf_format(response->problem, sizeof response->problem, "it is not a CSW response");
+        return FC_OK;
+    }
+    enum fc_err err = fc_xml_records_read(bytes, &records, odds ? odds : &ignored, &fault);
+    fc_rdf_diagnostics_finish(&ignored);
+    if (err == FC_E_FORMAT) {
+        fc_rdf_format(response->problem, sizeof response->problem, "line %u: %s", fault.line,
+                      fault.text);
+    } else if (response->kind == FC_CSW_IS_RECORDS && !response->has_results) {
+        fc_rdf_format(response->problem, sizeof response->problem, "it has no SearchResults");
+    }
+    return err == FC_E_FORMAT ? FC_OK : err;
+}

@@ -1,0 +1,33 @@
+/* Parser for the responses of a CSW: capabilities, records and exception reports. */
+#ifndef FC_NODE_INGEST_HARVESTERS_CSW_RESPONSE_H
+#define FC_NODE_INGEST_HARVESTERS_CSW_RESPONSE_H
+
+#include "node/formats/convert/xml_map/xml_tree.h"
+
+enum fc_csw_response_kind {
+    FC_CSW_IS_OTHER,
+    FC_CSW_IS_CAPABILITIES,
+    FC_CSW_IS_RECORDS,
+    FC_CSW_IS_RECORDS_BY_ID,
+    FC_CSW_IS_EXCEPTION,
+};
+/* By its root element alone. */
+enum fc_csw_response_kind fc_csw_response_kind(struct fc_span bytes);
+
+struct fc_csw_response { /* initially zero, except for the callback */
+    enum fc_csw_response_kind kind;
+    char problem[200]; /* the exception's text, or why the response is not valid; "": none */
+    unsigned offered;  /* capabilities: a bit for each fc_csw_schema of GetRecords */
+    bool has_results, has_total;
+    unsigned total, returned, next; /* as announced */
+    unsigned count;                 /* records that are really there */
+    uint64_t time_ms;               /* 0: unknown */
+    /* Receives each record; if NULL, they are only counted. */
+    enum fc_err (*record)(void *ctx, const struct fc_xml_node *record);
+    void *ctx;
+};
+/* Invalid XML is a `problem`, not an error. `odds` may be NULL. FC_E_NOMEM, or the callback's. */
+FC_MUST_USE enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *response,
+                                             struct fc_rdf_diagnostics *odds);
+
+#endif

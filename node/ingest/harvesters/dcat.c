@@ -1,0 +1,121 @@
+/* Harvester for DCAT catalogues in any syntax, including paged ones, as portals serve them, and for
+ * catalogue files in the formats that have a converter. */
+#include <stdio.h>
+#include <string.h>
+
+#include "node/formats/convert/json_map/skim.h"
+#include "node/formats/input/catalogue_file.h"
+#include "node/ingest/crawl/media.h"
+#include "node/ingest/harvesters/dcat_paging.h"
+#include "node/ingest/harvesters/harvesters.h"
+#include "node/ingest/harvesters/listed_documents.h"
+#include "store/rdf/graph/names.h"
+
+/* Conventional paths, relative to a portal's front page. */
+static const char *const places[] = {
+    "catalog.ttl", /* CKAN, earlier udata */
+    "catalog.rdf",
+    "catalog.jsonld",
+    "api/1/site/catalog.ttl",                              /* udata */
+    "api/hub/repo/datasets?valueType=metadata&hydra=true", /* piveau */
+    "api/feed/dcat-ap/3.0.0.json",                         /* ArcGIS Hub */
+    "api/feed/dcat-ap/2.1.1.json",
+    "dcat/catalog.ttl", /* fedcat */
+    "data.json",        /* Socrata, DKAN */
+    NULL};
+
+static bool mentions(struct fc_span text, const char *word)
+{
+    return text.len > 0 && memmem(text.data, text.len, word, strlen(word));
+}
+
+/* With a remote context, a catalogue need not mention DCAT at all. */
+static bool names_context(struct fc_span body)
+{
+    const uint8_t *brace = memchr(body.data, '{', body.len);
+    struct fc_span context =
+        brace ? fc_json_skim_member(fc_span(brace, body.len - (size_t)(brace - body.data)),
+                                    "@context")
+              : fc_span("", 0);
+    return context.len > 0 && context.data[0] != '{' && !mentions(context, "schema.org");
+}
+
+static bool is(const struct fc_source_page *page)
+{
+    struct fc_span body = page->body;
+    if (fc_catalogue_file_is_converted(body))
+        return true;
+    enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, body);
+    bool schema_org = mentions(body, "schema.org") &&
+                      (mentions(body, "Dataset") || mentions(body, "DataCatalog"));
+    return syntax != 0 && body.len > 0 &&
+           (mentions(body, "ns/dcat") || mentions(body, "dcat:") || schema_org ||
+            (syntax == FC_RDF_JSON_LD && names_context(body)));
+}
+
+static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                             char *fault, size_t fault_bytes)
+{
+    struct fc_rdf_fault found = {0};
+    bool html = fc_media_is_html(page->type, page->body);
+    enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, page->body);
+    if (!syntax && !fc_catalogue_file_is_converted(page->body)) {
+        snprintf(fault, fault_bytes, "%s",
+                 html ? "it is a web page, not a catalogue"
+                      : "it is not in a supported catalogue format");
+        return FC_E_FORMAT;
+    }
+    const struct fc_catalogue_file file = {page->url, page->from, page->body};
+    const struct fc_file_format format = {.otherwise = syntax};
+    const struct fc_listing_size before = fc_listing_size(catalogue->rdf);
+    enum fc_err err = fc_catalogue_file_add(catalogue, &file, &format, &found);
+    if (err == FC_OK && fc_listing_is_document(page->url)) {
+        err = fc_listing_note(catalogue->rdf, before, page->url);
+        if (err == FC_E_FORMAT)
+            fc_rdf_say(&found, 0, 0, "%s",
+                       fc_catalogue_lacks_context(catalogue) ? "its JSON-LD context is unavailable"
+                                                             : "it describes nothing");
+    }
+    if (err != FC_OK && found.line)
+        snprintf(fault, fault_bytes, "line %u: %s", found.line, found.text);
+    else if (err != FC_OK && found.text[0])
+        snprintf(fault, fault_bytes, "%s", found.text);
+    return err;
+}
+
+struct paging {
+    const struct fc_source_leads *leads;
+    bool paged;
+};
+
+static void add_page(void *ctx, const char *address)
+{
+    struct paging *paging = ctx;
+    paging->paged = true;
+    paging->leads->add(paging->leads->ctx, address);
+}
+
+static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                 const struct fc_source_leads *leads)
+{
+    struct paging paging = {leads, false};
+    if (!fc_listing_is_document(page->url))
+        fc_dcat_paging_next(catalogue->rdf, page, &(struct fc_source_leads){&paging, add_page});
+    bool paged = paging.paged ||
+                 fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PagedCollection") != FC_RDF_NONE ||
+                 fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PartialCollectionView") != FC_RDF_NONE;
+    fc_listing_documents(catalogue->rdf, page, paged, leads);
+}
+
+static enum fc_source_lack without(const char *url)
+{
+    return fc_listing_is_document(url) ? FC_SOURCE_LACKS_LISTED : FC_SOURCE_LACKS_PART;
+}
+
+const struct fc_harvester fc_dcat_harvester = {.name = "dcat",
+                                               .places = places,
+                                               .is = is,
+                                               .read = read_page,
+                                               .next = next,
+                                               .settle = fc_listing_settle,
+                                               .without = without};

@@ -1,0 +1,21 @@
+/* Conversion of a connector's catalogue response to DCAT statements. Ids are kept as described in
+ * node/formats/dsp/upstream.h. The provider is added to every dataset, since each becomes a
+ * separate entry. */
+#ifndef FC_NODE_INGEST_HARVESTERS_DSP_TO_DCAT_H
+#define FC_NODE_INGEST_HARVESTERS_DSP_TO_DCAT_H
+
+#include "node/formats/dcat_import/catalogue.h"
+
+/* Adds a Dataspace Protocol Catalog of any version, with its nested catalogues; datasets that were
+ * already added are skipped. `connector`: the URL that qualifies ids which are not IRIs; `name`: as
+ * for fc_catalogue_add. FC_E_FORMAT, with a message in `fault`: it is not a catalogue; errors of
+ * fc_catalogue_add. */
+FC_MUST_USE enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name,
+                                        const char *connector, struct fc_span answer, char *fault,
+                                        size_t fault_bytes);
+/* The endpoint of a service, expanded or as written; NULL if it has none. */
+const char *fc_offered_endpoint(const struct fc_json_value *service);
+/* The length of a connector's URL without the trailing protocol version. */
+size_t fc_offered_connector(const char *address);
+
+#endif

@@ -1,0 +1,106 @@
+#include "node/ingest/harvesters/event_list.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "store/util/append.h"
+#include "store/util/percent.h"
+
+static bool is_named(const char *parameter, const char *name)
+{
+    return strncmp(parameter, name, strlen(name)) == 0;
+}
+
+void fc_event_list_url(const char *url, unsigned size, const char *type, const char *last,
+                       struct fc_buf *out)
+{
+    char paging[40];
+    size_t len = strcspn(url, "?#");
+    (void)snprintf(paging, sizeof paging, "?page=0&size=%u", size);
+    fc_buf_append(out, url, len);
+    fc_buf_text(out, paging);
+    for (const char *at = url + len; *at && *at != '#'; at += len) {
+        len = strcspn(++at, "&#");
+        if (len == 0 || is_named(at, "page=") || is_named(at, "size=") ||
+            (type && is_named(at, "type=")) || (last[0] && is_named(at, "lastReceivedID=")))
+            continue;
+        fc_buf_text(out, "&");
+        fc_buf_append(out, at, len);
+    }
+    if (type) {
+        fc_buf_text(out, "&type=");
+        fc_percent_encode(fc_span_str(type), out);
+    }
+    if (last[0]) {
+        fc_buf_text(out, "&lastReceivedID=");
+        fc_percent_encode(fc_span_str(last), out);
+    }
+    fc_buf_append(out, "", 1);
+}
+
+enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list, char *fault,
+                                size_t fault_bytes)
+{
+    struct fc_json_fault at = {0};
+    *list = (struct fc_event_list){.count = 0};
+    enum fc_err err = fc_json_parse(body, &list->events, &at);
+    if (err == FC_E_JSON) {
+        (void)snprintf(fault, fault_bytes, "the response is not valid JSON: line %u, column %u: %s",
+                       at.line, at.column, at.text);
+        return FC_E_FORMAT;
+    }
+    if (err == FC_OK && fc_json_kind(list->events) != FC_JSON_ARRAY) {
+        (void)snprintf(fault, fault_bytes, "the response is not a list of credentials events");
+        return FC_E_FORMAT;
+    }
+    list->count = fc_json_count(list->events);
+    if (list->count > 0) {
+        const char *id = fc_json_get_text(fc_json_at(list->events, list->count - 1), "id");
+        list->last = id && id[0] ? id : NULL;
+    }
+    return err;
+}
+
+static enum fc_err visit_pointers(const struct fc_ces_event *event,
+                                  const struct fc_event_visitor *visitor)
+{
+    enum fc_err err = FC_OK;
+    if (visitor->wants_pointers && !visitor->wants_pointers(visitor->ctx, event->id))
+        return FC_OK;
+    for (size_t i = 0; i < event->pointer_count && err == FC_OK; i++) {
+        struct fc_ces_pointer pointer;
+        char why[300];
+        if (fc_ces_pointer_read(event, i, &pointer, why, sizeof why) == FC_OK)
+            err = visitor->pointer ? visitor->pointer(visitor->ctx, event->id, &pointer) : FC_OK;
+        else if (visitor->invalid)
+            visitor->invalid(visitor->ctx, event->id, pointer.iri, why);
+    }
+    return err;
+}
+
+static enum fc_err visit(const struct fc_json_value *value, const struct fc_event_visitor *visitor)
+{
+    struct fc_ces_event event;
+    char why[200];
+    enum fc_err err = fc_ces_event_read(value, &event, why, sizeof why);
+    if (err == FC_E_FORMAT) {
+        if (visitor->invalid)
+            visitor->invalid(visitor->ctx, event.id, NULL, why);
+        err = FC_OK;
+    } else if (err == FC_OK && event.content.len == 0) {
+        err = visit_pointers(&event, visitor);
+    } else if (err == FC_OK && visitor->document) {
+        err = visitor->document(visitor->ctx, event.id, fc_buf_span(&event.content));
+    }
+    fc_ces_event_finish(&event);
+    return err;
+}
+
+enum fc_err fc_event_list_walk(const struct fc_event_list *list,
+                               const struct fc_event_visitor *visitor)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < list->count && err == FC_OK; i++)
+        err = visit(fc_json_at(list->events, i), visitor);
+    return err;
+}

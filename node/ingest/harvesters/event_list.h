@@ -1,0 +1,37 @@
+/* A page of a Credentials Events Service's list: its URL, and what its events announce. Sources
+ * (node/ingest/harvesters/events.c) and `fedcat follow` both read the service through this. */
+#ifndef FC_NODE_INGEST_HARVESTERS_EVENT_LIST_H
+#define FC_NODE_INGEST_HARVESTERS_EVENT_LIST_H
+
+#include "node/formats/input/ces_event.h"
+
+/* Appends the NUL-terminated URL of the `size` events after the one with the id `last` ("": from
+ * the start), of one `type` unless it is NULL. `url` is the list's; other parameters are kept. */
+void fc_event_list_url(const char *url, unsigned size, const char *type, const char *last,
+                       struct fc_buf *out);
+
+struct fc_event_list {
+    struct fc_json_value *events; /* free it with fc_json_free, also after an error */
+    size_t count;
+    const char *last; /* the last event's id; NULL if there is none */
+};
+/* FC_E_FORMAT with a message in `fault`; FC_E_BOUND, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
+                                            char *fault, size_t fault_bytes);
+
+/* Any function may be NULL. `id` is the event's, or NULL. An error ends the walk. */
+struct fc_event_visitor {
+    void *ctx;
+    /* A document that an event contains (v2). */
+    enum fc_err (*document)(void *ctx, const char *id, struct fc_span bytes);
+    /* Asked once for each event that refers to credentials (v1); false skips them all. */
+    bool (*wants_pointers)(void *ctx, const char *id);
+    enum fc_err (*pointer)(void *ctx, const char *id, const struct fc_ces_pointer *pointer);
+    /* An event that is invalid, or one of its references; `iri` is that reference's, or NULL. */
+    void (*invalid)(void *ctx, const char *id, const char *iri, const char *why);
+};
+/* Visits the events in order. Errors: the visitor's; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_event_list_walk(const struct fc_event_list *list,
+                                           const struct fc_event_visitor *visitor);
+
+#endif

@@ -1,0 +1,29 @@
+#include "node/ingest/harvesters/harvesters.h"
+
+#include <string.h>
+
+#include "node/ingest/harvesters/csw.h"
+#include "node/ingest/harvesters/ldes_source.h"
+#include "node/ingest/harvesters/portals.h"
+
+/* More specific harvesters come first, since pages of every kind may mention DCAT. */
+const struct fc_harvester *const fc_harvesters[] = {
+    &fc_ckan_harvester,   &fc_ogc_records_harvester, &fc_dataspace_harvester,
+    &fc_events_harvester, &fc_oai_harvester,         &fc_csw_harvester,
+    &fc_ldes_kind,        &fc_dcat_harvester,        NULL};
+
+const struct fc_harvester *fc_harvester(const char *name)
+{
+    for (const struct fc_harvester *const *kind = fc_harvesters; *kind; kind++)
+        if (strcmp((*kind)->name, name) == 0)
+            return *kind;
+    return name[0] ? NULL : &fc_dcat_harvester;
+}
+
+const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page)
+{
+    for (const struct fc_harvester *const *kind = fc_harvesters; *kind; kind++)
+        if ((*kind)->is(page))
+            return *kind;
+    return NULL;
+}

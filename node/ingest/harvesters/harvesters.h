@@ -1,0 +1,23 @@
+/* Registry of harvesters (node/state/sources/harvester.h). */
+#ifndef FC_NODE_INGEST_HARVESTERS_HARVESTERS_H
+#define FC_NODE_INGEST_HARVESTERS_HARVESTERS_H
+
+#include "node/ingest/harvesters/oai/harvester.h"
+#include "node/state/sources/harvester.h"
+
+/* NULL-terminated. A response belongs to the first harvester that recognises it. */
+extern const struct fc_harvester *const fc_harvesters[];
+/* Looks up a harvester by name; "" means DCAT, for sources stored without a kind. NULL: this
+ * version has no such harvester. */
+const struct fc_harvester *fc_harvester(const char *name);
+/* The harvester for a response; NULL if it is not a catalogue. */
+const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page);
+
+extern const struct fc_harvester fc_dcat_harvester;      /* node/ingest/harvesters/dcat.c */
+extern const struct fc_harvester fc_dataspace_harvester; /* node/ingest/harvesters/dataspace.c */
+extern const struct fc_harvester fc_events_harvester;    /* node/ingest/harvesters/events.c */
+
+/* Whether a connector's version document, fetched from `from`, lists `url` for some version. */
+bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const char *url);
+
+#endif

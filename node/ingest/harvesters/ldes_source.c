@@ -1,0 +1,94 @@
+#include "node/ingest/harvesters/ldes_source.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "node/formats/dcat_ap/ldes_names.h"
+#include "node/formats/dcat_import/catalogue.h"
+#include "node/ingest/harvesters/ldes_state.h"
+
+static const char *const places[] = {NULL}; /* no conventional paths */
+
+static bool says(struct fc_span body, const char *text)
+{
+    return memmem(body.data, body.len, text, strlen(text)) != NULL;
+}
+
+/* A name with the media type's file extension, for servers whose URLs have none. */
+static const char *name_of(const struct fc_source_page *page)
+{
+    static const char *const names[][2] = {
+        {"application/trig", "page.trig"},    {"application/ld+json", "page.jsonld"},
+        {"application/n-quads", "page.nq"},   {"text/turtle", "page.ttl"},
+        {"application/n-triples", "page.nt"},
+    };
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        if (strcmp(page->type, names[i][0]) == 0)
+            return names[i][1];
+    return page->from;
+}
+
+static bool is(const struct fc_source_page *page)
+{
+    return says(page->body, "w3id.org/ldes#") && says(page->body, "EventStream") &&
+           fc_rdf_guess(name_of(page), page->body) != 0;
+}
+
+static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                             char *fault, size_t fault_bytes)
+{
+    struct fc_rdf_fault found = {0};
+    enum fc_rdf_syntax syntax = fc_rdf_guess(name_of(page), page->body);
+    if (!syntax) {
+        snprintf(fault, fault_bytes, "the response is not a page of an event stream");
+        return FC_E_FORMAT;
+    }
+    enum fc_err err =
+        fc_catalogue_add(catalogue, page->url, syntax, page->body, page->from, &found);
+    if (err != FC_OK && found.line)
+        snprintf(fault, fault_bytes, "line %u: %s", found.line, found.text);
+    else if (err != FC_OK && found.text[0])
+        snprintf(fault, fault_bytes, "%s", found.text);
+    return err;
+}
+
+/* Follows links down the tree, or from the stream's description to the tree's root. */
+static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                 const struct fc_source_leads *leads)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(catalogue->rdf, &count);
+    fc_rdf_id view = fc_rdf_find_iri(catalogue->rdf, FC_TREE "view");
+    bool begun = fc_rdf_find_iri(catalogue->rdf, FC_TREE "relation") != FC_RDF_NONE ||
+                 fc_rdf_find_iri(catalogue->rdf, FC_TREE "member") != FC_RDF_NONE;
+    fc_dcat_pages_next(catalogue->rdf, leads->ctx, leads->add);
+    for (size_t i = 0; i < count && !begun && view != FC_RDF_NONE; i++) {
+        struct fc_rdf_term to = fc_rdf_term(catalogue->rdf, all[i].o);
+        if (all[i].p == view && to.kind == FC_RDF_IRI &&
+            !fc_span_eq(to.text, fc_span_str(page->from)))
+            leads->add(leads->ctx, (const char *)to.text.data);
+    }
+    if (page->next[0])
+        leads->add(leads->ctx, page->next);
+}
+
+static enum fc_err settle(struct fc_catalogue *catalogue)
+{
+    struct fc_rdf *state = NULL;
+    enum fc_err err =
+        catalogue->rdf ? fc_ldes_state(catalogue->rdf, &state, &catalogue->inventory) : FC_OK;
+    if (err == FC_OK && state) {
+        fc_rdf_destroy(catalogue->rdf);
+        catalogue->rdf = state;
+    }
+    return err;
+}
+
+const struct fc_harvester fc_ldes_kind = {.name = "ldes",
+                                          .places = places,
+                                          .is = is,
+                                          .read = read_page,
+                                          .next = next,
+                                          .settle = settle,
+                                          .pages_expire = true,
+                                          .keeps_pages = true};

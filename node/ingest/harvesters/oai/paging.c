@@ -1,0 +1,308 @@
+#include "node/ingest/harvesters/oai/paging.h"
+
+#include <string.h>
+
+#include "node/formats/dcat_import/split.h"
+#include "node/ingest/harvesters/oai/record.h"
+#include "store/util/date.h"
+#include "store/util/percent.h"
+
+enum { DAY_MS = 24 * 60 * 60 * 1000 };
+/* In place of the spare formats of a ListSets request: the set had no records. */
+static const char empty_set[] = "empty";
+
+struct planning {
+    struct fc_oai_step *step;
+    struct fc_oai_request next;
+    struct fc_catalogue sample; /* records, while the format is on trial */
+    uint64_t live;
+    char *fault;
+    size_t fault_bytes;
+};
+
+static bool has_error(const struct fc_oai_step *step, const char *code)
+{
+    return strcmp(step->answer.error, code) == 0;
+}
+
+static enum fc_err refuse(struct planning *p, const char *why)
+{
+    fc_rdf_format(p->fault, p->fault_bytes, "%s", why);
+    return FC_E_FORMAT;
+}
+
+static enum fc_err report_error(struct planning *p)
+{
+    const struct fc_oai_response *answer = &p->step->answer;
+    const struct fc_oai_request *request = &p->step->request;
+    bool stale = has_error(p->step, "badResumptionToken");
+    bool set = !stale && p->step->set[0] && fc_oai_request_is(request, "ListRecords");
+    fc_rdf_format(p->fault, p->fault_bytes, "the repository reports %s%s%s%s%s%s", answer->error,
+                  set ? " for the set " : "", set ? p->step->set : "",
+                  answer->reason[0] ? ": " : "", answer->reason,
+                  stale ? "; the next harvest restarts from the beginning" : "");
+    return stale ? FC_E_STALE : FC_E_FORMAT;
+}
+
+static enum fc_err ask(struct planning *p, const char *verb, const char *token)
+{
+    return fc_oai_request_url(&p->next, verb, token, p->step->next)
+               ? FC_OK
+               : refuse(p, "the URL of its next page is too long");
+}
+
+/* -- formats ----------------------------------------------------------------------------------- */
+
+static enum fc_err try_next_format(struct planning *p)
+{
+    char *spares = p->next.spares;
+    size_t len = strcspn(spares, ";");
+    fc_rdf_format(p->next.format, sizeof p->next.format, "%.*s", (int)len, spares);
+    len += spares[len] == ';';
+    memmove(spares, spares + len, strlen(spares + len) + 1);
+    p->next.next[0] = 0;
+    return ask(p, "ListRecords", "");
+}
+
+/* Dublin Core is mandatory, so it is tried even if it is not listed. */
+static enum fc_err choose_format(struct planning *p)
+{
+    for (size_t i = 0; i <= FC_OAI_DUBLIN_CORE; i++) {
+        const char *prefix = i < FC_OAI_DUBLIN_CORE ? p->step->answer.formats[i] : "oai_dc";
+        size_t len = strlen(p->next.spares);
+        if (prefix[0] && len + strlen(prefix) + sizeof ";;oai_dc" <= sizeof p->next.spares) {
+            fc_rdf_format(p->next.spares + len, sizeof p->next.spares - len, "%s%s",
+                          len > 0 ? ";" : "", prefix);
+        }
+    }
+    return try_next_format(p);
+}
+
+static enum fc_err take_sample(void *ctx, const struct fc_oai_record *record)
+{
+    struct planning *p = ctx;
+    p->live += !record->deleted;
+    return record->metadata.len > 0
+               ? fc_oai_record_add(&p->sample, "urn:fedcat:sample", "", record->metadata)
+               : FC_OK;
+}
+
+/* RDF names its own datasets, so another format means other keys: an error, which may pass, is no
+ * reason to give it up. Records without a dataset are, as in EPrints. */
+static enum fc_err judge_format(struct planning *p, bool *useless)
+{
+    const struct fc_oai_step *step = p->step;
+    bool rdf = fc_oai_format_of(step->request.format, "") <= FC_OAI_RDF;
+    if (p->live == 0) {
+        *useless =
+            !rdf && step->answer.records == 0 &&
+            fc_oai_parameter(step->request.url, "resumptionToken").len == 0 &&
+            (has_error(step, "cannotDisseminateFormat") || has_error(step, "noRecordsMatch"));
+        return FC_OK;
+    }
+    enum fc_err err = fc_catalogue_close(&p->sample);
+    *useless = err == FC_OK && fc_dcat_count(p->sample.rdf) == 0;
+    if (!*useless) {
+        p->next.spares[0] = 0;
+    }
+    return err;
+}
+
+/* -- sets -------------------------------------------------------------------------------------- */
+
+/* Servers answer an unknown set like an empty one, or ignore it. */
+static void verify_set(struct planning *p)
+{
+    struct fc_oai_step *step = p->step;
+    struct fc_oai_request request = {.url = step->request.url};
+    memcpy(request.selection, step->request.selection, sizeof request.selection);
+    if (step->answer.records == 0) {
+        memcpy(request.spares, empty_set, sizeof empty_set);
+    }
+    if (step->set[0] && !step->answer.has_set) {
+        (void)fc_oai_request_url(&request, "ListSets", "", step->sets);
+    }
+}
+
+static enum fc_err follow_sets(struct planning *p)
+{
+    struct fc_oai_step *step = p->step;
+    if (step->answer.has_set || (step->answer.error[0] && !has_error(step, "noSetHierarchy"))) {
+        return FC_OK;
+    }
+    if (step->answer.token[0]) {
+        return ask(p, "ListSets", step->answer.token);
+    }
+    if (strcmp(step->request.spares, empty_set) != 0) {
+        step->set_unlisted = true;
+        return FC_OK;
+    }
+    fc_rdf_format(p->fault, p->fault_bytes,
+                  "the repository has no set \"%s\": fedcat source check lists its sets",
+                  step->set);
+    return FC_E_FORMAT;
+}
+
+/* -- records ----------------------------------------------------------------------------------- */
+
+/* Repeats a refused request in the form that some servers want. */
+static enum fc_err rephrase(struct planning *p, struct fc_span token)
+{
+    struct fc_buf decoded = {0};
+    if (token.len > 0 ? p->next.repeats : p->next.seconds || !p->next.from[0]) {
+        return report_error(p);
+    }
+    p->next.repeats |= token.len > 0;
+    p->next.seconds |= token.len == 0;
+    enum fc_err err = fc_percent_decode(token, false, &decoded);
+    fc_buf_append(&decoded, "", 1);
+    err = err == FC_OK ? fc_buf_check(&decoded) : err;
+    err = err == FC_OK ? ask(p, "ListRecords", (const char *)decoded.data) : err;
+    fc_buf_finish(&decoded);
+    return err;
+}
+
+/* The day before a response's date; empty if it has no date. */
+static void day_before(const char *date, char out[FC_OAI_DAY_BYTES])
+{
+    uint64_t ms;
+    char text[FC_DATE_TEXT_BYTES];
+    if (fc_time_read(date, &ms) && ms > DAY_MS) {
+        fc_rdf_format(out, FC_OAI_DAY_BYTES, "%.10s", fc_date_text(ms - DAY_MS, text));
+    }
+}
+
+/* A page is final once the start day of the next list is over. */
+static bool is_past(const struct fc_oai_request *request)
+{
+    return request->history && request->next[0] && strcmp(request->next, request->from) != 0;
+}
+
+/* Asks for the next page of the list, and at its end for the changes since it began. */
+static enum fc_err follow_list(struct planning *p, bool continued)
+{
+    struct fc_oai_step *step = p->step;
+    const struct fc_oai_response *answer = &step->answer;
+    /* Some servers end a list with CSW's nextRecord="0". */
+    bool ended = !answer->token[0] ||
+                 (strcmp(answer->token, "0") == 0 &&
+                  (p->next.repeats || (answer->total > 0 && answer->records >= answer->total)));
+    if (!p->next.next[0]) {
+        day_before(answer->date, p->next.next);
+    }
+    step->counts = true;
+    step->final = is_past(&p->next) && (continued || answer->records > 0);
+    if (!ended) {
+        enum fc_err err = ask(p, "ListRecords", answer->token);
+        return err == FC_OK && strcmp(step->next, step->request.url) == 0
+                   ? refuse(p,
+                            "the repository repeats its resumption token, so its list has no end")
+                   : err;
+    }
+    if (!p->next.history || !p->next.next[0] || (!continued && answer->records == 0)) {
+        return FC_OK;
+    }
+    memcpy(p->next.from, p->next.next, sizeof p->next.from);
+    p->next.next[0] = p->next.spares[0] = 0;
+    return ask(p, "ListRecords", "");
+}
+
+static enum fc_err follow_records(struct planning *p)
+{
+    struct fc_oai_step *step = p->step;
+    struct fc_span token = fc_oai_parameter(step->request.url, "resumptionToken");
+    bool useless = false;
+    enum fc_err err = step->request.spares[0] ? judge_format(p, &useless) : FC_OK;
+    if (err != FC_OK || useless) {
+        step->final = step->request.history && p->live > 0;
+        return err == FC_OK ? try_next_format(p) : err;
+    }
+    if (has_error(step, "badArgument")) {
+        step->final = token.len > 0 && is_past(&step->request);
+        return rephrase(p, token);
+    }
+    if (step->answer.error[0] && !has_error(step, "noRecordsMatch")) {
+        return report_error(p);
+    }
+    if (!step->answer.error[0] && strcmp(step->answer.verb, "ListRecords") != 0) {
+        return refuse(p, "the response has neither a list of records nor an error");
+    }
+    if (token.len == 0 && !step->request.from[0]) {
+        verify_set(p);
+    }
+    return follow_list(p, token.len > 0);
+}
+
+/* -- any response ------------------------------------------------------------------------------ */
+
+static enum fc_err plan(struct planning *p)
+{
+    struct fc_oai_step *step = p->step;
+    const struct fc_oai_request *request = &step->request;
+    if (request->first && step->answer.records > 0 &&
+        fc_oai_parameter(request->url, "verb").len == 0) {
+        return follow_list(p, false); /* a saved response */
+    }
+    if (request->first && strcmp(step->answer.verb, "Identify") != 0) {
+        return ask(p, "Identify", "");
+    }
+    if (fc_oai_request_is(request, "ListRecords") && !request->first) {
+        return follow_records(p);
+    }
+    if (fc_oai_request_is(request, "ListSets")) {
+        return follow_sets(p);
+    }
+    if (step->answer.error[0]) {
+        return report_error(p);
+    }
+    if (fc_oai_request_is(request, "ListMetadataFormats")) {
+        return choose_format(p);
+    }
+    /* Changes move records out of a range of dates without notice. */
+    p->next.history = strcmp(step->answer.deleted, "persistent") == 0 &&
+                      fc_oai_parameter(request->selection, "from").len == 0 &&
+                      fc_oai_parameter(request->selection, "until").len == 0;
+    return ask(p, request->format[0] ? "ListRecords" : "ListMetadataFormats", "");
+}
+
+static void decode_set(struct fc_oai_step *step)
+{
+    struct fc_buf decoded = {0};
+    struct fc_span set = fc_oai_parameter(step->request.selection, "set");
+    if (set.len > 0 && fc_percent_decode(set, true, &decoded) == FC_OK) {
+        set = fc_buf_span(&decoded);
+    }
+    fc_rdf_format(step->set, sizeof step->set, "%.*s", (int)set.len, (const char *)set.data);
+    fc_buf_finish(&decoded);
+}
+
+enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *step, char *fault,
+                        size_t fault_bytes)
+{
+    struct planning p = {.step = step, .fault = fault, .fault_bytes = fault_bytes};
+    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_fault found = {0};
+    memset(step, 0, sizeof *step);
+    if (!fc_oai_is_answer(page->body)) {
+        fc_rdf_format(fault, fault_bytes,
+                      "the server sent %s instead of an OAI-PMH response: is it under maintenance?",
+                      strstr(page->type, "html") ? "a web page" : "something else");
+        return FC_E_FORMAT;
+    }
+    fc_oai_request_read(page->url, &step->request);
+    decode_set(step);
+    p.next = step->request;
+    step->answer.wanted_set = step->set;
+    step->answer.ctx = &p;
+    step->answer.record = step->request.spares[0] ? take_sample : NULL;
+    enum fc_err err = fc_oai_response_read(page->body, &step->answer, &odds, &found);
+    if (err == FC_E_FORMAT) {
+        fc_rdf_format(fault, fault_bytes, "not a valid OAI-PMH response: line %u: %s", found.line,
+                      found.text);
+    }
+    err = err == FC_OK ? plan(&p) : err;
+    step->answer.ctx = NULL;
+    fc_rdf_diagnostics_finish(&odds);
+    fc_catalogue_finish(&p.sample);
+    return err;
+}

@@ -1,0 +1,26 @@
+/* The order of OAI-PMH requests: Identify, ListMetadataFormats, then ListRecords page by page.
+ *
+ * If deletions are reported persistently, the pages form a history: they are kept, and the last
+ * page of a list leads to the changes since the day before that list began, since records may reach
+ * the repository's index late. Otherwise the whole list is requested each time. */
+#ifndef FC_NODE_INGEST_HARVESTERS_OAI_PAGING_H
+#define FC_NODE_INGEST_HARVESTERS_OAI_PAGING_H
+
+#include "node/ingest/harvesters/oai/request.h"
+#include "node/state/sources/harvester.h"
+
+struct fc_oai_step { /* a response, and what follows from it */
+    struct fc_oai_request request;
+    struct fc_oai_response answer;
+    char set[FC_OAI_SELECTION_BYTES]; /* the selected set, decoded; "": none */
+    char next[FC_FETCH_URL_BYTES];    /* "": none */
+    char sets[FC_FETCH_URL_BYTES];    /* a ListSets request to verify the set; "": none */
+    bool counts;                      /* its records belong to the catalogue */
+    bool final;                       /* it need not be requested again */
+    bool set_unlisted;                /* the set has records, but ListSets lacks it */
+};
+/* FC_E_FORMAT, and FC_E_STALE for an expired token, with a message in `fault`; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *step,
+                                    char *fault, size_t fault_bytes);
+
+#endif

@@ -1,0 +1,194 @@
+#include "node/ingest/harvesters/oai/request.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "store/util/ascii.h"
+#include "store/util/percent.h"
+
+static void put(struct fc_buf *out, const char *text)
+{
+    fc_buf_append(out, text, strlen(text));
+}
+
+/* Takes the next "name=value" from a query; empty at its end. */
+static struct fc_span next_pair(const char **query)
+{
+    *query += strspn(*query, "?&");
+    struct fc_span pair = fc_span(*query, strcspn(*query, "&#"));
+    *query += pair.len;
+    return pair;
+}
+
+static bool is_named(struct fc_span pair, const char *name)
+{
+    size_t len = strlen(name);
+    return pair.len > len && pair.data[len] == '=' && fc_ascii_begins(pair, name);
+}
+
+struct fc_span fc_oai_parameter(const char *url, const char *name)
+{
+    const char *query = url[0] == '&' ? url : url + strcspn(url, "?#");
+    size_t skip = strlen(name) + 1;
+    for (struct fc_span pair = next_pair(&query); pair.len > 0; pair = next_pair(&query)) {
+        if (is_named(pair, name)) {
+            return fc_span(pair.data + skip, pair.len - skip);
+        }
+    }
+    return fc_span("", 0);
+}
+
+bool fc_oai_request_is(const struct fc_oai_request *request, const char *verb)
+{
+    return fc_span_eq(fc_oai_parameter(request->url, "verb"), fc_span_str(verb));
+}
+
+/* Appends to a field of the fragment, in which a comma is a separator. */
+static void add_to_field(char *field, size_t size, struct fc_span text)
+{
+    size_t len = strlen(field);
+    for (size_t i = 0; i < text.len && len + sizeof "%2C" <= size; i++) {
+        bool comma = text.data[i] == ',';
+        memcpy(field + len, comma ? (const uint8_t *)"%2C" : text.data + i, comma ? 3 : 1);
+        len += comma ? 3 : 1;
+    }
+    field[len] = 0;
+}
+
+static void read_operator_url(struct fc_oai_request *request)
+{
+    static const char *const names[][2] = {
+        {"set", "&set="}, {"from", "&from="}, {"until", "&until="}};
+    request->first = true;
+    add_to_field(request->format, sizeof request->format,
+                 fc_oai_parameter(request->url, "metadataPrefix"));
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        struct fc_span value = fc_oai_parameter(request->url, names[i][0]);
+        if (value.len > 0) {
+            add_to_field(request->selection, sizeof request->selection, fc_span_str(names[i][1]));
+            add_to_field(request->selection, sizeof request->selection, value);
+        }
+    }
+}
+
+void fc_oai_request_read(const char *url, struct fc_oai_request *request)
+{
+    char habits[4] = "";
+    const struct {
+        char *out;
+        size_t size;
+    } fields[] = {{request->format, sizeof request->format},
+                  {request->next, sizeof request->next},
+                  {request->from, sizeof request->from},
+                  {request->selection, sizeof request->selection},
+                  {habits, sizeof habits},
+                  {request->spares, sizeof request->spares}};
+    const char *mark = url + strcspn(url, "#");
+    memset(request, 0, sizeof *request);
+    request->url = url;
+    request->history = fc_ascii_begins(fc_span_str(mark), "#history,");
+    if (!request->history && !fc_ascii_begins(fc_span_str(mark), "#whole,")) {
+        read_operator_url(request);
+        return;
+    }
+    mark = strchr(mark, ',');
+    for (size_t i = 0; mark && i < sizeof fields / sizeof fields[0]; i++) {
+        size_t len = strcspn(mark + 1, ",");
+        if (len < fields[i].size) {
+            memcpy(fields[i].out, mark + 1, len); /* the rest is zero */
+        }
+        mark = strchr(mark + 1, ',');
+    }
+    request->repeats = strchr(habits, 'r') != NULL;
+    request->seconds = strchr(habits, 's') != NULL;
+}
+
+/* Writes the URL without the protocol's own arguments, and then the verb. */
+static void put_base(struct fc_buf *out, const char *url, const char *verb)
+{
+    static const char *const own[] = {"verb",  "metadataPrefix",  "set",       "from",
+                                      "until", "resumptionToken", "identifier"};
+    const char *query = url + strcspn(url, "?#");
+    fc_buf_append(out, url, (size_t)(query - url));
+    put(out, "?");
+    for (struct fc_span pair = next_pair(&query); pair.len > 0; pair = next_pair(&query)) {
+        bool keep = true;
+        for (size_t i = 0; i < sizeof own / sizeof own[0]; i++) {
+            keep = keep && !is_named(pair, own[i]);
+        }
+        if (keep) {
+            fc_buf_append(out, pair.data, pair.len);
+            put(out, "&");
+        }
+    }
+    put(out, "verb=");
+    put(out, verb);
+}
+
+static void put_list_arguments(struct fc_buf *out, const struct fc_oai_request *request)
+{
+    put(out, "&metadataPrefix=");
+    put(out, request->format);
+    put(out, request->selection);
+    if (request->from[0]) {
+        put(out, "&from=");
+        put(out, request->from);
+        put(out, request->seconds ? "T00:00:00Z" : "");
+    }
+}
+
+/* The last three fields are optional, so that the stored pages of a plain list keep their URLs. */
+static void put_state(struct fc_buf *out, const struct fc_oai_request *request)
+{
+    static const char *const habits[2][2] = {{"", "s"}, {"r", "rs"}};
+    const char *fields[] = {request->format,
+                            request->next,
+                            request->from,
+                            request->selection,
+                            habits[request->repeats][request->seconds],
+                            request->spares};
+    size_t count = fields[3][0] || fields[4][0] || fields[5][0] ? 6 : 3;
+    put(out, request->history ? "#history" : "#whole");
+    for (size_t i = 0; i < count; i++) {
+        put(out, ",");
+        put(out, fields[i]);
+    }
+}
+
+static bool finish_url(struct fc_buf *url, char out[FC_FETCH_URL_BYTES])
+{
+    bool fits = !url->failed && url->len < FC_FETCH_URL_BYTES;
+    if (fits) {
+        memcpy(out, url->data, url->len);
+    }
+    out[fits ? url->len : 0] = 0;
+    fc_buf_finish(url);
+    return fits;
+}
+
+bool fc_oai_request_url(const struct fc_oai_request *request, const char *verb, const char *token,
+                        char out[FC_FETCH_URL_BYTES])
+{
+    struct fc_buf url = {0};
+    put_base(&url, request->url, verb);
+    if (strcmp(verb, "ListRecords") == 0 && (!token[0] || request->repeats)) {
+        put_list_arguments(&url, request);
+    }
+    if (token[0]) {
+        put(&url, "&resumptionToken=");
+        fc_percent_encode(fc_span_str(token), &url);
+    }
+    put_state(&url, request);
+    return finish_url(&url, out);
+}
+
+bool fc_oai_record_url(const char *url, const char *format, const char *id,
+                       char out[FC_FETCH_URL_BYTES])
+{
+    struct fc_buf text = {0};
+    put_base(&text, url, "GetRecord&metadataPrefix=");
+    put(&text, format);
+    put(&text, "&identifier=");
+    fc_percent_encode(fc_span_str(id), &text);
+    return finish_url(&text, out);
+}

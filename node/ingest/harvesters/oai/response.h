@@ -1,0 +1,50 @@
+/* OAI-PMH 2.0 response parser: https://www.openarchives.org/OAI/openarchivesprotocol.html */
+#ifndef FC_NODE_INGEST_HARVESTERS_OAI_RESPONSE_H
+#define FC_NODE_INGEST_HARVESTERS_OAI_RESPONSE_H
+
+#include "store/rdf/parse/xml_events.h"
+
+enum { FC_OAI_TEXT_BYTES = 200, FC_OAI_SPARES_BYTES = 600, FC_OAI_TOKEN_BYTES = 2048 };
+
+enum fc_oai_format { /* the best first */
+                     FC_OAI_DCAT,
+                     FC_OAI_RDF,
+                     FC_OAI_ISO,
+                     FC_OAI_DATACITE_4,
+                     FC_OAI_DATACITE,
+                     FC_OAI_DUBLIN_CORE,
+                     FC_OAI_FORMATS
+};
+/* By a format's prefix and namespace; FC_OAI_FORMATS: it is not supported. */
+enum fc_oai_format fc_oai_format_of(const char *prefix, const char *space);
+
+struct fc_oai_record {
+    const char *id; /* "": it has none */
+    bool deleted;
+    struct fc_span metadata; /* a standalone document; empty if it is deleted or unusable */
+    const char *problem;     /* why it is unusable; else NULL */
+};
+struct fc_oai_response {          /* absent values are empty strings */
+    char verb[FC_OAI_TEXT_BYTES]; /* the element that holds the result */
+    char date[FC_OAI_TEXT_BYTES];
+    char error[FC_OAI_TEXT_BYTES], reason[FC_OAI_TEXT_BYTES]; /* error code and message */
+    char deleted[FC_OAI_TEXT_BYTES];                 /* deletion support: "persistent"... */
+    char formats[FC_OAI_FORMATS][FC_OAI_TEXT_BYTES]; /* the first prefix of each kind */
+    char token[FC_OAI_TOKEN_BYTES];                  /* resumption token */
+    uint64_t records, total;                         /* total: completeListSize; 0: unknown */
+    bool has_set; /* a header or the list of sets names `wanted_set` or a set below it */
+    /* Optional input. */
+    const char *wanted_set;
+    void *ctx;
+    enum fc_err (*record)(void *ctx, const struct fc_oai_record *record);
+    enum fc_err (*set)(void *ctx, const char *spec, const char *name);
+};
+/* Whether the bytes are an OAI-PMH response. */
+bool fc_oai_is_answer(struct fc_span bytes);
+/* A record that is not well-formed is passed on as unusable. Errors as for fc_xml_events_read, or
+ * the error from a callback. */
+FC_MUST_USE enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *answer,
+                                             struct fc_rdf_diagnostics *odds,
+                                             struct fc_rdf_fault *fault);
+
+#endif

@@ -1,0 +1,119 @@
+#include "node/ingest/harvesters/oai/sets.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/ingest/crawl/credential.h"
+#include "node/ingest/harvesters/oai/harvester.h"
+#include "node/ingest/harvesters/oai/request.h"
+#include "store/util/list.h"
+
+enum { PAGES = 20, TIMEOUT_MS = 60 * 1000, PAGE_BYTES = 16 * 1024 * 1024 };
+
+/* Copies text as one line, without the controls of a terminal. */
+static char *copy_line(const char *text)
+{
+    char *copy = strdup(text);
+    for (unsigned char *c = (unsigned char *)copy; c && *c; c++) {
+        if (c[0] == 0xc2 && c[1] >= 0x80 && c[1] < 0xa0) {
+            c[0] = c[1] = ' ';
+        } else if (*c < ' ' || *c == 0x7f) {
+            *c = ' ';
+        }
+    }
+    return copy;
+}
+
+static enum fc_err add_set(void *ctx, const char *spec, const char *name)
+{
+    struct fc_oai_sets *sets = ctx;
+    const struct fc_oai_set set = {copy_line(spec), copy_line(name)};
+    if (!set.spec || !set.name || !fc_list_room(sets->list, sets->count, sets->cap)) {
+        free(set.spec);
+        free(set.name);
+        return FC_E_NOMEM;
+    }
+    sets->list[sets->count++] = set;
+    return FC_OK;
+}
+
+/* Replaces `answer`, whose token is that of the page before. */
+static bool fetch_page(const struct fc_crawl_setup *source, struct fc_fetch *fetch,
+                       struct fc_oai_sets *sets, struct fc_oai_response *answer)
+{
+    char url[FC_FETCH_URL_BYTES];
+    const struct fc_oai_request base = {.url = source->url};
+    const struct fc_fetch_request request = {.url = url};
+    struct fc_fetch_head head;
+    struct fc_buf body = {0};
+    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_fault fault = {0};
+    unsigned status = 0;
+    bool ok = fc_oai_request_url(&base, "ListSets", answer->token, url) &&
+              fc_credential_fetch(source->credential, source->url, fetch, &request, &body, &head,
+                                  &status, fault.text, sizeof fault.text) == FC_OK;
+    *answer = (struct fc_oai_response){.ctx = sets, .set = add_set};
+    ok = ok && status == 200 &&
+         fc_oai_response_read(fc_buf_span(&body), answer, &odds, &fault) == FC_OK;
+    fc_rdf_diagnostics_finish(&odds);
+    fc_buf_finish(&body);
+    return ok && strcmp(answer->verb, "ListSets") == 0;
+}
+
+void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *sets)
+{
+    const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
+                                         .bytes_max = PAGE_BYTES,
+                                         .accept = fc_crawl_accepted,
+                                         .public_only = !source->any_address};
+    struct fc_oai_response answer = {.records = 0};
+    struct fc_fetch *fetch = NULL;
+    if (source->kind != &fc_oai_harvester || fc_fetch_create(&setup, &fetch) != FC_OK) {
+        return;
+    }
+    for (unsigned page = 0; page == 0 || (sets->more && page < PAGES); page++) {
+        if (!fetch_page(source, fetch, sets, &answer)) {
+            break;
+        }
+        sets->more = answer.token[0] != 0;
+    }
+    fc_fetch_destroy(fetch);
+}
+
+void fc_oai_sets_print(const struct fc_oai_sets *sets)
+{
+    if (sets->count > 0) {
+        (void)fprintf(stderr, "%s (to harvest only one, add set=NAME to the URL's query):\n",
+                      sets->more ? "its first sets" : "its sets");
+    }
+    for (size_t i = 0; i < sets->count; i++) {
+        (void)fprintf(stderr, "  %-24s %s\n", sets->list[i].spec, sets->list[i].name);
+    }
+}
+
+void fc_oai_sets_json(const struct fc_oai_sets *sets, struct fc_json *json)
+{
+    if (sets->count == 0) {
+        return;
+    }
+    fc_json_array(json, "sets");
+    for (size_t i = 0; i < sets->count; i++) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "set", sets->list[i].spec);
+        fc_json_text(json, "name", sets->list[i].name);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_bool(json, "more_sets", sets->more);
+}
+
+void fc_oai_sets_finish(struct fc_oai_sets *sets)
+{
+    for (size_t i = 0; i < sets->count; i++) {
+        free(sets->list[i].spec);
+        free(sets->list[i].name);
+    }
+    free(sets->list);
+    *sets = (struct fc_oai_sets){.count = 0};
+}

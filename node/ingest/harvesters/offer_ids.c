@@ -1,0 +1,222 @@
+#include "node/ingest/harvesters/offer_ids.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/dsp/vocabulary.h"
+#include "store/util/crypto.h"
+#include "store/util/json/base64.h"
+#include "store/util/list.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
+#include "store/util/sorted.h"
+
+enum { FILE_BYTES_MAX = 512 * 1024 * 1024, UUID_CHARACTERS = 36 };
+
+struct ids { /* sorted, and so also by their stable prefix */
+    struct fc_span *list;
+    size_t count, cap;
+};
+
+/* The stable prefix is "MQ==:MQ==:", before a UUID in Base64. */
+size_t fc_offer_id_lasts(struct fc_span id)
+{
+    const uint8_t *first = id.len ? memchr(id.data, ':', id.len) : NULL;
+    const uint8_t *last = first ? memrchr(id.data, ':', id.len) : NULL;
+    struct fc_buf made_up = {0};
+    if (!last || last == first) /* three parts, optionally after "urn:" */
+        return 0;
+    size_t lasts = (size_t)(last - id.data) + 1;
+    bool is = fc_base64_decode(fc_span(id.data + lasts, id.len - lasts), &made_up) == FC_OK &&
+              made_up.len == UUID_CHARACTERS && made_up.data[8] == '-' && made_up.data[23] == '-';
+    fc_buf_finish(&made_up);
+    return is ? lasts : 0;
+}
+
+static enum fc_err add(struct ids *ids, struct fc_span id)
+{
+    if (!fc_list_room(ids->list, ids->count, ids->cap))
+        return FC_E_NOMEM;
+    ids->list[ids->count++] = id;
+    return FC_OK;
+}
+
+static void sort(struct ids *ids)
+{
+    if (ids->count > 1)
+        qsort(ids->list, ids->count, sizeof *ids->list, fc_compare_spans);
+}
+
+/* Finds the id with this prefix. */
+static const struct fc_span *find(const struct ids *ids, struct fc_span begins)
+{
+    size_t low = fc_lower_bound(i, ids->count, fc_span_cmp(ids->list[i], begins) < 0);
+    return low < ids->count && fc_span_begins(ids->list[low], begins) ? &ids->list[low] : NULL;
+}
+
+/* `ids` borrows from `text`. */
+static enum fc_err read_ids(const char *folder, const char *name, struct fc_buf *text,
+                            struct ids *ids)
+{
+    char *path = fc_path_join(folder, name);
+    enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, text) : FC_E_NOMEM;
+    struct fc_span left = fc_buf_span(text);
+    while (err == FC_OK && left.len > 0) {
+        const uint8_t *end = memchr(left.data, '\n', left.len);
+        size_t len = end ? (size_t)(end - left.data) : left.len;
+        err = add(ids, fc_span(left.data, len));
+        left = fc_span(left.data + len + (end != NULL), left.len - len - (end != NULL));
+    }
+    sort(ids);
+    free(path);
+    return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
+}
+
+/* The replacement for an offer's id; FC_RDF_NONE: it is unchanged. */
+static enum fc_err rename_one(struct fc_rdf *rdf, const struct ids *ids, fc_rdf_id id,
+                              fc_rdf_id *name)
+{
+    struct fc_span text = fc_rdf_term(rdf, id).text;
+    size_t lasts = fc_offer_id_lasts(text);
+    const struct fc_span *had = lasts ? find(ids, fc_span(text.data, lasts)) : NULL;
+    const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = had ? *had : text};
+    return had ? fc_rdf_intern(rdf, &term, name) : FC_OK;
+}
+
+enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder)
+{
+    struct fc_buf text = {0};
+    struct ids ids = {.count = 0};
+    fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid"), terms = fc_rdf_term_count(rdf);
+    enum fc_err err = read_ids(folder, "offers", &text, &ids);
+    size_t count;
+    fc_rdf_all(rdf, &count);
+    /* New terms are appended after the existing ones, and are not renamed. */
+    fc_rdf_id *names = calloc((size_t)terms + count + 1, sizeof *names);
+    err = err == FC_OK && !names ? FC_E_NOMEM : err;
+    if (names)
+        memset(names, 0xff, ((size_t)terms + count + 1) * sizeof *names);
+    for (size_t i = 0; i < count && err == FC_OK && ids.count > 0; i++) {
+        const struct fc_rdf_triple triple = fc_rdf_all(rdf, &count)[i];
+        if (triple.p == uid)
+            err = rename_one(rdf, &ids, triple.o, &names[triple.o]);
+    }
+    if (err == FC_OK)
+        fc_rdf_rename(rdf, names);
+    free(names);
+    free(ids.list);
+    fc_buf_finish(&text);
+    return err;
+}
+
+static enum fc_err collect(const struct fc_rdf *rdf, struct ids *ids)
+{
+    fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid");
+    enum fc_err err = FC_OK;
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        struct fc_span id = fc_rdf_term(rdf, all[i].o).text;
+        if (all[i].p == uid && fc_offer_id_lasts(id) > 0)
+            err = add(ids, id);
+    }
+    sort(ids);
+    return err;
+}
+
+static enum fc_err write_ids(const char *folder, const struct ids *ids, const struct ids *more)
+{
+    struct fc_buf text = {0};
+    char *path = fc_path_join(folder, "offers");
+    for (size_t i = 0; i < ids->count + more->count; i++) {
+        const struct fc_span *id = i < ids->count ? &ids->list[i] : &more->list[i - ids->count];
+        if (i >= ids->count && find(ids, fc_span(id->data, fc_offer_id_lasts(*id))))
+            continue;
+        fc_buf_append(&text, id->data, id->len);
+        fc_buf_append(&text, "\n", 1);
+    }
+    enum fc_err err = path ? fc_buf_check(&text) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_buf_span(&text), 0600, false);
+    fc_buf_finish(&text);
+    free(path);
+    return err;
+}
+
+enum fc_err fc_offer_ids_remember(const struct fc_rdf *rdf, const char *folder, bool whole)
+{
+    struct fc_buf text = {0};
+    struct ids ids = {.count = 0}, before = {.count = 0};
+    enum fc_err err = collect(rdf, &ids);
+    if (err == FC_OK && !whole)
+        err = read_ids(folder, "offers", &text, &before);
+    if (err == FC_OK)
+        err = write_ids(folder, &ids, &before);
+    free(ids.list);
+    free(before.list);
+    fc_buf_finish(&text);
+    return err;
+}
+
+/* A line is the hash of the stable prefix in hexadecimal, and the rest of the id. */
+static enum fc_err keep_hashed(struct fc_rdf *rdf, const struct ids *before, fc_rdf_id id,
+                               fc_rdf_id *name, struct fc_buf *lines)
+{
+    const struct fc_span text = fc_rdf_term(rdf, id).text;
+    const size_t lasts = fc_offer_id_lasts(text);
+    struct fc_buf kept = {0};
+    char hex[2 * sizeof(struct fc_hash) + 1];
+    if (lasts == 0)
+        return FC_OK;
+    const struct fc_hash hash = fc_hash("fedcat.offer.id", fc_span(text.data, lasts));
+    fc_hex(hash.b, sizeof hash.b, hex);
+    const struct fc_span *had = find(before, fc_span_str(hex));
+    const struct fc_span rest = had ? fc_span(had->data + strlen(hex), had->len - strlen(hex))
+                                    : fc_span(text.data + lasts, text.len - lasts);
+    fc_buf_append(lines, hex, strlen(hex));
+    fc_buf_append(lines, rest.data, rest.len);
+    fc_buf_append(lines, "\n", 1);
+    fc_buf_append(&kept, text.data, lasts);
+    fc_buf_append(&kept, rest.data, rest.len);
+    const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = fc_buf_span(&kept)};
+    enum fc_err err = fc_buf_check(&kept);
+    if (err == FC_OK && had)
+        err = fc_rdf_intern(rdf, &term, name);
+    fc_buf_finish(&kept);
+    return err;
+}
+
+enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, bool save)
+{
+    static const char file[] = "restricted_offers";
+    struct fc_buf text = {0}, lines = {0};
+    struct ids before = {.count = 0};
+    const fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid");
+    size_t count;
+    fc_rdf_all(rdf, &count);
+    const size_t bytes = ((size_t)fc_rdf_term_count(rdf) + count + 1) * sizeof(fc_rdf_id);
+    fc_rdf_id *names = malloc(bytes);
+    char *path = fc_path_join(folder, file);
+    enum fc_err err = names && path ? read_ids(folder, file, &text, &before) : FC_E_NOMEM;
+    if (names)
+        memset(names, 0xff, bytes); /* FC_RDF_NONE */
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        const struct fc_rdf_triple triple = fc_rdf_all(rdf, &count)[i];
+        if (triple.p == uid)
+            err = keep_hashed(rdf, &before, triple.o, &names[triple.o], &lines);
+    }
+    if (err == FC_OK) {
+        fc_rdf_rename(rdf, names);
+        fc_rdf_sort(rdf);
+        err = fc_buf_check(&lines);
+    }
+    if (err == FC_OK && save)
+        err = fc_file_write(path, fc_buf_span(&lines), 0600, false);
+    free(path);
+    free(names);
+    free(before.list);
+    fc_buf_finish(&lines);
+    fc_buf_finish(&text);
+    return err;
+}

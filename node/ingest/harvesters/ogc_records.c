@@ -1,0 +1,263 @@
+/* Harvester for OGC API - Records. A landing page or a list of collections leads to the collections
+ * of records, a collection to its items, and a page of items to the next.
+ *
+ * Filters are optional in the standard, so a complete harvest ends with a probe: changes are
+ * requested later only if a filter on "updated" that should match every record did so. */
+#include <stdio.h>
+
+#include "node/formats/convert/json_map/sequence.h"
+#include "node/formats/convert/json_map/skim.h"
+#include "node/formats/convert/ogc_record.h"
+#include "node/ingest/harvesters/portal_query.h"
+#include "node/ingest/harvesters/portals.h"
+#include "store/util/date.h"
+
+#define CATALOGUE "http://www.opengis.net/def/rel/ogc/1.0/ogc-catalog"
+#define UPDATED   "updated >= '"
+#define EVER      UPDATED "1000-01-01T00:00:00Z'"
+#define COUNTING  "limit=1&offset=0&f=json" /* ends the URL of a page that is read for its total */
+#define LIMIT     "200"                     /* a server may return fewer */
+
+static bool is_text(struct fc_span value, const char *expected)
+{
+    char text[128];
+    fc_json_skim_text(value, text, sizeof text);
+    return strcmp(text, expected) == 0;
+}
+
+/* The target of the first link with this relation that is, or may be, JSON. */
+static bool find_link(struct fc_span object, const char *rel, char out[FC_FETCH_URL_BYTES])
+{
+    struct fc_json_skim skim;
+    struct fc_span link;
+    (void)fc_json_skim_open(&skim, fc_json_skim_member(object, "links"));
+    while (fc_json_skim_next(&skim, NULL, &link)) {
+        char type[128];
+        fc_json_skim_text(fc_json_skim_member(link, "type"), type, sizeof type);
+        fc_json_skim_text(fc_json_skim_member(link, "href"), out, FC_FETCH_URL_BYTES);
+        if (out[0] && is_text(fc_json_skim_member(link, "rel"), rel) &&
+            (!type[0] || (strstr(type, "json") && !strstr(type, "ld+json")))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool holds_records(struct fc_span collection)
+{
+    return is_text(fc_json_skim_member(collection, "itemType"), "record");
+}
+
+static bool lists_records(struct fc_span body)
+{
+    char url[FC_FETCH_URL_BYTES];
+    struct fc_json_skim skim;
+    struct fc_span collection;
+    (void)fc_json_skim_open(&skim, fc_json_skim_member(body, "collections"));
+    while (fc_json_skim_next(&skim, NULL, &collection)) {
+        if (holds_records(collection)) {
+            return true;
+        }
+    }
+    return holds_records(body) || find_link(body, CATALOGUE, url);
+}
+
+/* The URL up to "/items"; empty if it is not that of a collection's items. */
+static struct fc_span items_of(const char *url)
+{
+    size_t len = strcspn(url, "?#");
+    len -= len > 0 && url[len - 1] == '/';
+    len -= len > 5 && memcmp(url + len - 5, ".json", 5) == 0 ? 5 : 0;
+    return len > 6 && memcmp(url + len - 6, "/items", 6) == 0 ? fc_span(url, len)
+                                                              : fc_span(NULL, 0);
+}
+
+static bool is(const struct fc_source_page *page)
+{
+    char url[FC_FETCH_URL_BYTES];
+    if (fc_json_skim_member(page->body, "features").len == 0) {
+        return lists_records(page->body);
+    }
+    return (items_of(page->url).len > 0 || find_link(page->body, "next", url)) &&
+           fc_ogc_records_converter.is(page->body);
+}
+
+static bool is_counting(const char *url)
+{
+    const char *mark = strstr(url, COUNTING);
+    return mark && !mark[strlen(COUNTING)];
+}
+
+static bool asks_for_changes(const char *url, char filter[FC_FETCH_URL_BYTES])
+{
+    return fc_url_query_get(url, "filter", filter) &&
+           fc_span_begins(fc_span_str(filter), fc_span_str(UPDATED));
+}
+
+static void read_totals(struct fc_inventory *inventory, const struct fc_source_page *page)
+{
+    char text[FC_FETCH_URL_BYTES];
+    uint64_t total = 0, time_ms;
+    bool counted = fc_json_skim_count(fc_json_skim_member(page->body, "numberMatched"), &total);
+    bool filtered = asks_for_changes(page->url, text);
+    if (is_counting(page->url) && filtered) {
+        inventory->complete_only =
+            !counted || !inventory->has_total || total != inventory->total_max;
+    } else if (is_counting(page->url) && counted) {
+        fc_inventory_size(inventory, total);
+    } else if (counted) {
+        fc_inventory_total(inventory, total);
+    }
+    if (!is_counting(page->url) && !filtered) {
+        inventory->complete_only = true;
+    }
+    fc_json_skim_text(fc_json_skim_member(page->body, "timeStamp"), text, sizeof text);
+    if (fc_time_read(text, &time_ms)) {
+        fc_inventory_time(inventory, time_ms);
+    }
+}
+
+static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                             char *fault, size_t fault_bytes)
+{
+    struct fc_json_map map = {.catalogue = catalogue};
+    struct fc_json_sequence sequence = {catalogue->inventory.records.count};
+    struct fc_json_skim skim;
+    struct fc_span text;
+    bool items = fc_json_skim_open(&skim, fc_json_skim_member(page->body, "features"));
+    if (!fc_json_skim_is_whole(page->body) ||
+        (!items && (items_of(page->url).len > 0 || !lists_records(page->body)))) {
+        (void)snprintf(fault, fault_bytes, "it is not a complete response of OGC API - Records");
+        return FC_E_FORMAT;
+    }
+    catalogue->odds.file = "record"; /* a page's URL would not help to find it */
+    if (items) {
+        read_totals(&catalogue->inventory, page);
+    }
+    while (!is_counting(page->url) && map.err == FC_OK && fc_json_skim_next(&skim, NULL, &text)) {
+        const struct fc_json_view *record = fc_json_sequence_load(&sequence, &map, text);
+        if (record) {
+            fc_ogc_record_add(&map, items_of(page->url), record);
+        }
+    }
+    return fc_json_map_finish(&map);
+}
+
+/* Follows a link towards the items, and passes a filter for changes on. */
+static void descend(const struct fc_source_page *page, const char *link, bool items,
+                    const struct fc_source_leads *leads)
+{
+    static const char *const replaced[] = {"f", "limit", NULL};
+    char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
+    fc_url_query_without(link, replaced, url);
+    if ((!asks_for_changes(page->url, filter) || fc_url_query_add(url, "filter", filter)) &&
+        (!items || fc_url_query_add(url, "limit", LIMIT)) && fc_url_query_add(url, "f", "json")) {
+        leads->add(leads->ctx, url);
+    }
+}
+
+static void descend_to_items(const struct fc_source_page *page, const struct fc_source_leads *leads)
+{
+    char link[FC_FETCH_URL_BYTES];
+    struct fc_json_skim skim;
+    struct fc_span collection;
+    if (holds_records(page->body) && find_link(page->body, "items", link)) {
+        descend(page, link, true, leads);
+    } else if (fc_json_skim_open(&skim, fc_json_skim_member(page->body, "collections"))) {
+        while (fc_json_skim_next(&skim, NULL, &collection)) {
+            if (holds_records(collection) && find_link(collection, "items", link)) {
+                descend(page, link, true, leads);
+            }
+        }
+        if (find_link(page->body, "next", link)) {
+            descend(page, link, false, leads);
+        }
+    } else if (find_link(page->body, CATALOGUE, link)) {
+        descend(page, link, false, leads);
+    }
+}
+
+/* After the last page of changes: the size of the collection. After that of all: the probe. */
+static void count_records(const char *last, const struct fc_source_leads *leads)
+{
+    static const char *const replaced[] = {"f", "limit", "offset", "startindex", "filter", NULL};
+    char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
+    bool changes = asks_for_changes(last, filter);
+    fc_url_query_without(last, replaced, url);
+    if ((changes || (!filter[0] && fc_url_query_add(url, "filter", EVER))) &&
+        fc_url_query_add(url, "limit", "1") && fc_url_query_add(url, "offset", "0") &&
+        fc_url_query_add(url, "f", "json")) {
+        leads->add(leads->ctx, url);
+    }
+}
+
+static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                 const struct fc_source_leads *leads)
+{
+    char link[FC_FETCH_URL_BYTES], format[FC_FETCH_URL_BYTES];
+    struct fc_json_skim skim;
+    struct fc_span first;
+    (void)catalogue;
+    if (is_counting(page->url)) {
+        return;
+    }
+    if (!fc_json_skim_open(&skim, fc_json_skim_member(page->body, "features"))) {
+        descend_to_items(page, leads);
+    } else if (fc_json_skim_next(&skim, NULL, &first) && find_link(page->body, "next", link)) {
+        /* Without "f", servers choose by the Accept header, which prefers JSON-LD. */
+        if (!fc_url_query_get(page->url, "f", format) || fc_url_query_get(link, "f", format) ||
+            fc_url_query_add(link, "f", "json")) {
+            leads->add(leads->ctx, link);
+        }
+    } else if (page->next[0]) {
+        leads->add(leads->ctx, page->next);
+    } else if (fc_json_skim_member(page->body, "numberMatched").len > 0) {
+        count_records(page->url, leads);
+    }
+}
+
+static enum fc_source_lack without(const char *url)
+{
+    char filter[FC_FETCH_URL_BYTES];
+    bool probe = is_counting(url) && asks_for_changes(url, filter);
+    return probe ? FC_SOURCE_LACKS_ITSELF : FC_SOURCE_LACKS_PART;
+}
+
+static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
+{
+    static const char *const none[] = {NULL};
+    char since[FC_DATE_TEXT_BYTES], filter[FC_FETCH_URL_BYTES];
+    if (fc_url_query_get(url, "filter", filter)) {
+        return false;
+    }
+    fc_time_text((int64_t)(since_ms / 1000), since);
+    (void)snprintf(filter, sizeof filter, UPDATED "%s'", since);
+    fc_url_query_without(url, none, out);
+    return fc_url_query_add(out, "filter", filter);
+}
+
+static bool is_live(const struct fc_source_page *page)
+{
+    return is_text(fc_json_skim_member(page->body, "type"), "Feature") &&
+           fc_json_skim_member(page->body, "id").len > 0;
+}
+
+static bool is_filtered(const char *url)
+{
+    static const char *const neutral[] = {"f", "limit", "lang", "sortby", NULL};
+    char rest[FC_FETCH_URL_BYTES];
+    fc_url_query_without(url, neutral, rest);
+    return strchr(rest + strcspn(rest, "?"), '=') != NULL;
+}
+
+static const char *const places[] = {"collections?f=json", NULL};
+
+const struct fc_harvester fc_ogc_records_harvester = {.name = "ogc-records",
+                                                      .places = places,
+                                                      .is = is,
+                                                      .read = read_page,
+                                                      .next = next,
+                                                      .without = without,
+                                                      .changes = changes,
+                                                      .is_live = is_live,
+                                                      .is_filtered = is_filtered};

@@ -1,0 +1,120 @@
+#include "node/ingest/harvesters/portal_addresses.h"
+
+#include <stdio.h>
+
+#include "node/ingest/harvesters/portal_query.h"
+#include "store/util/ascii.h"
+
+#define CKAN   "api/3/action/package_search?rows=0"
+#define UDATA  "api/1/site/catalog.ttl"
+#define PIVEAU "datasets?valueType=metadata"
+
+/* `page` is the end of a path, in which "*" is any one segment and "#" a UUID. In `catalogue`, "*"
+ * is that segment; it replaces the end of the path, or all of it if it starts with a slash. */
+static const struct rule {
+    const char *page, *catalogue;
+    bool may_fail; /* the address is that of an API, where nothing need answer */
+} rules[] = {
+    {"/organization/#", CKAN "&fq=owner_org:%22*%22", false},
+    {"/organization/*", CKAN "&fq=organization:%22*%22", false},
+    {"/organization/about/*", CKAN "&fq=organization:%22*%22", false},
+    {"/group/*", CKAN "&fq=groups:%22*%22", false},
+    {"/dataset", "catalog.ttl", false},
+    {"/dataset", CKAN, false},
+    {"/api", CKAN, true},
+    {"/api/3", CKAN, true},
+    {"/api/action", CKAN, true},
+    {"/api/3/action", CKAN, true},
+    {"/api/action/*", CKAN, true},
+    {"/api/3/action/*", CKAN, true},
+    {"/api/1/organizations/*", "api/1/organizations/*/catalog.ttl", false},
+    {"/organizations/*", "api/1/organizations/*/catalog.ttl", false},
+    {"/organizations/*/datasets", "api/1/organizations/*/catalog.ttl", false},
+    {"/datasets", UDATA, false},
+    {"/api", UDATA, true},
+    {"/api/1", UDATA, true},
+    {"/api/1/datasets", UDATA, false},
+    {"/catalogues/*/datasets", "catalogues/*/" PIVEAU, false},
+    {"/catalogues/*", "/api/hub/repo/catalogues/*/" PIVEAU, false},
+    {"/api/hub/repo", "api/hub/repo/" PIVEAU "&hydra=true", true},
+    {"/api/hub/repo/datasets", "api/hub/repo/" PIVEAU "&hydra=true", false},
+    {"/collections/*", "collections/*?f=json", false},
+    {"/collections/*/items", "collections/*/items?f=json", false},
+};
+enum { RULES = sizeof rules / sizeof rules[0] };
+
+static bool is_uuid(struct fc_span text)
+{
+    return text.len == 36 && strspn((const char *)text.data, "0123456789abcdef-") >= 36;
+}
+
+/* Removes the pattern from the end of the path; false if it is not there. */
+static bool match(const char *pattern, struct fc_span *path, struct fc_span *name)
+{
+    for (size_t left = strlen(pattern); left > 0;) {
+        const char *wanted = memrchr(pattern, '/', left);
+        const uint8_t *slash = path->len ? memrchr(path->data, '/', path->len) : NULL;
+        if (!slash) {
+            return false;
+        }
+        const struct fc_span segment = fc_span(slash, (size_t)(path->data + path->len - slash));
+        if (wanted[1] == '*' || wanted[1] == '#') {
+            *name = fc_span(slash + 1, segment.len - 1);
+            if (name->len == 0 || (wanted[1] == '#' && !is_uuid(*name)) ||
+                memchr(name->data, '&', name->len) || memchr(name->data, '"', name->len)) {
+                return false;
+            }
+        } else if (!fc_span_eq(segment, fc_span(wanted, (size_t)(pattern + left - wanted)))) {
+            return false;
+        }
+        path->len -= segment.len;
+        left = (size_t)(wanted - pattern);
+    }
+    return true;
+}
+
+/* Removes a last segment such as "/de" or "/pt_BR"; false if there is none. */
+static bool strip_language(struct fc_span *path)
+{
+    const uint8_t *slash = path->len ? memrchr(path->data, '/', path->len) : NULL;
+    size_t len = slash ? (size_t)(path->data + path->len - slash) : 0;
+    path->len -= len;
+    return (len == 3 || (len == 6 && slash[3] == '_')) && fc_ascii_letter(slash[1]) &&
+           fc_ascii_letter(slash[2]);
+}
+
+static bool apply(const struct rule *rule, const char *url, bool translated,
+                  char out[FC_FETCH_URL_BYTES])
+{
+    const char *host = strstr(url, "://"), *start = host ? host + 3 + strcspn(host + 3, "/") : url;
+    const char *target = rule->catalogue + (rule->catalogue[0] == '/');
+    struct fc_span path = fc_span_str(start), name = fc_span_str("");
+    path.len -= path.len > 0 && start[path.len - 1] == '/';
+    if (!match(rule->page, &path, &name) || (translated && !strip_language(&path))) {
+        return false;
+    }
+    size_t kept = (size_t)(start - url) + (rule->catalogue[0] == '/' ? 0 : path.len);
+    size_t star = strcspn(target, "*");
+    return snprintf(out, FC_FETCH_URL_BYTES, "%.*s/%.*s%.*s%s", (int)kept, url, (int)star, target,
+                    target[star] ? (int)name.len : 0, (const char *)name.data,
+                    target + star + (target[star] != 0)) < FC_FETCH_URL_BYTES;
+}
+
+bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
+                            char out[FC_FETCH_URL_BYTES])
+{
+    static const char *const neutral[] = {"locale", "lang", "page", "limit",
+                                          "offset", "sort", "f",    NULL};
+    char url[FC_FETCH_URL_BYTES];
+    fc_url_query_without(page, neutral, url);
+    /* Any other parameter may select a part of the page's datasets. Each rule is first tried
+     * without the page's language, which would otherwise become part of every key. */
+    while (!strchr(url, '?') && *cursor < 2 * (size_t)RULES) {
+        const struct rule *rule = &rules[*cursor / 2];
+        bool translated = (*cursor)++ % 2 == 0;
+        if ((exists || rule->may_fail) && apply(rule, url, translated, out)) {
+            return true;
+        }
+    }
+    return false;
+}

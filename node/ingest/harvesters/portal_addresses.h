@@ -1,0 +1,13 @@
+/* From the address of a portal's page or API to the catalogue that covers the same datasets: an
+ * organisation's page leads to that organisation's datasets only. */
+#ifndef FC_NODE_INGEST_HARVESTERS_PORTAL_ADDRESSES_H
+#define FC_NODE_INGEST_HARVESTERS_PORTAL_ADDRESSES_H
+
+#include "node/os/fetch.h"
+
+/* Writes the next URL to try; `*cursor` starts at 0. False: there are no more. `exists`: the page
+ * answered with status 200. */
+bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
+                            char out[FC_FETCH_URL_BYTES]);
+
+#endif

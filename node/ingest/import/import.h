@@ -1,0 +1,50 @@
+/* A catalogue of others brought into a feed: what is new or changed is put, what is gone is
+ * deleted, what is the same costs nothing. */
+#ifndef FC_NODE_INGEST_IMPORT_IMPORT_H
+#define FC_NODE_INGEST_IMPORT_IMPORT_H
+
+#include "node/ingest/import/key_list.h"
+#include "node/ingest/publish/publisher.h"
+#include "store/rdf/graph/rdf.h"
+
+enum {
+    FC_HARVEST_DELETES_FREE = 10,    /* entries that may go without being asked for */
+    FC_HARVEST_DELETES_PERCENT = 10, /* or this share of those the catalogue had */
+};
+
+struct fc_harvest {
+    struct fc_publisher *publisher;
+    const char *prefix; /* only keys that begin so belong to this catalogue; NULL: all */
+    /* Sorted, for a feed that several catalogues go into: what this one has brought, of which alone
+     * it deletes, and what others have, which it leaves to them. NULL: by the prefix. */
+    const struct fc_harvest_keys *mine, *others;
+    struct fc_harvest_keys *now; /* gets what this one has brought from now on, sorted; or NULL */
+    struct fc_harvest_keys *absent; /* gets the entries that it no longer has, sorted; or NULL */
+    /* Get the keys that are deleted, or would be, and those that are kept because they cannot be
+     * attributed to this catalogue. Both may be NULL if `keep` is set. */
+    struct fc_harvest_names *deleted, *unattributed;
+    bool keep;    /* nothing is deleted */
+    bool part;    /* the graph is a part of the catalogue: of the rest it says nothing */
+    bool dry_run; /* nothing is signed */
+    bool limited; /* `deletes_max` was given */
+    uint64_t deletes_max;
+    bool percent; /* of those the catalogue had */
+    void *ctx;
+    void (*fault)(void *ctx, const char *name, const char *text);
+    void (*progress)(void *ctx, uint64_t done, uint64_t total);
+};
+struct fc_harvest_counts {
+    uint64_t fresh, changed, unchanged, deleted, failed;
+    uint64_t held;      /* entries of this catalogue in the feed before */
+    uint64_t gone;      /* of those, no longer in the catalogue */
+    uint64_t elsewhere; /* entries that another catalogue brings */
+};
+/* Without a prefix or a limit, only this catalogue's entries are deleted
+ * (node/ingest/import/attribution.h). FC_E_DENIED: more entries would go than the limit allows, and
+ * nothing was done; otherwise errors of the calls to the node. The graph is sorted. Entries that
+ * were published in another way than by an import are never deleted, nor are those that the
+ * catalogue still lists. */
+FC_MUST_USE enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
+                                       struct fc_harvest_counts *counts);
+
+#endif

@@ -1,0 +1,53 @@
+/* Reading keys in a node's home: X25519 keys that open restricted offers and cannot sign.
+ *
+ * Each is a key file (node/state/home/keyfile.h) named keys/reading-PARTICIPANT-KEY.key, with the
+ * participant's id and the start of the public key in hexadecimal. The file name alone says whose
+ * key it is: anybody could publish another participant's public key as their own. A participant
+ * has several keys after a replacement, until the old one is deleted. */
+#ifndef FC_NODE_STATE_RESTRICTED_READING_KEYS_H
+#define FC_NODE_STATE_RESTRICTED_READING_KEYS_H
+
+#include "node/state/home/home.h"
+#include "store/util/crypto.h"
+
+enum { FC_READING_KEY_NAME_BYTES = 64 + 1 + 16 + 1 };
+
+struct fc_reading_key {
+    struct fc_hash participant;
+    struct fc_key public_key;
+    struct fc_box_key secret;
+    char name[FC_READING_KEY_NAME_BYTES]; /* PARTICIPANT-KEY */
+};
+struct fc_reading_keys {
+    struct fc_reading_key *list; /* sorted by name */
+    size_t count;
+    size_t unusable; /* files that are damaged, sealed or readable by others */
+};
+
+/* Loads the keys of one participant, or of all (NULL). FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_reading_keys_load(const struct fc_home *home,
+                                             const struct fc_hash *participant,
+                                             struct fc_reading_keys *out);
+void fc_reading_keys_finish(struct fc_reading_keys *keys); /* wipes the secrets */
+/* A number that changes when a file is added to keys/ or removed from it. It may miss a second
+ * change within one tick of the file system's clock. */
+uint64_t fc_reading_keys_stamp(const struct fc_home *home);
+
+/* The path of a key's file, on the heap; NULL when out of memory. */
+char *fc_reading_key_path(const struct fc_home *home, const struct fc_hash *participant,
+                          const struct fc_key *public_key);
+/* Loads one key. Wipe it after use. Errors of fc_keyfile_open. */
+FC_MUST_USE enum fc_err fc_reading_key_load(const struct fc_home *home,
+                                            const struct fc_hash *participant,
+                                            const struct fc_key *public_key,
+                                            struct fc_reading_key *out);
+/* Errors of fc_file_remove. */
+FC_MUST_USE enum fc_err fc_reading_key_remove(const struct fc_home *home,
+                                              const struct fc_hash *participant,
+                                              const struct fc_key *public_key);
+/* Generates a key and saves it. Errors of fc_keyfile_create. */
+FC_MUST_USE enum fc_err fc_reading_key_create(const struct fc_home *home,
+                                              const struct fc_hash *participant,
+                                              struct fc_key *public_key);
+
+#endif

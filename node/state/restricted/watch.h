@@ -1,0 +1,40 @@
+/* Follows the arrival log once for all private views, and tells which feeds with encrypted entries
+ * have changed. Changes to other feeds therefore cost the views nothing. */
+#ifndef FC_NODE_STATE_RESTRICTED_WATCH_H
+#define FC_NODE_STATE_RESTRICTED_WATCH_H
+
+#include "store/derived/views/source.h"
+
+struct fc_watched_feed {
+    struct fc_hash participant;
+    struct fc_feed_stamp stamp;
+    uint64_t changed; /* the round of its last change; 0: it has no encrypted entries */
+    bool unread;      /* its changes above `since` are still to be searched for any */
+    fc_version since;
+    struct fc_change_cursor at;
+};
+
+struct fc_feed_watch { /* set `source`, and zero the rest */
+    struct fc_replica *source;
+    struct fc_watched_feed *feeds; /* sorted by participant */
+    size_t count, cap;
+    uint64_t round; /* rises with every change; 0 before the first update */
+    size_t unread;
+    struct fc_arrival_mark mark;
+    uint64_t side_changes;
+    struct fc_buf takedowns;
+};
+void fc_feed_watch_finish(struct fc_feed_watch *watch);
+
+/* Whether an update would find nothing to do. */
+bool fc_feed_watch_is_current(const struct fc_feed_watch *watch);
+/* Makes all stamps current, then searches new entries until the deadline. The source must have no
+ * open transaction. Store errors and FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_feed_watch_update(struct fc_feed_watch *watch, uint64_t deadline_us);
+/* Watches a feed that had encrypted entries once, even if it has none now or is gone. */
+FC_MUST_USE enum fc_err fc_feed_watch_add(struct fc_feed_watch *watch,
+                                          const struct fc_hash *participant);
+/* The index of the first feed whose id is not below `participant`. */
+size_t fc_feed_watch_find(const struct fc_feed_watch *watch, const struct fc_hash *participant);
+
+#endif

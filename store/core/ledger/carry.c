@@ -1,0 +1,122 @@
+/* Carry lists: which records under older charters still count. */
+#include <string.h>
+
+#include "store/core/ledger/lapse.h"
+#include "store/core/ledger/priv.h"
+#include "store/util/merkle.h"
+#include "store/util/sorted.h"
+
+static bool commits(const struct fc_charter *charter, const struct fc_carry *carry)
+{
+    if (charter->carried_count == 0 || carry->version != charter->version ||
+        carry->count != charter->carried_count)
+        return false;
+    struct fc_hash root = fc_merkle_root(carry->hashes);
+    return fc_hash_eq(&root, &charter->carried);
+}
+
+void fc_ledger_match(struct roll *roll, struct slot *slot)
+{
+    if (slot->fact->held.record.type == FC_RECORD_CHARTER) {
+        for (size_t i = 0; i < roll->carries.count && !slot->carry; i++)
+            if (commits(&slot->fact->held.charter, &roll->carries.list[i]->fact->held.carry))
+                slot->carry = roll->carries.list[i];
+    } else if (slot->fact->held.record.type == FC_RECORD_CARRY) {
+        for (size_t i = 0; i < roll->charters.count; i++)
+            if (commits(&roll->charters.list[i]->fact->held.charter, &slot->fact->held.carry))
+                roll->charters.list[i]->carry = slot;
+    }
+}
+
+static bool wanted(const struct roll *roll, const struct slot *carry)
+{
+    for (size_t i = 0; i < roll->charters.count; i++)
+        if (roll->charters.list[i]->carry == carry ||
+            (!roll->charters.list[i]->carry &&
+             commits(&roll->charters.list[i]->fact->held.charter, &carry->fact->held.carry)))
+            return true;
+    return false;
+}
+
+/* Anyone can write a list. One that a stored charter commits to is accepted; a few may arrive
+ * before the next charter, and outdated ones are evicted. */
+enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot,
+                                struct slot **displaced)
+{
+    uint64_t last = 0;
+    size_t waiting = 0;
+    if (wanted(roll, slot))
+        return FC_OK;
+    for (size_t i = 0; i < roll->charters.count; i++)
+        if (roll->charters.list[i]->fact->held.charter.version > last)
+            last = roll->charters.list[i]->fact->held.charter.version;
+    if (slot->fact->held.carry.version != last + 1)
+        return FC_E_UNKNOWN;
+    for (size_t i = 0; i < roll->carries.count; i++) {
+        struct slot *other = roll->carries.list[i];
+        if (!wanted(roll, other)) {
+            waiting++;
+            if (other->fact->held.carry.version <= last)
+                *displaced = other;
+        }
+    }
+    if (waiting < LEDGER_CARRIES_WAITING_MAX)
+        *displaced = NULL;
+    return waiting < LEDGER_CARRIES_WAITING_MAX || *displaced ? FC_OK : FC_E_UNKNOWN;
+}
+
+bool fc_carry_lists(struct fc_span hashes, const struct fc_hash *hash)
+{
+    size_t count = hashes.len / 32;
+    size_t at = fc_lower_bound(i, count, memcmp(hashes.data + 32 * i, hash->b, 32) < 0);
+    return at < count && memcmp(hashes.data + 32 * at, hash->b, 32) == 0;
+}
+
+static bool carries(const struct slot *carry, const struct fc_hash *record)
+{
+    return fc_carry_lists(carry->fact->held.carry.hashes, record);
+}
+
+bool fc_ledger_counts(const struct roll *roll, const struct fc_hash *charter,
+                      const struct fc_hash *record)
+{
+    const struct slot *under = fc_ledger_held_charter(roll, charter);
+    if (!under || under->chain_at == 0)
+        return false;
+    for (size_t later = under->chain_at; later < roll->chain.count; later++) {
+        const struct slot *carry = roll->chain.list[later]->carry;
+        if (!carry || !carries(carry, record))
+            return false;
+    }
+    return true;
+}
+
+/* Whether all (`every`) or some of the chains of held charters that follow `from` omit it. */
+static bool omitted_after(const struct roll *roll, const struct slot *from,
+                          const struct fc_hash *record, bool every)
+{
+    bool followed = false;
+    for (size_t i = 0; i < roll->charters.count; i++) {
+        const struct slot *next = roll->charters.list[i];
+        if (!fc_hash_eq(&next->fact->held.charter.previous, &from->fact->held.record.hash))
+            continue;
+        followed = true;
+        bool omitted = !next->carry || !carries(next->carry, record) ||
+                       omitted_after(roll, next, record, every);
+        if (omitted != every)
+            return omitted;
+    }
+    return followed && every;
+}
+
+bool fc_ledger_pin_may_end(const struct roll *roll, const struct fc_hash *record)
+{
+    return roll->disputed &&
+           omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, false);
+}
+
+bool fc_ledger_every_pin_ends(const struct roll *roll, const struct fc_hash *record)
+{
+    return roll->disputed &&
+           omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, true);
+}

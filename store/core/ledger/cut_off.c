@@ -1,0 +1,100 @@
+#include "store/core/ledger/cut_off.h"
+
+#include <stdio.h>
+
+#include "store/core/ledger/priv.h"
+
+#define TAG "[fedcat: void the keys before "
+
+/* The lowest key, so that a cut-off comes first and no other node of its signer displaces it. */
+static const struct fc_key no_node = {.b[sizeof no_node.b - 1] = 1};
+
+struct fc_descriptor fc_cut_off_make(const struct fc_key *signer, uint64_t signed_count,
+                                     char region[FC_TEXT_BYTES_MAX])
+{
+    char hex[65];
+    fc_hex(signer->b, sizeof signer->b, hex);
+    (void)snprintf(region, FC_TEXT_BYTES_MAX, TAG "%s]", hex);
+    return (struct fc_descriptor){.node_key = no_node,
+                                  .region = fc_span_str(region),
+                                  .seq = signed_count + 1,
+                                  .retired = true};
+}
+
+bool fc_cut_off_is(const struct fc_descriptor *descriptor)
+{
+    return fc_key_eq(&descriptor->node_key, &no_node) && descriptor->retired &&
+           fc_span_begins(descriptor->region, fc_span_str(TAG));
+}
+
+bool fc_cut_off_is_copy(const struct fact *fact)
+{
+    char region[FC_TEXT_BYTES_MAX];
+    return fc_cut_off_is(&fact->held.descriptor) &&
+           !fc_span_eq(fact->held.descriptor.region,
+                       fc_cut_off_make(&fact->signer, 0, region).region);
+}
+
+/* The last incarnation of the feed under this key; 0: there was none. */
+static uint16_t incarnation_of(const struct party *party, const struct fc_key *key)
+{
+    uint16_t last = 0;
+    for (size_t i = 0; i < party->certificates.count; i++) {
+        const struct slot *slot = party->certificates.list[i];
+        const struct fc_certificate *certificate = &slot->fact->held.certificate;
+        if (slot->lined && certificate->incarnation > last &&
+            fc_key_eq(&certificate->feed_key, key))
+            last = certificate->incarnation;
+    }
+    return last;
+}
+
+/* A thief's copy of a descriptor has the same hash and keeps the original out, so it counts here.
+ */
+static bool is_complete(const struct party *party, const struct fact *cut_off)
+{
+    uint64_t count = 0;
+    for (size_t i = 0; i < party->descriptors.count; i++) {
+        const struct fact *other = party->descriptors.list[i]->fact;
+        count += fc_key_eq(&other->signer, &cut_off->signer) ||
+                 other->held.descriptor.time_ms == cut_off->held.descriptor.time_ms;
+    }
+    return count >= cut_off->held.descriptor.seq;
+}
+
+struct cut_off fc_party_cut_off(const struct party *party)
+{
+    struct cut_off best = {0};
+    for (size_t i = 0; i < party->descriptors.count; i++) {
+        const struct fact *fact = party->descriptors.list[i]->fact;
+        if (!fc_key_eq(&fact->held.descriptor.node_key, &no_node))
+            break;
+        uint16_t incarnation = incarnation_of(party, &fact->signer);
+        if (incarnation > best.incarnation && fc_cut_off_is(&fact->held.descriptor) &&
+            is_complete(party, fact))
+            best = (struct cut_off){incarnation, fact->held.descriptor.time_ms};
+    }
+    return best;
+}
+
+bool fc_party_is_void(const struct party *party, struct cut_off cut_off,
+                      const struct fc_key *signer, uint64_t time_ms)
+{
+    if (cut_off.incarnation == 0 || incarnation_of(party, signer) >= cut_off.incarnation)
+        return false;
+    /* A restore from an old backup alone cannot know how far the incarnations have come. */
+    for (size_t i = 0; i < party->certificates.count && time_ms > cut_off.time_ms; i++) {
+        const struct fc_certificate *other = &party->certificates.list[i]->fact->held.certificate;
+        if (other->floor == FC_PROVISIONAL_FLOOR && fc_key_eq(&other->feed_key, signer))
+            return false;
+    }
+    return true;
+}
+
+bool fc_ledger_is_cut_off(const struct fc_ledger *ledger, const struct fc_hash *participant)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    return party && party->certificate &&
+           fc_party_cut_off(party).incarnation ==
+               party->certificate->fact->held.certificate.incarnation;
+}

@@ -1,0 +1,129 @@
+/* Records as they were read. */
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/core/ledger/priv.h"
+#include "store/core/record/body.h"
+
+/* A charter is ten times as large as the others: a fact ends where its own type does. */
+static size_t fact_size(enum fc_record_type type)
+{
+    return offsetof(struct fact, held) + offsetof(struct fc_held, charter) +
+           fc_record_layout(type)->size;
+}
+
+struct fc_hash fc_fact_id(struct fc_span record)
+{
+    return fc_hash("fedcat.fact.1", record);
+}
+
+enum fc_err fc_fact_make(const struct fc_record *record, struct fact **out)
+{
+    if (record->type == FC_RECORD_HEAD || record->type == FC_RECORD_APPLICATION)
+        return FC_E_ARG;
+    size_t size = fact_size(record->type);
+    struct fact *fact = calloc(1, size + record->bytes.len);
+    if (!fact)
+        return FC_E_NOMEM;
+    uint8_t *bytes = (uint8_t *)fact + size;
+    memcpy(bytes, record->bytes.data, record->bytes.len);
+    fact->refs = 1;
+    fact->id = fc_fact_id(record->bytes);
+    enum fc_err err = fc_record_parse(fc_span(bytes, record->bytes.len), &fact->held.record);
+    if (err == FC_OK)
+        err = fc_record_read_body(&fact->held.record, &fact->held.charter);
+    if (err != FC_OK) {
+        fc_fact_release(fact);
+        return err;
+    }
+    *out = fact;
+    return FC_OK;
+}
+
+void fc_fact_release(struct fact *fact)
+{
+    if (!fact || --fact->refs)
+        return;
+    free(fact->about);
+    free(fact);
+}
+
+struct slot *fc_slot_create(struct fact *fact)
+{
+    struct slot *slot = calloc(1, sizeof *slot);
+    if (slot)
+        slot->fact = fact;
+    else
+        fc_fact_release(fact);
+    return slot;
+}
+
+void fc_slot_destroy(struct slot *slot)
+{
+    if (!slot)
+        return;
+    fc_fact_release(slot->fact);
+    free(slot);
+}
+
+/* -- what it is about -------------------------------------------------------------------------- */
+
+static struct fc_hash about_subject(const struct about *about)
+{
+    uint8_t bytes[1 + 3 * 32 + 8] = {(uint8_t)about->type};
+    uint8_t *at = bytes + 1;
+    if (about->type == FC_RECORD_CHARTER) {
+        memcpy(at, about->previous.b, 32);
+    } else if (about->type == FC_RECORD_CERTIFICATE) {
+        memcpy(at, about->certificate.charter.b, 32);
+        memcpy(at + 32, about->certificate.recovery_key.b, 32);
+        fc_put_be64(at + 64, about->certificate.g);
+        fc_put_be64(at + 96, about->certificate.r);
+    } else {
+        memcpy(at, about->certificates[0].b, 32);
+        memcpy(at + 32, about->certificates[1].b, 32);
+        fc_put_be64(at + 96, about->incarnation);
+    }
+    return fc_hash2("fedcat.subject.1", fc_span(about->participant.b, 32),
+                    fc_span(bytes, sizeof bytes));
+}
+
+static struct fc_hash pair_hash(const struct fc_hash *participant, const struct fc_key *key)
+{
+    return fc_hash2("fedcat.subject.1", fc_span(participant->b, 32), fc_span(key->b, 32));
+}
+
+void fc_fact_name(const struct fact *fact, struct fc_ledger_change *change)
+{
+    const struct fc_held *held = &fact->held;
+    struct fc_hash hash = held->record.hash;
+    switch (held->record.type) {
+    case FC_RECORD_DESCRIPTOR:
+        change->participant = held->descriptor.participant;
+        hash = pair_hash(&change->participant, &held->descriptor.node_key);
+        hash = fc_hash2("fedcat.subject.1", fc_span(hash.b, 32), fc_span(fact->signer.b, 32));
+        break;
+    case FC_RECORD_CHECKPOINT:
+        change->participant = held->checkpoint.participant;
+        hash = pair_hash(&change->participant, &held->checkpoint.node_key);
+        break;
+    case FC_RECORD_EVIDENCE:
+        change->participant = fact->about->participant;
+        hash = about_subject(fact->about);
+        break;
+    case FC_RECORD_CERTIFICATE:
+        change->participant = held->certificate.participant;
+        break;
+        FC_GOVERNED_TABLE(FC_GOVERNED_CASE)
+        change->participant = held->governed.participant;
+        break;
+    case FC_RECORD_CHARTER:
+    case FC_RECORD_CARRY:
+    case FC_RECORD_HEAD:
+    case FC_RECORD_APPLICATION:
+        break;
+    }
+    change->subject.b[0] = (uint8_t)held->record.type;
+    memcpy(change->subject.b + 1, hash.b, sizeof hash.b);
+}

@@ -1,0 +1,77 @@
+#include "store/core/ledger/frozen.h"
+
+#include "store/core/ledger/priv.h"
+
+/* Signed after the version where a later incarnation began, or in an abandoned incarnation. */
+static bool is_lost(const struct fc_freeze *freeze, fc_version version)
+{
+    uint16_t incarnation = fc_version_incarnation(version);
+    return incarnation > freeze->incarnation ||
+           (incarnation < freeze->incarnation && fc_version_seq(version) > freeze->floor);
+}
+
+bool fc_frozen_by(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                  fc_version held, struct fc_freeze *out)
+{
+    struct fc_participant who;
+    if (fc_ledger_participant(ledger, participant, &who) != FC_OK)
+        return false;
+    const struct fc_revocation *revocation = who.revocation ? &who.revocation->revocation : NULL;
+    *out = (struct fc_freeze){.last_valid = UINT64_MAX,
+                              .incarnation = who.certificate->certificate.incarnation,
+                              .floor = who.certificate->certificate.floor};
+    if (!revocation)
+        return held != 0 && is_lost(out, held);
+    out->last_valid = revocation->last_valid;
+    out->last_head = revocation->last_head;
+    return revocation->mode == FC_REVOKE_FREEZE;
+}
+
+bool fc_frozen_names(const struct fc_freeze *freeze, const struct fc_hash *head)
+{
+    return !fc_hash_is_zero(&freeze->last_head) && fc_hash_eq(&freeze->last_head, head);
+}
+
+bool fc_frozen_prefers(const struct fc_freeze *freeze, struct fc_frozen_head a,
+                       struct fc_frozen_head b)
+{
+    if (a.named != b.named)
+        return a.named;
+    if (is_lost(freeze, a.version) != is_lost(freeze, b.version))
+        return is_lost(freeze, b.version);
+    bool has_all = a.version >= freeze->last_valid;
+    if (has_all != (b.version >= freeze->last_valid))
+        return has_all;
+    return has_all ? a.version < b.version : a.version > b.version;
+}
+
+bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *certificate)
+{
+    bool disputed;
+    const struct fc_held *in_force = fc_ledger_charter(ledger, &disputed);
+    const struct fc_held *held = in_force && disputed ? fc_ledger_find(ledger, certificate) : NULL;
+    if (!held || held->record.type != FC_RECORD_CERTIFICATE)
+        return false;
+    const struct party *party = fc_ledger_party(ledger->roll, &held->certificate.participant);
+    if (party->revocation &&
+        fc_ledger_pin_may_end(ledger->roll, &party->revocation->fact->held.record.hash))
+        return true;
+    const struct fc_held *charter = fc_ledger_find(ledger, &held->certificate.charter);
+    return charter && charter->record.type == FC_RECORD_CHARTER &&
+           charter->charter.version > in_force->charter.version;
+}
+
+bool fc_frozen_out(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                   const struct fc_hash *certificate, fc_version version,
+                   const struct fc_hash *head)
+{
+    struct fc_participant who;
+    struct fc_freeze freeze;
+    enum fc_err verdict = fc_ledger_judge_again(ledger, certificate, version);
+    if (verdict != FC_E_DENIED && verdict != FC_E_STALE && verdict != FC_E_REVOKED)
+        return false;
+    if (fc_ledger_participant(ledger, participant, &who) == FC_OK && who.recovery_frozen)
+        return false;
+    return verdict != FC_E_STALE || !fc_frozen_by(ledger, participant, version, &freeze) ||
+           !fc_frozen_names(&freeze, head);
+}

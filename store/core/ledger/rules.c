@@ -1,0 +1,126 @@
+#include "store/core/ledger/rules.h"
+
+#include "store/core/ledger/priv.h"
+#include "store/util/sorted.h"
+
+static const struct fc_takedown *takedown_at(const struct party *party, size_t index)
+{
+    return &party->takedowns.list[index]->fact->held.takedown;
+}
+
+/* A dispute suspends a rule that no pin would keep. A lift is exempt, because the block that it
+ * ended would delete documents, and so is the privacy rule. */
+static bool is_suspended(const struct roll *roll, const struct fc_held *held,
+                         const struct fc_rule *rule)
+{
+    if (rule->kind == FC_RULE_LIFT || !fc_ledger_every_pin_ends(roll, &held->record.hash))
+        return false;
+    const struct fc_hash privacy = fc_key_hash(fc_span_str(FC_PRIVACY_SECTION));
+    return rule->kind != FC_RULE_SECTION || !fc_hash_eq(&held->takedown.key, &privacy);
+}
+
+bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash *record)
+{
+    const struct fc_held *held = fc_ledger_find(ledger, record);
+    struct fc_rule rule;
+    return held && held->record.type == FC_RECORD_TAKEDOWN &&
+           fc_rule_read(held->takedown.reason, &rule) && is_suspended(ledger->roll, held, &rule);
+}
+
+static void consider(const struct roll *roll, const struct slot *slot, struct fc_ruling *ruling)
+{
+    const struct fc_held *held = &slot->fact->held;
+    struct fc_rule rule;
+    if (!fc_rule_read(held->takedown.reason, &rule))
+        return;
+    if (rule.serial >= ruling->next_serial)
+        ruling->next_serial = rule.serial + 1;
+    if (!slot->counts || rule.kind == FC_RULE_UNKNOWN || is_suspended(roll, held, &rule))
+        return;
+    if (rule.kind == FC_RULE_LIFT && rule.serial > ruling->last_lift)
+        ruling->last_lift = rule.serial;
+    if (!ruling->held || rule.serial > ruling->rule.serial ||
+        (rule.serial == ruling->rule.serial &&
+         fc_hash_cmp(&held->record.hash, &ruling->held->record.hash) < 0)) {
+        ruling->held = held;
+        ruling->rule = rule;
+    }
+}
+
+/* Decides among the takedowns of `key_hash` from `*at` on, and moves past them. */
+static struct fc_ruling decide(const struct roll *roll, const struct party *party,
+                               const struct fc_hash *key_hash, size_t *at)
+{
+    struct fc_ruling ruling = {.next_serial = 1};
+    for (; *at < party->takedowns.count && fc_hash_eq(&takedown_at(party, *at)->key, key_hash);
+         ++*at)
+        consider(roll, party->takedowns.list[*at], &ruling);
+    return ruling;
+}
+
+struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                                  const struct fc_hash *key_hash)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    if (!party)
+        return (struct fc_ruling){.next_serial = 1};
+    size_t at = fc_lower_bound(i, party->takedowns.count,
+                               fc_hash_cmp(&takedown_at(party, i)->key, key_hash) < 0);
+    return decide(ledger->roll, party, key_hash, &at);
+}
+
+uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
+                                      const struct fc_hash *participant,
+                                      const struct fc_hash *key_hash,
+                                      const struct fc_hash *commitment)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    uint64_t last = 0;
+    for (size_t i = 0; party && i < party->takedowns.count; i++) {
+        const struct fc_takedown *takedown = takedown_at(party, i);
+        struct fc_rule rule;
+        if (fc_hash_eq(&takedown->key, key_hash) &&
+            !fc_hash_eq(&takedown->commitment, commitment) &&
+            fc_rule_read(takedown->reason, &rule) && rule.kind == FC_RULE_SECTION &&
+            rule.serial > last)
+            last = rule.serial;
+    }
+    return last;
+}
+
+const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
+                                      const struct fc_hash *participant, struct fc_span key,
+                                      const struct fc_hash *key_hash)
+{
+    struct fc_ruling ruling = fc_ledger_ruling(ledger, participant, key_hash);
+    if (ruling.rule.kind != FC_RULE_BLOCK) {
+        struct fc_hash subject = fc_rule_subject(key, key_hash);
+        if (!fc_hash_eq(&subject, key_hash))
+            ruling = fc_ledger_ruling(ledger, participant, &subject);
+    }
+    return ruling.rule.kind == FC_RULE_BLOCK ? ruling.held : NULL;
+}
+
+enum fc_err fc_ledger_rulings(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                              enum fc_err (*each)(void *ctx, const struct fc_ruling *ruling),
+                              void *ctx)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    enum fc_err err = FC_OK;
+    for (size_t at = 0; party && at < party->takedowns.count && err == FC_OK;) {
+        struct fc_ruling ruling = decide(ledger->roll, party, &takedown_at(party, at)->key, &at);
+        if (ruling.held)
+            err = each(ctx, &ruling);
+    }
+    return err;
+}
+
+bool fc_ledger_has_rules(const struct fc_ledger *ledger, const struct fc_hash *participant)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    struct fc_rule rule;
+    for (size_t i = 0; party && i < party->takedowns.count; i++)
+        if (fc_rule_read(takedown_at(party, i)->reason, &rule))
+            return true;
+    return false;
+}

@@ -1,0 +1,40 @@
+/* The rules in force (store/core/record/rule.h). Of the rules that count for one subject, the
+ * highest serial wins, then the lower hash. During a dispute, a rule that every rival omits is
+ * suspended. Results are borrowed from the ledger until the next add. */
+#ifndef FC_STORE_CORE_LEDGER_RULES_H
+#define FC_STORE_CORE_LEDGER_RULES_H
+
+#include "store/core/ledger/ledger.h"
+#include "store/core/record/rule.h"
+
+#define FC_PRIVACY_SECTION "private" /* store/core/rules/privacy.h */
+
+struct fc_ruling {
+    const struct fc_held *held; /* the rule in force, or NULL */
+    struct fc_rule rule;        /* its tag; zero without one */
+    uint64_t last_lift;         /* highest serial of a lift that counts, or 0 */
+    uint64_t next_serial;       /* above every rule held, lapsed ones included */
+};
+struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                                  const struct fc_hash *key_hash);
+/* The highest serial of a section rule, lapsed ones included, that names other data; or 0. */
+uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
+                                      const struct fc_hash *participant,
+                                      const struct fc_hash *key_hash,
+                                      const struct fc_hash *commitment);
+/* Whether a dispute keeps this rule out of force. */
+bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash *record);
+/* The block that covers an entry, by its own key or as a part; or NULL. */
+const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
+                                      const struct fc_hash *participant, struct fc_span key,
+                                      const struct fc_hash *key_hash);
+
+/* Calls back for each of a participant's rules in force, in order of H(key). A return other than
+ * FC_OK stops and is returned. */
+FC_MUST_USE enum fc_err fc_ledger_rulings(
+    const struct fc_ledger *ledger, const struct fc_hash *participant,
+    enum fc_err (*each)(void *ctx, const struct fc_ruling *ruling), void *ctx);
+/* Whether any rule about the participant is held, in force or not. */
+bool fc_ledger_has_rules(const struct fc_ledger *ledger, const struct fc_hash *participant);
+
+#endif

@@ -1,0 +1,20 @@
+/* What a node announces about its program: a tag at the end of its descriptor's region,
+ * "[fedcat RELEASE; private: SETTING]" (docs/protocol.md, "Private federations"). The first
+ * releases take it for part of the region, and drop it when they sign their own descriptor again.
+ */
+#ifndef FC_STORE_CORE_RECORD_NODE_TAG_H
+#define FC_STORE_CORE_RECORD_NODE_TAG_H
+
+#include "store/util/bytes.h"
+
+struct fc_node_tag {
+    struct fc_span region;           /* without the tag */
+    struct fc_span release, privacy; /* of a-z, 0-9 and ".+-"; both empty without a tag */
+};
+/* The spans borrow from `text`. */
+struct fc_node_tag fc_node_tag_read(struct fc_span text);
+/* Returns the text, which is stored in `out` and cut to fit. */
+struct fc_span fc_node_tag_write(const char *region, const char *release, const char *privacy,
+                                 char *out, size_t out_bytes);
+
+#endif

@@ -1,0 +1,34 @@
+/* Revocation records: a participant may no longer publish. */
+#include "store/core/record/body_rows.h"
+
+_Static_assert(sizeof(enum fc_revocation_mode) == sizeof(uint32_t), "read as a number");
+
+static const char *const modes[] = {"freeze", "remove"};
+static const struct fc_field fields[] = {
+    HASH_SET(fc_revocation, federation),
+    HASH_SET(fc_revocation, charter),
+    HASH_SET(fc_revocation, participant),
+    U64(fc_revocation, g, 1),
+    VERSION(fc_revocation, last_valid),
+    HASH(fc_revocation, last_head),
+    WORD(fc_revocation, mode, FC_REVOKE_FREEZE, FC_REVOKE_REMOVE, modes),
+    TEXT(fc_revocation, reason, 0),
+};
+
+static bool rule(const void *object)
+{
+    const struct fc_revocation *revocation = object;
+    if (revocation->last_valid == 0)
+        return fc_hash_is_zero(&revocation->last_head);
+    return fc_version_valid(revocation->last_valid);
+}
+
+static const char *const order[] = {"participant", "g",       "mode",   "last_valid",
+                                    "last_head",   "charter", "reason", NULL};
+
+const struct fc_body fc_revocation_layout = {.type = FC_RECORD_REVOCATION,
+                                             .size = sizeof(struct fc_revocation),
+                                             .fields = fields,
+                                             .field_count = COUNT(fields),
+                                             .rule = rule,
+                                             .order = order};

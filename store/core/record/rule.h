@@ -1,0 +1,37 @@
+/* Rules of the federation (docs/protocol.md, section 11.10). A rule is a takedown record whose
+ * reason ends in a tag, "[rule SERIAL: STATEMENT]". Releases that know no rules therefore sign,
+ * forward and carry it over like any other takedown. Its subject is the record's participant and
+ * H(key); each subject has its own serial numbers. */
+#ifndef FC_STORE_CORE_RECORD_RULE_H
+#define FC_STORE_CORE_RECORD_RULE_H
+
+#include "store/core/record/record.h"
+
+enum fc_rule_kind {
+    FC_RULE_BLOCK = 1, /* withholds every version of the key, and its parts */
+    FC_RULE_LIFT,
+    FC_RULE_SECTION, /* names the data of a section (store/core/rules/section.h) */
+    FC_RULE_UNKNOWN, /* a statement of a later release: kept, without effect */
+};
+
+struct fc_rule {
+    enum fc_rule_kind kind;
+    uint64_t serial;          /* 1 to FC_NUMBER_MAX */
+    struct fc_span statement; /* as it was written; the writer ignores it */
+    struct fc_span section;   /* its name, for FC_RULE_SECTION */
+    struct fc_span reason;    /* without the tag */
+};
+
+/* Reads the tag of a takedown's reason; spans borrow from `text`. Returns false if there is none,
+ * and `out->reason` is then all of the text. */
+bool fc_rule_read(struct fc_span text, struct fc_rule *out);
+/* Appends the reason with its tag. FC_E_BOUND: longer than FC_TEXT_BYTES_MAX. FC_E_ARG: the reader
+ * would read another rule. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_rule_write(const struct fc_rule *rule, struct fc_buf *out);
+
+/* The commitment in a lift, which matches no content. */
+struct fc_hash fc_rule_no_content(void);
+/* H(key) under which an entry is blocked: of a part, that of its main entry. */
+struct fc_hash fc_rule_subject(struct fc_span key, const struct fc_hash *key_hash);
+
+#endif

@@ -1,0 +1,154 @@
+/* Generations: the rows of one state of one feed, identified by the first four bytes of their keys.
+ */
+#include <string.h>
+
+#include "store/core/replica/priv.h"
+
+static const char mark_drop[] = "drop:", mark_kept[] = "kept:";
+
+enum { NAMED_TURNS = 4 };
+
+struct mark_key { /* in META: a generation's metadata */
+    uint8_t b[9];
+};
+
+static struct mark_key mark_key(const char mark[5], uint32_t generation)
+{
+    struct mark_key key;
+    memcpy(key.b, mark, 5);
+    fc_put_be32(key.b + 5, generation);
+    return key;
+}
+
+static enum fc_err mark_put(struct fc_replica *replica, const char mark[5], uint32_t generation)
+{
+    struct mark_key key = mark_key(mark, generation);
+    return fc_kv_put(replica->txn, FC_TABLE_META, fc_span(key.b, sizeof key.b), fc_span("", 1));
+}
+
+static enum fc_err mark_del(struct fc_replica *replica, const char mark[5], uint32_t generation)
+{
+    struct mark_key key = mark_key(mark, generation);
+    enum fc_err err = fc_kv_del(replica->txn, FC_TABLE_META, fc_span(key.b, sizeof key.b));
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static enum fc_err is_marked(struct fc_replica *replica, const char mark[5], uint32_t generation,
+                             bool *marked)
+{
+    struct mark_key key = mark_key(mark, generation);
+    struct fc_span value;
+    enum fc_err err = fc_kv_get(replica->txn, FC_TABLE_META, fc_span(key.b, sizeof key.b), &value);
+    *marked = err == FC_OK;
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_replica_generation_drop(struct fc_replica *replica, uint32_t generation)
+{
+    replica->removals.count++;
+    enum fc_err err = mark_put(replica, mark_drop, generation);
+    if (err == FC_OK && generation >= FC_GENERATION_NAMED)
+        err = mark_del(replica, mark_kept, generation);
+    return err == FC_OK ? FC_OBSERVE(replica, dropped, generation) : err;
+}
+
+enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t generation)
+{
+    enum fc_err err = mark_del(replica, mark_drop, generation);
+    if (err == FC_OK && generation >= FC_GENERATION_NAMED)
+        err = mark_put(replica, mark_kept, generation);
+    return err == FC_OK ? FC_OBSERVE(replica, kept, generation) : err;
+}
+
+/* A generation number derived from the feed's id, so that its rows are the same in other stores; 0
+ * if it is already in use. */
+static enum fc_err draw_named(struct fc_replica *replica, const struct fc_hash *participant,
+                              uint32_t *generation)
+{
+    for (uint8_t turn = 0; turn < NAMED_TURNS; turn++) {
+        struct fc_hash hash = *participant;
+        bool kept = false, dropped = false;
+        if (turn > 0)
+            hash = fc_hash2("fedcat.turn.1", fc_span(participant->b, sizeof participant->b),
+                            fc_span(&turn, 1));
+        *generation = FC_GENERATION_NAMED | fc_get_be32(hash.b);
+        enum fc_err err = is_marked(replica, mark_kept, *generation, &kept);
+        if (err == FC_OK)
+            err = is_marked(replica, mark_drop, *generation, &dropped);
+        if (err != FC_OK || (!kept && !dropped))
+            return err;
+    }
+    *generation = 0;
+    return FC_OK;
+}
+
+enum fc_err fc_replica_generation_new(struct fc_replica *replica, const struct fc_hash *participant,
+                                      uint32_t *generation)
+{
+    enum fc_err err = FC_OK;
+    *generation = 0;
+    if (replica->shared)
+        err = draw_named(replica, participant, generation);
+    if (err == FC_OK && *generation == 0) {
+        if (replica->state.generation == FC_GENERATION_NAMED - 1)
+            return FC_E_BOUND;
+        *generation = ++replica->state.generation;
+        replica->state_changed = true;
+    }
+    if (err == FC_OK)
+        err = fc_replica_generation_drop(replica, *generation);
+    return err == FC_OK ? FC_OBSERVE(replica, created, *generation, participant) : err;
+}
+
+enum fc_err fc_replica_generation_dropped(struct fc_replica *replica, uint32_t after,
+                                          uint32_t *generation)
+{
+    struct mark_key key = mark_key(mark_drop, after + 1);
+    struct fc_kv_cursor *cursor = NULL;
+    struct fc_span found, value;
+    enum fc_err err = fc_kv_cursor_open(replica->txn, FC_TABLE_META, &cursor);
+    if (err != FC_OK)
+        return err;
+    err = fc_kv_seek(cursor, fc_span(key.b, sizeof key.b), &found, &value);
+    if (err == FC_OK && (found.len != sizeof key.b || memcmp(found.data, key.b, 5) != 0))
+        err = FC_E_MISSING;
+    if (err == FC_OK)
+        *generation = fc_get_be32(found.data + 5);
+    fc_kv_cursor_close(cursor);
+    return err;
+}
+
+enum fc_err fc_replica_generation_forget(struct fc_replica *replica, uint32_t generation)
+{
+    return mark_del(replica, mark_drop, generation);
+}
+
+enum fc_err fc_replica_generation_annotate(struct fc_replica *replica, uint32_t generation,
+                                           struct fc_span annotation)
+{
+    struct mark_key key = mark_key(mark_drop, generation);
+    if (annotation.len == 0)
+        return mark_put(replica, mark_drop, generation);
+    return fc_kv_put(replica->txn, FC_TABLE_META, fc_span(key.b, sizeof key.b), annotation);
+}
+
+enum fc_err fc_replica_generations_annotated(struct fc_replica *replica,
+                                             enum fc_err (*each)(struct fc_replica *replica,
+                                                                 uint32_t generation,
+                                                                 struct fc_span annotation))
+{
+    uint32_t generation = 0;
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && generation < UINT32_MAX) {
+        struct fc_span value;
+        uint32_t after = generation;
+        err = fc_replica_generation_dropped(replica, after, &generation);
+        if (err != FC_OK || generation <= after)
+            break;
+        struct mark_key key = mark_key(mark_drop, generation);
+        err = fc_kv_get(replica->txn, FC_TABLE_META, fc_span(key.b, sizeof key.b), &value);
+        if (err == FC_OK && value.len > 1) /* a plain mark is one zero byte */
+            err = each(replica, generation, value);
+    }
+    return err == FC_E_MISSING ? FC_OK : err;
+}

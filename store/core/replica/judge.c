@@ -1,0 +1,183 @@
+/* Head validation: how a head relates to the stored ones, and who may sign it. */
+#include <assert.h>
+
+#include "store/core/ledger/frozen.h"
+#include "store/core/replica/priv.h"
+
+struct kept {
+    struct fc_record record; /* in the store */
+    struct fc_head head;
+};
+
+static enum fc_err kept_get(struct fc_txn *txn, const struct fc_hash *participant,
+                            fc_version version, struct kept *out)
+{
+    struct fc_span record, ops;
+    enum fc_err err = fc_replica_head_get(txn, participant, version, &record, &ops);
+    if (err == FC_OK &&
+        (fc_record_parse(record, &out->record) != FC_OK || out->record.type != FC_RECORD_HEAD ||
+         fc_head_parse(&out->record, &out->head) != FC_OK))
+        err = FC_E_CORRUPT;
+    return err == FC_E_CORRUPT ? FC_E_MISSING : err;
+}
+
+/* Finds a stored head that conflicts with this one: a different head of the same version, or an
+ * adjacent one that is inconsistent with it. Appends its record; FC_E_MISSING if there is none. */
+static enum fc_err find_rival(struct fc_replica *replica, const struct fc_record *record,
+                              const struct fc_head *head, struct fc_buf *rival)
+{
+    struct fc_replica_read read;
+    enum fc_err err = fc_replica_read_begin(replica, &read);
+    if (err != FC_OK)
+        return err;
+    struct kept kept;
+    bool forks = false;
+    err = kept_get(read.txn, &head->participant, head->version, &kept);
+    if (err == FC_OK)
+        forks = !fc_hash_eq(&kept.record.hash, &record->hash);
+    if ((err == FC_OK || err == FC_E_MISSING) && !forks && !fc_hash_is_zero(&head->previous)) {
+        err = kept_get(read.txn, &head->participant, head->version - 1, &kept);
+        if (err == FC_OK)
+            forks = !fc_hash_eq(&kept.record.hash, &head->previous);
+    }
+    if ((err == FC_OK || err == FC_E_MISSING) && !forks) {
+        err = kept_get(read.txn, &head->participant, head->version + 1, &kept);
+        if (err == FC_OK)
+            forks = !fc_hash_eq(&kept.head.previous, &record->hash);
+    }
+    if (forks) {
+        fc_buf_append(rival, kept.record.bytes.data, kept.record.bytes.len);
+        err = fc_buf_check(rival);
+    } else if (err == FC_OK) {
+        err = FC_E_MISSING;
+    }
+    fc_replica_read_end(&read);
+    return err;
+}
+
+static enum fc_err relate_apart(struct fc_replica *replica, const struct fc_record *record,
+                                const struct fc_head *head, enum fc_err otherwise)
+{
+    struct fc_buf rival = {0};
+    enum fc_err err = find_rival(replica, record, head, &rival);
+    fc_buf_finish(&rival);
+    if (err == FC_OK)
+        return FC_E_CONTESTED;
+    return err == FC_E_MISSING ? otherwise : err;
+}
+
+/* For a feed that is not held, only the very first head can be applied as a delta: a later
+ * incarnation's first head builds on entries that are not here. */
+static enum fc_err relate_first(const struct fc_replica *replica, const struct fc_head *head)
+{
+    const struct fc_held *certificate = fc_ledger_find(replica->ledger, &head->certificate);
+    bool first = certificate && certificate->record.type == FC_RECORD_CERTIFICATE &&
+                 fc_version_incarnation(head->version) == 1 &&
+                 fc_version_seq(head->version) == certificate->certificate.floor + 1;
+    return first ? FC_OK : FC_E_GAP;
+}
+
+enum fc_err fc_replica_relate(struct fc_replica *replica, const struct fc_record *record,
+                              const struct fc_head *head)
+{
+    struct fc_replica_row row;
+    enum fc_err err = fc_replica_row_get(replica, &head->participant, &row);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? relate_first(replica, head) : err;
+    const struct fc_feed *held = &row.feed;
+    if (head->version < held->version)
+        return relate_apart(replica, record, head, FC_E_STALE);
+    if (held->damaged)
+        return relate_apart(replica, record, head, FC_E_GAP);
+    if (head->version == held->version)
+        return fc_hash_eq(&record->hash, &held->head_hash) ? FC_E_KNOWN : FC_E_CONTESTED;
+    if (fc_version_incarnation(head->version) != fc_version_incarnation(held->version))
+        return FC_E_GAP;
+    if (head->version == held->version + 1 && !fc_hash_eq(&head->previous, &held->head_hash))
+        return FC_E_CONTESTED;
+    if (head->time_ms < held->time_ms)
+        return FC_E_DENIED;
+    return head->version == held->version + 1 ? FC_OK : FC_E_GAP;
+}
+
+/* A new node accepts a contested feed as it finds it: nodes agree that it is contested, not on its
+ * content. So does a node whose own head was set aside, since it has nothing to show either. */
+static bool newcomer(const struct fc_replica_row *row, const struct fc_head *head)
+{
+    return !row || row->feed.damaged || row->feed.aside ||
+           fc_version_incarnation(row->feed.version) < fc_version_incarnation(head->version);
+}
+
+/* A frozen feed switches to the best known head, which may be older than the stored one; that needs
+ * a full sync, since no delta leads backwards. */
+static enum fc_err relate_frozen(struct fc_replica *replica, const struct fc_record *record,
+                                 const struct fc_head *head, const struct fc_freeze *freeze,
+                                 const struct fc_replica_row *row)
+{
+    struct fc_frozen_head theirs = {head->version, fc_frozen_names(freeze, &record->hash)};
+    if (!row || theirs.named)
+        return FC_E_GAP;
+    struct fc_frozen_head ours = {row->feed.version, fc_frozen_names(freeze, &row->feed.head_hash)};
+    if (row->feed.damaged && theirs.version == ours.version)
+        return fc_replica_relate(replica, record, head);
+    bool beyond = head->version > freeze->last_valid;
+    if (!fc_frozen_prefers(freeze, theirs, ours))
+        return beyond ? FC_E_FROZEN : relate_apart(replica, record, head, FC_E_STALE);
+    return beyond || head->version < row->feed.version
+               ? relate_apart(replica, record, head, FC_E_GAP)
+               : fc_replica_relate(replica, record, head);
+}
+
+enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record *record,
+                             const struct fc_head *head, uint64_t now_ms, struct fc_key *key)
+{
+    struct fc_replica_row held;
+    enum fc_err err = fc_replica_row_get(replica, &head->participant, &held);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    const struct fc_replica_row *row = err == FC_OK ? &held : NULL;
+    enum fc_err verdict = fc_ledger_judge(replica->ledger, head, key);
+    if (row && !row->feed.damaged && fc_hash_eq(&row->feed.head_hash, &record->hash))
+        return FC_E_KNOWN;
+    struct fc_freeze freeze;
+    bool frozen =
+        fc_frozen_by(replica->ledger, &head->participant, row ? row->feed.version : 0, &freeze);
+    bool named = frozen && fc_frozen_names(&freeze, &record->hash);
+    bool contested = verdict == FC_E_CONTESTED && (newcomer(row, head) || named);
+    if (contested || (verdict == FC_E_STALE && named))
+        verdict = FC_OK;
+    if (frozen && (verdict == FC_OK || verdict == FC_E_FROZEN))
+        verdict = relate_frozen(replica, record, head, &freeze, row);
+    else if (verdict == FC_OK)
+        verdict = fc_replica_relate(replica, record, head);
+    if (verdict == FC_E_CONTESTED && contested && row && row->feed.aside)
+        verdict = FC_E_GAP; /* the fork is already known */
+    if (verdict == FC_E_GAP && row && head->version < row->feed.version &&
+        fc_frozen_awaits_pin(replica->ledger, &row->feed.certificate))
+        verdict = FC_E_DISPUTED;
+    if (verdict == FC_OK && contested)
+        verdict = FC_E_GAP;
+    if (verdict == FC_E_FROZEN)
+        verdict = FC_E_REVOKED;
+    bool future = head->time_ms > now_ms && head->time_ms - now_ms > FC_SKEW_MS;
+    return future && (verdict == FC_OK || verdict == FC_E_GAP) ? FC_E_FUTURE : verdict;
+}
+
+enum fc_err fc_replica_contest(struct fc_replica *replica, const struct fc_record *record)
+{
+    assert(replica->txn);
+    struct fc_head head;
+    struct fc_buf rival = {0}, evidence = {0};
+    enum fc_err err = record->type == FC_RECORD_HEAD ? fc_head_parse(record, &head) : FC_E_ARG;
+    if (err == FC_OK)
+        err = find_rival(replica, record, &head, &rival);
+    if (err == FC_E_MISSING)
+        err = FC_E_ARG;
+    if (err == FC_OK)
+        err = fc_ledger_evidence(replica->ledger, fc_buf_span(&rival), record->bytes, &evidence);
+    if (err == FC_OK)
+        err = fc_replica_add_record(replica, fc_buf_span(&evidence));
+    fc_buf_finish(&rival);
+    fc_buf_finish(&evidence);
+    return err == FC_E_KNOWN ? FC_OK : err;
+}

@@ -1,0 +1,34 @@
+/* Saved loads: full syncs that survive a restart.
+ *
+ * Every commit stores how far each saved load has come, as the value of its generation's drop mark.
+ * Opening the replica restores these loads, so takedowns, index rebuilds and purging treat them as
+ * any other. A release that knows nothing of this sees an ordinary drop mark and purges the rows.
+ */
+#ifndef FC_STORE_CORE_REPLICA_LOAD_SAVED_H
+#define FC_STORE_CORE_REPLICA_LOAD_SAVED_H
+
+#include "store/core/replica/replica.h"
+
+enum { FC_LOAD_STARTS_MAX = 16 }; /* restarts without progress before a saved load is dropped */
+
+struct fc_restored_load {
+    struct fc_load *load; /* whole; fc_load_at tells where it continues */
+    struct fc_hash participant;
+    fc_version since;
+};
+
+/* [w] Saves a whole load with the next commit. Call it after each block that was added without an
+ * error. `since` is the version of the head under which the transfer began. */
+void fc_load_save(struct fc_load *load, fc_version since);
+/* [w] Hands the largest restored load to the caller, who finishes or aborts it. FC_E_MISSING: none
+ * is left. */
+FC_MUST_USE enum fc_err fc_load_take_restored(struct fc_replica *replica,
+                                              struct fc_restored_load *out);
+/* Aborts the restored loads that nobody has taken. */
+void fc_load_drop_restored(struct fc_replica *replica);
+
+/* For the replica: when it is opened, and before each commit. */
+FC_MUST_USE enum fc_err fc_load_restore_all(struct fc_replica *replica);
+FC_MUST_USE enum fc_err fc_load_write_saved(struct fc_replica *replica);
+
+#endif

@@ -1,0 +1,57 @@
+#include "store/core/replica/load_together.h"
+
+#include <assert.h>
+
+#include "store/core/replica/load_priv.h"
+
+static bool is_acceptable(const struct fc_load_end *end, uint64_t now_ms)
+{
+    const struct fc_load *load = end->load;
+    struct fc_head head;
+    struct fc_key key;
+    if (load->lost || load->staged || end->head.type != FC_RECORD_HEAD ||
+        fc_head_parse(&end->head, &head) != FC_OK ||
+        !fc_hash_eq(&head.participant, &load->row.feed.participant))
+        return false;
+    enum fc_err err = fc_replica_judge(load->replica, &end->head, &head, now_ms, &key);
+    return err == FC_OK || err == FC_E_GAP;
+}
+
+static enum fc_err apply(const struct fc_load_end *end, uint64_t now_ms)
+{
+    struct fc_load *load = end->load;
+    struct fc_replica_row row;
+    struct fc_head head;
+    enum fc_err err = fc_head_parse(&end->head, &head);
+    if (err == FC_OK)
+        err = fc_replica_row_get(load->replica, &head.participant, &row);
+    return err == FC_OK ? fc_load_apply(load, &row, &end->head, &head, now_ms) : err;
+}
+
+enum fc_err fc_load_finish_together(const struct fc_load_end *ends, size_t count, uint64_t now_ms)
+{
+    assert(count > 0);
+    struct fc_replica *replica = ends[0].load->replica;
+    size_t changes = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (!is_acceptable(&ends[i], now_ms))
+            return FC_E_AGAIN;
+        changes += ends[i].load->item_count;
+    }
+    const struct fc_replica_state before = replica->state;
+    fc_kv_undo_mark(replica->txn);
+    enum fc_err err = FC_OBSERVE(replica, batch_begin, fc_load_generation(ends[0].load), changes);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = apply(&ends[i], now_ms);
+    if (err != FC_OK) {
+        bool ones_fault = err == FC_E_ROOT || err == FC_E_FORMAT || err == FC_E_CORRUPT ||
+                          err == FC_E_MISSING || err == FC_E_BOUND;
+        err = fc_replica_rollback(replica, ones_fault ? FC_E_AGAIN : err);
+        replica->state = before;
+        return err;
+    }
+    err = fc_replica_release(replica);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        fc_load_abort(ends[i].load);
+    return err;
+}

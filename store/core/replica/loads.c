@@ -1,0 +1,67 @@
+/* A replica's full syncs (loads) in progress: the interface for its other files. */
+#include <stdlib.h>
+
+#include "store/core/replica/load_priv.h"
+
+void fc_load_pause(struct fc_load *load)
+{
+    if (load->staged && load->replica->observer)
+        load->replica->observer->sync_paused(load->replica, load->row.feed.generation);
+}
+
+void fc_load_abort(struct fc_load *load)
+{
+    if (!load)
+        return;
+    struct fc_load **link = &load->replica->loads;
+    while (*link != load)
+        link = &(*link)->next;
+    *link = load->next;
+    if (load->saved.since != 0)
+        load->replica->saved_load_ended = true;
+    fc_load_pause(load);
+    free(load->items);
+    fc_buf_finish(&load->bytes);
+    fc_buf_finish(&load->queue);
+    free(load);
+}
+
+void fc_load_transaction_ended(struct fc_replica *replica, bool committed)
+{
+    if (committed)
+        replica->saved_load_ended = false;
+    for (struct fc_load *load = replica->loads; load; load = load->next) {
+        load->lost = load->lost || (load->touched && !committed);
+        load->touched = false;
+    }
+}
+
+bool fc_load_uses_generation(const struct fc_replica *replica, uint32_t generation)
+{
+    for (const struct fc_load *load = replica->loads; load; load = load->next)
+        if (load->staged && !load->lost && load->row.feed.generation == generation)
+            return true;
+    return false;
+}
+
+void fc_load_forget_all(struct fc_replica *replica)
+{
+    for (struct fc_load *load = replica->loads, *next; load; load = next) {
+        next = load->next;
+        fc_load_abort(load);
+    }
+}
+
+enum fc_err fc_load_settle_takedown(struct fc_replica *replica, const struct fc_hash *participant,
+                                    const struct fc_hash *key_hash)
+{
+    enum fc_err err = FC_OK;
+    for (struct fc_load *load = replica->loads; load && err == FC_OK; load = load->next) {
+        if (!load->staged || load->lost || !fc_hash_eq(&load->row.feed.participant, participant))
+            continue;
+        load->touched = true;
+        err = key_hash ? fc_replica_content_settle(replica, &load->row, key_hash)
+                       : fc_replica_contents_settle(replica, &load->row);
+    }
+    return err;
+}

@@ -1,0 +1,72 @@
+/* An observer keeps rows of its own in step with a replica's entries, in table INDEX and in the
+ * same transactions. The search index is one. It has no say in what the replica accepts, except
+ * that its error fails the transaction. */
+#ifndef FC_STORE_CORE_REPLICA_OBSERVER_H
+#define FC_STORE_CORE_REPLICA_OBSERVER_H
+
+#include "store/core/replica/replica.h"
+
+struct fc_observed_content {
+    struct fc_span frame; /* as it is stored; NULL data: none comes with the entry */
+    struct fc_span plain; /* the same decompressed, if it is at hand; else empty */
+    bool keeps;           /* the entry had one, which stays unless another comes */
+};
+
+/* All members are required. Those with an error write in the replica's open transaction, except
+ * for `open` and `load`. */
+struct fc_replica_observer {
+    /* For the writer's replica, and for each reader's on that reader's thread. `close` is called
+     * even if `open` failed. `load` reads the observer's state from the store. */
+    enum fc_err (*open)(struct fc_replica *replica);
+    void (*close)(struct fc_replica *replica);
+    enum fc_err (*load)(struct fc_replica *replica, struct fc_txn *txn);
+    enum fc_err (*initialise)(struct fc_replica *replica); /* the store is new */
+
+    /* Transactions. After one that `has_changes` and was not committed, `load` is called. */
+    void (*begun)(struct fc_replica *replica);
+    enum fc_err (*committing)(struct fc_replica *replica);
+    void (*ended)(struct fc_replica *replica, bool committed);
+    bool (*has_changes)(const struct fc_replica *replica);
+
+    /* Entries, before their rows change. `old` is NULL for a new one. */
+    enum fc_err (*put)(struct fc_replica *replica, uint32_t generation, const struct fc_entry *old,
+                       const struct fc_entry *entry, struct fc_observed_content content);
+    enum fc_err (*remove)(struct fc_replica *replica, uint32_t generation,
+                          const struct fc_entry *old);
+    /* Until the batch is kept or rolled back, each entry changes at most once. */
+    enum fc_err (*batch_begin)(struct fc_replica *replica, uint32_t generation, size_t count);
+    enum fc_err (*batch_end)(struct fc_replica *replica, bool keep);
+
+    /* Generations: created for a feed, made current, dropped, and about to lose `*left` rows. */
+    enum fc_err (*created)(struct fc_replica *replica, uint32_t generation,
+                           const struct fc_hash *participant);
+    enum fc_err (*kept)(struct fc_replica *replica, uint32_t generation);
+    enum fc_err (*dropped)(struct fc_replica *replica, uint32_t generation);
+    enum fc_err (*purging)(struct fc_replica *replica, uint32_t generation, uint32_t *left);
+    /* The ledger says something new about the feed, or it was set aside or taken up again. */
+    enum fc_err (*standing_changed)(struct fc_replica *replica, uint32_t generation, bool aside);
+
+    /* Full syncs: a large one has staged an entry, one pauses or ends, or one has all entries. */
+    enum fc_err (*staged)(struct fc_replica *replica, uint32_t generation,
+                          const struct fc_entry *entry, struct fc_span plain);
+    void (*sync_paused)(struct fc_replica *replica, uint32_t generation);
+    enum fc_err (*sync_received)(struct fc_replica *replica);
+
+    /* There is time to merge at most `rows_max` rows. `*more`: some is left. */
+    enum fc_err (*idle)(struct fc_replica *replica, uint32_t rows_max, bool *more);
+
+    /* Verification. `check` only reads; FC_E_CORRUPT: the rows do not match the entries. After a
+     * repair they are discarded, to be built again. */
+    enum fc_err (*check)(struct fc_replica *replica);
+    enum fc_err (*discard)(struct fc_replica *replica);
+};
+
+/* Calls a member that returns an error, if the replica has an observer. */
+#define FC_OBSERVE(replica, member, ...)                                                           \
+    ((replica)->observer ? (replica)->observer->member((replica), ##__VA_ARGS__) : FC_OK)
+
+/* An observer trusts its rows only while one of the two rows 'I' and 0x80 'I' exists. This deletes
+ * both. A replica without an observer does so in its first commit, as the rows then fall behind. */
+FC_MUST_USE enum fc_err fc_observer_invalidate(struct fc_txn *txn);
+
+#endif

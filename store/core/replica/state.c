@@ -1,0 +1,157 @@
+/* A replica's in-memory state, and reads from its tables. */
+#include <assert.h>
+
+#include "store/core/replica/priv.h"
+
+static const char key_state[] = "state";
+
+enum fc_err fc_replica_state_write(struct fc_replica *replica)
+{
+    const struct fc_replica_state *state = &replica->state;
+    struct fc_buf *row = &replica->row;
+    fc_buf_clear(row);
+    fc_pack_array(row, 4);
+    fc_pack_uint(row, state->epoch);
+    fc_pack_uint(row, state->index);
+    fc_pack_uint(row, state->draws);
+    fc_pack_uint(row, state->generation);
+    if (row->failed)
+        return FC_E_NOMEM;
+    return fc_kv_put(replica->txn, FC_TABLE_META, fc_span_str(key_state), fc_buf_span(row));
+}
+
+enum fc_err fc_replica_state_read(struct fc_replica *replica, struct fc_txn *txn)
+{
+    struct fc_span row;
+    enum fc_err err = fc_kv_get(txn, FC_TABLE_META, fc_span_str(key_state), &row);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    struct fc_unpack in;
+    fc_unpack_init(&in, row);
+    (void)fc_unpack_array(&in, 4, 4);
+    replica->state.epoch = fc_unpack_uint(&in, UINT64_MAX);
+    replica->state.index = fc_unpack_uint(&in, UINT64_MAX);
+    replica->state.draws = fc_unpack_uint(&in, UINT64_MAX);
+    replica->state.generation = (uint32_t)fc_unpack_uint(&in, UINT32_MAX);
+    return fc_unpack_end(&in) == FC_OK ? FC_OK : FC_E_CORRUPT;
+}
+
+struct fc_hash fc_replica_draw(struct fc_replica *replica, const char *personal)
+{
+    uint8_t count[8];
+    fc_put_be64(count, ++replica->state.draws);
+    replica->state_changed = true;
+    return fc_hash2(personal, fc_span(replica->seed, sizeof replica->seed),
+                    fc_span(count, sizeof count));
+}
+
+uint64_t fc_replica_draw_epoch(struct fc_replica *replica)
+{
+    struct fc_hash draw = fc_replica_draw(replica, "fedcat.epoch.1");
+    uint64_t epoch = fc_get_be64(draw.b);
+    return epoch ? epoch : 1;
+}
+
+enum fc_err fc_replica_new_epoch(struct fc_replica *replica)
+{
+    assert(replica->txn);
+    replica->state.epoch = fc_replica_draw_epoch(replica);
+    replica->state_changed = true;
+    return FC_OK;
+}
+
+struct fc_arrival_mark fc_replica_arrival_mark(const struct fc_replica *replica)
+{
+    return (struct fc_arrival_mark){.epoch = replica->state.epoch, .index = replica->state.index};
+}
+
+enum fc_err fc_replica_codec(struct fc_replica *replica, struct fc_codec **codec)
+{
+    if (replica->shared) {
+        *codec = replica->shared->codec;
+        return FC_OK;
+    }
+    enum fc_err err = replica->codec ? FC_OK : fc_codec_create(&replica->codec);
+    *codec = replica->codec;
+    return err;
+}
+
+void fc_replica_guest_destroy(struct fc_replica_guest *guest)
+{
+    if (guest->data)
+        guest->destroy(guest->data);
+    *guest = (struct fc_replica_guest){0};
+}
+
+uint64_t fc_replica_commit_number(const struct fc_replica *replica)
+{
+    return replica->at_commit ? fc_kv_txn_number(replica->txn) : 0;
+}
+
+void *fc_replica_kept(const struct fc_replica *replica)
+{
+    return replica->kept.data;
+}
+
+void fc_replica_keep(struct fc_replica *replica, void *kept, void (*destroy)(void *kept))
+{
+    fc_replica_guest_destroy(&replica->kept);
+    replica->kept = (struct fc_replica_guest){kept, destroy};
+}
+
+struct fc_hash fc_replica_federation(const struct fc_replica *replica)
+{
+    return replica->federation;
+}
+
+const struct fc_ledger *fc_replica_ledger(const struct fc_replica *replica)
+{
+    return replica->ledger;
+}
+
+struct fc_kv *fc_replica_kv(struct fc_replica *replica)
+{
+    return replica->kv;
+}
+
+/* -- transactions ------------------------------------------------------------------------------ */
+
+bool fc_replica_writing(const struct fc_replica *replica)
+{
+    return replica->txn != NULL;
+}
+
+enum fc_err fc_replica_read_begin(struct fc_replica *replica, struct fc_replica_read *read)
+{
+    *read = (struct fc_replica_read){.txn = replica->txn};
+    if (read->txn)
+        return FC_OK;
+    read->own = true;
+    return fc_kv_begin(replica->kv, false, &read->txn);
+}
+
+void fc_replica_read_end(struct fc_replica_read *read)
+{
+    if (read->own)
+        fc_kv_abort(read->txn);
+    *read = (struct fc_replica_read){0};
+}
+
+/* The index is written last, so it needs no undo information. */
+enum fc_err fc_replica_release(struct fc_replica *replica)
+{
+    enum fc_err err = fc_kv_undo_release(replica->txn);
+    const enum fc_err observed = FC_OBSERVE(replica, batch_end, err == FC_OK);
+    err = err == FC_OK ? observed : err;
+    if (err != FC_OK)
+        fc_kv_undo_spoil(replica->txn, err);
+    return err;
+}
+
+enum fc_err fc_replica_rollback(struct fc_replica *replica, enum fc_err err)
+{
+    (void)FC_OBSERVE(replica, batch_end, false);
+    enum fc_err lost = fc_kv_undo_rollback(replica->txn);
+    replica->heads_known = replica->row_known = false;
+    return lost != FC_OK ? lost : err;
+}

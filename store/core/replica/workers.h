@@ -1,0 +1,24 @@
+/* Worker threads that pack or check documents ahead of the writer. They stay while there is much
+ * work; fc_replica_tidy stops them. */
+#ifndef FC_STORE_CORE_REPLICA_WORKERS_H
+#define FC_STORE_CORE_REPLICA_WORKERS_H
+
+#include "store/core/replica/priv.h"
+#include "store/util/thread_pool.h"
+
+enum { FC_WORKERS_JOBS_MIN = 64 }; /* fewer jobs finish before a worker would wake up */
+
+/* The common header of every job. */
+struct fc_workers_job {
+    /* Touches only the job, its inputs and the thread's codec; returns the size of the result in
+     * bytes. */
+    size_t (*work)(struct fc_workers_job *job, struct fc_codec *codec);
+};
+
+/* The pool for this many jobs, all of which must be taken before it is requested again. NULL: run
+ * them sequentially, because they are few, memory is short, or this replica is one of many in a
+ * simulation. */
+struct fc_thread_pool *fc_workers_call(struct fc_replica *replica, size_t jobs);
+void fc_workers_dismiss(struct fc_replica *replica);
+
+#endif

@@ -1,0 +1,125 @@
+#include "store/core/rules/pieces.h"
+
+#include <assert.h>
+
+#include "store/core/ledger/rules.h"
+#include "store/core/replica/priv.h"
+
+static struct fc_local_key piece_key(const struct fc_hash *hash)
+{
+    struct fc_local_key key = {.b = {'R'}, .len = 1 + sizeof hash->b};
+    memcpy(key.b + 1, hash->b, sizeof hash->b);
+    return key;
+}
+
+static bool matches(struct fc_span piece, const struct fc_hash *hash)
+{
+    struct fc_hash actual = fc_piece_hash(piece);
+    return fc_hash_eq(&actual, hash);
+}
+
+enum fc_err fc_piece_keep(struct fc_replica *replica, struct fc_span piece)
+{
+    assert(replica->txn);
+    struct fc_hash hash = fc_piece_hash(piece);
+    struct fc_local_key key = piece_key(&hash);
+    return fc_kv_put(replica->txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), piece);
+}
+
+enum fc_err fc_piece_kept(struct fc_replica *replica, const struct fc_hash *hash,
+                          struct fc_buf *out)
+{
+    struct fc_local_key key = piece_key(hash);
+    struct fc_replica_read read;
+    struct fc_span piece;
+    enum fc_err err = fc_replica_read_begin(replica, &read);
+    if (err != FC_OK)
+        return err;
+    err = fc_kv_get(read.txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), &piece);
+    if (err == FC_OK && !matches(piece, hash))
+        err = FC_E_MISSING; /* a damaged copy is replaced from a feed */
+    if (err == FC_OK)
+        fc_buf_append(out, piece.data, piece.len);
+    fc_replica_read_end(&read);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
+static enum fc_err note_holder(void *ctx, const struct fc_hash *participant,
+                               const struct fc_entry *entry)
+{
+    if (entry->state == FC_CONTENT_PRESENT && entry->size > 0 &&
+        entry->size <= FC_SECTION_PIECE_BYTES)
+        fc_buf_append(ctx, participant->b, sizeof participant->b);
+    return fc_buf_check(ctx);
+}
+
+enum fc_err fc_piece_carried(struct fc_replica *replica, const struct fc_hash *hash,
+                             struct fc_buf *out)
+{
+    char key[FC_CARRIER_KEY_BYTES];
+    struct fc_hash key_hash = fc_key_hash(fc_carrier_key(hash, key)), holder;
+    struct fc_buf holders = {0}, piece = {0};
+    bool found = false;
+    enum fc_err err = fc_replica_holders(replica, &key_hash, note_holder, &holders);
+    for (size_t at = 0; at < holders.len && err == FC_OK && !found; at += sizeof holder.b) {
+        memcpy(holder.b, holders.data + at, sizeof holder.b);
+        fc_buf_clear(&piece);
+        /* Anyone can publish other bytes under the key. */
+        found = fc_replica_content(replica, &holder, &key_hash, &piece) == FC_OK &&
+                matches(fc_buf_span(&piece), hash);
+    }
+    if (found)
+        fc_buf_append(out, piece.data, piece.len);
+    fc_buf_finish(&holders);
+    fc_buf_finish(&piece);
+    return err != FC_OK ? err : found ? fc_buf_check(out) : FC_E_MISSING;
+}
+
+enum fc_err fc_piece_find(struct fc_replica *replica, const struct fc_hash *hash,
+                          struct fc_buf *out)
+{
+    enum fc_err err = fc_piece_kept(replica, hash, out);
+    return err == FC_E_MISSING ? fc_piece_carried(replica, hash, out) : err;
+}
+
+static enum fc_err fetch(void *ctx, const struct fc_hash *hash, struct fc_buf *out)
+{
+    enum fc_err err = fc_piece_find(ctx, hash, out);
+    return err == FC_E_MISSING ? FC_E_AGAIN : err;
+}
+
+enum fc_err fc_rules_section(struct fc_replica *replica, struct fc_span name, struct fc_buf *out)
+{
+    struct fc_hash name_hash = fc_key_hash(name);
+    struct fc_ruling ruling = fc_ledger_ruling(replica->ledger, &replica->federation, &name_hash);
+    if (ruling.rule.kind != FC_RULE_SECTION)
+        return FC_E_MISSING;
+    return fc_section_join(&ruling.held->takedown.commitment, fetch, replica, out);
+}
+
+struct listing {
+    struct fc_replica *replica;
+    struct fc_buf *hashes;
+};
+
+static enum fc_err list_section(void *ctx, const struct fc_ruling *ruling)
+{
+    struct listing *listing = ctx;
+    const struct fc_hash *hash = &ruling->held->takedown.commitment;
+    struct fc_buf bytes = {0};
+    struct fc_manifest manifest;
+    if (ruling->rule.kind != FC_RULE_SECTION)
+        return FC_OK;
+    fc_buf_append(listing->hashes, hash->b, sizeof hash->b);
+    enum fc_err err = fc_piece_kept(listing->replica, hash, &bytes);
+    if (err == FC_OK && fc_manifest_parse(fc_buf_span(&bytes), &manifest) == FC_OK)
+        fc_buf_append(listing->hashes, manifest.hashes.data, manifest.hashes.len);
+    fc_buf_finish(&bytes);
+    return err == FC_OK || err == FC_E_MISSING ? fc_buf_check(listing->hashes) : err;
+}
+
+enum fc_err fc_pieces_in_force(struct fc_replica *replica, struct fc_buf *hashes)
+{
+    struct listing listing = {replica, hashes};
+    return fc_ledger_rulings(replica->ledger, &replica->federation, list_section, &listing);
+}

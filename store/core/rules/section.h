@@ -1,0 +1,42 @@
+/* Data of a section of the rules (docs/protocol.md, section 11.10). It is cut into pieces, which a
+ * manifest lists by hash; the governors sign the manifest's hash. The manifest and each piece
+ * travel as an entry of any feed, whose key follows from the hash. */
+#ifndef FC_STORE_CORE_RULES_SECTION_H
+#define FC_STORE_CORE_RULES_SECTION_H
+
+#include "store/util/crypto.h"
+
+enum {
+    FC_SECTION_PIECE_BYTES = 256 * 1024,
+    FC_SECTION_BYTES_MAX = 256 * FC_SECTION_PIECE_BYTES,
+    FC_CARRIER_KEY_BYTES = 128,
+};
+#define FC_CARRIER_MEDIA_TYPE "application/octet-stream"
+
+struct fc_manifest {
+    uint64_t size;         /* of the data */
+    uint32_t count;        /* of pieces */
+    struct fc_span hashes; /* count x 32 bytes, borrowed */
+};
+/* Appends the manifest of `data`. FC_E_BOUND, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_manifest_write(struct fc_span data, struct fc_buf *out);
+/* FC_E_FORMAT, FC_E_BOUND. */
+FC_MUST_USE enum fc_err fc_manifest_parse(struct fc_span bytes, struct fc_manifest *out);
+struct fc_hash fc_manifest_piece(const struct fc_manifest *manifest, uint32_t index);
+
+/* Identifies a piece or a manifest. */
+struct fc_hash fc_piece_hash(struct fc_span piece);
+/* The piece of `data` that starts at index x FC_SECTION_PIECE_BYTES. */
+struct fc_span fc_piece_at(struct fc_span data, uint32_t index);
+/* The key of the entry that carries it, stored in `out`. It is the key of a part
+ * (store/core/record/part.h), so that no list, search or export shows the entry. */
+struct fc_span fc_carrier_key(const struct fc_hash *piece, char out[FC_CARRIER_KEY_BYTES]);
+
+/* Appends the piece or manifest with this hash. */
+typedef enum fc_err fc_piece_fetch(void *ctx, const struct fc_hash *hash, struct fc_buf *out);
+/* Appends the data whose manifest has this hash. FC_E_SIGNATURE: a piece does not match its hash.
+ * FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM, and the errors of `fetch`. */
+FC_MUST_USE enum fc_err fc_section_join(const struct fc_hash *manifest, fc_piece_fetch *fetch,
+                                        void *ctx, struct fc_buf *out);
+
+#endif

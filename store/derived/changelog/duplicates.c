@@ -1,0 +1,157 @@
+#include "store/derived/changelog/duplicates.h"
+
+#include <string.h>
+
+#include "store/util/field_table.h"
+
+#define EXPIRY_US ((uint64_t)24 * 3600 * 1000000)
+
+#define FIELD(kind, member, max) FC_MEMBER_OF(kind, struct fc_activity, member, max)
+static const struct fc_member fields[] = {FIELD(FC_MEMBER_UINT, time_us, UINT64_MAX),
+                                          FIELD(FC_MEMBER_UINT, kind, FC_ACTIVITY_DELETE),
+                                          FIELD(FC_MEMBER_UINT, version, UINT64_MAX),
+                                          FIELD(FC_MEMBER_BIN, key, FC_KEY_BYTES_MAX),
+                                          {0}};
+
+static struct fc_activity_key row_key(const struct fc_activity *activity)
+{
+    uint8_t both[64];
+    memcpy(both, activity->key_hash.b, 32);
+    memcpy(both + 32, activity->participant.b, 32);
+    return fc_activity_key('D', fc_span(both, sizeof both));
+}
+
+/* Fills in an activity whose participant and key hash are set. FC_E_MISSING, also if damaged. */
+static enum fc_err get(struct fc_txn *txn, struct fc_buf *hold, struct fc_activity *activity)
+{
+    const struct fc_activity_key key = row_key(activity);
+    struct fc_span row;
+    struct fc_unpack in;
+    enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &row);
+    if (err != FC_OK)
+        return err;
+    fc_buf_clear(hold);
+    fc_buf_append(hold, row.data, row.len);
+    if (hold->failed)
+        return FC_E_NOMEM;
+    fc_unpack_init(&in, fc_buf_span(hold));
+    fc_fields_unpack(&in, fields, activity);
+    return fc_unpack_end(&in) == FC_OK ? FC_OK : FC_E_MISSING;
+}
+
+/* The time row of the activity that this one replaces stays until it expires; readers skip it. */
+static enum fc_err put(struct fc_activity_log *log, const struct fc_activity *activity)
+{
+    const struct fc_activity_key key = row_key(activity);
+    const struct fc_activity_key time = fc_activity_time_key('T', activity->time_us);
+    struct fc_txn *txn = log->replica->txn;
+    fc_buf_clear(&log->row);
+    fc_fields_pack(&log->row, fields, activity);
+    enum fc_err err = fc_buf_check(&log->row);
+    if (err == FC_OK)
+        err = fc_kv_put(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_buf_span(&log->row));
+    if (err == FC_OK)
+        err = fc_kv_put(txn, FC_TABLE_LOCAL, fc_activity_key_span(&time), fc_span(key.b + 2, 64));
+    return err;
+}
+
+enum fc_err fc_duplicate_note(struct fc_activity_log *log, const struct fc_activity *last,
+                              const struct fc_hash *participant, const struct fc_entry *shown,
+                              bool existed)
+{
+    struct fc_activity next = {.participant = *participant, .key_hash = last->key_hash};
+    enum fc_err err = get(log->replica->txn, &log->row, &next);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    const bool live = err == FC_OK && next.kind != FC_ACTIVITY_DELETE;
+    if (shown ? live && next.version == shown->version : !live && !(existed && err == FC_E_MISSING))
+        return FC_OK;
+    next.kind = !shown ? FC_ACTIVITY_DELETE : live ? FC_ACTIVITY_UPDATE : FC_ACTIVITY_CREATE;
+    next.version = shown ? shown->version : 0;
+    next.key = last->key;
+    next.time_us = log->mark.last_us = fc_activity_next_us(log);
+    return put(log, &next);
+}
+
+enum fc_err fc_duplicate_keep(struct fc_activity_log *log, const struct fc_activity *deletion)
+{
+    return put(log, deletion);
+}
+
+enum fc_err fc_duplicate_succeed(struct fc_activity_log *log, const struct fc_activity *gone,
+                                 const struct fc_activity *heir)
+{
+    const struct fc_activity_key key = row_key(heir);
+    struct fc_activity deletion = *gone;
+    deletion.kind = FC_ACTIVITY_DELETE;
+    deletion.time_us = log->mark.last_us = fc_activity_next_us(log);
+    enum fc_err err = fc_kv_del(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));
+    return err == FC_OK || err == FC_E_MISSING ? put(log, &deletion) : err;
+}
+
+enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *key_hash,
+                                     struct fc_hash *participant)
+{
+    const struct fc_activity_key key =
+        row_key(&(struct fc_activity){.key_hash = *key_hash, .participant = *participant});
+    struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), 34);
+    bool some = fc_kv_scan_next(&scan);
+    if (some && fc_span_eq(scan.key, fc_activity_key_span(&key)))
+        some = fc_kv_scan_next(&scan);
+    some = some && scan.key.len == key.len;
+    if (some)
+        memcpy(participant->b, scan.key.data + 34, 32);
+    enum fc_err err = fc_kv_scan_end(&scan);
+    return err == FC_OK && !some ? FC_E_MISSING : err;
+}
+
+/* Reads the first time row after a time (UINT64_MAX: none), and the activity that it points to. If
+ * that has another time, it has replaced the row's. */
+static enum fc_err next_time(struct fc_txn *txn, uint64_t *time_us, struct fc_buf *hold,
+                             struct fc_activity *activity)
+{
+    const struct fc_activity_key from = fc_activity_time_key('T', *time_us + 1);
+    struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), 2);
+    const bool some = fc_kv_scan_next(&scan) && scan.key.len == from.len;
+    *activity = (struct fc_activity){.time_us = UINT64_MAX};
+    *time_us = some ? fc_get_be64(scan.key.data + 2) : UINT64_MAX;
+    if (some && scan.value.len == 64) {
+        memcpy(activity->key_hash.b, scan.value.data, 32);
+        memcpy(activity->participant.b, scan.value.data + 32, 32);
+    }
+    enum fc_err err = fc_kv_scan_end(&scan);
+    if (err == FC_OK && some)
+        err = get(txn, hold, activity);
+    if (err == FC_E_MISSING)
+        activity->time_us = UINT64_MAX;
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_duplicate_after(struct fc_txn *txn, uint64_t after_us, struct fc_buf *hold,
+                               struct fc_activity *out)
+{
+    enum fc_err err;
+    do {
+        err = next_time(txn, &after_us, hold, out);
+    } while (err == FC_OK && out->time_us != after_us);
+    return err;
+}
+
+enum fc_err fc_duplicate_expire(struct fc_activity_log *log, uint32_t max)
+{
+    struct fc_txn *txn = log->replica->txn;
+    uint64_t time_us = 0;
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < max && err == FC_OK; i++) {
+        struct fc_activity activity;
+        err = next_time(txn, &time_us, &log->row, &activity);
+        if (err != FC_OK || time_us >= log->now_us || log->now_us - time_us < EXPIRY_US)
+            break;
+        const struct fc_activity_key key = row_key(&activity);
+        const struct fc_activity_key time = fc_activity_time_key('T', time_us);
+        err = fc_kv_del(txn, FC_TABLE_LOCAL, fc_activity_key_span(&time));
+        if (err == FC_OK && activity.time_us == time_us && activity.kind == FC_ACTIVITY_DELETE)
+            err = fc_kv_del(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));
+    }
+    return err;
+}

@@ -1,0 +1,94 @@
+/* Changelog ranges: finding parts and volumes, and pruning empty ones. */
+#include "store/derived/changelog/internal.h"
+
+static char letter(enum fc_activity_level level)
+{
+    return level == FC_ACTIVITY_VOLUME ? 'v' : 'p';
+}
+
+/* The start of the first range at or after `from_ms`; UINT64_MAX: there is none. */
+static enum fc_err next_start(struct fc_txn *txn, char kind, uint64_t from_ms, uint64_t *start_ms)
+{
+    struct fc_activity_key from = fc_activity_time_key(kind, from_ms);
+    struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), 2);
+    *start_ms = fc_kv_scan_next(&scan) ? fc_get_be64(scan.key.data + 2) : UINT64_MAX;
+    return fc_kv_scan_end(&scan);
+}
+
+static enum fc_err each_range(struct fc_txn *txn, enum fc_activity_level level,
+                              const struct fc_activity_range *within,
+                              enum fc_err (*each)(void *ctx, const struct fc_activity_range *range),
+                              void *ctx)
+{
+    struct fc_activity_range range = {0};
+    enum fc_err err = next_start(txn, letter(level), within ? within->from_ms : 0, &range.from_ms);
+    while (err == FC_OK && range.from_ms < (within ? within->to_ms : UINT64_MAX)) {
+        err = next_start(txn, letter(level), range.from_ms + 1, &range.to_ms);
+        if (err == FC_OK)
+            err = each(ctx, &range);
+        range.from_ms = range.to_ms;
+    }
+    return err;
+}
+
+enum fc_err fc_activity_ranges(struct fc_replica *replica, enum fc_activity_level level,
+                               const struct fc_activity_range *within,
+                               enum fc_err (*each)(void *ctx,
+                                                   const struct fc_activity_range *range),
+                               void *ctx)
+{
+    struct fc_replica_read read;
+    enum fc_err err = fc_replica_read_begin(replica, &read);
+    if (err != FC_OK)
+        return err;
+    err = each_range(read.txn, level, within, each, ctx);
+    fc_replica_read_end(&read);
+    return err;
+}
+
+enum fc_err fc_activity_range_at(struct fc_replica *replica, enum fc_activity_level level,
+                                 uint64_t from_ms, struct fc_activity_range *range)
+{
+    struct fc_replica_read read;
+    enum fc_err err = fc_replica_read_begin(replica, &read);
+    if (err != FC_OK)
+        return err;
+    err = next_start(read.txn, letter(level), from_ms, &range->from_ms);
+    if (err == FC_OK && range->from_ms != from_ms)
+        err = FC_E_MISSING;
+    if (err == FC_OK)
+        err = next_start(read.txn, letter(level), from_ms + 1, &range->to_ms);
+    fc_replica_read_end(&read);
+    return err;
+}
+
+/* -- pruning ----------------------------------------------------------------------------------- */
+
+struct pruning {
+    struct fc_txn *txn;
+    char within;   /* the row kind that keeps a range alive, */
+    uint64_t unit; /* and its time units per millisecond */
+    char kind;
+};
+
+static enum fc_err prune_range(void *ctx, const struct fc_activity_range *range)
+{
+    const struct pruning *pruning = ctx;
+    uint64_t next;
+    if (range->to_ms == UINT64_MAX) /* the last range still grows */
+        return FC_OK;
+    enum fc_err err =
+        next_start(pruning->txn, pruning->within, range->from_ms * pruning->unit, &next);
+    if (err != FC_OK || next / pruning->unit < range->to_ms)
+        return err;
+    struct fc_activity_key key = fc_activity_time_key(pruning->kind, range->from_ms);
+    return fc_kv_del(pruning->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));
+}
+
+enum fc_err fc_activity_prune(struct fc_activity_log *log)
+{
+    struct fc_txn *txn = log->replica->txn;
+    struct pruning parts = {txn, 't', 1000, 'p'}, volumes = {txn, 'p', 1, 'v'};
+    enum fc_err err = each_range(txn, FC_ACTIVITY_PART, NULL, prune_range, &parts);
+    return err == FC_OK ? each_range(txn, FC_ACTIVITY_VOLUME, NULL, prune_range, &volumes) : err;
+}

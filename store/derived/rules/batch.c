@@ -1,0 +1,295 @@
+#include "store/derived/rules/batch.h"
+
+#include "store/derived/rules/sets.h"
+#include "store/util/list.h"
+
+enum {
+    CLEAR_ROWS = 2000,  /* of outdated verdicts, per transaction */
+    BATCH_ITEMS = 8192, /* a batch ends when it has this many */
+    ROOM_BYTES = 16 * 1024 * 1024,
+};
+
+/* A document to add to a set: that of a verdict or, with FC_VERDICT_NONE, of a violation. */
+struct fc_verdict_item {
+    uint32_t doc, generation;
+    struct fc_violation_id id;
+    enum fc_verdict verdict;
+    bool has_parts;
+};
+
+bool fc_verdict_mark(const struct fc_replica *replica, struct fc_verdict_mark *mark)
+{
+    *mark = (struct fc_verdict_mark){0};
+    if (!fc_verdict_stamp(replica, &mark->stamp))
+        return false;
+    mark->arrivals = replica->state.index;
+    mark->documents = replica->index->next_doc;
+    mark->part_changes = replica->index->part_changes;
+    return true;
+}
+
+bool fc_verdict_mark_eq(const struct fc_verdict_mark *a, const struct fc_verdict_mark *b)
+{
+    return fc_hash_eq(&a->stamp, &b->stamp) && a->arrivals == b->arrivals &&
+           a->documents == b->documents && a->part_changes == b->part_changes;
+}
+
+void fc_verdict_batch_finish(struct fc_verdict_batch *batch)
+{
+    free(batch->items);
+    *batch = (struct fc_verdict_batch){0};
+}
+
+/* -- judging ----------------------------------------------------------------------------------- */
+
+struct due {
+    uint32_t doc, generation;
+    struct fc_hash participant, key_hash;
+};
+struct plan {
+    uint32_t docs[FC_VERDICT_BATCH_ENTRIES];
+    struct due list[FC_VERDICT_BATCH_ENTRIES];
+    size_t count;
+    uint64_t total;
+};
+
+static enum fc_err locate(struct fc_txn *txn, uint32_t doc, struct due *out)
+{
+    struct fc_index_doc place;
+    struct fc_index_generation row;
+    enum fc_err err = fc_index_doc_get(txn, doc, &place);
+    if (err == FC_OK)
+        err = fc_index_generation_get(txn, place.generation, &row);
+    if (err == FC_OK)
+        *out = (struct due){doc, place.generation, row.participant, place.key_hash};
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+}
+
+/* Newest first, so that a new entry does not wait while new rules are applied to all others. */
+static enum fc_err find_due(const struct fc_verdict_sets *sets, struct plan *plan)
+{
+    struct fc_docs *docs = fc_docs_create();
+    enum fc_err err = docs ? fc_verdict_sets_visible(sets, 0, docs) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_verdict_sets_keep_due(sets, docs);
+    if (err == FC_OK) {
+        plan->total = fc_docs_count(docs);
+        plan->count = fc_docs_down(docs, UINT32_MAX, plan->docs, FC_VERDICT_BATCH_ENTRIES);
+    }
+    fc_docs_destroy(docs);
+    for (size_t i = 0; i < plan->count && err == FC_OK; i++)
+        err = locate(sets->txn, plan->docs[i], &plan->list[i]);
+    return err;
+}
+
+static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
+                             struct plan *plan)
+{
+    struct fc_verdict_sets sets;
+    struct fc_replica *replica;
+    enum fc_err err = fc_assessor_enter(assessor, &replica);
+    if (err != FC_OK)
+        return err;
+    err = fc_verdict_sets_begin(&sets, replica);
+    bool planned = sets.txn && fc_hash_eq(&sets.stamp, &batch->mark.stamp) &&
+                   fc_hash_eq(&sets.rules, &assessor->rules);
+    batch->outdated = planned && !sets.current;
+    batch->more = !planned || !sets.current;
+    if (err == FC_OK && !batch->more)
+        err = find_due(&sets, plan);
+    fc_verdict_sets_end(&sets);
+    fc_assessor_leave(assessor);
+    return err;
+}
+
+static enum fc_err add(struct fc_verdict_batch *batch, const struct fc_verdict_item *item)
+{
+    if (!fc_list_room(batch->items, batch->count, batch->cap))
+        return FC_E_NOMEM;
+    batch->items[batch->count++] = *item;
+    return FC_OK;
+}
+
+/* An entry that has changed since the plan has a new document: the old one's verdict is unused. */
+static enum fc_err judge_one(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
+                             const struct due *due)
+{
+    struct fc_assessment result;
+    enum fc_err err = fc_assess(assessor, &due->participant, &due->key_hash, &result);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    struct fc_verdict_item item = {.doc = due->doc,
+                                   .generation = due->generation,
+                                   .verdict = result.verdict,
+                                   .has_parts = result.has_parts};
+    err = add(batch, &item);
+    item.verdict = FC_VERDICT_NONE;
+    for (uint32_t i = 0; i < result.judgement.result_count && err == FC_OK; i++) {
+        item.id = fc_violation_id(&result.judgement.results[i]);
+        err = add(batch, &item);
+    }
+    return err;
+}
+
+enum fc_err fc_verdict_batch_judge(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
+                                   bool (*enough)(void *ctx), void *ctx,
+                                   struct fc_ruleset_fault *fault)
+{
+    batch->count = 0;
+    batch->more = batch->outdated = false;
+    enum fc_err err = fc_assessor_load(assessor, true, fault);
+    if (err != FC_OK)
+        return err;
+    struct plan *plan = malloc(sizeof *plan);
+    if (!plan)
+        return FC_E_NOMEM;
+    plan->total = plan->count = 0;
+    err = make_plan(batch, assessor, plan);
+    size_t done = 0;
+    while (err == FC_OK && done < plan->count && batch->count < BATCH_ITEMS) {
+        err = judge_one(batch, assessor, &plan->list[done++]);
+        if (enough && enough(ctx))
+            break;
+    }
+    batch->more = batch->more || done < plan->total;
+    free(plan);
+    return err;
+}
+
+/* -- storing ----------------------------------------------------------------------------------- */
+
+static struct fc_index_key key_of(const struct fc_verdict_item *item)
+{
+    return fc_verdict_key_chunk(item->verdict != FC_VERDICT_NONE
+                                    ? fc_verdict_key_set(item->verdict)
+                                    : fc_verdict_key_violation(item->generation, item->id.b),
+                                item->doc >> FC_DOCS_CHUNK_BITS);
+}
+
+static int compare_sets(const struct fc_verdict_item *a, const struct fc_verdict_item *b)
+{
+    if (a->verdict != b->verdict)
+        return a->verdict < b->verdict ? -1 : 1;
+    if (a->verdict == FC_VERDICT_NONE && a->generation != b->generation)
+        return a->generation < b->generation ? -1 : 1;
+    return memcmp(a->id.b, b->id.b, sizeof a->id.b);
+}
+
+static int compare_items(const void *left, const void *right)
+{
+    const struct fc_verdict_item *a = left, *b = right;
+    int order = compare_sets(a, b);
+    return order != 0 ? order : (a->doc > b->doc) - (a->doc < b->doc);
+}
+
+static bool same_row(const struct fc_verdict_item *a, const struct fc_verdict_item *b)
+{
+    return compare_sets(a, b) == 0 && a->doc >> FC_DOCS_CHUNK_BITS == b->doc >> FC_DOCS_CHUNK_BITS;
+}
+
+static enum fc_err write_rows(struct fc_verdict_batch *batch, struct fc_index *index)
+{
+    const struct fc_verdict_item *items = batch->items;
+    uint32_t docs[FC_VERDICT_BATCH_ENTRIES];
+    enum fc_err err = FC_OK;
+    if (batch->count > 0)
+        qsort(batch->items, batch->count, sizeof *batch->items, compare_items);
+    for (size_t first = 0, end; first < batch->count && err == FC_OK; first = end) {
+        size_t count = 0;
+        for (end = first; end < batch->count && same_row(&items[first], &items[end]); end++)
+            if (count == 0 || docs[count - 1] != items[end].doc)
+                docs[count++] = items[end].doc;
+        struct fc_index_key key = key_of(&items[first]);
+        err = fc_index_docs_patch(index, &key, docs, count, true);
+    }
+    return err;
+}
+
+/* An entry with parts keeps its document when a part changes, and so its earlier violations. */
+static enum fc_err forget_violations(struct fc_index *index, const struct fc_verdict_item *item)
+{
+    struct fc_index_key prefix = fc_verdict_key_violation(item->generation, NULL);
+    struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, fc_index_span(&prefix));
+    while (fc_kv_scan_next(&scan) && scan.key.len > prefix.len + FC_VIOLATION_ID_BYTES) {
+        struct fc_index_key key = fc_verdict_key_chunk(
+            fc_verdict_key_violation(item->generation, scan.key.data + prefix.len),
+            item->doc >> FC_DOCS_CHUNK_BITS);
+        if (fc_span_eq(scan.key, fc_index_span(&key)))
+            scan.err = fc_index_docs_patch(index, &key, &item->doc, 1, false);
+    }
+    return fc_kv_scan_end(&scan);
+}
+
+static enum fc_err write_results(struct fc_verdict_batch *batch, struct fc_index *index)
+{
+    bool parts_changed = index->part_changes != batch->mark.part_changes;
+    enum fc_err err = FC_OK;
+    size_t kept = 0;
+    for (size_t i = 0; i < batch->count && err == FC_OK; i++) {
+        const struct fc_verdict_item item = batch->items[i];
+        struct fc_index_doc place;
+        err = fc_index_doc_get(index->txn, item.doc, &place);
+        if (err == FC_E_MISSING || (err == FC_OK && item.has_parts && parts_changed)) {
+            batch->more = true;
+            err = FC_OK;
+            continue;
+        }
+        if (err == FC_OK && item.has_parts && item.verdict != FC_VERDICT_NONE)
+            err = forget_violations(index, &item);
+        batch->items[kept++] = item;
+    }
+    batch->count = kept;
+    return err == FC_OK ? write_rows(batch, index) : err;
+}
+
+/* The old stamp is the first row to go, and the new one is written after the last. */
+static enum fc_err clear_outdated(struct fc_index *index, const struct fc_hash *stamp)
+{
+    static const uint8_t kind = FC_INDEX_VERDICTS;
+    struct fc_index_key key = fc_verdict_key_stamp();
+    uint32_t left = CLEAR_ROWS;
+    enum fc_err err = fc_verdict_rows_delete(index, fc_span(&kind, 1), &left);
+    if (err != FC_OK || left == 0)
+        return err;
+    return fc_index_row_put(index, &key, fc_span(stamp->b, sizeof stamp->b));
+}
+
+enum fc_err fc_verdict_batch_store(struct fc_verdict_batch *batch, struct fc_replica *replica)
+{
+    struct fc_hash stamp;
+    if (!fc_verdict_stamp(replica, &stamp) || !fc_hash_eq(&stamp, &batch->mark.stamp)) {
+        batch->more = true;
+        return FC_OK;
+    }
+    if (batch->count == 0 && !batch->outdated)
+        return FC_OK;
+    enum fc_err err = fc_kv_reserve(replica->kv, ROOM_BYTES);
+    if (err == FC_OK)
+        err = fc_replica_begin(replica);
+    if (err != FC_OK)
+        return err;
+    err = batch->outdated ? clear_outdated(replica->index, &stamp)
+                          : write_results(batch, replica->index);
+    if (err == FC_OK)
+        return fc_replica_commit(replica);
+    fc_replica_abort(replica);
+    return err;
+}
+
+enum fc_err fc_verdict_catch_up(struct fc_replica *replica)
+{
+    struct fc_assessor assessor = {.replica = replica};
+    struct fc_verdict_batch batch = {0};
+    if (!fc_verdict_mark(replica, &batch.mark))
+        return FC_OK;
+    enum fc_err err = FC_OK;
+    batch.more = fc_assessor_load(&assessor, true, NULL) == FC_OK;
+    while (batch.more && err == FC_OK) {
+        err = fc_verdict_batch_judge(&batch, &assessor, NULL, NULL, NULL);
+        if (err == FC_OK)
+            err = fc_verdict_batch_store(&batch, replica);
+    }
+    fc_verdict_batch_finish(&batch);
+    fc_assessor_finish(&assessor);
+    return err;
+}

@@ -1,0 +1,97 @@
+#include "store/derived/rules/cache.h"
+
+#include <pthread.h>
+#include <stdio.h>
+
+#include "store/core/ledger/rules.h"
+#include "store/core/rules/pieces.h"
+
+/* No result depends on this state: it is a function of the hash. */
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards `loading` and `kept` */
+static pthread_cond_t loaded = PTHREAD_COND_INITIALIZER;
+static bool loading;
+static struct result {
+    struct fc_hash hash; /* zero: nothing is kept */
+    enum fc_err err;
+    struct fc_ruleset *rules;
+    struct fc_ruleset_fault fault;
+} kept;
+
+bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling *out)
+{
+    const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
+    const struct fc_hash name = fc_key_hash(fc_span_str(FC_RULESET_SECTION));
+    *out = (struct fc_ruleset_ruling){0};
+    if (!first)
+        return false;
+    const struct fc_ruling ruling = fc_ledger_ruling(ledger, &first->record.hash, &name);
+    if (ruling.rule.kind != FC_RULE_SECTION)
+        return false;
+    *out = (struct fc_ruleset_ruling){.hash = ruling.held->takedown.commitment,
+                                      .record = ruling.held->record.hash,
+                                      .serial = ruling.rule.serial,
+                                      .reason = ruling.rule.reason};
+    return true;
+}
+
+static bool is_permanent(enum fc_err err)
+{
+    return err == FC_OK || err == FC_E_VERSION || err == FC_E_FORMAT || err == FC_E_BOUND;
+}
+
+static void load(struct fc_replica *replica, struct result *result)
+{
+    struct fc_buf data = {0};
+    result->err = fc_rules_section(replica, fc_span_str(FC_RULESET_SECTION), &data);
+    if (result->err == FC_OK)
+        result->err = fc_ruleset_create(fc_buf_span(&data), &result->rules, &result->fault);
+    else
+        (void)snprintf(result->fault.text, sizeof result->fault.text, "%s",
+                       fc_err_text(result->err));
+    fc_buf_finish(&data);
+}
+
+/* Called with the mutex held, which is released meanwhile. */
+static void load_and_keep(struct fc_replica *replica, struct result *result)
+{
+    loading = true;
+    pthread_mutex_unlock(&mutex);
+    load(replica, result);
+    pthread_mutex_lock(&mutex);
+    loading = false;
+    pthread_cond_broadcast(&loaded);
+    if (is_permanent(result->err)) {
+        fc_ruleset_release(kept.rules);
+        kept = *result;
+    }
+}
+
+enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait, struct fc_ruleset **out,
+                                struct fc_ruleset_fault *fault)
+{
+    struct fc_ruleset_ruling ruling;
+    *out = NULL;
+    if (!fc_ruleset_ruling(fc_replica_ledger(replica), &ruling))
+        return FC_E_MISSING;
+    struct result result = {.hash = ruling.hash, .err = FC_E_AGAIN};
+    pthread_mutex_lock(&mutex);
+    while (wait && loading && !fc_hash_eq(&kept.hash, &ruling.hash))
+        pthread_cond_wait(&loaded, &mutex);
+    if (!fc_hash_is_zero(&kept.hash) && fc_hash_eq(&kept.hash, &ruling.hash))
+        result = kept;
+    else if (!loading)
+        load_and_keep(replica, &result);
+    *out = fc_ruleset_retain(result.rules);
+    pthread_mutex_unlock(&mutex);
+    if (fault)
+        *fault = result.fault;
+    return result.err;
+}
+
+void fc_ruleset_cache_clear(void)
+{
+    pthread_mutex_lock(&mutex);
+    fc_ruleset_release(kept.rules);
+    kept = (struct result){0};
+    pthread_mutex_unlock(&mutex);
+}

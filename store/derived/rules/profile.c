@@ -1,0 +1,126 @@
+#include "store/derived/rules/profile.h"
+
+#include "store/derived/rules/source.h"
+#include "store/util/list.h"
+
+static enum fc_err merge(const struct fc_ruleset_files *files, enum fc_ruleset_role role,
+                         unsigned kind, struct fc_rdf **graph, struct fc_ruleset_fault *fault)
+{
+    enum fc_err err = fc_rdf_create(graph);
+    for (uint32_t i = 0; i < files->count && err == FC_OK; i++)
+        if (files->items[i].role == role && files->items[i].kinds >> kind & 1)
+            err = fc_ruleset_source_read(&files->items[i], *graph, NULL, fault);
+    if (err == FC_OK)
+        fc_rdf_sort(*graph);
+    return err;
+}
+
+/* Up to and including the last "/" or "#"; empty if there is none. */
+static struct fc_span namespace_of(struct fc_span iri)
+{
+    while (iri.len > 0 && iri.data[iri.len - 1] != '/' && iri.data[iri.len - 1] != '#')
+        iri.len--;
+    return iri;
+}
+
+static int compare_spans(const void *a, const void *b)
+{
+    return fc_span_cmp(*(const struct fc_span *)a, *(const struct fc_span *)b);
+}
+
+static enum fc_err list_namespaces(struct fc_ruleset_profile *profile)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(profile->vocabulary, &count);
+    struct fc_span last = fc_span("", 0);
+    for (size_t i = 0; i < count; i++) {
+        const struct fc_rdf_term subject = fc_rdf_term(profile->vocabulary, all[i].s);
+        const struct fc_span name = namespace_of(subject.text);
+        if (subject.kind != FC_RDF_IRI || name.len == 0 || fc_span_eq(name, last))
+            continue;
+        if (!fc_list_room_of(profile->namespaces, profile->namespace_count))
+            return FC_E_NOMEM;
+        profile->namespaces[profile->namespace_count++] = last = name;
+    }
+    if (profile->namespace_count > 0)
+        qsort(profile->namespaces, profile->namespace_count, sizeof last, compare_spans);
+    return FC_OK;
+}
+
+enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
+                                    const struct fc_ruleset_files *files, unsigned kind,
+                                    struct fc_ruleset_fault *fault)
+{
+    *profile = (struct fc_ruleset_profile){0};
+    enum fc_err err = merge(files, FC_RULESET_SHAPES, kind, &profile->graph, fault);
+    for (uint32_t i = 0; i < files->count; i++)
+        if (files->items[i].role == FC_RULESET_SHAPES && files->items[i].kinds >> kind & 1)
+            fc_short_names_learn(&profile->names, files->items[i].content);
+    if (err == FC_OK)
+        err = merge(files, FC_RULESET_VOCABULARY, kind, &profile->vocabulary, fault);
+    if (err == FC_OK)
+        err = list_namespaces(profile);
+    return err == FC_OK ? fc_shacl_compile(profile->graph, profile->vocabulary, &profile->shapes)
+                        : err;
+}
+
+void fc_ruleset_profile_finish(struct fc_ruleset_profile *profile)
+{
+    fc_shacl_shapes_destroy(profile->shapes);
+    fc_rdf_destroy(profile->graph);
+    fc_rdf_destroy(profile->vocabulary);
+    free(profile->namespaces);
+    *profile = (struct fc_ruleset_profile){0};
+}
+
+static bool describes(const struct fc_rdf *graph, const struct fc_rdf_term *term)
+{
+    size_t count = 0;
+    const fc_rdf_id id = fc_rdf_find(graph, term);
+    if (id != FC_RDF_NONE)
+        (void)fc_rdf_of(graph, id, &count);
+    return count > 0;
+}
+
+/* A vocabulary is taken to be complete for its namespaces, so a misspelt code is not external. */
+static bool is_external_resource(const struct fc_ruleset_profile *profile,
+                                 const struct fc_rdf *data, const struct fc_rdf_term *term)
+{
+    if (term->kind != FC_RDF_IRI || describes(data, term) || describes(profile->vocabulary, term))
+        return false;
+    const struct fc_span name = namespace_of(term->text);
+    return profile->namespace_count == 0 ||
+           !bsearch(&name, profile->namespaces, profile->namespace_count, sizeof name,
+                    compare_spans);
+}
+
+/* Whether all details are external: of every member, or with `any` of at least one. */
+static bool details_are_external(const struct fc_ruleset_profile *profile,
+                                 const struct fc_rdf *data, const struct fc_shacl_result *result,
+                                 bool any)
+{
+    for (size_t i = 0; i < result->detail_count;) {
+        const uint32_t member = result->details[i].member;
+        bool all = true;
+        for (; i < result->detail_count && result->details[i].member == member; i++)
+            all = all && fc_ruleset_profile_is_external(profile, data, &result->details[i]);
+        if (all == any)
+            return any;
+    }
+    return !any && result->detail_count > 0;
+}
+
+bool fc_ruleset_profile_is_external(const struct fc_ruleset_profile *profile,
+                                    const struct fc_rdf *data, const struct fc_shacl_result *result)
+{
+    const enum fc_shacl_component component = result->constraint->component;
+    if (component == FC_SHACL_CLASS)
+        return is_external_resource(profile, data, &result->value);
+    if (component == FC_SHACL_MIN_COUNT)
+        return result->focus.kind == FC_RDF_IRI && result->path &&
+               result->path->kind == FC_SHACL_PATH_INVERSE;
+    if (component == FC_SHACL_NODE || component == FC_SHACL_AND)
+        return details_are_external(profile, data, result, false);
+    return (component == FC_SHACL_OR || (component == FC_SHACL_XONE && result->found == 0)) &&
+           details_are_external(profile, data, result, true);
+}

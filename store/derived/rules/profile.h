@@ -1,0 +1,30 @@
+/* The part of a rule set that applies to one kind of entries: its shapes, compiled with its
+ * vocabularies. Kinds with the same files share a profile. */
+#ifndef FC_STORE_DERIVED_RULES_PROFILE_H
+#define FC_STORE_DERIVED_RULES_PROFILE_H
+
+#include "store/derived/rules/ruleset.h"
+#include "store/rdf/shacl/report/short_names.h"
+#include "store/rdf/shacl/validator.h"
+
+struct fc_ruleset_profile {
+    struct fc_rdf *graph, *vocabulary;
+    struct fc_shacl_shapes *shapes;
+    struct fc_span *namespaces; /* of the vocabularies' subjects; sorted */
+    size_t namespace_count;
+    struct fc_short_names names; /* the prefixes of the shapes, for messages */
+};
+
+/* Finish it after a failure too. Errors as for fc_ruleset_create. */
+FC_MUST_USE enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
+                                                const struct fc_ruleset_files *files, unsigned kind,
+                                                struct fc_ruleset_fault *fault);
+void fc_ruleset_profile_finish(struct fc_ruleset_profile *profile);
+
+/* Whether a result is due only to statements that would be in another entry or another document:
+ * the class of a resource that the entry merely refers to, or a required link to the entry. */
+bool fc_ruleset_profile_is_external(const struct fc_ruleset_profile *profile,
+                                    const struct fc_rdf *data,
+                                    const struct fc_shacl_result *result);
+
+#endif

@@ -1,0 +1,350 @@
+#include "store/derived/rules/ruleset.h"
+
+#include <stdarg.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+
+#include "store/core/rules/section.h"
+#include "store/derived/rules/profile.h"
+#include "store/derived/rules/source.h"
+#include "store/rdf/contexts/published.h"
+#include "store/rdf/shacl/report/shape_mistakes.h"
+#include "store/util/append.h"
+
+#define OWL "http://www.w3.org/2002/07/owl#"
+
+enum { WARNINGS = 200, WARNING_BYTES = 1024, IRIS = 1024 };
+
+struct fc_ruleset {
+    atomic_uint references;
+    struct fc_buf data;
+    struct fc_hash hash;
+    struct fc_ruleset_files files;
+    struct fc_ruleset_counts *counts; /* by file */
+    unsigned kinds;
+    struct fc_ruleset_profile owned[FC_RULESET_KINDS];
+    const struct fc_ruleset_profile *profiles[FC_RULESET_KINDS];
+    char *warnings[WARNINGS + 1];
+    uint32_t warning_count;
+};
+
+struct iris {
+    char *items[IRIS];
+    uint32_t files[IRIS], count;
+};
+struct loader {
+    struct fc_ruleset *rules;
+    struct fc_ruleset_fault *fault;
+    struct iris imports, ontologies;
+    bool no_memory;
+};
+
+__attribute__((format(printf, 2, 3))) static void warn(struct loader *loader, const char *format,
+                                                       ...)
+{
+    struct fc_ruleset *rules = loader->rules;
+    char text[WARNING_BYTES];
+    va_list arguments;
+    if (rules->warning_count > WARNINGS)
+        return;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    for (uint32_t i = 0; i < rules->warning_count; i++)
+        if (strcmp(rules->warnings[i], text) == 0)
+            return;
+    char *copy = strdup(rules->warning_count < WARNINGS ? text : "further warnings are not shown");
+    if (copy)
+        rules->warnings[rules->warning_count++] = copy;
+    loader->no_memory = loader->no_memory || !copy;
+}
+
+static void add_iri(struct loader *loader, struct iris *list, uint32_t file, struct fc_span iri)
+{
+    if (list->count == IRIS)
+        return;
+    list->files[list->count] = file;
+    list->items[list->count] = (char *)fc_span_dup(iri);
+    if (list->items[list->count])
+        list->count++;
+    else
+        loader->no_memory = true;
+}
+
+static void note_imports(struct loader *loader, uint32_t file, const struct fc_rdf *graph)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(graph, &count);
+    const fc_rdf_id imports = fc_rdf_find_iri(graph, OWL "imports");
+    const fc_rdf_id version = fc_rdf_find_iri(graph, OWL "versionIRI");
+    const fc_rdf_id ontology = fc_rdf_find_iri(graph, OWL "Ontology");
+    const fc_rdf_id scheme =
+        fc_rdf_find_iri(graph, "http://www.w3.org/2004/02/skos/core#ConceptScheme");
+    const bool vocabulary = loader->rules->files.items[file].role == FC_RULESET_VOCABULARY;
+    for (size_t i = 0; i < count; i++) {
+        if (all[i].p == imports)
+            add_iri(loader, &loader->imports, file, fc_rdf_term(graph, all[i].o).text);
+        else if (all[i].p == version)
+            add_iri(loader, &loader->ontologies, file, fc_rdf_term(graph, all[i].o).text);
+        else if (all[i].o == ontology || (vocabulary && all[i].o == scheme))
+            add_iri(loader, &loader->ontologies, file, fc_rdf_term(graph, all[i].s).text);
+    }
+}
+
+static bool ends_with_name(struct fc_span iri, struct fc_span name)
+{
+    return iri.len > name.len && iri.data[iri.len - name.len - 1] == '/' &&
+           memcmp(iri.data + iri.len - name.len, name.data, name.len) == 0;
+}
+
+static void warn_of_imports(struct loader *loader)
+{
+    const struct fc_ruleset_files *files = &loader->rules->files;
+    for (uint32_t i = 0; i < loader->imports.count; i++) {
+        const struct fc_span iri = fc_span_str(loader->imports.items[i]);
+        const struct fc_span name = files->items[loader->imports.files[i]].name;
+        bool found = false;
+        for (uint32_t j = 0; j < files->count && !found; j++)
+            found = fc_ruleset_same_url(iri, files->items[j].url) ||
+                    (j != loader->imports.files[i] && ends_with_name(iri, files->items[j].name));
+        for (uint32_t j = 0; j < loader->ontologies.count && !found; j++)
+            found = fc_ruleset_same_url(iri, fc_span_str(loader->ontologies.items[j]));
+        if (!found)
+            warn(loader, "%.*s imports <%s>, but no file of the rule set has that URL",
+                 (int)name.len, (const char *)name.data, loader->imports.items[i]);
+    }
+}
+
+static void warn_of_values(struct loader *loader, const struct fc_ruleset_file *file,
+                           const struct fc_rdf_diagnostics *diagnostics)
+{
+    char text[WARNING_BYTES / 2];
+    for (int kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
+        for (int i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && diagnostics->kept[kind][i].count > 0; i++) {
+            const struct fc_rdf_diagnostic *one = &diagnostics->kept[kind][i];
+            fc_rdf_diagnostic_say((enum fc_rdf_diagnostic_kind)kind, fc_span_str(one->text),
+                                  fc_span_str(one->instead), text, sizeof text);
+            warn(loader, "%.*s:%u: %s", (int)file->name.len, (const char *)file->name.data,
+                 one->line, text);
+        }
+    }
+}
+
+static void warn_of_mistake(void *loader, const char *text)
+{
+    warn(loader, "%s", text);
+}
+
+static enum fc_err check_graph(struct loader *loader, uint32_t index)
+{
+    const struct fc_ruleset_file *file = &loader->rules->files.items[index];
+    struct fc_ruleset_counts *counts = &loader->rules->counts[index];
+    struct fc_rdf_diagnostics diagnostics = {0};
+    struct fc_rdf *graph = NULL;
+    enum fc_err err = fc_rdf_create(&graph);
+    if (err == FC_OK)
+        err = fc_ruleset_source_read(file, graph, &diagnostics, loader->fault);
+    if (err == FC_OK) {
+        fc_rdf_sort(graph);
+        *counts = fc_ruleset_source_count(graph);
+        note_imports(loader, index, graph);
+        warn_of_values(loader, file, &diagnostics);
+    }
+    /* Shapes in a misspelt namespace are taken for a vocabulary. */
+    if (err == FC_OK && file->role == FC_RULESET_VOCABULARY)
+        err = fc_shape_mistakes(graph, warn_of_mistake, loader);
+    if (err == FC_OK && counts->statements == 0)
+        err = fc_ruleset_source_fail(file, loader->fault, "it has no statements");
+    if (file->role == FC_RULESET_SHAPES)
+        loader->rules->kinds |= file->kinds;
+    else
+        counts->node_shapes = counts->property_shapes = 0; /* they have no effect */
+    fc_rdf_diagnostics_finish(&diagnostics);
+    fc_rdf_destroy(graph);
+    return err;
+}
+
+static enum fc_err check_context(struct loader *loader, uint32_t index)
+{
+    const struct fc_ruleset_file *files = loader->rules->files.items;
+    for (uint32_t i = 0; i < index; i++)
+        if (files[i].role == FC_RULESET_CONTEXT &&
+            fc_ruleset_same_url(files[i].url, files[index].url))
+            return fc_ruleset_source_fail(&files[index], loader->fault,
+                                          "the context %.*s has the same URL",
+                                          (int)files[i].name.len, (const char *)files[i].name.data);
+    return fc_ruleset_source_check_context(&files[index], loader->fault);
+}
+
+static bool have_same_files(const struct fc_ruleset_files *files, unsigned a, unsigned b)
+{
+    for (uint32_t i = 0; i < files->count; i++)
+        if ((files->items[i].kinds >> a & 1) != (files->items[i].kinds >> b & 1))
+            return false;
+    return true;
+}
+
+static enum fc_err compile(struct loader *loader, unsigned kind)
+{
+    struct fc_ruleset *rules = loader->rules;
+    size_t count;
+    for (unsigned other = 0; other < kind; other++) {
+        if (have_same_files(&rules->files, kind, other)) {
+            rules->profiles[kind] = rules->profiles[other];
+            return FC_OK;
+        }
+    }
+    struct fc_ruleset_profile *profile = &rules->owned[kind];
+    enum fc_err err = fc_ruleset_profile_init(profile, &rules->files, kind, loader->fault);
+    if (err != FC_OK)
+        return err;
+    rules->profiles[kind] = profile;
+    const struct fc_shacl_notice *notices = fc_shacl_notices(profile->shapes, &count);
+    for (size_t i = 0; i < count; i++)
+        warn(loader, "%s", notices[i].text);
+    if (fc_shacl_targeted_count(profile->shapes) == 0)
+        warn(loader, "no shape for the kind \"%s\" has a target, so nothing is checked",
+             fc_ruleset_kind_name(kind));
+    return fc_shape_mistakes(profile->graph, warn_of_mistake, loader);
+}
+
+static enum fc_err decode(struct fc_ruleset *rules, struct fc_span data,
+                          struct fc_ruleset_fault *fault)
+{
+    struct fc_buf manifest = {0};
+    fc_buf_put(&rules->data, data);
+    enum fc_err err = rules->data.failed ? FC_E_NOMEM : fc_manifest_write(data, &manifest);
+    rules->hash = fc_piece_hash(fc_buf_span(&manifest));
+    fc_buf_finish(&manifest);
+    if (err == FC_OK)
+        err = fc_ruleset_decode(fc_buf_span(&rules->data), &rules->files);
+    if (err != FC_OK) {
+        (void)snprintf(fault->text, sizeof fault->text, "%s",
+                       err == FC_E_VERSION ? "it was written by a later release: upgrade fedcat"
+                                           : "the data is not in the format of a rule set");
+        return err;
+    }
+    rules->counts = calloc((size_t)rules->files.count + 1, sizeof *rules->counts);
+    return rules->counts ? FC_OK : FC_E_NOMEM;
+}
+
+static enum fc_err load(struct loader *loader)
+{
+    const struct fc_ruleset *rules = loader->rules;
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < rules->files.count && err == FC_OK; i++)
+        err = rules->files.items[i].role == FC_RULESET_CONTEXT ? check_context(loader, i)
+                                                               : check_graph(loader, i);
+    if (err == FC_OK)
+        warn_of_imports(loader);
+    for (unsigned kind = 0; kind < FC_RULESET_KINDS && err == FC_OK; kind++)
+        if (rules->kinds >> kind & 1)
+            err = compile(loader, kind);
+    for (uint32_t i = 0; i < loader->imports.count; i++)
+        free(loader->imports.items[i]);
+    for (uint32_t i = 0; i < loader->ontologies.count; i++)
+        free(loader->ontologies.items[i]);
+    return loader->no_memory ? FC_E_NOMEM : err;
+}
+
+enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out,
+                              struct fc_ruleset_fault *fault)
+{
+    struct loader loader = {.rules = calloc(1, sizeof *loader.rules), .fault = fault};
+    enum fc_err err = FC_E_NOMEM;
+    fault->text[0] = '\0';
+    if (loader.rules) {
+        atomic_init(&loader.rules->references, 1);
+        err = decode(loader.rules, data, fault);
+    }
+    if (err == FC_OK)
+        err = load(&loader);
+    if (err == FC_E_NOMEM || (err != FC_OK && !fault->text[0]))
+        (void)snprintf(fault->text, sizeof fault->text, "%s", fc_err_text(err));
+    if (err != FC_OK)
+        fc_ruleset_release(loader.rules);
+    *out = err == FC_OK ? loader.rules : NULL;
+    return err;
+}
+
+struct fc_ruleset *fc_ruleset_retain(struct fc_ruleset *rules)
+{
+    if (rules)
+        atomic_fetch_add(&rules->references, 1);
+    return rules;
+}
+
+void fc_ruleset_release(struct fc_ruleset *rules)
+{
+    if (!rules || atomic_fetch_sub(&rules->references, 1) > 1)
+        return;
+    for (unsigned kind = 0; kind < FC_RULESET_KINDS; kind++)
+        fc_ruleset_profile_finish(&rules->owned[kind]);
+    for (uint32_t i = 0; i < rules->warning_count; i++)
+        free(rules->warnings[i]);
+    fc_ruleset_files_finish(&rules->files);
+    fc_buf_finish(&rules->data);
+    free(rules->counts);
+    free(rules);
+}
+
+struct fc_hash fc_ruleset_hash(const struct fc_ruleset *rules)
+{
+    return rules->hash;
+}
+
+const struct fc_ruleset_files *fc_ruleset_files(const struct fc_ruleset *rules)
+{
+    return &rules->files;
+}
+
+unsigned fc_ruleset_kinds(const struct fc_ruleset *rules)
+{
+    return rules->kinds;
+}
+
+struct fc_ruleset_counts fc_ruleset_counts(const struct fc_ruleset *rules, uint32_t index)
+{
+    return rules->counts[index];
+}
+
+const char *fc_ruleset_warning(const struct fc_ruleset *rules, uint32_t index)
+{
+    return index < rules->warning_count ? rules->warnings[index] : NULL;
+}
+
+const struct fc_ruleset_profile *fc_ruleset_profile(const struct fc_ruleset *rules, unsigned kind)
+{
+    return kind < FC_RULESET_KINDS ? rules->profiles[kind] : NULL;
+}
+
+const struct fc_rdf *fc_ruleset_shapes_graph(const struct fc_ruleset *rules, unsigned kind)
+{
+    const struct fc_ruleset_profile *profile = fc_ruleset_profile(rules, kind);
+    return profile ? profile->graph : NULL;
+}
+
+const struct fc_rdf *fc_ruleset_vocabulary_graph(const struct fc_ruleset *rules, unsigned kind)
+{
+    const struct fc_ruleset_profile *profile = fc_ruleset_profile(rules, kind);
+    return profile ? profile->vocabulary : NULL;
+}
+
+const struct fc_shacl_shapes *fc_ruleset_shapes(const struct fc_ruleset *rules, unsigned kind)
+{
+    const struct fc_ruleset_profile *profile = fc_ruleset_profile(rules, kind);
+    return profile ? profile->shapes : NULL;
+}
+
+enum fc_err fc_ruleset_context(const struct fc_ruleset *rules, struct fc_span url,
+                               struct fc_buf *out)
+{
+    for (uint32_t i = 0; i < rules->files.count; i++) {
+        const struct fc_ruleset_file *file = &rules->files.items[i];
+        if (file->role == FC_RULESET_CONTEXT && fc_ruleset_same_url(file->url, url)) {
+            fc_buf_put(out, file->content);
+            return fc_buf_check(out);
+        }
+    }
+    return fc_context_published(url, false, out);
+}

@@ -1,0 +1,54 @@
+/* A compiled rule set: the shapes, vocabularies and contexts that the governors signed. It is
+ * immutable and reference-counted, and any number of threads may use it at once. */
+#ifndef FC_STORE_DERIVED_RULES_RULESET_H
+#define FC_STORE_DERIVED_RULES_RULESET_H
+
+#include "store/derived/rules/format.h"
+#include "store/util/crypto.h"
+
+struct fc_ruleset;
+
+struct fc_ruleset_fault {
+    char text[512]; /* the file, the place and the problem */
+};
+
+/* Compiles the section's data, which is copied. FC_E_VERSION, FC_E_FORMAT and FC_E_BOUND with the
+ * fault; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out,
+                                          struct fc_ruleset_fault *fault);
+struct fc_ruleset *fc_ruleset_retain(struct fc_ruleset *rules); /* returns it; NULL is fine */
+void fc_ruleset_release(struct fc_ruleset *rules);              /* NULL is fine */
+
+/* The hash of the section's manifest, which the governors sign. */
+struct fc_hash fc_ruleset_hash(const struct fc_ruleset *rules);
+const struct fc_ruleset_files *fc_ruleset_files(const struct fc_ruleset *rules);
+/* The kinds that some file of shapes applies to. */
+unsigned fc_ruleset_kinds(const struct fc_ruleset *rules);
+
+struct fc_ruleset_counts {
+    uint64_t statements;
+    uint32_t node_shapes, property_shapes;
+    uint32_t concepts; /* of SKOS */
+};
+/* Of the file at this index. */
+struct fc_ruleset_counts fc_ruleset_counts(const struct fc_ruleset *rules, uint32_t index);
+/* Malformed shapes, unchecked constraints and unresolved imports; NULL after the last. */
+const char *fc_ruleset_warning(const struct fc_ruleset *rules, uint32_t index);
+
+/* The sorted union of the shapes files for a kind (an index), for making forms; NULL: none. */
+struct fc_rdf;
+const struct fc_rdf *fc_ruleset_shapes_graph(const struct fc_ruleset *rules, unsigned kind);
+/* The same of its vocabularies. */
+const struct fc_rdf *fc_ruleset_vocabulary_graph(const struct fc_ruleset *rules, unsigned kind);
+/* Its compiled shapes; NULL: none. */
+struct fc_shacl_shapes;
+const struct fc_shacl_shapes *fc_ruleset_shapes(const struct fc_ruleset *rules, unsigned kind);
+/* All three (profile.h); NULL: no shapes apply to the kind. */
+struct fc_ruleset_profile;
+const struct fc_ruleset_profile *fc_ruleset_profile(const struct fc_ruleset *rules, unsigned kind);
+
+/* Appends the context for a URL: the rule set's, else a built-in one. FC_E_MISSING, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_ruleset_context(const struct fc_ruleset *rules, struct fc_span url,
+                                           struct fc_buf *out);
+
+#endif

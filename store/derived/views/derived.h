@@ -1,0 +1,29 @@
+/* Derived replicas: indexed entries that were computed from those of another replica, the source.
+ *
+ * Open one with `derived` in struct fc_replica_config. Its feeds have the source's participant ids
+ * and versions, but no heads, state trees, arrivals or proofs, so it is never synced or verified.
+ * It has no ledger either: it borrows the source's, which decides what is hidden or contested. */
+#ifndef FC_STORE_DERIVED_VIEWS_DERIVED_H
+#define FC_STORE_DERIVED_VIEWS_DERIVED_H
+
+#include "store/core/replica/replica.h"
+
+/* Lends `derived` the ledger, thesaurus and feed times of `source`. Call it before each use: they
+ * are valid until the source is next written or, if it is a reader's, until that reader ends. Both
+ * replicas belong to the calling thread. */
+void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source);
+
+/* [w] Adds or replaces an entry. Of `entry`, the key, media type, status, version and salt are
+ * used. Store errors, after which the transaction can only be aborted. */
+FC_MUST_USE enum fc_err fc_derived_put(struct fc_replica *derived,
+                                       const struct fc_hash *participant,
+                                       const struct fc_entry *entry, struct fc_span document);
+/* [w] Deleting an entry that is not there is no error. */
+FC_MUST_USE enum fc_err fc_derived_delete(struct fc_replica *derived,
+                                          const struct fc_hash *participant,
+                                          const struct fc_hash *key_hash);
+/* [w] Attaches the source, and hides or shows a feed's entries as the source does. */
+FC_MUST_USE enum fc_err fc_derived_settle(struct fc_replica *derived, struct fc_replica *source,
+                                          const struct fc_hash *participant);
+
+#endif

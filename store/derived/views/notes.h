@@ -1,0 +1,31 @@
+/* Notes: rows that the owner of a derived replica keeps in it, such as where an entry came from.
+ * They are written in the same transactions as its entries. */
+#ifndef FC_STORE_DERIVED_VIEWS_NOTES_H
+#define FC_STORE_DERIVED_VIEWS_NOTES_H
+
+#include "store/core/replica/replica.h"
+
+struct fc_note_key {
+    uint8_t b[FC_KV_KEY_BYTES_MAX];
+    size_t len;
+};
+/* `kind` is a lower-case letter. The key consists of it and those hashes that are not NULL. */
+struct fc_note_key fc_note_key(char kind, const struct fc_hash *first,
+                               const struct fc_hash *second);
+void fc_note_key_append(struct fc_note_key *key, const uint8_t *bytes, size_t len);
+
+/* Replaces the content of `value`. FC_E_MISSING. */
+FC_MUST_USE enum fc_err fc_note_get(struct fc_replica *derived, const struct fc_note_key *key,
+                                    struct fc_buf *value);
+/* [w] FC_E_NOMEM also if `value` has failed. */
+FC_MUST_USE enum fc_err fc_note_put(struct fc_replica *derived, const struct fc_note_key *key,
+                                    const struct fc_buf *value);
+/* [w] Deleting a note that is not there is no error. */
+FC_MUST_USE enum fc_err fc_note_delete(struct fc_replica *derived, const struct fc_note_key *key);
+/* Advances `key` to the next greater one with the same first `shared` bytes. FC_E_MISSING. */
+FC_MUST_USE enum fc_err fc_note_next(struct fc_replica *derived, size_t shared,
+                                     struct fc_note_key *key);
+/* The hash at the end of a key. */
+struct fc_hash fc_note_key_last(const struct fc_note_key *key);
+
+#endif

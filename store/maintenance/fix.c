@@ -1,0 +1,138 @@
+/* Verification findings and their repairs, which are deferred until the affected table is no longer
+ * being read. */
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/maintenance/priv.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
+
+void fc_verify_report(struct fc_verify *verify, const char *text, const struct fc_hash *participant,
+                      const struct fc_hash *key_hash, bool whole)
+{
+    struct fc_damage damage = {.text = text, .repaired = verify->repair && whole};
+    if (participant)
+        damage.participant = *participant;
+    if (key_hash)
+        damage.key_hash = *key_hash;
+    verify->damages++;
+    if (verify->found)
+        verify->found(verify->ctx, &damage);
+}
+
+enum fc_err fc_verify_scan(struct fc_verify *verify, enum fc_table table, struct fc_span prefix,
+                           enum fc_err (*each)(void *ctx, struct fc_span key, struct fc_span value),
+                           void *ctx)
+{
+    struct fc_kv_scan scan = fc_kv_scan(verify->txn, table, prefix);
+    while (fc_kv_scan_next(&scan))
+        scan.err = each(ctx, scan.key, scan.value);
+    return fc_kv_scan_end(&scan);
+}
+
+/* -- repairs ----------------------------------------------------------------------------------- */
+
+enum fc_err fc_verify_fix(struct fc_verify *verify, enum fc_fix_kind kind, enum fc_table table,
+                          struct fc_span key)
+{
+    struct fc_fix fix = {
+        .kind = (uint8_t)kind, .table = (uint8_t)table, .key_len = (uint8_t)key.len};
+    if (!verify->repair)
+        return FC_OK;
+    assert(key.len <= sizeof fix.key);
+    memcpy(fix.key, key.data, key.len);
+    fc_buf_append(&verify->fixes, &fix, sizeof fix);
+    return fc_buf_check(&verify->fixes);
+}
+
+static enum fc_err lose(struct fc_verify *verify, const struct fc_replica_row *row,
+                        struct fc_span key, bool write)
+{
+    struct fc_buf hold = {0}, out = {0};
+    struct fc_entry entry;
+    struct fc_hash key_hash;
+    memcpy(key_hash.b, key.data + 4, sizeof key_hash.b);
+    enum fc_err err = fc_entry_get(verify->txn, row->feed.generation, &key_hash, &hold, &entry);
+    if (err == FC_OK && write) {
+        entry.state = FC_CONTENT_MISSING;
+        memset(entry.salt, 0, sizeof entry.salt);
+        err = fc_entry_write(&entry, &out);
+        if (err == FC_OK)
+            err = fc_kv_put(verify->txn, FC_TABLE_ENTRY, key, fc_buf_span(&out));
+    }
+    if (err == FC_OK)
+        err = fc_missing_put(verify->txn, row, &entry);
+    fc_buf_finish(&hold);
+    fc_buf_finish(&out);
+    return err;
+}
+
+static enum fc_err apply_fix(struct fc_verify *verify, const struct fc_replica_row *row,
+                             const struct fc_fix *fix)
+{
+    struct fc_span key = fc_span(fix->key, fix->key_len);
+    enum fc_table table = (enum fc_table)fix->table;
+    enum fc_err err = FC_OK;
+    verify->replica->removals.count++;
+    switch ((enum fc_fix_kind)fix->kind) {
+    case FC_FIX_DELETE:
+        err = fc_kv_del(verify->txn, table, key);
+        return err == FC_E_MISSING ? FC_OK : err;
+    case FC_FIX_PUT:
+        return fc_kv_put(verify->txn, table, key, fc_span("", 0));
+    case FC_FIX_LOSE:
+        return lose(verify, row, key, true);
+    case FC_FIX_MISS:
+        return lose(verify, row, key, false);
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_verify_apply_fixes(struct fc_verify *verify, const struct fc_replica_row *row)
+{
+    enum fc_err err = FC_OK;
+    for (size_t at = 0; at < verify->fixes.len && err == FC_OK; at += sizeof(struct fc_fix)) {
+        struct fc_fix fix;
+        memcpy(&fix, verify->fixes.data + at, sizeof fix);
+        err = apply_fix(verify, row, &fix);
+    }
+    fc_buf_clear(&verify->fixes);
+    return err;
+}
+
+/* -- generations ------------------------------------------------------------------------------- */
+
+/* Lower bound: the first one that is not smaller. */
+static size_t generation_place(const struct fc_verify *verify, uint32_t generation)
+{
+    return fc_lower_bound(i, verify->generation_count, verify->generations[i] < generation);
+}
+
+size_t fc_verify_generation_count(const struct fc_verify *verify, uint32_t generation)
+{
+    size_t first = generation_place(verify, generation), at = first;
+    while (at < verify->generation_count && verify->generations[at] == generation)
+        at++;
+    return at - first;
+}
+
+enum fc_err fc_verify_generation_add(struct fc_verify *verify, uint32_t generation)
+{
+    if (!fc_list_room(verify->generations, verify->generation_count, verify->generation_cap))
+        return FC_E_NOMEM;
+    uint32_t *place = verify->generations + generation_place(verify, generation);
+    size_t above = verify->generation_count - (size_t)(place - verify->generations);
+    memmove(place + 1, place, above * sizeof *place);
+    *place = generation;
+    verify->generation_count++;
+    return FC_OK;
+}
+
+void fc_verify_generation_remove(struct fc_verify *verify, uint32_t generation)
+{
+    uint32_t *place = verify->generations + generation_place(verify, generation);
+    verify->generation_count--;
+    size_t above = verify->generation_count - (size_t)(place - verify->generations);
+    memmove(place, place + 1, above * sizeof *place);
+}

@@ -1,0 +1,210 @@
+#include "store/maintenance/scrub.h"
+
+#include <stdlib.h>
+
+#include "store/core/replica/load_saved.h"
+#include "store/core/replica/priv.h"
+#include "store/index/postings/rebuild.h"
+#include "store/index/postings/word_prefixes.h"
+#include "store/kv/lmdb/rewrite.h"
+
+enum {
+    WHOLE_STEP_BYTES = 32 * 1024 * 1024, /* when nobody else waits for the store */
+    BYTES_PER_ENTRY = 4096,              /* that are copied while one is purged or indexed, about */
+    RELEASE_FACTOR = 16,                 /* freeing a file is so much faster than writing it */
+    ROOM_BYTES = 64 * 1024 * 1024,       /* that a transaction may need */
+};
+
+enum stage { STAGE_PURGE, STAGE_PREFIXES, STAGE_COPY, STAGE_RELEASE, STAGE_DONE };
+
+struct fc_scrub {
+    struct fc_replica *replica;
+    enum stage stage;
+    uint64_t covered; /* removals that had left all tables at the end of the purge */
+    uint32_t entries; /* of this step */
+    uint32_t chunk;   /* whose prefixes come next */
+    bool more;        /* the last transaction left work of its kind */
+    struct fc_rewrite *rewrite;
+};
+
+bool fc_scrub_needed(const struct fc_replica *replica)
+{
+    return !fc_removals_none(&replica->removals);
+}
+
+enum fc_err fc_scrub_create(struct fc_replica *replica, struct fc_scrub **scrub)
+{
+    *scrub = calloc(1, sizeof **scrub);
+    if (!*scrub)
+        return FC_E_NOMEM;
+    (*scrub)->replica = replica;
+    return FC_OK;
+}
+
+void fc_scrub_destroy(struct fc_scrub *scrub)
+{
+    if (!scrub)
+        return;
+    fc_rewrite_destroy(scrub->rewrite);
+    free(scrub);
+}
+
+static enum fc_err transact(struct fc_scrub *scrub, enum fc_err (*work)(struct fc_scrub *scrub))
+{
+    struct fc_replica *replica = scrub->replica;
+    enum fc_err err = FC_E_MAP_FULL;
+    while (err == FC_E_MAP_FULL) { /* then it has been grown */
+        err = fc_kv_reserve(replica->kv, ROOM_BYTES);
+        if (err == FC_OK)
+            err = fc_replica_begin(replica);
+        if (err != FC_OK)
+            return err;
+        err = work(scrub);
+        if (err == FC_OK)
+            err = fc_replica_commit(replica);
+        else
+            fc_replica_abort(replica);
+    }
+    return err;
+}
+
+/* An index that is being rebuilt defers its purging, and one that is being replaced gets none. */
+static bool index_is_unfinished(const struct fc_replica *replica)
+{
+    return replica->index && (fc_replica_index_state(replica) != FC_INDEX_READY ||
+                              fc_replica_index_renewal(replica) != FC_RENEWAL_NONE);
+}
+
+static enum fc_err purge_rows(struct fc_scrub *scrub)
+{
+    struct fc_replica *replica = scrub->replica;
+    enum fc_err err = fc_replica_tidy(replica, scrub->entries, &scrub->more);
+    /* A replica that keeps no index may have inherited one, from which nothing is ever removed. */
+    return err == FC_OK && !replica->index ? fc_kv_clear(replica->txn, FC_TABLE_INDEX) : err;
+}
+
+static enum fc_err purge(struct fc_scrub *scrub)
+{
+    if (index_is_unfinished(scrub->replica))
+        return fc_replica_index_build(scrub->replica, scrub->entries);
+    enum fc_err err = transact(scrub, purge_rows);
+    if (err == FC_OK && !scrub->more) {
+        scrub->covered = scrub->replica->removals.count;
+        scrub->chunk = 0;
+        scrub->stage = STAGE_PREFIXES;
+    }
+    return err;
+}
+
+static enum fc_err purge_chunk(struct fc_scrub *scrub)
+{
+    return fc_word_prefixes_refresh(scrub->replica->index, scrub->chunk);
+}
+
+static enum fc_err purge_prefixes(struct fc_scrub *scrub)
+{
+    const struct fc_index *index = scrub->replica->index;
+    if (index_is_unfinished(scrub->replica)) {
+        scrub->stage = STAGE_PURGE;
+        return FC_OK;
+    }
+    if (index && scrub->chunk <= index->next_doc >> FC_DOCS_CHUNK_BITS) {
+        enum fc_err err = transact(scrub, purge_chunk);
+        scrub->chunk++;
+        return err;
+    }
+    scrub->stage = STAGE_COPY;
+    return fc_rewrite_create(scrub->replica->kv, &scrub->rewrite);
+}
+
+static enum fc_err write_mark(struct fc_scrub *scrub)
+{
+    return fc_removals_mark(scrub->replica);
+}
+
+/* What was removed during the pass may be in the new file, and needs another. */
+static enum fc_err record_pass(struct fc_scrub *scrub)
+{
+    struct fc_removals *removals = &scrub->replica->removals;
+    if (removals->count != scrub->covered)
+        return FC_OK;
+    removals->marked = false; /* or this commit could take the row for an outdated one */
+    enum fc_err err = transact(scrub, write_mark);
+    removals->marked = true; /* after an error it may exist, and is then deleted */
+    if (err == FC_OK)
+        removals->scrubbed = scrub->covered;
+    return err;
+}
+
+static enum fc_err copy(struct fc_scrub *scrub, size_t bytes, bool long_reader, bool *waiting)
+{
+    bool more = true;
+    enum fc_err err = fc_rewrite_copy(scrub->rewrite, bytes, &more);
+    if (err == FC_E_AGAIN) {
+        fc_rewrite_destroy(scrub->rewrite);
+        scrub->rewrite = NULL;
+        scrub->stage = STAGE_PURGE;
+        return FC_OK;
+    }
+    *waiting = !more && long_reader;
+    if (err != FC_OK || more || long_reader)
+        return err;
+    scrub->stage = STAGE_RELEASE;
+    err = fc_rewrite_switch(scrub->rewrite);
+    return err == FC_OK ? record_pass(scrub) : err;
+}
+
+enum fc_err fc_scrub_step(struct fc_scrub *scrub, size_t bytes, bool long_reader,
+                          enum fc_scrub_state *state)
+{
+    enum fc_err err = FC_OK;
+    bool waiting = false;
+    scrub->entries = (uint32_t)(bytes / BYTES_PER_ENTRY + 1);
+    switch (scrub->stage) {
+    case STAGE_PURGE:
+        err = purge(scrub);
+        break;
+    case STAGE_PREFIXES:
+        err = purge_prefixes(scrub);
+        break;
+    case STAGE_COPY:
+        err = copy(scrub, bytes, long_reader, &waiting);
+        break;
+    case STAGE_RELEASE:
+        if (!fc_rewrite_release(scrub->rewrite, bytes * RELEASE_FACTOR))
+            scrub->stage = STAGE_DONE;
+        break;
+    case STAGE_DONE:
+        break;
+    }
+    *state = scrub->stage == STAGE_DONE ? FC_SCRUB_DONE
+             : waiting                  ? FC_SCRUB_WAITING
+                                        : FC_SCRUB_WORKING;
+    return err;
+}
+
+enum fc_err fc_scrub_run(struct fc_replica *replica)
+{
+    struct fc_scrub *scrub = NULL;
+    enum fc_scrub_state state = FC_SCRUB_WORKING;
+    fc_load_drop_restored(replica); /* their rows may hold what was deleted since */
+    enum fc_err err = fc_kv_check(replica->kv);
+    if (err == FC_OK)
+        err = fc_scrub_create(replica, &scrub);
+    while (err == FC_OK && state != FC_SCRUB_DONE)
+        err = fc_scrub_step(scrub, WHOLE_STEP_BYTES, false, &state);
+    fc_scrub_destroy(scrub);
+    return err;
+}
+
+const char *fc_scrub_error_text(enum fc_err err)
+{
+    if (err == FC_E_FULL)
+        return "the disk has no room for a second copy of the store; free as much space as "
+               "store/data.mdb takes, and 128 MiB more";
+    if (err == FC_E_CORRUPT)
+        return "the store is damaged; run fedcat verify";
+    if (err == FC_E_ARG)
+        return "store/data.mdb is a symbolic link; link the folder store instead";
+    return fc_err_text(err);
+}

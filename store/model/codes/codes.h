@@ -1,0 +1,41 @@
+/* Code lists: one code for each licence, file format, language and so on, however a document writes
+ * it (an IRI of any authority, a code, a media type or a name). */
+#ifndef FC_STORE_MODEL_CODES_CODES_H
+#define FC_STORE_MODEL_CODES_CODES_H
+
+#include "store/util/bytes.h"
+
+enum fc_code_list {
+    FC_CODES_LICENSE,      /* SPDX identifiers, else the EU licence table: "CC-BY-4.0" */
+    FC_CODES_FORMAT,       /* the EU file type table: "CSV" */
+    FC_CODES_LANGUAGE,     /* ISO 639-1, else ISO 639-3: "ca" */
+    FC_CODES_FREQUENCY,    /* the EU frequency table: "ANNUAL" */
+    FC_CODES_ACCESS,       /* the EU access right table: "PUBLIC", "RESTRICTED", "NON_PUBLIC" */
+    FC_CODES_LEGISLATION,  /* EU acts by year and number: "2023/138" */
+    FC_CODES_HVD_CATEGORY, /* high-value datasets: "geospatial", "mobility", ... */
+};
+
+struct fc_code { /* static */
+    const char *code;
+    const char *name; /* in English, short enough for a list: "CC BY 4.0" */
+    const char *iri;  /* the preferred one; NULL: it has none */
+    /* The broader code that a filter also finds it by: "CC-BY" for every version. May be NULL. */
+    const char *family;
+    bool open; /* a licence that conforms to the Open Definition */
+};
+
+/* NULL: the text is not in the list. Thread-safe, and fast enough to call for every value. */
+const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text);
+/* Iterates over the codes of a list that have an IRI. `*position` starts at 0; NULL ends it. */
+const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position);
+/* Changes whenever a result of fc_code_find may; part of the index version. */
+uint64_t fc_codes_version(void);
+
+struct fc_bbox { /* WGS 84 degrees; west > east: it crosses the antimeridian */
+    double west, south, east, north;
+};
+/* The bounding box of a geometry in WKT, GeoJSON or GML, or of a schema.org box. False if the text
+ * is none of these, or if its coordinates are not degrees. */
+bool fc_bbox_parse(struct fc_span text, struct fc_bbox *out);
+
+#endif

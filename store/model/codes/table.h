@@ -1,0 +1,46 @@
+/* The layout of the compiled code lists, shared by their compiler and by the lookup: a hash table
+ * from phrases to rows. */
+#ifndef FC_STORE_MODEL_CODES_TABLE_H
+#define FC_STORE_MODEL_CODES_TABLE_H
+
+#include "store/model/codes/codes.h"
+#include "store/util/quick_hash.h"
+
+enum fc_code_role {
+    FC_CODE_VALUE,
+    FC_CODE_FILLER,  /* says nothing: "licence", an authority's namespace */
+    FC_CODE_VERSION, /* the remaining ones are parts of licence names */
+    FC_CODE_PORT,
+    FC_CODE_ELEMENT, /* of Creative Commons: CC, BY, NC, ND or SA */
+};
+
+struct fc_code_row {
+    struct fc_code code;
+    enum fc_code_role role;
+};
+
+struct fc_code_slot {
+    uint32_t key; /* the offset of a NUL-terminated key; 0: the slot is empty */
+    uint16_t row;
+    uint8_t list; /* enum fc_code_list */
+};
+enum { FC_CODE_SLOTS = 1 << 14 };
+
+/* Where linear probing starts, from the FNV-1a hash of a key. */
+static inline size_t fc_code_slot_of(uint64_t hash, enum fc_code_list list)
+{
+    return (size_t)(((hash + list) * 0x9e3779b97f4a7c15U) >> 40) % FC_CODE_SLOTS;
+}
+
+/* A text reduced to its folded letters and digits, so that "CC BY 4.0", "cc-by-4.0" and "CC_BY_4_0"
+ * are equal. A phrase may end where a word does, and between a letter and a digit. */
+enum { FC_CODE_KEY_BYTES = 256 };
+struct fc_code_key {
+    size_t len;
+    char text[FC_CODE_KEY_BYTES];
+    bool ends[FC_CODE_KEY_BYTES]; /* a phrase may end with this byte */
+};
+/* Drops a web address's scheme and "www.". False: the text has no words, or too many. */
+bool fc_code_key_make(struct fc_span text, struct fc_code_key *key);
+
+#endif

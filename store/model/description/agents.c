@@ -1,0 +1,245 @@
+/* Providers, publishers, creators and contacts, and a participant's own address. */
+#include "store/model/description/describer.h"
+#include "store/model/document/contact.h"
+#include "store/model/document/country.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+
+static const char *country_named(const char *text)
+{
+    return text ? fc_country_find(fc_span_str(text)) : NULL;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static const char *country_within(struct fc_describer *d, const struct fc_desc_node *node,
+                                  unsigned levels)
+{
+    const char *country = NULL;
+    for (const enum fc_property *p = FC_PROPS(FC_PROP_ADDRESS, FC_PROP_COUNTRY, FC_PROP_LOCATION);
+         *p; p++) {
+        struct fc_desc_objects objects = fc_desc_all(d, node, *p);
+        for (uint32_t i = 0; !country && i < objects.count; i++) {
+            struct fc_desc_object *object = &objects.items[i];
+            const struct fc_desc_node *inner = levels > 0 ? fc_desc_node_of(d, object) : NULL;
+            country = inner ? country_within(d, inner, levels - 1) : NULL;
+            if (!country && inner && *p == FC_PROP_COUNTRY) {
+                country = country_named(fc_desc_first(d, inner, FC_PROP_TITLE));
+            }
+            country = country ? country : country_named(fc_desc_scalar(d, object));
+            object->taken = country != NULL;
+        }
+    }
+    return country;
+}
+
+const char *fc_desc_country(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    return country_within(d, node, 2);
+}
+
+static const char *checked(struct fc_describer *d, const char *text,
+                           const char *(*check)(const char *, char *))
+{
+    char out[FC_CONTACT_BYTES];
+    return text && check(text, out) ? fc_desc_copy(d, out, strlen(out)) : NULL;
+}
+
+/* The first object of the property that `check` accepts, as that writes it. */
+static const char *first_checked(struct fc_describer *d, const struct fc_desc_node *node,
+                                 enum fc_property property,
+                                 const char *(*check)(const char *, char *))
+{
+    struct fc_desc_objects objects = fc_desc_all(d, node, property);
+    const char *found = NULL;
+    for (uint32_t i = 0; !found && i < objects.count; i++) {
+        found = checked(d, fc_desc_scalar(d, &objects.items[i]), check);
+    }
+    return found;
+}
+
+static void read_agent_node(struct fc_describer *d, const struct fc_desc_node *node,
+                            struct fc_desc_agent *agent)
+{
+    struct fc_desc_list names = {0};
+    struct fc_desc_list urls = {0};
+    agent->names = fc_desc_names(d, node);
+    if (agent->names.count == 0) {
+        fc_desc_add_texts(d, &names, fc_desc_best(d, node, FC_PROP_CONTACT_NAME));
+        agent->names = fc_desc_texts_of(d, &names);
+    }
+    agent->country = fc_desc_country(d, node);
+    agent->email = first_checked(d, node, FC_PROP_EMAIL, fc_contact_email);
+    agent->phone = first_checked(d, node, FC_PROP_PHONE, fc_contact_phone);
+    fc_desc_add_addresses(d, &urls, node, FC_PROPS(FC_PROP_URL, FC_PROP_HOMEPAGE, FC_PROP_PAGE),
+                          true);
+    agent->url = urls.count > 0 ? *(const char **)urls.items : NULL;
+}
+
+/* The node that describes an agent. A reference may name its credential . */
+static const struct fc_desc_node *agent_node(struct fc_describer *d, struct fc_desc_object *object)
+{
+    const struct fc_desc_node *node = fc_desc_node_of(d, object);
+    if (fc_desc_has(node, FC_PROP_TITLE) || fc_desc_has(node, FC_PROP_LEGAL_NAME)) {
+        return node;
+    }
+    struct fc_desc_objects inner = fc_desc_all(d, node, FC_PROP_CREDENTIAL_SUBJECT);
+    return inner.count == 1 && inner.items[0].node && inner.items[0].node != d->main
+               ? inner.items[0].node
+               : node;
+}
+
+static bool is_known(const struct fc_desc_agent *agent)
+{
+    return agent->iri || agent->names.count > 0 || agent->email || agent->phone || agent->url;
+}
+
+/* Gaia-X offerings and DCAT catalogues often have their provider's id, so that one node describes
+ * both. The provider's name is then the legal name, or a name besides the preferred title. */
+static void read_shared_node(struct fc_describer *d, struct fc_desc_agent *agent)
+{
+    struct fc_desc_objects titles = fc_desc_all(d, d->main, FC_PROP_TITLE);
+    struct fc_desc_list names = {0};
+    fc_desc_add_texts(d, &names, fc_desc_best(d, d->main, FC_PROP_LEGAL_NAME));
+    bool legal = names.count > 0;
+    for (uint32_t i = 1; !legal && i < titles.count; i++) {
+        if (titles.items[i].rank != titles.items[0].rank) {
+            fc_desc_add_texts(d, &names, (struct fc_desc_objects){&titles.items[i], 1});
+        }
+    }
+    agent->names = fc_desc_texts_of(d, &names);
+    agent->country = fc_desc_country(d, d->main);
+}
+
+static struct fc_desc_agent read_agent(struct fc_describer *d, struct fc_desc_object *object)
+{
+    struct fc_desc_agent agent = {.iri = fc_desc_iri(d, object)};
+    const struct fc_desc_node *node = agent_node(d, object);
+    if (node == d->main && d->class != FC_CLASS_PARTICIPANT) {
+        read_shared_node(d, &agent);
+    } else if (node) {
+        read_agent_node(d, node, &agent);
+    }
+    if (object->property == FC_PROP_CONTACT) { /* it may be nothing but an address */
+        const char *text = fc_desc_scalar(d, object);
+        agent.email = agent.email ? agent.email : checked(d, text, fc_contact_email);
+        agent.phone = agent.phone ? agent.phone : checked(d, text, fc_contact_phone);
+        agent.url = !node && fc_desc_is_web(text) ? text : agent.url;
+    }
+    if (!is_known(&agent) && object->text) {
+        struct fc_desc_list names = {0};
+        fc_desc_add_texts(d, &names, (struct fc_desc_objects){object, 1});
+        agent.names = fc_desc_texts_of(d, &names);
+    }
+    return agent;
+}
+
+static struct fc_desc_agent first_agent(struct fc_describer *d, enum fc_property property)
+{
+    struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
+    struct fc_desc_agent agent = {0};
+    for (uint32_t i = 0; !is_known(&agent) && i < objects.count; i++) {
+        agent = read_agent(d, &objects.items[i]);
+    }
+    return agent;
+}
+
+/* The party that offers it, among those of TM Forum and the attributions of GeoDCAT-AP. */
+static struct fc_desc_agent responsible_party(struct fc_describer *d)
+{
+    static const char *const roles[] = {"seller",           "publisher",   "provider",
+                                        "resourceProvider", "owner",       "supplier",
+                                        "vendor",           "distributor", "custodian"};
+    struct fc_desc_objects parties = fc_desc_all(d, d->main, FC_PROP_PARTY);
+    for (size_t k = 0; parties.count > 0 && k < sizeof roles / sizeof roles[0]; k++) {
+        for (uint32_t i = 0; i < parties.count; i++) {
+            const char *role = fc_desc_first(d, parties.items[i].node, FC_PROP_ROLE);
+            if (role && strcasecmp(fc_iri_local(role), roles[k]) == 0) {
+                struct fc_desc_objects inner = fc_desc_all(d, parties.items[i].node, FC_PROP_VALUE);
+                return read_agent(d, inner.count > 0 ? inner.items : &parties.items[i]);
+            }
+        }
+    }
+    return (struct fc_desc_agent){0};
+}
+
+static int compare_agents(const void *a, const void *b)
+{
+    const struct fc_desc_agent *left = a;
+    const struct fc_desc_agent *right = b;
+    int order = fc_desc_compare(left->names.count ? left->names.items[0].text : left->iri,
+                                right->names.count ? right->names.items[0].text : right->iri);
+    order = order ? order : fc_desc_compare(left->email, right->email);
+    order = order ? order : fc_desc_compare(left->phone, right->phone);
+    return order ? order : fc_desc_compare(left->url, right->url);
+}
+
+static struct fc_desc_agents all_agents(struct fc_describer *d, enum fc_property property)
+{
+    struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
+    struct fc_desc_list agents = {0};
+    for (uint32_t i = 0; i < objects.count; i++) {
+        struct fc_desc_agent agent = read_agent(d, &objects.items[i]);
+        if (is_known(&agent)) {
+            fc_desc_append(d, &agents, &agent, sizeof agent);
+        }
+    }
+    if (property == FC_PROP_CONTACT) { /* the subject's own addresses */
+        struct fc_desc_agent own = {
+            .email = first_checked(d, d->main, FC_PROP_EMAIL, fc_contact_email),
+            .phone = first_checked(d, d->main, FC_PROP_PHONE, fc_contact_phone)};
+        if (is_known(&own)) {
+            fc_desc_append(d, &agents, &own, sizeof own);
+        }
+    }
+    fc_desc_unique(d, &agents, sizeof(struct fc_desc_agent), compare_agents);
+    return (struct fc_desc_agents){agents.items, agents.count};
+}
+
+static const char *address_part(struct fc_describer *d, enum fc_property property)
+{
+    struct fc_desc_objects addresses = fc_desc_all(d, d->main, FC_PROP_ADDRESS);
+    const char *text = NULL;
+    for (uint32_t i = 0; !text && i < addresses.count; i++) {
+        text = fc_desc_first(d, fc_desc_node_of(d, &addresses.items[i]), property);
+    }
+    return text;
+}
+
+static void describe_participant(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_REGISTRATION);
+    struct fc_desc_list numbers = {0};
+    about->street = address_part(d, FC_PROP_STREET);
+    about->postcode = address_part(d, FC_PROP_POSTCODE);
+    about->locality = address_part(d, FC_PROP_LOCALITY);
+    for (uint32_t i = 0; i < objects.count; i++) {
+        const struct fc_desc_node *node = fc_desc_node_of(d, &objects.items[i]);
+        const char *number = node ? fc_desc_first(d, node, FC_PROP_REGISTRATION)
+                                  : fc_desc_text(d, &objects.items[i]);
+        fc_desc_add_string(d, &numbers, number ? number : fc_desc_first(d, node, FC_PROP_VALUE));
+    }
+    about->registration_numbers = fc_desc_strings_of(d, &numbers);
+}
+
+void fc_describe_agents(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    about->publisher = first_agent(d, FC_PROP_PUBLISHER);
+    about->creators = all_agents(d, FC_PROP_CREATOR);
+    about->contacts = all_agents(d, FC_PROP_CONTACT);
+    about->provider = first_agent(d, FC_PROP_PROVIDER);
+    if (!is_known(&about->provider)) {
+        about->provider = is_known(&about->publisher) ? about->publisher : responsible_party(d);
+    }
+    if (!is_known(&about->provider)) {
+        about->provider = first_agent(d, FC_PROP_OWNER);
+    }
+    if (!is_known(&about->provider) && about->creators.count > 0) {
+        about->provider = about->creators.items[0];
+    }
+    about->country = fc_desc_country(d, d->main);
+    if (!fc_document_is_offer(fc_span_str(about->kind))) {
+        describe_participant(d);
+    }
+}

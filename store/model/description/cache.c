@@ -1,0 +1,112 @@
+#include "store/model/description/cache.h"
+
+#include <string.h>
+
+#include "store/util/quick_hash.h"
+
+/* Each kind of name is followed by the same without an IRI, and CODE by the other code lists. */
+enum { PROPERTY = 1, CLASS = 3, CODE = 5 };
+
+/* The slot for a text; NULL: it cannot be cached. Unless `*known`, the caller sets its result. */
+static inline struct fc_desc_cache_slot *find_slot(struct fc_desc_cache *cache, unsigned kind,
+                                                   struct fc_span text, bool *known)
+{
+    *known = false;
+    if (!cache || text.len == 0 || text.len > FC_DESC_CACHE_TEXT_BYTES) {
+        return NULL;
+    }
+    /* IRIs differ most at their ends. Two texts with one hash share a pair of slots. */
+    const size_t tail = text.len < 16 ? text.len : 16;
+    const uint64_t hash =
+        fc_quick_hash(kind + (text.len << 8), fc_span(text.data + text.len - tail, tail));
+    struct fc_desc_cache_slot *slot = &cache->slots[hash % (FC_DESC_CACHE_SLOTS / 2) * 2];
+    for (size_t i = 0; i < 2; i++) {
+        if (slot[i].kind == kind && fc_span_eq(fc_span(slot[i].text, slot[i].len), text)) {
+            *known = true;
+            return &slot[i];
+        }
+    }
+    slot[1] = slot[0];
+    slot->kind = (uint8_t)kind;
+    slot->len = (uint8_t)text.len;
+    memcpy(slot->text, text.data, text.len);
+    return slot;
+}
+
+static struct fc_desc_cache_slot *find_name(struct fc_desc_cache *cache, unsigned kind,
+                                            const struct fc_stmt_name *name, bool *known)
+{
+    return find_slot(cache, name->iri ? kind : kind + 1,
+                     fc_span_str(name->iri ? name->iri : name->local), known);
+}
+
+static struct fc_property_meaning property_by_text(struct fc_desc_cache *cache,
+                                                   const struct fc_stmt_name *name)
+{
+    bool known;
+    struct fc_desc_cache_slot *slot = find_name(cache, PROPERTY, name, &known);
+    if (slot && !known) {
+        slot->property = fc_vocabulary_property(name);
+    }
+    return slot ? slot->property : fc_vocabulary_property(name);
+}
+
+static enum fc_class class_by_text(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
+{
+    bool known;
+    struct fc_desc_cache_slot *slot = find_name(cache, CLASS, name, &known);
+    if (slot && !known) {
+        slot->class = fc_vocabulary_class(name);
+    }
+    return slot ? slot->class : fc_vocabulary_class(name);
+}
+
+/* Unless `*known`, the caller sets the result. */
+static inline struct fc_desc_cache_serial *find_serial(struct fc_desc_cache *cache, bool is_class,
+                                                       const struct fc_stmt_name *name, bool *known)
+{
+    enum { SLOTS = sizeof cache->serials / sizeof cache->serials[0] };
+    struct fc_desc_cache_serial *slot = &cache->serials[name->serial % SLOTS];
+    const uint64_t key = (2 * name->serial) + is_class;
+    *known = slot->key == key;
+    slot->key = key;
+    return slot;
+}
+
+struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
+                                                  const struct fc_stmt_name *name)
+{
+    if (!cache || name->serial == 0) {
+        return property_by_text(cache, name);
+    }
+    bool known;
+    struct fc_desc_cache_serial *slot = find_serial(cache, false, name, &known);
+    if (!known) {
+        slot->property = property_by_text(cache, name);
+    }
+    return slot->property;
+}
+
+enum fc_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
+{
+    if (!cache || name->serial == 0) {
+        return class_by_text(cache, name);
+    }
+    bool known;
+    struct fc_desc_cache_serial *slot = find_serial(cache, true, name, &known);
+    if (!known) {
+        slot->class = class_by_text(cache, name);
+    }
+    return slot->class;
+}
+
+const struct fc_code *fc_desc_cache_code(struct fc_desc_cache *cache, enum fc_code_list list,
+                                         struct fc_span text)
+{
+    bool known;
+    struct fc_desc_cache_slot *slot = find_slot(cache, CODE + (unsigned)list, text, &known);
+    if (slot && !known) {
+        slot->code = fc_code_find(list, text);
+    }
+    return slot ? slot->code : fc_code_find(list, text);
+}

@@ -1,0 +1,38 @@
+/* Caches the meanings of names and the codes of values, which repeat throughout a catalogue. A
+ * cache belongs to one thread. It never changes a result, and every function accepts NULL for it.
+ */
+#ifndef FC_STORE_MODEL_DESCRIPTION_CACHE_H
+#define FC_STORE_MODEL_DESCRIPTION_CACHE_H
+
+#include "store/model/codes/codes.h"
+#include "store/model/vocabulary/vocabulary.h"
+
+enum { FC_DESC_CACHE_SLOTS = 512, FC_DESC_CACHE_TEXT_BYTES = 118 };
+
+struct fc_desc_cache { /* all zero is empty */
+    struct fc_desc_cache_slot {
+        union {
+            struct fc_property_meaning property;
+            enum fc_class class;
+            const struct fc_code *code;
+        };
+        uint8_t kind, len; /* kind 0: the slot is free */
+        char text[FC_DESC_CACHE_TEXT_BYTES];
+    } slots[FC_DESC_CACHE_SLOTS];
+    struct fc_desc_cache_serial { /* the quicker way for names that have a serial number */
+        uint64_t key;
+        union {
+            struct fc_property_meaning property;
+            enum fc_class class;
+        };
+    } serials[2 * FC_DESC_CACHE_SLOTS];
+};
+
+/* As fc_vocabulary_property, fc_vocabulary_class and fc_code_find. */
+struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
+                                                  const struct fc_stmt_name *name);
+enum fc_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name);
+const struct fc_code *fc_desc_cache_code(struct fc_desc_cache *cache, enum fc_code_list list,
+                                         struct fc_span text);
+
+#endif

@@ -1,0 +1,196 @@
+/* Dates as ISO 8601: when an entry was issued and modified, its validity and the time it covers. */
+#include <stdlib.h>
+
+#include "store/model/description/describer.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+
+enum { DATE_BYTES = 64 };
+
+static size_t digits_at(const char *text)
+{
+    return strspn(text, "0123456789");
+}
+
+/* "31.03.2026", "31/03/2026" or "2026/3/31". The day comes before the month unless it cannot. */
+static const char *from_numbers(struct fc_describer *d, const char *text)
+{
+    unsigned numbers[3];
+    size_t first = digits_at(text);
+    size_t len = 0;
+    for (size_t i = 0; i < 3; i++) {
+        len = digits_at(text);
+        if (len == 0 || len > 4 || (i < 2 && (text[len] == '\0' || !strchr("./-", text[len])))) {
+            return NULL;
+        }
+        numbers[i] = (unsigned)strtoul(text, NULL, 10);
+        text += len + (i < 2);
+    }
+    if ((first != 4 && len != 4) || (*text != '\0' && *text != ' ' && *text != 'T') ||
+        strchr(text, '/') || strstr(text, " - ")) {
+        return NULL;
+    }
+    unsigned year = numbers[first == 4 ? 0 : 2];
+    unsigned day = numbers[first == 4 ? 2 : 0];
+    bool swapped = first != 4 && numbers[1] > 12;
+    unsigned month = swapped ? day : numbers[1];
+    day = swapped ? numbers[1] : day;
+    return fc_date_valid(year, month, day) ? fc_desc_printf(d, "%04u-%02u-%02u", year, month, day)
+                                           : NULL;
+}
+
+/* Unix time in seconds or milliseconds, as ArcGIS and Socrata write it. */
+static const char *from_unix_time(struct fc_describer *d, const char *text, size_t len)
+{
+    char out[FC_DATE_TEXT_BYTES];
+    if (digits_at(text) != len || (len != 10 && len != 13)) {
+        return NULL;
+    }
+    fc_time_text(strtoll(text, NULL, 10) / (len == 13 ? 1000 : 1), out);
+    return fc_desc_copy(d, out, strlen(out));
+}
+
+const char *fc_desc_date(struct fc_describer *d, const char *text)
+{
+    size_t len = text ? strnlen(text, DATE_BYTES) : 0;
+    struct fc_date date;
+    if (len < 4 || len == DATE_BYTES) {
+        return NULL;
+    }
+    if (!fc_date_parse(fc_span(text, len), FC_DATE_ISO8601, &date)) {
+        const char *other = from_numbers(d, text);
+        return other ? other : from_unix_time(d, text, len);
+    }
+    if (len >= 8 && digits_at(text) >= 8) {
+        return fc_desc_printf(d, "%04u-%02u-%02u", date.year, date.month, date.day);
+    }
+    if (date.precision == FC_DATE_TIME && text[10] != 'T') {
+        return fc_desc_printf(d, "%.10sT%s", text, text + 11);
+    }
+    return text;
+}
+
+/* Of a literal or of an instant of OWL-Time. */
+static const char *date_text(struct fc_describer *d, struct fc_desc_object *object)
+{
+    const char *text = fc_desc_first(d, object->node, FC_PROP_INSTANT);
+    return text ? text : fc_desc_scalar(d, object);
+}
+
+static void warn_no_date(struct fc_describer *d, const char *text)
+{
+    fc_desc_add_string(d, &d->warnings,
+                       fc_desc_printf(d, "\"%s\" is not a date; write dates as YYYY-MM-DD",
+                                      fc_summary_text(d, text, DATE_BYTES)));
+}
+
+const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node *node,
+                              enum fc_property property, bool latest)
+{
+    struct fc_desc_objects objects = fc_desc_all(d, node, property);
+    const char *best = NULL;
+    for (uint32_t i = 0;
+         i < objects.count && !(best && objects.items[i].rank != objects.items[i - 1].rank); i++) {
+        const char *text = date_text(d, &objects.items[i]);
+        const char *date = fc_desc_date(d, text);
+        if (text && !date && !d->failed) {
+            warn_no_date(d, text);
+        }
+        if (date && (!best || (strcmp(date, best) > 0) == latest)) {
+            best = date;
+        }
+    }
+    return best;
+}
+
+/* "2019/2021-06", "2019/..", "2019-2021", "2019 - 2021", or one date. */
+static struct fc_desc_period parse_period(struct fc_describer *d, const char *text)
+{
+    const char *date = fc_desc_date(d, text);
+    if (!text || date) {
+        return (struct fc_desc_period){date, date};
+    }
+    const char *split = strstr(text, " - ");
+    size_t gap = split ? 3 : 1;
+    split = split ? split : strchr(text, '/');
+    if (!split && digits_at(text) == 4 && text[4] == '-') {
+        split = text + 4;
+    }
+    if (!split || split - text >= DATE_BYTES) {
+        return (struct fc_desc_period){0};
+    }
+    return (struct fc_desc_period){fc_desc_date(d, fc_desc_copy(d, text, (size_t)(split - text))),
+                                   fc_desc_date(d, split + gap)};
+}
+
+static struct fc_desc_period period_of_node(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    const char *start = fc_desc_read_date(d, node, FC_PROP_START, false);
+    return (struct fc_desc_period){start, fc_desc_read_date(d, node, FC_PROP_END, true)};
+}
+
+static struct fc_desc_period period_of(struct fc_describer *d, struct fc_desc_object *object)
+{
+    struct fc_desc_period period = period_of_node(d, object->node);
+    if (!period.start && !period.end) {
+        period = parse_period(d, fc_desc_scalar(d, object));
+        object->taken = period.start || period.end;
+    }
+    return period;
+}
+
+static int compare_periods(const void *a, const void *b)
+{
+    const struct fc_desc_period *left = a;
+    const struct fc_desc_period *right = b;
+    int order = fc_desc_compare(left->start, right->start);
+    return order ? order : fc_desc_compare(left->end, right->end);
+}
+
+/* `own`: the start and end that a dataset states directly. */
+static void describe_periods(struct fc_describer *d, struct fc_desc_period own)
+{
+    struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PERIOD);
+    struct fc_desc_list periods = {0};
+    for (uint32_t i = 0; i <= objects.count; i++) {
+        struct fc_desc_period period = i < objects.count ? period_of(d, &objects.items[i]) : own;
+        if (period.start || period.end) {
+            fc_desc_append(d, &periods, &period, sizeof period);
+        }
+    }
+    if (periods.count > 1) {
+        qsort(periods.items, periods.count, sizeof own, compare_periods);
+        fc_desc_unique(d, &periods, sizeof own, compare_periods);
+    }
+    d->about->periods = periods.items;
+    d->about->period_count = periods.count;
+}
+
+static const char *validity(struct fc_describer *d, enum fc_property property,
+                            const char *otherwise)
+{
+    bool latest = property == FC_PROP_VALID_UNTIL;
+    const char *date = fc_desc_read_date(d, d->credential, property, latest);
+    date = date ? date : fc_desc_read_date(d, d->main, property, latest);
+    return date ? date : otherwise;
+}
+
+void fc_describe_dates(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    bool dataset = d->class == FC_CLASS_DATASET;
+    struct fc_desc_period own = period_of_node(d, d->main);
+    struct fc_desc_period valid = dataset ? (struct fc_desc_period){0} : own;
+    struct fc_desc_objects stated = fc_desc_all(d, d->main, FC_PROP_VALIDITY);
+    if (stated.count > 0) {
+        valid = period_of(d, stated.items);
+        valid.start = valid.start == valid.end ? NULL : valid.start; /* one date is the end */
+    }
+    describe_periods(d, dataset ? own : (struct fc_desc_period){0});
+    about->issued = fc_desc_read_date(d, d->main, FC_PROP_ISSUED, false);
+    about->issued =
+        about->issued ? about->issued : fc_desc_read_date(d, d->main, FC_PROP_RELEASED, false);
+    about->modified = fc_desc_read_date(d, d->main, FC_PROP_MODIFIED, true);
+    about->valid_from = validity(d, FC_PROP_VALID_FROM, valid.start);
+    about->valid_until = validity(d, FC_PROP_VALID_UNTIL, valid.end);
+}

@@ -1,0 +1,350 @@
+/* Makes the description from the statements: its texts and coded values, and the other parts. */
+#include <stdlib.h>
+
+#include "store/core/record/part.h"
+#include "store/model/description/describer.h"
+#include "store/util/ascii.h"
+
+/* "water, rivers" as two keywords. */
+static void split_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
+                           struct fc_desc_object *object)
+{
+    for (const char *text = fc_desc_text(d, object); text && *text; text += *text == ',') {
+        size_t len = strcspn(text, ",");
+        struct fc_span word = fc_ascii_trim(fc_span(text, len));
+        struct fc_desc_text keyword = {fc_desc_copy(d, (const char *)word.data, word.len),
+                                       object->language};
+        if (keyword.text && word.len > 0) {
+            fc_desc_append(d, keywords, &keyword, sizeof keyword);
+        }
+        text += len;
+    }
+}
+
+static void add_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
+                         enum fc_property property)
+{
+    struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
+    for (uint32_t i = 0; i < objects.count; i++) {
+        struct fc_desc_object *object = &objects.items[i];
+        struct fc_desc_value value;
+        if (object->node && fc_desc_value(d, object, FC_DESC_NO_CODES, &value)) {
+            for (uint32_t k = 0; k < value.labels.count && d->budget-- > 0; k++) {
+                fc_desc_append(d, keywords, &value.labels.items[k], sizeof(struct fc_desc_text));
+            }
+        } else if (property == FC_PROP_KEYWORD_LIST && objects.count == 1) {
+            split_keywords(d, keywords, object);
+        } else {
+            fc_desc_add_texts(d, keywords, (struct fc_desc_objects){object, 1});
+        }
+    }
+}
+
+/* An offer's legal name is that of its provider, with whom it shares its id. */
+static struct fc_desc_texts titles_of(struct fc_describer *d)
+{
+    struct fc_desc_objects legal = fc_desc_all(d, d->main, FC_PROP_LEGAL_NAME);
+    struct fc_desc_list titles = {0};
+    if (legal.count > 0 && fc_document_is_offer(fc_span_str(d->about->kind))) {
+        fc_desc_add_texts(d, &titles, fc_desc_best(d, d->main, FC_PROP_TITLE));
+        if (titles.count > 0 || legal.items[0].taken) {
+            return fc_desc_texts_of(d, &titles);
+        }
+    }
+    return fc_desc_names(d, d->main);
+}
+
+/* Call it after the agents, whose names are not alternative titles. */
+static void describe_texts(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    struct fc_desc_list names = {0};
+    struct fc_desc_list keywords = {0};
+    about->titles = titles_of(d);
+    about->titles = about->titles.count > 0 ? about->titles : fc_desc_names(d, d->credential);
+    about->descriptions = fc_desc_descriptions(d, d->main);
+    if (about->descriptions.count == 0) {
+        about->descriptions = fc_desc_descriptions(d, d->credential);
+    }
+    /* The titles come first, so that removing duplicates leaves the other names after them. */
+    for (uint32_t i = 0; i < about->titles.count; i++) {
+        fc_desc_append(d, &names, &about->titles.items[i], sizeof(struct fc_desc_text));
+    }
+    for (const enum fc_property *p =
+             FC_PROPS(FC_PROP_ALTERNATIVE_TITLE, FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL);
+         *p; p++) {
+        struct fc_desc_objects objects = fc_desc_all(d, d->main, *p);
+        for (uint32_t i = 0; i < objects.count; i++) {
+            fc_desc_add_texts(d, &names,
+                              (struct fc_desc_objects){&objects.items[i], !objects.items[i].taken});
+        }
+    }
+    struct fc_desc_texts all = fc_desc_texts_of(d, &names);
+    if (all.count > about->titles.count) {
+        about->alternative_titles = (struct fc_desc_texts){all.items + about->titles.count,
+                                                           all.count - about->titles.count};
+    }
+    add_keywords(d, &keywords, FC_PROP_KEYWORD);
+    add_keywords(d, &keywords, FC_PROP_KEYWORD_LIST);
+    about->keywords = fc_desc_texts_of(d, &keywords);
+}
+
+static struct fc_desc_strings scalars(struct fc_describer *d, enum fc_property property)
+{
+    struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
+    struct fc_desc_list list = {0};
+    for (uint32_t i = 0; i < objects.count; i++) {
+        struct fc_desc_object *object = &objects.items[i];
+        const char *text = object->node ? NULL : fc_desc_iri(d, object);
+        text = text ? text : fc_desc_scalar(d, object);
+        fc_desc_add_string(d, &list, text ? text : fc_desc_first(d, object->node, FC_PROP_URL));
+    }
+    return fc_desc_strings_of(d, &list);
+}
+
+/* Personal data in any resource is personal data in the whole. */
+static bool find_personal_data(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+{
+    enum fc_desc_flag *result = ctx;
+    enum fc_desc_flag flag = fc_desc_flag(fc_desc_first(d, node, FC_PROP_PERSONAL_DATA));
+    *result = flag > *result ? flag : *result;
+    return flag != FC_DESC_UNKNOWN;
+}
+
+/* The subject's values, else those of its distributions. */
+static struct fc_desc_values inherited_values(struct fc_describer *d, enum fc_property property,
+                                              int list)
+{
+    struct fc_desc_list values = {0};
+    fc_desc_add_values(d, &values, fc_desc_all(d, d->main, property), list);
+    bool own = values.count > 0;
+    for (uint32_t i = 0; !own && i < d->about->distribution_count; i++) {
+        const struct fc_stmt_node *node = d->about->distributions[i].node;
+        if (node) {
+            fc_desc_add_values(d, &values, fc_desc_all(d, &d->nodes[node->number], property), list);
+        }
+    }
+    return fc_desc_values_of(d, &values);
+}
+
+/* Statements of rights are often a licence or access rights, which have fields of their own. */
+static void describe_rights(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    struct fc_desc_values stated = inherited_values(d, FC_PROP_RIGHTS, FC_DESC_NO_CODES);
+    struct fc_desc_list access = {0};
+    struct fc_desc_list others = {0};
+    for (uint32_t i = 0; i < stated.count; i++) {
+        struct fc_desc_value value = stated.items[i];
+        struct fc_span iri = fc_span_str(value.iri ? value.iri : "");
+        value.code = value.iri ? fc_desc_cache_code(d->cache, FC_CODES_ACCESS, iri) : NULL;
+        const struct fc_code *license =
+            value.iri ? fc_desc_cache_code(d->cache, FC_CODES_LICENSE, iri) : NULL;
+        if (value.code) {
+            fc_desc_append(d, &access, &value, sizeof value);
+        } else if (!license || about->licenses.count != 1 ||
+                   about->licenses.items[0].code != license) {
+            fc_desc_append(d, &others, &value, sizeof value);
+        }
+    }
+    about->rights = fc_desc_values_of(d, &others);
+    about->access_rights = inherited_values(d, FC_PROP_ACCESS_RIGHTS, FC_CODES_ACCESS);
+    if (about->access_rights.count == 0) {
+        about->access_rights = fc_desc_values_of(d, &access);
+    }
+}
+
+static void describe_values(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    const struct fc_desc_node *node = d->main;
+    about->identifiers = scalars(d, FC_PROP_IDENTIFIER);
+    about->sources = scalars(d, FC_PROP_SOURCE);
+    about->version = fc_desc_first(d, node, FC_PROP_VERSION);
+    describe_rights(d);
+    about->languages = inherited_values(d, FC_PROP_LANGUAGE, FC_CODES_LANGUAGE);
+    about->legislation = inherited_values(d, FC_PROP_LEGISLATION, FC_CODES_LEGISLATION);
+    about->themes = fc_desc_read_values(d, node, FC_PROP_THEME, FC_DESC_NO_CODES);
+    about->hvd_categories =
+        fc_desc_read_values(d, node, FC_PROP_HVD_CATEGORY, FC_CODES_HVD_CATEGORY);
+    about->frequencies = fc_desc_read_values(d, node, FC_PROP_FREQUENCY, FC_CODES_FREQUENCY);
+    about->certifications = fc_desc_read_values(d, node, FC_PROP_CERTIFICATION, FC_DESC_NO_CODES);
+    about->standards = fc_desc_read_values(d, node, FC_PROP_STANDARD, FC_DESC_NO_CODES);
+    about->audiences = fc_desc_read_values(d, node, FC_PROP_AUDIENCE, FC_DESC_NO_CODES);
+    about->data_protection =
+        fc_desc_read_values(d, node, FC_PROP_DATA_PROTECTION, FC_DESC_NO_CODES);
+    fc_desc_search_resources(d, &(struct fc_desc_search){FC_PROPS(FC_PROP_PART), find_personal_data,
+                                                         &about->personal_data, 3, true});
+}
+
+static bool has_language(struct fc_desc_texts texts, const char *code)
+{
+    size_t len = strlen(code);
+    for (uint32_t i = 0; i < texts.count; i++) {
+        const char *tag = texts.items[i].language;
+        if (tag && strncmp(tag, code, len) == 0 && (tag[len] == '\0' || tag[len] == '-')) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A machine translation names its source: "en-t-nl" (RFC 6497). Call it before the titles are read,
+ * which normalises their tags. */
+static const char *translated_from(struct fc_describer *d)
+{
+    struct fc_desc_objects titles = fc_desc_all(d, d->main, FC_PROP_TITLE);
+    for (uint32_t i = 0; i < titles.count; i++) {
+        const char *source =
+            titles.items[i].language ? strstr(titles.items[i].language, "-t-") : NULL;
+        if (source) {
+            return fc_desc_language_tag(d, fc_desc_copy(d, source + 3, strcspn(source + 3, "-")));
+        }
+    }
+    return NULL;
+}
+
+/* Of several languages in no order, which is the original: English is usually the translation, and
+ * a regional language usually accompanies an official language of the EU. */
+static unsigned likelihood(const char *code)
+{
+    static const char official[] =
+        "bg cs da de el es et fi fr ga hr hu it lt lv mt nl pl pt ro sk sl sv";
+    if (strcmp(code, "en") == 0) {
+        return 1;
+    }
+    return strlen(code) == 2 && strstr(official, code) ? 3 : 2;
+}
+
+/* A declared language, preferably one of the title. Without one, the language of the texts. */
+static const char *own_language(struct fc_describer *d)
+{
+    const struct fc_description *about = d->about;
+    struct fc_desc_texts texts = about->titles;
+    if (texts.count == 0 || !texts.items[0].language) {
+        texts = about->descriptions;
+    }
+    struct fc_desc_objects stated = fc_desc_all(d, d->main, FC_PROP_LANGUAGE);
+    bool ordered = stated.count > 0 && stated.items[0].position > 0;
+    const char *best = NULL;
+    unsigned best_score = 0;
+    for (uint32_t i = 0; stated.count > 0 && i < about->languages.count; i++) {
+        const struct fc_code *code = about->languages.items[i].code;
+        unsigned score =
+            code ? (4U * has_language(texts, code->code)) + (ordered ? 1 : likelihood(code->code))
+                 : 0;
+        if (score > best_score) {
+            best = code->code;
+            best_score = score;
+        }
+    }
+    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, "en");
+    if (text && !text->language) {
+        text = texts.items;
+    }
+    return best || !text ? best : text->language;
+}
+
+static int compare_warnings(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static bool ends_with_any(const char *key, struct fc_desc_strings texts)
+{
+    size_t len = strlen(key);
+    for (uint32_t i = 0; i < texts.count; i++) {
+        size_t tail = strlen(texts.items[i]);
+        if (tail <= len && strcmp(key + len - tail, texts.items[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_iri(const struct fc_desc_node *node)
+{
+    const char *id = fc_desc_id(node);
+    return id && strchr(id, ':');
+}
+
+/* Says where the key comes from if that is not an id (store/model/document/identity.c). */
+static void warn_of_substitute_key(struct fc_describer *d)
+{
+    const char *key = d->statements->key;
+    if (!key || !d->main || has_iri(d->main) || has_iri(d->credential)) {
+        return;
+    }
+    const char *id = fc_desc_id(d->main);
+    const char *source = NULL;
+    const bool homepage = ends_with_any(key, d->about->homepages);
+    /* The description has no member for "href". */
+    const bool href =
+        !d->credential && fc_desc_is_web(key) && !fc_statements_find(d->statements, key);
+    if (id && strncmp(key, "urn:uuid:", 9) == 0 && strcmp(key + 9, id) == 0) {
+        source = "UUID";
+    } else if (!homepage && ends_with_any(key, d->about->identifiers)) {
+        source = "identifier";
+    } else if (homepage || href) {
+        source = "URL";
+    }
+    if (source) {
+        fc_desc_add_string(d, &d->warnings,
+                           fc_desc_printf(d,
+                                          "no id that is an IRI, so its %s is its key: %s; add "
+                                          "\"@id\" to choose another",
+                                          source, key));
+    }
+}
+
+static void finish_warnings(struct fc_describer *d)
+{
+    const struct fc_statements *statements = d->statements;
+    struct fc_desc_list *warnings = &d->warnings;
+    if (d->budget <= 0) {
+        fc_desc_add_string(d, warnings,
+                           "the description is incomplete, because too many nodes refer to the "
+                           "same large nodes; split the document");
+    }
+    warn_of_substitute_key(d);
+    bool part = statements->key && fc_part_is(fc_span_str(statements->key));
+    if (d->about->titles.count == 0 && !part && fc_document_is_offer(fc_span_str(d->about->kind))) {
+        fc_desc_add_string(
+            d, warnings,
+            "no title, so it is listed by its identifier; add dct:title or schema:name");
+    }
+    for (uint32_t i = 0; i < statements->unknown_context_count; i++) {
+        fc_desc_add_string(
+            d, warnings,
+            fc_desc_printf(d, "the context %s is unknown, so its terms were read by their names",
+                           statements->unknown_contexts[i]));
+    }
+    if (warnings->count > 1) {
+        qsort(warnings->items, warnings->count, sizeof(const char *), compare_warnings);
+    }
+    d->about->warnings = fc_desc_strings_of(d, warnings);
+}
+
+void fc_describe(struct fc_describer *d)
+{
+    fc_desc_map_nodes(d);
+    if (d->failed) {
+        return;
+    }
+    fc_describe_subject(d);
+    if (d->main) {
+        fc_desc_merge_sections(d, d->main);
+        const char *source = translated_from(d);
+        fc_describe_agents(d);
+        describe_texts(d);
+        fc_describe_dates(d);
+        fc_describe_places(d);
+        fc_describe_policy(d);
+        fc_describe_price(d);
+        fc_describe_distributions(d);
+        describe_values(d);
+        d->about->language = source ? source : own_language(d);
+    }
+    fc_describe_other_texts(d);
+    finish_warnings(d);
+}

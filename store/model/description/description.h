@@ -1,0 +1,137 @@
+/* The typed description of an entry. It is computed from the entry's statements alone, whatever
+ * their vocabulary and order, and it is what the index, the pages, the API and the exports show.
+ *
+ * Strings are NUL-terminated plain text (HTML is converted); NULL or a count of 0 means that the
+ * document does not say. Lists have no duplicates and are never truncated. A blank node's label
+ * never appears. */
+#ifndef FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
+#define FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
+
+#include "store/model/codes/codes.h"
+#include "store/model/document/statements.h"
+
+struct fc_desc_text {
+    const char *text;
+    const char *language; /* a normalised tag, such as "de" or "pt-BR"; NULL: untagged */
+};
+struct fc_desc_texts {
+    const struct fc_desc_text *items;
+    uint32_t count;
+};
+struct fc_desc_strings {
+    const char *const *items;
+    uint32_t count;
+};
+
+/* A licence, format, theme, place or the like. At least one member is set. */
+struct fc_desc_value {
+    const struct fc_code *code;  /* its entry in the code list, if there is one */
+    const char *iri;             /* as the document gives it */
+    struct fc_desc_texts labels; /* as the document gives them */
+};
+struct fc_desc_values {
+    const struct fc_desc_value *items;
+    uint32_t count;
+};
+
+struct fc_desc_agent { /* an organisation, a person or a contact point */
+    const char *iri;
+    struct fc_desc_texts names;
+    const char *country;             /* ISO 3166-1 alpha-2 */
+    const char *email, *phone, *url; /* safe to link to (store/model/document/contact.h) */
+};
+struct fc_desc_agents {
+    const struct fc_desc_agent *items;
+    uint32_t count;
+};
+
+struct fc_desc_distribution { /* a file, or a service that gives access to the data */
+    bool service;
+    const char *iri;
+    struct fc_desc_texts titles, descriptions;
+    struct fc_desc_strings download_urls;
+    struct fc_desc_strings access_urls; /* of a service: its endpoints */
+    struct fc_desc_strings documentation;
+    struct fc_desc_values formats;
+    struct fc_desc_values licenses;    /* its own, without those of the dataset */
+    struct fc_desc_strings conditions; /* the rules of its own policy */
+    uint64_t bytes;                    /* 0: unknown */
+    const char *modified;
+    const struct fc_stmt_node *node; /* its statements */
+};
+
+struct fc_desc_period { /* either end may be open */
+    const char *start, *end;
+};
+
+struct fc_desc_price {
+    const char *amount;   /* a decimal number, or free text */
+    const char *currency; /* ISO 4217 */
+    const char *unit;     /* a UN/CEFACT code, or free text */
+    const char *details;  /* a URL, or free text */
+};
+
+enum fc_desc_flag { FC_DESC_UNKNOWN, FC_DESC_NO, FC_DESC_YES };
+
+/* Dates are ISO 8601, as precise as the document gives them: "2020", "2020-03-01T10:00:00Z". */
+struct fc_description {
+    const char *kind; /* service, data service, dataset, resource, participant, compliance,
+                         credential, did or other */
+    const struct fc_stmt_node *node; /* what it describes; NULL: the document has no subject */
+    const char *language; /* the document's own, which untagged texts are taken to have */
+
+    struct fc_desc_texts titles, alternative_titles, descriptions, keywords;
+    struct fc_desc_strings identifiers;
+    struct fc_desc_strings sources; /* IRIs of what it was derived from */
+
+    struct fc_desc_agent provider; /* who offers it; the publisher unless it names another */
+    struct fc_desc_agent publisher;
+    struct fc_desc_agents creators, contacts;
+
+    const struct fc_desc_distribution *distributions; /* files first, then services */
+    uint32_t distribution_count;
+    struct fc_desc_strings endpoints, homepages, documentation;
+    const char *connector; /* the URL of a Dataspace Protocol connector */
+
+    struct fc_desc_values licenses;     /* its own and those of all its distributions */
+    struct fc_desc_values formats;      /* likewise */
+    struct fc_desc_values own_licenses; /* without those of its distributions */
+    struct fc_desc_values access_rights;
+    struct fc_desc_values rights;      /* other statements about rights */
+    struct fc_desc_strings terms;      /* terms and conditions: URLs or text */
+    struct fc_desc_strings conditions; /* the rules of its policy: "prohibition sell" */
+    const char *offer_id;              /* of that policy */
+    struct fc_desc_price price;
+    enum fc_desc_flag free, personal_data;
+
+    struct fc_desc_values languages, themes, legislation, hvd_categories, frequencies;
+    struct fc_desc_values certifications, standards, audiences, data_protection;
+
+    struct fc_desc_values places;   /* that it covers; a country has its code as the first label */
+    const struct fc_bbox *bbox;     /* around all of its geometries */
+    struct fc_desc_strings hosting; /* where the data is stored: country codes or place names */
+    const struct fc_desc_period *periods; /* the time that it covers */
+    uint32_t period_count;
+    const char *issued, *modified, *version;
+    const char *valid_from, *valid_until; /* of its credential, else its own */
+
+    /* Of a participant. */
+    const char *country, *street, *postcode, *locality;
+    struct fc_desc_strings registration_numbers;
+
+    struct fc_desc_texts other_texts; /* all remaining text, which is searched but not shown */
+    struct fc_desc_strings warnings;  /* for the publisher: misspelt properties and the like */
+};
+
+/* The text in the reader's language, else in the document's own, else an untagged one, else an
+ * English one, else the first. Either language may be NULL. Returns NULL if there are no texts. */
+const struct fc_desc_text *fc_desc_text_for(struct fc_desc_texts texts, const char *reader,
+                                            const char *own);
+/* What to show for a value: the name of its code, else a label as above, else its IRI. */
+const char *fc_desc_value_name(const struct fc_desc_value *value, const char *reader,
+                               const char *own);
+/* Where to get a distribution: its download URL, else its access URL, else its own IRI if that is
+ * a web address. May be NULL. */
+const char *fc_desc_distribution_url(const struct fc_desc_distribution *distribution);
+
+#endif

@@ -1,0 +1,337 @@
+/* Files and services, and the licences, formats and addresses that an entry gets from them. */
+#include <stdlib.h>
+
+#include "store/core/record/part.h"
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+
+/* "1048576", "1.5 MB", "12,5 KiB" or "1.0E6". 0: not a size. */
+static uint64_t parse_size(const char *text)
+{
+    static const char prefixes[] = "kmgtp";
+    double size = 0;
+    for (; text && fc_ascii_digit(*text); text++) {
+        size = (size * 10) + (*text - '0');
+    }
+    if (!text) {
+        return 0;
+    }
+    if (*text == '.' || *text == ',') {
+        double place = 1;
+        for (text++; fc_ascii_digit(*text); text++) {
+            place /= 10;
+            size += place * (*text - '0');
+        }
+    }
+    if ((*text | 0x20) == 'e' && (fc_ascii_digit(text[1]) || text[1] == '+')) {
+        char *end;
+        for (unsigned long power = strtoul(text + 1, &end, 10) % 64; power > 0; power--) {
+            size *= 10;
+        }
+        text = end;
+    }
+    text += strspn(text, " ");
+    const char *prefix = fc_ascii_letter(*text) ? strchr(prefixes, *text | 0x20) : NULL;
+    for (const char *p = prefixes; prefix && p <= prefix; p++) {
+        size *= text[1] == 'i' ? 1024 : 1000;
+    }
+    bool known = prefix || *text == '\0' || (*text | 0x20) == 'b';
+    return known && size < 9e18 ? (uint64_t)((2 * size) + 1) / 2 : 0;
+}
+
+static struct fc_desc_strings addresses(struct fc_describer *d, const struct fc_desc_node *node,
+                                        const enum fc_property *properties, bool web_only)
+{
+    struct fc_desc_list list = {0};
+    fc_desc_add_addresses(d, &list, node, properties, web_only);
+    return fc_desc_strings_of(d, &list);
+}
+
+static struct fc_desc_distribution read_distribution(struct fc_describer *d,
+                                                     const struct fc_desc_node *node,
+                                                     const char *iri, bool service)
+{
+    struct fc_desc_distribution out = {
+        .service = service, .iri = iri, .node = node ? node->source : NULL};
+    out.titles = fc_desc_names(d, node);
+    out.descriptions = fc_desc_descriptions(d, node);
+    out.download_urls = addresses(d, node, FC_PROPS(FC_PROP_DOWNLOAD_URL), false);
+    out.access_urls = addresses(d, node, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
+    if (out.access_urls.count == 0) {
+        out.access_urls = addresses(d, node, FC_PROPS(FC_PROP_URL), false);
+    }
+    out.documentation = addresses(
+        d, node, FC_PROPS(FC_PROP_DOCUMENTATION, FC_PROP_API_DESCRIPTION, FC_PROP_PAGE), true);
+    out.formats = fc_desc_formats(d, node);
+    if (out.formats.count == 0) { /* a service names its protocol, such as WMS, as a standard */
+        struct fc_desc_list protocols = {0};
+        fc_desc_add_coded(d, &protocols, fc_desc_all(d, node, FC_PROP_STANDARD), FC_CODES_FORMAT);
+        out.formats = fc_desc_values_of(d, &protocols);
+    }
+    out.licenses = fc_desc_licenses(d, node);
+    out.conditions = fc_desc_conditions(d, node);
+    out.bytes = parse_size(fc_desc_first(d, node, FC_PROP_SIZE));
+    out.modified = fc_desc_read_date(d, node, FC_PROP_MODIFIED, true);
+    return out;
+}
+
+static void add_all(struct fc_describer *d, struct fc_desc_list *list,
+                    struct fc_desc_objects objects, bool service)
+{
+    for (uint32_t i = 0; i < objects.count; i++) {
+        struct fc_desc_node *node = fc_desc_node_of(d, &objects.items[i]);
+        struct fc_desc_node *marked = node ? node : objects.items[i].node;
+        const char *iri = fc_desc_iri(d, &objects.items[i]);
+        objects.items[i].taken = iri != NULL;
+        if (node ? node->listed || node == d->main : !iri || (marked && marked->listed)) {
+            continue;
+        }
+        if (marked) {
+            marked->listed = true;
+        }
+        struct fc_desc_distribution one = read_distribution(d, node, iri, service);
+        fc_desc_append(d, list, &one, sizeof one);
+    }
+}
+
+/* By title, then by address, so that blank nodes too are in an order that a reader can follow.
+ * Those without an address come last. */
+static int compare_distributions(const void *a, const void *b, void *ctx)
+{
+    const struct fc_desc_distribution *items = ctx;
+    uint32_t i = *(const uint32_t *)a;
+    uint32_t k = *(const uint32_t *)b;
+    int order = !fc_desc_distribution_url(&items[i]) - !fc_desc_distribution_url(&items[k]);
+    order = order ? order
+                  : fc_desc_compare(items[i].titles.count ? items[i].titles.items[0].text : NULL,
+                                    items[k].titles.count ? items[k].titles.items[0].text : NULL);
+    order = order ? order
+                  : fc_desc_compare(fc_desc_distribution_url(&items[i]),
+                                    fc_desc_distribution_url(&items[k]));
+    return order ? order : (i > k) - (i < k);
+}
+
+static void sort_distributions(struct fc_describer *d, struct fc_desc_list *list)
+{
+    const struct fc_desc_distribution *items = list->items;
+    uint32_t *order = fc_desc_take(d, list->count * sizeof *order);
+    struct fc_desc_distribution *sorted = fc_desc_take(d, list->count * sizeof *sorted);
+    if (!order || !sorted) {
+        return;
+    }
+    for (uint32_t i = 0; i < list->count; i++) {
+        order[i] = i;
+    }
+    qsort_r(order, list->count, sizeof *order, compare_distributions, list->items);
+    for (uint32_t i = 0; i < list->count; i++) {
+        sorted[i] = items[order[i]];
+    }
+    *list = (struct fc_desc_list){sorted, list->count, list->count};
+}
+
+/* A part of a large entry states distributions of the whole dataset (store/core/record/part.h). */
+static const struct fc_desc_node *dataset_of(struct fc_describer *d)
+{
+    const char *key = d->statements->key;
+    struct fc_span whole = key ? fc_part_whole(fc_span_str(key)) : (struct fc_span){0};
+    const char *id = whole.len > 0 ? fc_desc_copy(d, (const char *)whole.data, whole.len) : NULL;
+    const struct fc_stmt_node *node = id ? fc_statements_find(d->statements, id) : NULL;
+    return node ? &d->nodes[node->number] : d->main;
+}
+
+/* The services that name the dataset, instead of being named by it. */
+static void add_serving(struct fc_describer *d, struct fc_desc_list *list,
+                        const struct fc_desc_node *dataset)
+{
+    struct fc_desc_list services = {0};
+    for (uint32_t i = 0; i < d->statements->node_count; i++) {
+        struct fc_desc_objects served = fc_desc_all(d, &d->nodes[i], FC_PROP_SERVES);
+        for (uint32_t k = 0; k < served.count; k++) {
+            struct fc_desc_object service = {.node = &d->nodes[i]};
+            if (served.items[k].node == dataset) {
+                add_all(d, &services, (struct fc_desc_objects){&service, 1}, true);
+            }
+        }
+    }
+    if (services.count > 1) {
+        sort_distributions(d, &services);
+    }
+    for (uint32_t i = 0; i < services.count; i++) {
+        fc_desc_append(d, list, (struct fc_desc_distribution *)services.items + i,
+                       sizeof(struct fc_desc_distribution));
+    }
+}
+
+static void add_values(struct fc_describer *d, struct fc_desc_list *list,
+                       struct fc_desc_values values)
+{
+    for (uint32_t i = 0; i < values.count; i++) {
+        fc_desc_append(d, list, &values.items[i], sizeof values.items[i]);
+    }
+}
+
+static bool repeats(const struct fc_desc_distribution *service,
+                    const struct fc_desc_distribution *file)
+{
+    const char *url = fc_desc_distribution_url(service);
+    return url && service->access_urls.count == 1 && service->titles.count > 0 &&
+           file->titles.count > 0 && service->documentation.count == 0 &&
+           service->licenses.count == 0 && service->conditions.count == 0 &&
+           service->descriptions.count == 0 &&
+           fc_desc_compare(url, fc_desc_distribution_url(file)) == 0 &&
+           strcmp(service->titles.items[0].text, file->titles.items[0].text) == 0;
+}
+
+/* GeoNetwork wraps each service in a distribution with the same title and URL: that is one item. */
+static void add_services_of(struct fc_describer *d, struct fc_desc_list *list, uint32_t number)
+{
+    const struct fc_stmt_node *node = ((struct fc_desc_distribution *)list->items)[number].node;
+    uint32_t before = list->count;
+    if (node) {
+        add_all(d, list, fc_desc_all(d, &d->nodes[node->number], FC_PROP_SERVICE), true);
+    }
+    struct fc_desc_distribution *items = list->items;
+    if (list->count == before + 1 && repeats(&items[before], &items[number])) {
+        struct fc_desc_list formats = {0};
+        add_values(d, &formats, items[number].formats);
+        add_values(d, &formats, items[before].formats);
+        items[number].formats = fc_desc_values_of(d, &formats);
+        list->count = before;
+    }
+}
+
+static void warn_of_relative_urls(struct fc_describer *d)
+{
+    for (uint32_t i = 0; i < d->about->distribution_count; i++) {
+        const struct fc_desc_distribution *file = &d->about->distributions[i];
+        const char *url = file->service ? NULL : fc_desc_distribution_url(file);
+        if (url && !strchr(url, ':')) {
+            fc_desc_add_string(
+                d, &d->warnings,
+                fc_desc_printf(d,
+                               "the file URL \"%s\" is relative, so nobody can download it; "
+                               "write all file URLs in full, as https://...",
+                               fc_summary_text(d, url, FC_SUMMARY_WORD_BYTES_MAX)));
+            return;
+        }
+    }
+}
+
+static void list_distributions(struct fc_describer *d)
+{
+    const struct fc_desc_node *dataset = dataset_of(d);
+    struct fc_desc_objects files = fc_desc_all(d, dataset, FC_PROP_DISTRIBUTION);
+    struct fc_desc_list list = {0};
+    add_all(d, &list, files, false);
+    if (list.count > 1 && files.items[0].position == 0) {
+        sort_distributions(d, &list);
+    }
+    if (list.count == 0 && fc_desc_has(dataset, FC_PROP_DOWNLOAD_URL)) { /* it is its own file */
+        struct fc_desc_distribution own = read_distribution(d, dataset, NULL, false);
+        own.titles = own.descriptions = (struct fc_desc_texts){0};
+        fc_desc_append(d, &list, &own, sizeof own);
+    }
+    uint32_t file_count = list.count;
+    if (!d->statements->did) {
+        add_all(d, &list, fc_desc_all(d, dataset, FC_PROP_SERVICE), true);
+    }
+    for (uint32_t i = 0; i < file_count; i++) {
+        add_services_of(d, &list, i);
+    }
+    add_serving(d, &list, dataset);
+    d->about->distributions = list.items;
+    d->about->distribution_count = list.count;
+}
+
+static bool add_licenses(struct fc_describer *d, struct fc_desc_node *node, void *list)
+{
+    struct fc_desc_values licenses = fc_desc_licenses(d, node);
+    add_values(d, list, licenses);
+    return licenses.count > 0;
+}
+
+static bool add_documentation(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+{
+    struct fc_desc_list *list = ctx;
+    uint32_t before = list->count;
+    fc_desc_add_addresses(d, list, node, FC_PROPS(FC_PROP_DOCUMENTATION, FC_PROP_API_DESCRIPTION),
+                          true);
+    return list->count > before;
+}
+
+static bool names_dataspace(const char *text)
+{
+    return text && (strstr(text, "w3id.org/dspace") ||
+                    (strchr(text, ' ') && strcasestr(text, "dataspace protocol")));
+}
+
+static bool claims_dataspace(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    struct fc_desc_values standards =
+        fc_desc_read_values(d, node, FC_PROP_STANDARD, FC_DESC_NO_CODES);
+    bool claims = node->class == FC_CLASS_CONNECTOR;
+    for (uint32_t i = 0; i < standards.count; i++) {
+        const struct fc_desc_value *standard = &standards.items[i];
+        claims = claims || names_dataspace(standard->iri) ||
+                 (standard->labels.count > 0 && names_dataspace(standard->labels.items[0].text));
+    }
+    return claims;
+}
+
+/* `ctx`: whether the whole document is one of the Dataspace Protocol. */
+static bool find_connector(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+{
+    const bool *dataspace = ctx;
+    if (*dataspace || claims_dataspace(d, node)) {
+        struct fc_desc_strings urls = addresses(d, node, FC_PROPS(FC_PROP_ENDPOINT), false);
+        urls = urls.count > 0 || *dataspace
+                   ? urls
+                   : addresses(d, node, FC_PROPS(FC_PROP_ACCESS_URL), false);
+        d->about->connector = urls.count > 0 ? urls.items[0] : NULL;
+    }
+    return d->about->connector != NULL;
+}
+
+static void describe_addresses(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    const enum fc_property *via = FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_SERVICE, FC_PROP_DISTRIBUTION);
+    struct fc_desc_list documentation = {0};
+    bool dataspace = fc_desc_names_context(d->statements, "w3id.org/dspace");
+    about->endpoints = addresses(d, d->main, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
+    about->homepages = addresses(
+        d, d->main, FC_PROPS(FC_PROP_LANDING_PAGE, FC_PROP_HOMEPAGE, FC_PROP_URL, FC_PROP_PAGE),
+        true);
+    fc_desc_search(d, d->main,
+                   &(struct fc_desc_search){via, add_documentation, &documentation, 3, true});
+    about->documentation = fc_desc_strings_of(d, &documentation);
+    fc_desc_search(d, d->main, &(struct fc_desc_search){via, find_connector, &dataspace, 3, false});
+}
+
+void fc_describe_distributions(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    struct fc_desc_list licenses = {0};
+    struct fc_desc_list formats = {0};
+    list_distributions(d);
+    warn_of_relative_urls(d);
+    /* A catalogue only lists its services, so their licences are not its own. */
+    uint32_t count = d->class == FC_CLASS_CATALOG ? 0 : about->distribution_count;
+    about->own_licenses = fc_desc_licenses(d, d->main);
+    add_values(d, &licenses, about->own_licenses);
+    add_values(d, &formats, fc_desc_formats(d, d->main));
+    for (uint32_t i = 0; i < count; i++) {
+        add_values(d, &licenses, about->distributions[i].licenses);
+        add_values(d, &formats, about->distributions[i].formats);
+    }
+    if (licenses.count == 0 &&
+        !fc_desc_search(d, d->main,
+                        &(struct fc_desc_search){FC_PROPS(FC_PROP_PART, FC_PROP_OFFER),
+                                                 add_licenses, &licenses, 2, true})) {
+        add_licenses(d, d->credential, &licenses);
+    }
+    about->licenses = fc_desc_values_of(d, &licenses);
+    about->formats = fc_desc_values_of(d, &formats);
+    describe_addresses(d);
+}

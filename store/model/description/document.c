@@ -1,0 +1,176 @@
+/* Reads a document: its statements, their description and the summary of that. */
+#include "store/model/description/document.h"
+
+#include <stdio.h>
+
+#include "store/model/description/describer.h"
+#include "store/model/description/search_texts.h"
+#include "store/model/document/envelope.h"
+
+struct request {
+    bool stored; /* it was published already, so duplicate names and a missing key do not matter */
+    bool facts;
+    void (*each)(void *ctx, const struct fc_document_text *text);
+    void *ctx;
+    struct fc_desc_cache *cache;
+    enum { WHOLE, INDEXED, IDENTITY } summary; /* the part of it that is needed */
+};
+
+static enum fc_err check_key(const struct fc_statements *found, struct fc_document_fault *fault)
+{
+    const char *key = found->key;
+    if (!key) {
+        bool credential = strncmp(found->media_type, "application/v", strlen("application/v")) == 0;
+        snprintf(fault->text, sizeof fault->text,
+                 "no identifier: give %s, that is an IRI such as https://... or did:...",
+                 credential ? "the credential an \"id\", or its subject an \"id\""
+                            : "the document an \"@id\", or a \"url\" or \"identifier\"");
+        return FC_E_SUBJECT;
+    }
+    if (strlen(key) > FC_KEY_BYTES_MAX) {
+        snprintf(fault->text, sizeof fault->text, "the identifier has %zu bytes; the limit is %d",
+                 strlen(key), FC_KEY_BYTES_MAX);
+        return FC_E_BOUND;
+    }
+    return FC_OK;
+}
+
+static enum fc_err describe(const struct request *request, struct fc_document *out,
+                            struct fc_document_fault *fault)
+{
+    struct fc_describer d = {.arena = &out->arena,
+                             .cache = request->cache,
+                             .statements = &out->statements,
+                             .about = &out->about};
+    out->key = fc_summary_text(&d, out->statements.key, FC_CONTENT_BYTES_MAX);
+    out->id_bytes = out->statements.id_bytes;
+    fc_describe(&d);
+    if (request->summary == IDENTITY) {
+        out->media_type =
+            fc_summary_text(&d, out->statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
+        out->proof = out->statements.proof;
+    } else if (!d.failed) {
+        fc_summary_fill_indexed(&d, out);
+    }
+    if (!d.failed && request->summary == WHOLE) {
+        fc_summary_fill_rest(&d, out);
+    }
+    if (!d.failed && request->facts) {
+        fc_summary_facts(&d, out, request->stored);
+    }
+    if (d.failed) {
+        snprintf(fault->text, sizeof fault->text, "out of memory");
+        return fc_arena_fault(&out->arena);
+    }
+    if (request->each) {
+        fc_search_texts(&out->about, request->each, request->ctx);
+    }
+    return FC_OK;
+}
+
+static enum fc_err read_document(const struct request *request, struct fc_span bytes,
+                                 struct fc_document *out, struct fc_document_fault *fault)
+{
+    struct fc_statements_options options = {.strict = !request->stored};
+    struct fc_document_fault ignored;
+    fault = fault ? fault : &ignored;
+    *fault = (struct fc_document_fault){0};
+    *out = (struct fc_document){.proof = "none"};
+    enum fc_err err = fc_statements_read(bytes, &options, &out->arena, &out->statements, fault);
+    if (err == FC_OK && !request->stored) {
+        err = check_key(&out->statements, fault);
+    }
+    if (err == FC_OK) {
+        err = describe(request, out, fault);
+    }
+    if (err != FC_OK) {
+        fc_document_finish(out);
+    }
+    return err;
+}
+
+enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out,
+                             struct fc_document_fault *fault)
+{
+    return read_document(&(struct request){0}, bytes, out, fault);
+}
+
+enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
+                                 struct fc_document_fault *fault)
+{
+    struct fc_envelope envelope;
+    struct fc_statements found = {0};
+    struct fc_document_fault ignored;
+    fault = fault ? fault : &ignored;
+    *fault = (struct fc_document_fault){0};
+    *out = (struct fc_document){.proof = "none"};
+    enum fc_err err = fc_envelope_open(bytes, true, &out->arena, &envelope, fault);
+    if (err == FC_OK) {
+        err = fc_envelope_identify(&envelope, &out->arena, &found);
+    }
+    if (err == FC_OK) {
+        err = check_key(&found, fault);
+    }
+    if (err == FC_E_NOMEM) {
+        *fault = (struct fc_document_fault){.text = "out of memory"};
+    }
+    if (err != FC_OK) {
+        fc_document_finish(out);
+        return err;
+    }
+    struct fc_describer d = {.arena = &out->arena};
+    out->key = fc_summary_text(&d, found.key, FC_KEY_BYTES_MAX);
+    out->id_bytes = found.id_bytes;
+    out->media_type = fc_summary_text(&d, found.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
+    out->proof = found.proof;
+    return FC_OK;
+}
+
+enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
+                                 struct fc_document_fault *fault)
+{
+    return read_document(&(struct request){.facts = true}, bytes, out, fault);
+}
+
+enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
+                              void (*each)(void *ctx, const struct fc_document_text *text),
+                              void *ctx)
+{
+    return read_document(&(struct request){true, false, each, ctx}, bytes, out, NULL);
+}
+
+enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
+                             void (*each)(void *ctx, const struct fc_document_text *text),
+                             void *ctx)
+{
+    return fc_document_show_cached(NULL, bytes, out, each, ctx);
+}
+
+enum fc_err fc_document_index_cached(struct fc_desc_cache *cache, struct fc_span bytes,
+                                     struct fc_document *out,
+                                     void (*each)(void *ctx, const struct fc_document_text *text),
+                                     void *ctx)
+{
+    return read_document(&(struct request){true, false, each, ctx, cache, INDEXED}, bytes, out,
+                         NULL);
+}
+
+enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span bytes,
+                                    struct fc_document *out,
+                                    void (*each)(void *ctx, const struct fc_document_text *text),
+                                    void *ctx)
+{
+    return read_document(&(struct request){true, true, each, ctx, cache}, bytes, out, NULL);
+}
+
+enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
+                              struct fc_document *out, struct fc_document_fault *fault)
+{
+    return read_document(&(struct request){.cache = cache, .summary = IDENTITY}, bytes, out, fault);
+}
+
+void fc_document_finish(struct fc_document *document)
+{
+    fc_arena_finish(&document->arena);
+    *document = (struct fc_document){.proof = "none"};
+}

@@ -1,0 +1,199 @@
+/* The facts of store/model/description/facts.h, as a flat list made from the description. */
+#include "store/model/description/describer.h"
+#include "store/model/document/country.h"
+#include "store/model/document/text.h"
+#include "store/util/text/theme.h"
+
+struct facts {
+    struct fc_describer *d;
+    struct fc_desc_list list;
+};
+
+static void add_tagged(struct facts *facts, enum fc_document_field field, const char *language,
+                       const char *text)
+{
+    size_t bytes_max = field == FC_FACT_DESCRIPTIONS ? FC_SUMMARY_DESCRIPTION_BYTES_MAX
+                                                     : FC_SUMMARY_FIELD_BYTES_MAX;
+    struct fc_document_fact fact = {.field = (int)field,
+                                    .text = fc_summary_text(facts->d, text, bytes_max)};
+    if (fact.text && fact.text[0]) {
+        memcpy(fact.language, language, strnlen(language, sizeof fact.language - 1));
+        fc_desc_append(facts->d, &facts->list, &fact, sizeof fact);
+    }
+}
+
+static void add(struct facts *facts, enum fc_document_field field, const char *text)
+{
+    add_tagged(facts, field, "", text);
+}
+
+static void add_strings(struct facts *facts, enum fc_document_field field,
+                        struct fc_desc_strings strings)
+{
+    for (uint32_t i = 0; i < strings.count; i++) {
+        add(facts, field, strings.items[i]);
+    }
+}
+
+static struct fc_desc_strings first_of(struct fc_desc_strings strings)
+{
+    return (struct fc_desc_strings){strings.items, strings.count > 0};
+}
+
+static int compare_languages(const void *a, const void *b)
+{
+    return strcmp(((const struct fc_desc_text *)a)->language,
+                  ((const struct fc_desc_text *)b)->language);
+}
+
+/* The first text in each language. */
+static void add_texts(struct facts *facts, enum fc_document_field field, struct fc_desc_texts texts)
+{
+    struct fc_desc_list tagged = {0};
+    for (uint32_t i = 0; i < texts.count; i++) {
+        if (texts.items[i].language) {
+            fc_desc_append(facts->d, &tagged, &texts.items[i], sizeof texts.items[i]);
+        }
+    }
+    fc_desc_unique(facts->d, &tagged, sizeof *texts.items, compare_languages);
+    const struct fc_desc_text *items = tagged.items;
+    for (uint32_t i = 0; i < tagged.count; i++) {
+        add_tagged(facts, field, items[i].language, items[i].text);
+    }
+}
+
+static const char *local_name(const char *text)
+{
+    return fc_iri_ok(text) ? fc_iri_local(text) : text;
+}
+
+static const char *name_for(const struct fc_describer *d, enum fc_document_field field,
+                            const struct fc_desc_value *value)
+{
+    const char *label = fc_summary_label(d, value);
+    if (value->code) {
+        return value->code->code;
+    }
+    if (field == FC_FACT_COVERAGE && value->labels.count > 0) {
+        const char *first = value->labels.items[0].text;
+        return strlen(first) == 2 && fc_country_find(fc_span_str(first)) ? first : label;
+    }
+    if (field == FC_FACT_LANGUAGES) {
+        return fc_language_ok(local_name(label)) ? local_name(label) : NULL;
+    }
+    bool coded = field == FC_FACT_ACCESS || field == FC_FACT_FORMATS || field == FC_FACT_FREQUENCY;
+    return coded ? local_name(label) : label;
+}
+
+static void add_values(struct facts *facts, enum fc_document_field field,
+                       struct fc_desc_values values)
+{
+    struct fc_desc_list names = {0};
+    for (uint32_t i = 0; i < values.count; i++) {
+        fc_desc_add_string(facts->d, &names, name_for(facts->d, field, &values.items[i]));
+    }
+    struct fc_desc_strings strings = fc_desc_strings_of(facts->d, &names);
+    add_strings(facts, field,
+                field == FC_FACT_ACCESS || field == FC_FACT_FREQUENCY ? first_of(strings)
+                                                                      : strings);
+}
+
+static void add_flag(struct facts *facts, enum fc_document_field field, enum fc_desc_flag flag)
+{
+    if (flag != FC_DESC_UNKNOWN) {
+        add(facts, field, flag == FC_DESC_YES ? "true" : "false");
+    }
+}
+
+/* A date that cannot be read is shown as it is written. */
+static void add_date(struct facts *facts, enum fc_document_field field, const char *date,
+                     enum fc_property property)
+{
+    add(facts, field, date ? date : fc_desc_first(facts->d, facts->d->main, property));
+}
+
+static void add_contact(struct facts *facts)
+{
+    const struct fc_description *about = facts->d->about;
+    struct fc_desc_agent first = {0};
+    const char *name = NULL;
+    const char *page = NULL;
+    for (uint32_t i = about->contacts.count; i-- > 0;) {
+        const struct fc_desc_agent *contact = &about->contacts.items[i];
+        const struct fc_desc_text *text = fc_desc_text_for(contact->names, NULL, about->language);
+        name = text && !strchr(text->text, '@') && !fc_iri_ok(text->text) ? text->text : name;
+        first.email = contact->email ? contact->email : first.email;
+        first.phone = contact->phone ? contact->phone : first.phone;
+        first.url = contact->url ? contact->url : first.url;
+        page = fc_desc_is_web(contact->iri) ? contact->iri : page;
+    }
+    add(facts, FC_FACT_CONTACT, name);
+    add(facts, FC_FACT_EMAIL, first.email);
+    add(facts, FC_FACT_PHONE, first.phone);
+    add(facts, FC_FACT_CONTACT_URL, first.url ? first.url : page);
+}
+
+/* In the order of FC_FACT_TABLE. */
+static void add_table(struct facts *facts, const struct fc_description *about)
+{
+    add_texts(facts, FC_FACT_NAMES, about->titles);
+    add_texts(facts, FC_FACT_DESCRIPTIONS, about->descriptions);
+    add_values(facts, FC_FACT_AUDIENCE, about->audiences);
+    add(facts, FC_FACT_PRICE, about->price.amount);
+    add(facts, FC_FACT_CURRENCY, about->price.currency);
+    add(facts, FC_FACT_PRICE_UNIT, about->price.unit);
+    add(facts, FC_FACT_PRICING, about->price.details);
+    add_flag(facts, FC_FACT_FREE, about->free);
+    add_values(facts, FC_FACT_CERTIFIED, about->certifications);
+    add_values(facts, FC_FACT_CONFORMS, about->standards);
+    add_strings(facts, FC_FACT_CONDITIONS, about->conditions);
+    add_strings(facts, FC_FACT_LOCATIONS, about->hosting);
+    add_values(facts, FC_FACT_PROTECTION, about->data_protection);
+    add_flag(facts, FC_FACT_PERSONAL, about->personal_data);
+    add_values(facts, FC_FACT_COVERAGE, about->places);
+    add_values(facts, FC_FACT_ACCESS, about->access_rights);
+    add_values(facts, FC_FACT_FORMATS, about->formats);
+    add_values(facts, FC_FACT_FREQUENCY, about->frequencies);
+    add_values(facts, FC_FACT_LANGUAGES, about->languages);
+    add_date(facts, FC_FACT_ISSUED, about->issued, FC_PROP_ISSUED);
+    add_date(facts, FC_FACT_MODIFIED, about->modified, FC_PROP_MODIFIED);
+    add_strings(facts, FC_FACT_HOMEPAGE, first_of(about->homepages));
+    add_strings(facts, FC_FACT_DOCUMENTATION, first_of(about->documentation));
+    add(facts, FC_FACT_CONNECTOR, about->connector);
+    add(facts, FC_FACT_OFFER_ID, about->offer_id);
+    add_contact(facts);
+    add_strings(facts, FC_FACT_REGISTRATION, about->registration_numbers);
+    add(facts, FC_FACT_STREET, about->street);
+    add(facts, FC_FACT_POSTCODE, about->postcode);
+    add(facts, FC_FACT_LOCALITY, about->locality);
+}
+
+/* Themes by the names that they have in facets. */
+static void add_themes(struct facts *facts, const struct fc_document *document)
+{
+    struct fc_desc_list names = {0};
+    for (uint32_t i = 0; i < document->theme_count; i++) {
+        const char *theme = local_name(document->themes[i]);
+        const char *code = fc_theme_find(fc_span_str(theme));
+        fc_desc_add_string(facts->d, &names, code ? fc_theme_english(fc_span_str(code)) : theme);
+    }
+    add_strings(facts, FC_FIELD_THEMES, fc_desc_strings_of(facts->d, &names));
+}
+
+void fc_summary_facts(struct fc_describer *d, struct fc_document *out, bool stored)
+{
+    struct facts facts = {.d = d};
+    if (stored) {
+        add_strings(&facts, FC_FIELD_STATUS, fc_summary_statuses(d));
+    }
+    add_table(&facts, d->about);
+    if (stored) {
+        add(&facts, FC_FIELD_LICENSE, out->license);
+        add_strings(&facts, FC_FIELD_IDENTIFIER, first_of(d->about->identifiers));
+        add_strings(&facts, FC_FIELD_SOURCE, d->about->sources);
+        add_themes(&facts, out);
+        add(&facts, FC_FIELD_ENDPOINT, out->endpoint);
+    }
+    out->facts = facts.list.items;
+    out->fact_count = facts.list.count;
+}

@@ -1,0 +1,71 @@
+/* Fact table: what a buyer needs besides name, provider and terms, such as price, certifications,
+ * data location, contact and access. It defines the API and the page's labels;
+ * facts.c takes each fact from the description. */
+#ifndef FC_STORE_MODEL_DESCRIPTION_FACTS_H
+#define FC_STORE_MODEL_DESCRIPTION_FACTS_H
+
+/* X(id, name in the API, value type, whether search results include it, description). */
+#define FC_FACT_TABLE(X)                                                                           \
+    X(NAMES, "names", SAID, true, "The name in each available language, by language tag.")         \
+    X(DESCRIPTIONS, "descriptions", SAID, false,                                                   \
+      "The description in each available language, by language tag.")                              \
+    X(AUDIENCE, "audience", LIST, false, "The intended audience.")                                 \
+    X(PRICE, "price", TEXT, true, "The price: a number or free text.")                             \
+    X(CURRENCY, "currency", TEXT, true, "The currency of the price (ISO 4217).")                   \
+    X(PRICE_UNIT, "price_unit", TEXT, true,                                                        \
+      "The unit of the price: a UN/CEFACT code (MON, ANN, HUR, C62) or free text.")                \
+    X(PRICING, "pricing", TEXT, false, "Pricing information: a URL or free text.")                 \
+    X(FREE, "free", FLAG, true, "Whether it is free of charge.")                                   \
+    X(CERTIFIED, "labels", LIST, true, "The labels and certifications that it claims.")            \
+    X(CONFORMS, "standards", LIST, false, "The standards that it claims to conform to.")           \
+    X(CONDITIONS, "conditions", LIST, false,                                                       \
+      "Rules of its policy (ODRL): prohibition sell, permission use spatial isPartOf EU.")         \
+    X(LOCATIONS, "locations", LIST, true,                                                          \
+      "Where the data is stored: countries (ISO 3166-1 alpha-2) or place names.")                  \
+    X(PROTECTION, "data_protection", LIST, false,                                                  \
+      "The data protection laws that apply, such as GDPR2016.")                                    \
+    X(PERSONAL, "personal_data", FLAG, false, "Whether it contains personal data.")                \
+    X(COVERAGE, "coverage", LIST, false, "The places that it covers or is offered in.")            \
+    X(ACCESS, "access_rights", TEXT, true,                                                         \
+      "Access rights: PUBLIC, RESTRICTED, NON_PUBLIC or free text.")                               \
+    X(FORMATS, "formats", LIST, true, "The file formats.")                                         \
+    X(FREQUENCY, "frequency", TEXT, false, "How often it is updated.")                             \
+    X(LANGUAGES, "languages", LIST, false, "The languages that it is offered in (ISO 639).")       \
+    X(ISSUED, "issued", TEXT, false, "When the offer was first issued.")                           \
+    X(MODIFIED, "modified", TEXT, false, "When it was last modified, according to the document.")  \
+    X(HOMEPAGE, "homepage", TEXT, false, "The home page.")                                         \
+    X(DOCUMENTATION, "documentation", TEXT, false, "Documentation for programs or developers.")    \
+    X(CONNECTOR, "connector", TEXT, false, "The URL of a Dataspace Protocol connector.")           \
+    X(OFFER_ID, "offer_id", TEXT, false,                                                           \
+      "The identifier of its policy, used to negotiate a contract.")                               \
+    X(CONTACT, "contact_name", TEXT, false, "The contact's name.")                                 \
+    X(EMAIL, "contact_email", TEXT, false, "The contact's email address.")                         \
+    X(PHONE, "contact_phone", TEXT, false, "The contact's phone number.")                          \
+    X(CONTACT_URL, "contact_url", TEXT, false, "The URL of a contact page.")                       \
+    X(REGISTRATION, "registration", LIST, false, "A company's registration numbers.")              \
+    X(STREET, "street", TEXT, false, "The street of the postal address.")                          \
+    X(POSTCODE, "postcode", TEXT, false, "The postcode of the postal address.")                    \
+    X(LOCALITY, "locality", TEXT, false, "The town of the postal address.")
+
+/* The fields of facts: those that only search results have, then the table's. */
+enum fc_document_field {
+    FC_FIELD_ENDPOINT,
+    FC_FIELD_LICENSE,
+    FC_FIELD_THEMES,
+    FC_FIELD_STATUS, /* where its credentials may be revoked: store/model/description/status.c */
+    FC_FIELD_IDENTIFIER, /* by which it is recognised under another key */
+    FC_FIELD_SOURCE,     /* IRIs of what it was derived from */
+#define FC_FACT_FIELD(id, ...) FC_FACT_##id,
+    FC_FACT_TABLE(FC_FACT_FIELD)
+#undef FC_FACT_FIELD
+        FC_FIELD_COUNT
+};
+
+enum fc_fact_form {
+    FC_FACT_TEXT,
+    FC_FACT_LIST,
+    FC_FACT_FLAG, /* "true" or "false" */
+    FC_FACT_SAID, /* a text for each language */
+};
+
+#endif

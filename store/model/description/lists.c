@@ -1,0 +1,211 @@
+/* Strings and growing lists in the document's arena. */
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "store/model/description/describer.h"
+
+void *fc_desc_take(struct fc_describer *d, size_t bytes)
+{
+    void *memory = fc_arena_take(d->arena, bytes);
+    d->failed = d->failed || !memory;
+    return memory;
+}
+
+char *fc_desc_copy(struct fc_describer *d, const char *text, size_t len)
+{
+    char *copy = fc_desc_take(d, len + 1);
+    if (copy) {
+        memcpy(copy, text, len);
+        copy[len] = '\0';
+    }
+    return copy;
+}
+
+char *fc_desc_printf(struct fc_describer *d, const char *format, ...)
+{
+    char start[256];
+    va_list args;
+    va_start(args, format);
+    int len = vsnprintf(start, sizeof start, format, args);
+    va_end(args);
+    if (len >= 0 && (size_t)len < sizeof start) {
+        d->budget -= len / 16;
+        return fc_desc_copy(d, start, (size_t)len);
+    }
+    char *text = len < 0 ? NULL : fc_desc_take(d, (size_t)len + 1);
+    if (text) {
+        d->budget -= len / 16;
+        va_start(args, format);
+        vsnprintf(text, (size_t)len + 1, format, args);
+        va_end(args);
+    }
+    return text;
+}
+
+void fc_desc_append(struct fc_describer *d, struct fc_desc_list *list, const void *item,
+                    size_t bytes)
+{
+    if (list->count == list->room) {
+        uint32_t room = list->room ? list->room * 2 : 2;
+        void *items = fc_desc_take(d, room * bytes);
+        if (!items) {
+            return;
+        }
+        if (list->count > 0) {
+            memcpy(items, list->items, list->count * bytes);
+        }
+        list->items = items;
+        list->room = room;
+    }
+    memcpy((char *)list->items + (list->count * bytes), item, bytes);
+    list->count++;
+}
+
+void fc_desc_add_string(struct fc_describer *d, struct fc_desc_list *list, const char *text)
+{
+    if (text) {
+        fc_desc_append(d, list, (const void *)&text, sizeof text);
+    }
+}
+
+struct comparison {
+    const char *items;
+    size_t bytes;
+    int (*compare)(const void *, const void *);
+};
+
+static int compare_at(const struct comparison *by, uint32_t a, uint32_t b)
+{
+    return by->compare(by->items + (a * by->bytes), by->items + (b * by->bytes));
+}
+
+static int compare_positions(const void *a, const void *b, void *ctx)
+{
+    uint32_t left = *(const uint32_t *)a;
+    uint32_t right = *(const uint32_t *)b;
+    int order = compare_at(ctx, left, right);
+    return order ? order : (left > right) - (left < right);
+}
+
+/* For each item, whether an equal one precedes it. Sorting has no worst case, unlike hashing. */
+static bool *find_repeats(struct fc_describer *d, struct comparison *by, uint32_t count)
+{
+    uint32_t *order = fc_desc_take(d, count * sizeof *order);
+    bool *repeats = fc_desc_take(d, count * sizeof *repeats);
+    if (!order || !repeats) {
+        return NULL;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        order[i] = i;
+    }
+    qsort_r(order, count, sizeof *order, compare_positions, by);
+    for (uint32_t i = 0; i < count; i++) {
+        repeats[order[i]] = i > 0 && compare_at(by, order[i - 1], order[i]) == 0;
+    }
+    return repeats;
+}
+
+static void remove_repeats(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
+                           int (*compare)(const void *, const void *))
+{
+    enum { SHORT_LIST = 16 };
+    char *items = list->items;
+    struct comparison by = {items, bytes, compare};
+    const bool *repeats = list->count > SHORT_LIST ? find_repeats(d, &by, list->count) : NULL;
+    if (d->failed) {
+        return;
+    }
+    uint32_t kept = 1;
+    for (uint32_t i = 1; i < list->count; i++) {
+        bool repeat = repeats && repeats[i];
+        for (uint32_t k = 0; !repeats && !repeat && k < kept; k++) {
+            repeat = compare_at(&by, k, i) == 0;
+        }
+        if (!repeat && kept != i) {
+            memcpy(items + (kept * bytes), items + (i * bytes), bytes);
+        }
+        kept += !repeat;
+    }
+    list->count = kept;
+}
+
+void fc_desc_unique(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
+                    int (*compare)(const void *, const void *))
+{
+    if (list->count > 1) {
+        remove_repeats(d, list, bytes, compare);
+    }
+}
+
+int fc_desc_compare(const char *a, const char *b)
+{
+    if (a == b) {
+        return 0;
+    }
+    return a && b ? strcmp(a, b) : (a == NULL) - (b == NULL);
+}
+
+static int compare_strings(const void *a, const void *b)
+{
+    return fc_desc_compare(*(const char *const *)a, *(const char *const *)b);
+}
+
+int fc_desc_compare_texts(const void *a, const void *b)
+{
+    const struct fc_desc_text *left = a;
+    const struct fc_desc_text *right = b;
+    int order = fc_desc_compare(left->text, right->text);
+    return order ? order : fc_desc_compare(left->language, right->language);
+}
+
+/* A value is identified by its code, else its IRI, else its first label. */
+static const char *identity_of(const struct fc_desc_value *value)
+{
+    if (value->code) {
+        return value->code->code;
+    }
+    return value->iri ? value->iri : value->labels.items[0].text;
+}
+
+static int compare_values(const void *a, const void *b)
+{
+    return fc_desc_compare(identity_of(a), identity_of(b));
+}
+
+struct fc_desc_strings fc_desc_strings_of(struct fc_describer *d, struct fc_desc_list *list)
+{
+    fc_desc_unique(d, list, sizeof(const char *), compare_strings);
+    return (struct fc_desc_strings){(const char *const *)list->items, list->count};
+}
+
+struct fc_desc_texts fc_desc_texts_of(struct fc_describer *d, struct fc_desc_list *list)
+{
+    fc_desc_unique(d, list, sizeof(struct fc_desc_text), fc_desc_compare_texts);
+    return (struct fc_desc_texts){list->items, list->count};
+}
+
+struct fc_desc_values fc_desc_values_of(struct fc_describer *d, struct fc_desc_list *list)
+{
+    fc_desc_unique(d, list, sizeof(struct fc_desc_value), compare_values);
+    return (struct fc_desc_values){list->items, list->count};
+}
+
+const char *fc_desc_join(struct fc_describer *d, struct fc_desc_strings strings,
+                         const char *separator)
+{
+    size_t bytes = 1;
+    if (strings.count < 2) {
+        return strings.count > 0 ? strings.items[0] : NULL;
+    }
+    for (uint32_t i = 0; i < strings.count; i++) {
+        bytes += strlen(strings.items[i]) + strlen(separator);
+    }
+    char *text = fc_desc_take(d, bytes);
+    char *end = text;
+    for (uint32_t i = 0; text && i < strings.count; i++) {
+        end = stpcpy(stpcpy(end, i > 0 ? separator : ""), strings.items[i]);
+    }
+    d->budget -= (int64_t)bytes / 16;
+    return text;
+}

@@ -1,0 +1,393 @@
+/* Maps each node's properties to their meanings, once, and puts its objects in an order that does
+ * not depend on the order of the statements. */
+#include <stdlib.h>
+
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+#include "store/util/quick_hash.h"
+#include "store/util/sorted.h"
+#include "store/util/text/iso639.h"
+
+_Static_assert(FC_PROP_COUNT <= 128, "a node has a bit for each property");
+
+enum {
+    BUDGET_BASE = 100000,
+    BUDGET_FACTOR = 16, /* how often each object can be read, on average */
+    BYTES_PER_COST = 32,
+};
+
+static int64_t cost_of(const struct fc_desc_object *object)
+{
+    return 1 + (object->len / BYTES_PER_COST);
+}
+
+/* -- canonical order --------------------------------------------------------------------------- */
+
+static uint64_t hash_text(uint64_t hash, const char *text)
+{
+    return fc_fnv_byte(text ? fc_fnv(hash, fc_span_str(text)) : hash, 0);
+}
+
+static uint64_t fingerprint(struct fc_describer *d, const struct fc_stmt_node *source,
+                            unsigned level);
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the level and by the nesting of JSON */
+static uint64_t hash_values(struct fc_describer *d, uint64_t name,
+                            const struct fc_stmt_value *value, unsigned level)
+{
+    uint64_t sum = 0;
+    for (; value; value = value->next) {
+        uint64_t hash = hash_text(hash_text(name, value->text), value->language);
+        if (value->kind == FC_STMT_LIST) {
+            hash += hash_values(d, name, value->items, level);
+        } else if (value->kind == FC_STMT_NODE && (level > 0 || value->node->id)) {
+            hash += fingerprint(d, value->node, value->node->id ? 0 : level - 1);
+        }
+        sum += fc_quick_hash_fold(hash, FC_FNV_BASIS);
+    }
+    return sum;
+}
+
+/* A hash of the node's id, or of a blank node's statements down to `level` further blank nodes. */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the level */
+static uint64_t fingerprint(struct fc_describer *d, const struct fc_stmt_node *source,
+                            unsigned level)
+{
+    uint64_t *known = &d->nodes[source->number].fingerprints[level];
+    if (*known == 0) {
+        uint64_t sum = hash_text(FC_FNV_BASIS, source->id);
+        for (const struct fc_stmt_property *p = source->properties; p && !source->id; p = p->next) {
+            sum += hash_values(d, hash_text(FC_FNV_BASIS, p->name.local), p->values, level);
+        }
+        *known = sum | 1;
+    }
+    return *known;
+}
+
+static int compare_objects(const void *a, const void *b, void *ctx)
+{
+    const struct fc_desc_object *left = a;
+    const struct fc_desc_object *right = b;
+    if (left->property != right->property) {
+        return left->property - right->property;
+    }
+    if (left->rank != right->rank || left->property <= FC_PROP_IGNORED) {
+        return left->rank - right->rank;
+    }
+    if (left->position != right->position) {
+        return left->position < right->position ? -1 : 1;
+    }
+    int order = fc_desc_compare(left->language, right->language);
+    order = order ? order
+                  : fc_desc_compare(left->node ? left->node->source->id : left->text,
+                                    right->node ? right->node->source->id : right->text);
+    if (order != 0 || !left->node || !right->node) {
+        return order ? order : (left->node != NULL) - (right->node != NULL);
+    }
+    uint64_t first = fingerprint(ctx, left->node->source, FC_DESC_FINGERPRINT_LEVELS - 1);
+    uint64_t second = fingerprint(ctx, right->node->source, FC_DESC_FINGERPRINT_LEVELS - 1);
+    return (first > second) - (first < second);
+}
+
+static void sort_objects(struct fc_describer *d, struct fc_desc_objects objects)
+{
+    enum { SHORT_LIST = 48 };
+    if (objects.count > SHORT_LIST) {
+        qsort_r(objects.items, objects.count, sizeof *objects.items, compare_objects, d);
+        return;
+    }
+    for (uint32_t i = 1; i < objects.count; i++) {
+        struct fc_desc_object object = objects.items[i];
+        uint32_t at = i;
+        for (; at > 0 && objects.items[at - 1].property > object.property; at--) {
+            objects.items[at] = objects.items[at - 1];
+        }
+        for (; at > 0 && objects.items[at - 1].property == object.property &&
+               compare_objects(&objects.items[at - 1], &object, d) > 0;
+             at--) {
+            objects.items[at] = objects.items[at - 1];
+        }
+        objects.items[at] = object;
+    }
+}
+
+/* -- mapping ----------------------------------------------------------------------------------- */
+
+/* Whether a blank node is plain JSON such as {"en": "Rivers", "de": "Flüsse"}. */
+static bool is_language_map(const struct fc_stmt_node *node)
+{
+    /* The Indonesian text, "id", is taken for an identifier. */
+    bool is_map = node->type_count == 0 && node->properties && !(node->id && strchr(node->id, ':'));
+    for (const struct fc_stmt_property *p = node->properties; is_map && p; p = p->next) {
+        const char *name = p->name.local;
+        is_map =
+            strcmp(name, "@none") == 0 || (fc_language_ok(name) && strcmp(name, "fn") != 0 &&
+                                           (name[2] == '\0' || name[2] == '-' ||
+                                            fc_iso639_alpha2(name) || strcmp(name, "und") == 0) &&
+                                           strcmp(name, "tel") != 0 && strcmp(name, "lat") != 0);
+    }
+    return is_map;
+}
+
+/* The values that an attribute of NGSI-LD wraps: {"type": "Property", "value": ...}. */
+static const struct fc_stmt_value *wrapped_values(const struct fc_stmt_node *node)
+{
+    if (node->id || node->type_count != 1 || strcmp(node->types[0].local, "Property") != 0) {
+        return NULL;
+    }
+    const struct fc_stmt_value *values = fc_stmt_values_named(node, "value");
+    return values ? values : fc_stmt_values_named(node, "hasValue");
+}
+
+struct mapping {
+    struct fc_describer *d;
+    struct fc_desc_node *node; /* NULL: only count the objects */
+    struct fc_property_meaning meaning;
+    uint32_t count, position;
+};
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the nesting of JSON */
+static void add_objects(struct mapping *m, const struct fc_stmt_value *value, const char *language,
+                        bool ordered)
+{
+    for (; value; value = value->next) {
+        struct fc_desc_node *node =
+            value->kind == FC_STMT_NODE ? &m->d->nodes[value->node->number] : NULL;
+        if (value->kind == FC_STMT_LIST) {
+            add_objects(m, value->items, language, true);
+        } else if (node && node->language_map && !language &&
+                   (!node->owner || node->owner == value)) {
+            node->owner = value; /* so that a shared map is copied only once */
+            for (const struct fc_stmt_property *p = value->node->properties; p; p = p->next) {
+                bool tagged = p->name.local[0] != '@' && strcmp(p->name.local, "und") != 0;
+                add_objects(m, p->values, tagged ? p->name.local : "", ordered);
+            }
+        } else if (node && node->wrapped && !language && (!node->owner || node->owner == value)) {
+            node->owner = value;
+            add_objects(m, node->wrapped, "", ordered);
+        } else if (!m->node) {
+            m->count++;
+        } else {
+            const char *text = node ? value->node->id : value->text;
+            const char *tag = language && language[0] ? language : value->language;
+            struct fc_desc_object *object = &m->node->objects.items[m->count++];
+            *object = (struct fc_desc_object){.text = node ? NULL : text,
+                                              .language = node ? NULL : tag,
+                                              .node = node,
+                                              .position = ordered ? ++m->position : 0,
+                                              .len = text ? (uint32_t)strlen(text) : 0,
+                                              .rank = m->meaning.rank,
+                                              .property = (uint8_t)m->meaning.property};
+            m->d->budget += BUDGET_FACTOR * cost_of(object);
+            m->node->properties[object->property / 64] |= (uint64_t)1 << (object->property % 64);
+        }
+    }
+}
+
+static void warn_misspelt(struct fc_describer *d, const char *iri, enum fc_property property)
+{
+#define NAME(id, name) name,
+    static const char *const names[] = {FC_PROPERTY_TABLE(NAME)};
+#undef NAME
+    fc_desc_add_string(
+        d, &d->warnings,
+        fc_desc_printf(
+            d,
+            "%.200s is not in its vocabulary and was read as \"%s\"; check its spelling and prefix",
+            iri, names[property]));
+}
+
+static void map_properties(struct fc_describer *d, struct fc_desc_node *node)
+{
+    struct mapping m = {.d = d};
+    for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
+        if (p->values->text && !p->values->next) {
+            m.count++;
+        } else {
+            add_objects(&m, p->values, NULL, false);
+        }
+    }
+    node->objects.items = m.count ? fc_desc_take(d, m.count * sizeof *node->objects.items) : NULL;
+    if (!node->objects.items) {
+        return;
+    }
+    m = (struct mapping){.d = d, .node = node};
+    for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
+        m.meaning = fc_desc_cache_property(d->cache, &p->name);
+        m.position = 0;
+        if (m.meaning.misspelt) {
+            warn_misspelt(d, p->name.iri, m.meaning.property);
+        }
+        add_objects(&m, p->values, NULL, !p->name.iri);
+    }
+    node->objects.count = m.count;
+    sort_objects(d, node->objects);
+}
+
+static void add_class(struct fc_describer *d, struct fc_desc_node *node,
+                      const struct fc_stmt_name *name)
+{
+    enum fc_class class = fc_desc_cache_class(d->cache, name);
+    node->class = class < node->class ? class : node->class;
+}
+
+static void map_classes(struct fc_describer *d, struct fc_desc_node *node)
+{
+    const struct fc_stmt_node *source = node->source;
+    for (uint32_t i = 0; i < source->type_count; i++) {
+        add_class(d, node, &source->types[i]);
+    }
+    struct fc_desc_objects types = fc_desc_all(d, node, FC_PROP_TYPE);
+    for (uint32_t i = 0; i < types.count; i++) {
+        const char *iri =
+            types.items[i].node ? types.items[i].node->source->id : types.items[i].text;
+        types.items[i].taken = true;
+        if (iri) {
+            add_class(d, node, &(struct fc_stmt_name){iri, fc_iri_local(iri)});
+        }
+    }
+}
+
+void fc_desc_map_nodes(struct fc_describer *d)
+{
+    uint32_t count = d->statements->node_count;
+    d->budget = BUDGET_BASE;
+    d->nodes = fc_desc_take(d, (count + 1) * sizeof *d->nodes);
+    if (!d->nodes) {
+        return;
+    }
+    memset(d->nodes, 0, count * sizeof *d->nodes);
+    for (uint32_t i = 0; i < count; i++) {
+        struct fc_desc_node *node = &d->nodes[i];
+        node->source = d->statements->nodes[i];
+        node->class = FC_CLASS_UNKNOWN;
+        node->language_map = is_language_map(node->source);
+        node->wrapped = wrapped_values(node->source);
+    }
+    for (uint32_t i = 0; !d->failed && i < count; i++) {
+        if (d->nodes[i].source->properties) {
+            map_properties(d, &d->nodes[i]);
+        }
+    }
+    for (uint32_t i = 0; !d->failed && i < count; i++) {
+        if (d->nodes[i].source->properties || d->nodes[i].source->type_count > 0) {
+            map_classes(d, &d->nodes[i]);
+        }
+    }
+}
+
+/* Moves the objects of `from` to `list`. */
+static void move_objects(struct fc_describer *d, struct fc_desc_list *list, struct fc_desc_node *to,
+                         struct fc_desc_node *from, uint16_t rank)
+{
+    for (uint32_t i = 0; i < from->objects.count; i++) {
+        struct fc_desc_object object = from->objects.items[i];
+        object.rank = (uint16_t)(object.rank + rank);
+        fc_desc_append(d, list, &object, sizeof object);
+        from->objects.items[i].taken = true;
+    }
+    to->properties[0] |= from->properties[0];
+    to->properties[1] |= from->properties[1];
+    from->visit = d->visit;
+}
+
+void fc_desc_merge_sections(struct fc_describer *d, struct fc_desc_node *node)
+{
+    enum { SECTION_RANK = 0x4000 }; /* after all of the node's own */
+    struct fc_desc_objects sections = fc_desc_all(d, node, FC_PROP_SECTION);
+    struct fc_desc_list list = {0};
+    if (sections.count == 0) {
+        return;
+    }
+    d->visit++;
+    move_objects(d, &list, node, node, 0);
+    for (uint32_t i = 0; i < sections.count; i++) {
+        struct fc_desc_node *section = sections.items[i].node;
+        if (section && section->visit != d->visit) {
+            move_objects(d, &list, node, section, SECTION_RANK);
+        }
+    }
+    node->objects = (struct fc_desc_objects){list.items, list.count};
+    sort_objects(d, node->objects);
+}
+
+/* -- access ------------------------------------------------------------------------------------ */
+
+struct fc_desc_objects fc_desc_find(struct fc_describer *d, const struct fc_desc_node *node,
+                                    enum fc_property property)
+{
+    struct fc_desc_object *items = node->objects.items;
+    size_t first = fc_lower_bound(i, node->objects.count, items[i].property < property);
+    size_t end = first;
+    while (end < node->objects.count && items[end].property == property && d->budget > 0) {
+        d->budget -= cost_of(&items[end++]);
+    }
+    return (struct fc_desc_objects){items + first, (uint32_t)(end - first)};
+}
+
+struct fc_desc_objects fc_desc_best(struct fc_describer *d, const struct fc_desc_node *node,
+                                    enum fc_property property)
+{
+    struct fc_desc_objects all = fc_desc_all(d, node, property);
+    while (all.count > 0 && !all.items[0].node && all.items[0].len == 0) {
+        all = (struct fc_desc_objects){all.items + 1, all.count - 1};
+    }
+    while (all.count > 1 && all.items[all.count - 1].rank != all.items[0].rank) {
+        all.count--;
+    }
+    return all;
+}
+
+struct fc_desc_node *fc_desc_node_of(struct fc_describer *d, struct fc_desc_object *object)
+{
+    if (object->node) {
+        return object->node->source->properties ? object->node : NULL;
+    }
+    if (object->len == 0 || !strchr(object->text, ':')) {
+        return NULL;
+    }
+    const struct fc_stmt_node *found = fc_statements_find(d->statements, object->text);
+    return found && found->properties ? &d->nodes[found->number] : NULL;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
+static bool search_from(struct fc_describer *d, struct fc_desc_node *node,
+                        const struct fc_desc_search *search, unsigned hops)
+{
+    if (!node || node->visit == d->visit) {
+        return false;
+    }
+    node->visit = d->visit;
+    if (search->read(d, node, search->ctx)) {
+        return true;
+    }
+    bool found = false;
+    for (const enum fc_property *via = search->via; hops > 0 && *via; via++) {
+        struct fc_desc_objects objects = fc_desc_all(d, node, *via);
+        for (uint32_t i = 0; i < objects.count && (search->all || !found); i++) {
+            found =
+                search_from(d, fc_desc_node_of(d, &objects.items[i]), search, hops - 1) || found;
+        }
+    }
+    return found;
+}
+
+bool fc_desc_search(struct fc_describer *d, struct fc_desc_node *node,
+                    const struct fc_desc_search *search)
+{
+    d->visit++;
+    return search_from(d, node, search, search->hops);
+}
+
+void fc_desc_search_resources(struct fc_describer *d, const struct fc_desc_search *search)
+{
+    if (fc_desc_search(d, d->main, search)) {
+        return;
+    }
+    for (uint32_t i = 0; i < d->statements->subject_count; i++) {
+        struct fc_desc_node *node = &d->nodes[d->statements->subjects[i].node->number];
+        if (node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT) {
+            search_from(d, node, search, 1);
+        }
+    }
+}

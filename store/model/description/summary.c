@@ -1,0 +1,205 @@
+/* The flat members of struct fc_document: one value of the description for each. */
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+#include "store/util/text.h"
+
+char *fc_summary_text(struct fc_describer *d, const char *text, size_t bytes_max)
+{
+    size_t len = text ? strnlen(text, bytes_max + 1) : 0;
+    if (len > bytes_max) {
+        return fc_desc_copy(d, text, fc_utf8_fit(fc_span(text, len), bytes_max));
+    }
+    /* NOLINTNEXTLINE(performance-no-int-to-ptr): the summary shares the description's strings */
+    return (char *)(uintptr_t)text;
+}
+
+static char *field(struct fc_describer *d, const char *text)
+{
+    return fc_summary_text(d, text, FC_SUMMARY_FIELD_BYTES_MAX);
+}
+
+static const char *own_text(const struct fc_describer *d, struct fc_desc_texts texts)
+{
+    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, d->about->language);
+    return text ? text->text : NULL;
+}
+
+const char *fc_summary_label(const struct fc_describer *d, const struct fc_desc_value *value)
+{
+    const struct fc_desc_text *label = fc_desc_text_for(value->labels, "en", d->about->language);
+    if (label || value->iri) {
+        return label ? label->text : value->iri;
+    }
+    return value->code->code;
+}
+
+static void add_word(struct fc_describer *d, struct fc_desc_list *words, const char *text)
+{
+    bool iri = text && fc_iri_ok(text);
+    fc_desc_add_string(
+        d, words,
+        fc_summary_text(d, text, iri ? FC_SUMMARY_FIELD_BYTES_MAX : FC_SUMMARY_WORD_BYTES_MAX));
+}
+
+static char **finish_words(struct fc_describer *d, struct fc_desc_list *words, uint32_t *count)
+{
+    *count = fc_desc_strings_of(d, words).count;
+    return (char **)words->items;
+}
+
+static void fill_lists(struct fc_describer *d, struct fc_document *out)
+{
+    const struct fc_description *about = d->about;
+    struct fc_desc_list themes = {0};
+    struct fc_desc_list labels = {0};
+    for (uint32_t i = 0; i < about->themes.count; i++) {
+        add_word(d, &themes, fc_summary_label(d, &about->themes.items[i]));
+    }
+    for (uint32_t i = 0; i < about->hvd_categories.count; i++) {
+        add_word(d, &themes, fc_summary_label(d, &about->hvd_categories.items[i]));
+    }
+    for (uint32_t i = 0; i < about->certifications.count; i++) {
+        add_word(d, &labels, fc_summary_label(d, &about->certifications.items[i]));
+    }
+    out->themes = finish_words(d, &themes, &out->theme_count);
+    out->labels = finish_words(d, &labels, &out->label_count);
+}
+
+/* The subject's own licences, else all those of its distributions, separated by commas. */
+static const char *license_of(struct fc_describer *d)
+{
+    const struct fc_description *about = d->about;
+    struct fc_desc_values licenses =
+        about->own_licenses.count > 0 ? about->own_licenses : about->licenses;
+    struct fc_desc_list names = {0};
+    for (uint32_t i = 0; i < licenses.count; i++) {
+        const struct fc_desc_value *license = &licenses.items[i];
+        fc_desc_add_string(d, &names, license->iri ? license->iri : fc_summary_label(d, license));
+    }
+    return fc_desc_join(d, fc_desc_strings_of(d, &names), ", ");
+}
+
+static bool find_address(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+{
+    struct fc_desc_list *list = ctx;
+    const enum fc_property *p =
+        FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_API_DESCRIPTION, FC_PROP_ACCESS_URL,
+                 FC_PROP_DOWNLOAD_URL, FC_PROP_LANDING_PAGE);
+    for (; *p && list->count == 0; p++) {
+        fc_desc_add_addresses(d, list, node, FC_PROPS(*p), false);
+    }
+    return list->count > 0;
+}
+
+/* Any address at which the offer can be reached. */
+static const char *endpoint_of(struct fc_describer *d)
+{
+    struct fc_desc_list list = {0};
+    fc_desc_search(d, d->main,
+                   &(struct fc_desc_search){FC_PROPS(FC_PROP_SERVICE, FC_PROP_DISTRIBUTION),
+                                            find_address, &list, 2, false});
+    return list.count > 0 ? *(const char **)list.items : NULL;
+}
+
+static const char *iri_of(struct fc_describer *d, struct fc_desc_node *node)
+{
+    const char *iri = fc_desc_iri(d, &(struct fc_desc_object){.node = node});
+    return iri && fc_jwt_in_data_url(iri).len == 0 ? iri : NULL;
+}
+
+static void fill_subjects(struct fc_describer *d, struct fc_document *out)
+{
+    for (uint32_t i = 0;
+         i < d->statements->subject_count && out->subject_count < FC_DOCUMENT_SUBJECTS_MAX; i++) {
+        const char *iri = iri_of(d, &d->nodes[d->statements->subjects[i].node->number]);
+        bool known = !iri || strlen(iri) > FC_KEY_BYTES_MAX;
+        for (uint32_t k = 0; !known && k < out->subject_count; k++) {
+            known = strcmp(out->subjects[k], iri) == 0;
+        }
+        if (!known) {
+            out->subjects[out->subject_count++] = field(d, iri);
+        }
+    }
+}
+
+static const char *format_of(const struct fc_describer *d)
+{
+#define IS_DCAT(id, kind, rank, dcat) dcat,
+    static const bool is_dcat[] = {FC_CLASS_TABLE(IS_DCAT)};
+#undef IS_DCAT
+    const struct fc_statements *statements = d->statements;
+    if (statements->did || !d->main) {
+        return statements->did ? "did" : "json";
+    }
+    if (d->credential) {
+        return fc_desc_names_context(statements, "2018/credentials/v1") ? "tagus" : "loire";
+    }
+    if (is_dcat[d->class] || fc_desc_names_context(statements, "ns/dcat#") ||
+        fc_desc_names_context(statements, "w3id.org/dspace")) {
+        return "dcat";
+    }
+    if (fc_desc_names_context(statements, "trustframework#") ||
+        fc_desc_names_context(statements, "registry.gaia-x.eu")) {
+        return "tagus";
+    }
+    bool gaia_x = fc_desc_names_context(statements, "w3id.org/gaia-x");
+    for (uint32_t i = 0; i < d->main->source->type_count; i++) {
+        const char *iri = d->main->source->types[i].iri;
+        gaia_x = gaia_x || (iri && strstr(iri, "w3id.org/gaia-x"));
+    }
+    return gaia_x ? "loire" : "json";
+}
+
+/* A date that cannot be read is shown as it is written. */
+static char *validity_of(struct fc_describer *d, const char *date,
+                         const enum fc_property *properties)
+{
+    for (; !date && *properties; properties++) {
+        date = fc_desc_first(d, d->credential, *properties);
+        date = date ? date : fc_desc_first(d, d->main, *properties);
+    }
+    return field(d, date);
+}
+
+void fc_summary_fill_indexed(struct fc_describer *d, struct fc_document *out)
+{
+    const struct fc_description *about = d->about;
+    const char *country = about->country ? about->country : about->provider.country;
+    out->kind = field(d, about->kind);
+    out->format = field(d, format_of(d));
+    if (!d->main) {
+        return;
+    }
+    out->subject = fc_summary_text(d, iri_of(d, d->main), FC_CONTENT_BYTES_MAX);
+    out->name = field(d, own_text(d, about->titles));
+    out->language = field(d, about->language);
+    out->issuer = field(d, fc_desc_first(d, d->credential, FC_PROP_ISSUER));
+    out->provider = field(d, about->provider.iri);
+    out->provider_name = field(d, own_text(d, about->provider.names));
+    out->country = field(d, country ? country : about->publisher.country);
+    out->valid_from =
+        validity_of(d, about->valid_from, FC_PROPS(FC_PROP_VALID_FROM, FC_PROP_ISSUED));
+    out->valid_until = validity_of(d, about->valid_until, FC_PROPS(FC_PROP_VALID_UNTIL));
+    fill_lists(d, out);
+}
+
+void fc_summary_fill_rest(struct fc_describer *d, struct fc_document *out)
+{
+    const struct fc_description *about = d->about;
+    struct fc_desc_list keywords = {0};
+    out->media_type = field(d, d->statements->media_type);
+    out->proof = d->statements->proof;
+    fill_subjects(d, out);
+    if (!d->main) {
+        return;
+    }
+    out->description =
+        fc_summary_text(d, own_text(d, about->descriptions), FC_SUMMARY_DESCRIPTION_BYTES_MAX);
+    out->terms = field(d, about->terms.count > 0 ? about->terms.items[0] : NULL);
+    out->endpoint = field(d, endpoint_of(d));
+    out->license = field(d, license_of(d));
+    for (uint32_t i = 0; i < about->keywords.count; i++) {
+        add_word(d, &keywords, about->keywords.items[i].text);
+    }
+    out->keywords = finish_words(d, &keywords, &out->keyword_count);
+}

@@ -1,0 +1,254 @@
+/* Reads objects as texts, names, IRIs and addresses. */
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+#include "store/util/text/html.h"
+#include "store/util/text/iso639.h"
+
+enum { INSIDE_LEVELS = 3 }; /* of objects that are searched for a value or an address */
+
+static struct fc_span trim(struct fc_span text)
+{
+    while (text.len > 0 && fc_ascii_space(text.data[0])) {
+        text = fc_span(text.data + 1, text.len - 1);
+    }
+    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1])) {
+        text.len--;
+    }
+    return text;
+}
+
+static bool is_blank_label(const char *text)
+{
+    return text[0] == '_' && text[1] == ':';
+}
+
+static const char *plain_text(struct fc_describer *d, const char *text, size_t len)
+{
+    struct fc_span span = fc_span(text, len);
+    if (fc_html_may_be(span) && !fc_iri_ok(text)) {
+        char *copy = fc_desc_copy(d, text, len);
+        if (!copy) {
+            return "";
+        }
+        bool escaped = !memchr(text, '<', len) && memmem(text, len, "&lt;/", 5); /* tags too */
+        len = fc_html_read(copy, len);
+        span = fc_span(copy, escaped ? fc_html_read(copy, len) : len);
+        copy[span.len] = '\0';
+    }
+    span = trim(span);
+    text = (const char *)span.data;
+    text = text[span.len] == '\0' ? text : fc_desc_copy(d, text, span.len);
+    return text && !is_blank_label(text) ? text : "";
+}
+
+const char *fc_desc_text(struct fc_describer *d, struct fc_desc_object *object)
+{
+    if (!object->text) {
+        return NULL;
+    }
+    if (!object->plain) {
+        object->text = plain_text(d, object->text, object->len);
+        object->language = fc_desc_language_tag(d, object->language);
+        object->plain = true;
+    }
+    object->taken = true;
+    return object->text[0] ? object->text : NULL;
+}
+
+/* "DEU" becomes "de" and "PT-br" "pt-BR". Of an extension only "-t" stays, for a translation. */
+const char *fc_desc_language_tag(struct fc_describer *d, const char *tag)
+{
+    char out[FC_DOCUMENT_LANGUAGE_BYTES];
+    size_t len = 0;
+    if (tag && tag[0] >= 'a' && tag[0] <= 'z' && tag[1] >= 'a' && tag[1] <= 'z' && !tag[2]) {
+        return tag;
+    }
+    while (tag && len < 4 && fc_ascii_letter(tag[len])) {
+        out[len] = (char)(tag[len] | 0x20);
+        len++;
+    }
+    if (len < 2 || len > 3 || (tag[len] != '\0' && tag[len] != '-' && tag[len] != '_')) {
+        return NULL;
+    }
+    const char *rest = tag + len;
+    out[len] = '\0';
+    const char *alpha2 = len == 3 ? fc_iso639_alpha2(out) : NULL;
+    if (alpha2) {
+        memcpy(out, alpha2, 2);
+        len = 2;
+    }
+    size_t subtag = *rest ? strcspn(rest + 1, "-_") : 0;
+    if (subtag >= 2 && subtag <= 4) {
+        out[len++] = '-';
+        for (size_t i = 0; i < subtag; i++) {
+            char c = rest[1 + i];
+            bool upper = subtag == 2 || i == 0;
+            out[len++] = (char)(fc_ascii_letter(c) && upper ? c & ~0x20 : c | 0x20);
+        }
+    }
+    out[len] = '\0';
+    if (strcmp(out, "und") == 0) {
+        return NULL;
+    }
+    return strcmp(out, tag) == 0 ? tag : fc_desc_copy(d, out, len);
+}
+
+const char *fc_desc_id(const struct fc_desc_node *node)
+{
+    const char *id = node ? node->source->id : NULL;
+    return id && id[0] && !is_blank_label(id) ? id : NULL;
+}
+
+const char *fc_desc_iri(struct fc_describer *d, struct fc_desc_object *object)
+{
+    const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
+    const char *colon = text ? strchr(text, ':') : NULL;
+    if (!colon || !fc_iri_ok(text)) {
+        return NULL;
+    }
+    const char *expanded =
+        colon[1] == '/' ? NULL : fc_statements_iri(d->statements, d->arena, text);
+    return expanded ? expanded : text;
+}
+
+const char *fc_desc_scalar(struct fc_describer *d, struct fc_desc_object *object)
+{
+    for (unsigned level = 0; level < INSIDE_LEVELS && fc_desc_has(object->node, FC_PROP_VALUE);
+         level++) {
+        struct fc_desc_objects values = fc_desc_all(d, object->node, FC_PROP_VALUE);
+        object = values.count > 0 ? values.items : object;
+    }
+    return object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
+}
+
+const char *fc_desc_first(struct fc_describer *d, const struct fc_desc_node *node,
+                          enum fc_property property)
+{
+    struct fc_desc_objects objects = fc_desc_all(d, node, property);
+    const char *text = NULL;
+    for (uint32_t i = 0; !text && i < objects.count; i++) {
+        text = fc_desc_scalar(d, &objects.items[i]);
+    }
+    return text;
+}
+
+bool fc_desc_is_web(const char *text)
+{
+    return text && (strncasecmp(text, "https://", 8) == 0 || strncasecmp(text, "http://", 7) == 0);
+}
+
+static void add_literals(struct fc_describer *d, struct fc_desc_list *texts,
+                         struct fc_desc_objects objects, const char *language)
+{
+    for (uint32_t i = 0; i < objects.count; i++) {
+        struct fc_desc_text text = {.text = fc_desc_text(d, &objects.items[i])};
+        text.language = language ? language : objects.items[i].language;
+        if (text.text) {
+            fc_desc_append(d, texts, &text, sizeof text);
+        }
+    }
+}
+
+void fc_desc_add_texts(struct fc_describer *d, struct fc_desc_list *texts,
+                       struct fc_desc_objects objects)
+{
+    for (uint32_t i = 0; i < objects.count; i++) {
+        const struct fc_desc_node *node = objects.items[i].node;
+        if (node) { /* {"value": "Rivers", "language": "en"} */
+            add_literals(d, texts, fc_desc_best(d, node, FC_PROP_VALUE),
+                         fc_desc_language_tag(d, fc_desc_first(d, node, FC_PROP_LANGUAGE)));
+        } else {
+            add_literals(d, texts, (struct fc_desc_objects){&objects.items[i], 1}, NULL);
+        }
+    }
+}
+
+struct fc_desc_texts fc_desc_names(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    static const enum fc_property properties[] = {FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL};
+    struct fc_desc_list texts = {0};
+    for (size_t i = 0; texts.count == 0 && i < sizeof properties / sizeof properties[0]; i++) {
+        fc_desc_add_texts(d, &texts, fc_desc_best(d, node, properties[i]));
+    }
+    return fc_desc_texts_of(d, &texts);
+}
+
+struct fc_desc_texts fc_desc_descriptions(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    struct fc_desc_list texts = {0};
+    fc_desc_add_texts(d, &texts, fc_desc_best(d, node, FC_PROP_DESCRIPTION));
+    return fc_desc_texts_of(d, &texts);
+}
+
+/* An object of these properties describes an address, whereas others are the address. */
+static bool has_address_inside(enum fc_property property)
+{
+    return property == FC_PROP_ENDPOINT || property == FC_PROP_TERMS ||
+           property == FC_PROP_PRICING || property == FC_PROP_DOCUMENTATION;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static const char *address_of(struct fc_describer *d, struct fc_desc_object *object,
+                              unsigned levels)
+{
+    const char *address = fc_desc_iri(d, object);
+    if (!object->node) {
+        return address ? address : fc_desc_text(d, object);
+    }
+    const enum fc_property *inside =
+        FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_URL, FC_PROP_API_DESCRIPTION, FC_PROP_HOST,
+                 FC_PROP_ACCESS_URL, FC_PROP_VALUE);
+    bool enter =
+        levels > 0 && object->node != d->main && (!address || has_address_inside(object->property));
+    for (; enter && *inside; inside++) {
+        struct fc_desc_objects objects = fc_desc_best(d, object->node, *inside);
+        const char *found = objects.count > 0 ? address_of(d, objects.items, levels - 1) : NULL;
+        if (found) {
+            return found;
+        }
+    }
+    return address ? address : fc_desc_id(object->node);
+}
+
+void fc_desc_add_addresses(struct fc_describer *d, struct fc_desc_list *strings,
+                           const struct fc_desc_node *node, const enum fc_property *properties,
+                           bool web_only)
+{
+    for (; *properties; properties++) {
+        struct fc_desc_objects objects = fc_desc_all(d, node, *properties);
+        for (uint32_t i = 0; i < objects.count; i++) {
+            const char *address = address_of(d, &objects.items[i], INSIDE_LEVELS);
+            objects.items[i].taken = !web_only || fc_desc_is_web(address);
+            if (objects.items[i].taken) {
+                fc_desc_add_string(d, strings, address);
+            }
+        }
+    }
+}
+
+/* strstr spends more time preparing than searching such short strings. */
+bool fc_desc_names_context(const struct fc_statements *statements, const char *part)
+{
+    const size_t len = strlen(part);
+    for (uint32_t i = 0; i < statements->context_url_count; i++) {
+        const char *url = statements->context_urls[i];
+        const char *last = strnlen(url, len) == len ? strchr(url + len - 1, part[len - 1]) : NULL;
+        for (; last; last = strchr(last + 1, part[len - 1])) {
+            if (*(last + 1 - len) == part[0] && memcmp(last + 1 - len, part, len) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+enum fc_desc_flag fc_desc_flag(const char *text)
+{
+    struct fc_span word = fc_span_str(text ? fc_iri_local(text) : "");
+    if (fc_ascii_eq(word, "true") || fc_ascii_eq(word, "yes") || fc_ascii_eq(word, "1")) {
+        return FC_DESC_YES;
+    }
+    bool no = fc_ascii_eq(word, "false") || fc_ascii_eq(word, "no") || fc_ascii_eq(word, "0");
+    return no ? FC_DESC_NO : FC_DESC_UNKNOWN;
+}

@@ -1,0 +1,226 @@
+/* Reads objects as licences, formats, themes and other values that may be in a code list. */
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+
+static const struct fc_code *find_code(struct fc_describer *d, int list, const char *text)
+{
+    return text && list != FC_DESC_NO_CODES
+               ? fc_desc_cache_code(d->cache, (enum fc_code_list)list, fc_span_str(text))
+               : NULL;
+}
+
+static struct fc_desc_texts one_label(struct fc_describer *d, const char *text,
+                                      const char *language)
+{
+    struct fc_desc_text *label = text ? fc_desc_take(d, sizeof *label) : NULL;
+    if (label) {
+        *label = (struct fc_desc_text){text, language};
+    }
+    return (struct fc_desc_texts){label, label != NULL};
+}
+
+/* A node that describes a value may identify it by another IRI, a code or only a text. */
+static void read_inside(struct fc_describer *d, const struct fc_desc_node *node, int list,
+                        struct fc_desc_value *out)
+{
+    const enum fc_property *inside =
+        FC_PROPS(FC_PROP_URL, FC_PROP_IDENTIFIER, FC_PROP_VALUE, FC_PROP_ALTERNATIVE_TITLE,
+                 FC_PROP_AUDIENCE, FC_PROP_CERTIFICATION, FC_PROP_COUNTRY, FC_PROP_LOCALITY);
+    out->labels = fc_desc_names(d, node);
+    for (; *inside; inside++) {
+        struct fc_desc_objects objects = fc_desc_best(d, node, *inside);
+        const char *text = objects.count > 0 ? fc_desc_scalar(d, objects.items) : NULL;
+        out->code = out->code ? out->code : find_code(d, list, text);
+        if (text && fc_iri_ok(text)) {
+            out->iri = out->iri ? out->iri : text;
+        } else if (text && out->labels.count == 0) {
+            out->labels = one_label(d, text, objects.items[0].language);
+        } else if (text) {
+            objects.items[0].taken = false;
+        }
+    }
+    if (out->labels.count == 0 && !out->iri) {
+        out->labels = fc_desc_descriptions(d, node);
+    }
+}
+
+/* The code of a frequency that is a duration of OWL-Time, as in Spain's NTI-RISP. */
+static const struct fc_code *duration_code(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    static const struct {
+        enum fc_property property;
+        const char *before, *after;
+    } units[] = {{FC_PROP_YEARS, "P", "Y"},
+                 {FC_PROP_MONTHS, "P", "M"},
+                 {FC_PROP_WEEKS, "P", "W"},
+                 {FC_PROP_DAYS, "P", "D"},
+                 {FC_PROP_HOURS, "PT", "H"}};
+    struct fc_desc_objects inner = fc_desc_all(d, node, FC_PROP_VALUE);
+    node = inner.count > 0 && inner.items[0].node ? inner.items[0].node : node;
+    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
+        const char *count = fc_desc_first(d, node, units[i].property);
+        size_t whole = count ? strcspn(count, ".") : 0;
+        if (whole > 0 && count[0] != '0' && count[whole + strspn(count + whole, ".0")] == '\0') {
+            return find_code(
+                d, FC_CODES_FREQUENCY,
+                fc_desc_printf(d, "%s%.*s%s", units[i].before, (int)whole, count, units[i].after));
+        }
+    }
+    return NULL;
+}
+
+static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_object *object,
+                                       const struct fc_desc_node *node, int list)
+{
+    struct fc_desc_value value = {.iri = fc_desc_iri(d, object)};
+    value.code = find_code(d, list, value.iri);
+    if (node && node != d->main) {
+        read_inside(d, node, list, &value);
+    }
+    if (!value.code && list == FC_CODES_FREQUENCY) {
+        value.code = duration_code(d, node);
+    }
+    if (!value.iri && value.labels.count == 0) {
+        const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
+        value.labels = one_label(d, text, object->language);
+    }
+    for (uint32_t i = 0; !value.code && i < value.labels.count; i++) {
+        value.code = find_code(d, list, value.labels.items[i].text);
+    }
+    return value;
+}
+
+bool fc_desc_value(struct fc_describer *d, struct fc_desc_object *object, int list,
+                   struct fc_desc_value *out)
+{
+    struct fc_desc_node *node = object->node ? object->node : fc_desc_node_of(d, object);
+    if (node && node->value && node->value_list == list) {
+        *out = *node->value;
+        d->budget -= out->labels.count > 0 && !out->iri
+                         ? (int64_t)strlen(out->labels.items[0].text) / 32
+                         : 0;
+    } else {
+        *out = read_value(d, object, node, list);
+        struct fc_desc_value *kept = node ? fc_desc_take(d, sizeof *kept) : NULL;
+        if (kept) {
+            *kept = *out;
+            node->value = kept;
+            node->value_list = list;
+        }
+    }
+    return out->code || out->iri || out->labels.count > 0;
+}
+
+/* Adds the parts of "CSV, JSON" or "de;en". False, with nothing added, unless each has a code. */
+static bool add_parts(struct fc_describer *d, struct fc_desc_list *values, const char *text,
+                      int list)
+{
+    uint32_t before = values->count;
+    if (!strpbrk(text, ",;")) {
+        return false;
+    }
+    while (*(text += strspn(text, ",; "))) {
+        size_t len = strcspn(text, ",;");
+        struct fc_desc_value value = {
+            .code = fc_desc_cache_code(d->cache, (enum fc_code_list)list, fc_span(text, len))};
+        if (!value.code) {
+            values->count = before;
+            return false;
+        }
+        fc_desc_append(d, values, &value, sizeof value);
+        text += len;
+    }
+    return true;
+}
+
+void fc_desc_add_values(struct fc_describer *d, struct fc_desc_list *values,
+                        struct fc_desc_objects objects, int list)
+{
+    bool splits = list == FC_CODES_FORMAT || list == FC_CODES_LANGUAGE;
+    for (uint32_t i = 0; i < objects.count; i++) {
+        struct fc_desc_value value;
+        const char *text = splits ? fc_desc_text(d, &objects.items[i]) : NULL;
+        if (!(text && add_parts(d, values, text, list)) &&
+            fc_desc_value(d, &objects.items[i], list, &value)) {
+            fc_desc_append(d, values, &value, sizeof value);
+        }
+    }
+}
+
+struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct fc_desc_node *node,
+                                          enum fc_property property, int list)
+{
+    if (!fc_desc_has(node, property)) {
+        return (struct fc_desc_values){0};
+    }
+    struct fc_desc_list values = {0};
+    fc_desc_add_values(d, &values, fc_desc_all(d, node, property), list);
+    return fc_desc_values_of(d, &values);
+}
+
+void fc_desc_add_coded(struct fc_describer *d, struct fc_desc_list *values,
+                       struct fc_desc_objects objects, int list)
+{
+    for (uint32_t i = 0; i < objects.count; i++) {
+        struct fc_desc_value value;
+        if (fc_desc_value(d, &objects.items[i], list, &value) && value.code) {
+            fc_desc_append(d, values, &value, sizeof value);
+        }
+    }
+}
+
+static bool has_code(const struct fc_desc_list *values)
+{
+    const struct fc_desc_value *items = values->items;
+    uint32_t from = 0;
+    while (from < values->count && !items[from].code) {
+        from++;
+    }
+    return from < values->count;
+}
+
+/* Several properties often state one fact, such as a format and a media type. Takes the values of
+ * the first property that has a code, else those of the first that has any. */
+static void add_preferred(struct fc_describer *d, struct fc_desc_list *values,
+                          struct fc_desc_objects objects, int list)
+{
+    for (uint32_t i = 0, end = 0; i < objects.count && !has_code(values); i = end) {
+        struct fc_desc_list more = {0};
+        while (end < objects.count && objects.items[end].rank == objects.items[i].rank) {
+            end++;
+        }
+        fc_desc_add_values(d, &more, (struct fc_desc_objects){objects.items + i, end - i}, list);
+        if (values->count == 0 || has_code(&more)) {
+            *values = more;
+        }
+    }
+}
+
+struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    struct fc_desc_list values = {0};
+    add_preferred(d, &values, fc_desc_all(d, node, FC_PROP_LICENSE), FC_CODES_LICENSE);
+    /* Dublin Core's elements have no licence property, and many portals follow them. */
+    if (values.count == 0) {
+        fc_desc_add_coded(d, &values, fc_desc_all(d, node, FC_PROP_RIGHTS), FC_CODES_LICENSE);
+    }
+    return fc_desc_values_of(d, &values);
+}
+
+struct fc_desc_values fc_desc_formats(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    struct fc_desc_list values = {0};
+    add_preferred(d, &values, fc_desc_all(d, node, FC_PROP_FORMAT), FC_CODES_FORMAT);
+    if (!has_code(&values)) {
+        /* A named format is more exact than a media type such as application/zip. */
+        struct fc_desc_list types = {0};
+        add_preferred(d, &types, fc_desc_all(d, node, FC_PROP_MEDIA_TYPE), FC_CODES_FORMAT);
+        const struct fc_desc_value *items = types.items;
+        for (uint32_t i = 0, named = values.count; i < types.count; i++) {
+            if (named == 0 || items[i].code) {
+                fc_desc_append(d, &values, &items[i], sizeof *items);
+            }
+        }
+    }
+    return fc_desc_values_of(d, &values);
+}

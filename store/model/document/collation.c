@@ -1,0 +1,84 @@
+/* ICU maps an unknown language to the root collation, which most languages share, but NULL to the
+ * process's locale. Its sort keys end in a zero byte, and it returns the length needed if the
+ * buffer is too small. */
+#include "store/model/document/collation.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unicode/ucol.h>
+#include <unicode/ustring.h>
+
+#include "store/util/text/iso639.h"
+
+struct fc_collation {
+    UCollator *collator;
+    char order[FC_COLLATION_ORDER_BYTES];
+};
+
+/* Only the primary subtag: others could carry ICU collation options. */
+static void set_language(const char *tag, char out[4])
+{
+    char code[4] = "";
+    for (size_t i = 0; i < 3 && ((tag[i] | 0x20) >= 'a' && (tag[i] | 0x20) <= 'z'); i++)
+        code[i] = (char)(tag[i] | 0x20);
+    const char *two = code[2] ? fc_iso639_alpha2(code) : NULL;
+    memcpy(out, two ? two : code, two ? sizeof "xx" : sizeof code);
+}
+
+enum fc_err fc_collation_create(const char *language, struct fc_collation **out)
+{
+    char code[4];
+    UErrorCode status = U_ZERO_ERROR;
+    struct fc_collation *collation = calloc(1, sizeof *collation);
+    *out = collation;
+    if (!collation)
+        return FC_E_NOMEM;
+    set_language(language, code);
+    collation->collator = ucol_open(code[0] ? code : "root", &status);
+    if (U_SUCCESS(status)) {
+        ucol_setStrength(collation->collator, UCOL_SECONDARY);
+        const char *order = ucol_getLocaleByType(collation->collator, ULOC_ACTUAL_LOCALE, &status);
+        strncpy(collation->order, order ? order : "", sizeof collation->order - 1);
+    }
+    if (U_SUCCESS(status))
+        return FC_OK;
+    fc_collation_destroy(collation);
+    *out = NULL;
+    return FC_E_NOMEM;
+}
+
+void fc_collation_destroy(struct fc_collation *collation)
+{
+    if (collation && collation->collator)
+        ucol_close(collation->collator);
+    free(collation);
+}
+
+const char *fc_collation_order(const struct fc_collation *collation)
+{
+    return collation->order;
+}
+
+enum fc_err fc_collation_key(const struct fc_collation *collation, struct fc_span text,
+                             struct fc_buf *key)
+{
+    UChar wide[FC_COLLATED_BYTES_MAX];
+    UErrorCode status = U_ZERO_ERROR;
+    int32_t count = 0;
+    size_t start = key->len;
+    size_t len = text.len < FC_COLLATED_BYTES_MAX ? text.len : (size_t)FC_COLLATED_BYTES_MAX;
+    (void)u_strFromUTF8WithSub(wide, FC_COLLATED_BYTES_MAX, &count, (const char *)text.data,
+                               (int32_t)len, 0xfffd, NULL, &status);
+    int32_t room = 3 * count + 32, taken = 0;
+    for (int again = 0; again < 2 && taken == 0; again++) {
+        uint8_t *to = fc_buf_extend(key, (size_t)room);
+        if (!to)
+            return FC_E_NOMEM;
+        int32_t needed = ucol_getSortKey(collation->collator, wide, count, to, room);
+        key->len = start;
+        taken = needed <= room ? needed : 0;
+        room = needed;
+    }
+    key->len = start + (size_t)(taken > 0 ? taken - 1 : 0);
+    return taken > 0 ? FC_OK : FC_E_NOMEM;
+}

@@ -1,0 +1,24 @@
+/* Collation: language-specific sorting of names (CLDR rules, through ICU). "Öl" sorts under O in
+ * German and after Z in Swedish. Accents are significant, case is not. */
+#ifndef FC_STORE_MODEL_DOCUMENT_COLLATION_H
+#define FC_STORE_MODEL_DOCUMENT_COLLATION_H
+
+#include "store/util/bytes.h"
+
+enum {
+    FC_COLLATED_BYTES_MAX = 255, /* of a text; the rest is ignored */
+    FC_COLLATION_ORDER_BYTES = 16,
+};
+
+struct fc_collation; /* not thread-safe */
+/* `language`: a tag; an invalid one, or one without its own rules, gets the root collation.
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_collation_create(const char *language, struct fc_collation **collation);
+void fc_collation_destroy(struct fc_collation *collation); /* NULL is fine */
+/* The collation's name: languages with the same one sort alike. */
+const char *fc_collation_order(const struct fc_collation *collation);
+/* Appends a sort key: bytes that compare like the texts. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_collation_key(const struct fc_collation *collation, struct fc_span text,
+                                         struct fc_buf *key);
+
+#endif

@@ -1,0 +1,65 @@
+#include "store/model/document/contact.h"
+
+#include <ctype.h>
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "store/util/pack.h"
+
+/* Copies the percent-decoded start of `text`, after its scheme. False if the rest did not fit. */
+static bool decode(const char *text, const char *scheme, char out[FC_CONTACT_BYTES])
+{
+    size_t len = 0;
+    if (strncasecmp(text, scheme, strlen(scheme)) == 0)
+        text += strlen(scheme);
+    while (text[0] && len < FC_CONTACT_BYTES - 1) {
+        if (text[0] == '%' && isxdigit((unsigned char)text[1]) &&
+            isxdigit((unsigned char)text[2])) {
+            const char digits[] = {text[1], text[2], '\0'};
+            out[len++] = (char)strtoul(digits, NULL, 16);
+            text += 3;
+        } else {
+            out[len++] = *text++;
+        }
+    }
+    out[len] = '\0';
+    return text[0] == '\0';
+}
+
+/* The length of the prefix that has only letters, digits, `symbols` and non-ASCII characters. */
+static size_t span_of(const char *text, const char *symbols)
+{
+    size_t len = 0;
+    while (text[len] && ((unsigned char)text[len] >= 0x80 || isalnum((unsigned char)text[len]) ||
+                         strchr(symbols, text[len])))
+        len++;
+    return len;
+}
+
+/* Ends the value at `len`. False unless it is followed by a separator or by nothing. */
+static bool cut_at(char *value, size_t len, bool whole)
+{
+    bool separated = value[len] ? strchr("?#&,;%\r\n", value[len]) != NULL : whole;
+    value[len] = '\0';
+    return separated;
+}
+
+const char *fc_contact_email(const char *text, char out[FC_CONTACT_BYTES])
+{
+    bool whole = decode(text, "mailto:", out);
+    size_t local = span_of(out, ".-_+'=&!$*~^`{|}");
+    size_t domain = out[local] == '@' ? span_of(out + local + 1, ".-_") : 0;
+    size_t len = local + 1 + domain;
+    bool found = local > 0 && domain > 0 && cut_at(out, len, whole);
+    return found && fc_utf8_valid(fc_span(out, len)) ? out : NULL;
+}
+
+const char *fc_contact_phone(const char *text, char out[FC_CONTACT_BYTES])
+{
+    enum { BYTES_MIN = 4 };
+    bool whole = decode(text, "tel:", out);
+    size_t len = strspn(out, "+0123456789 ()-./");
+    return len >= BYTES_MIN && cut_at(out, len, whole) ? out : NULL;
+}

@@ -1,0 +1,54 @@
+/* A document's envelope: the JWTs, presentations and credentials around its subjects. It is read
+ * from the JSON as written, because an entry's key follows from it and must not depend on which
+ * contexts a node knows. */
+#ifndef FC_STORE_MODEL_DOCUMENT_ENVELOPE_H
+#define FC_STORE_MODEL_DOCUMENT_ENVELOPE_H
+
+#include "store/model/document/members.h"
+#include "store/model/document/statements.h"
+
+enum {
+    FC_ENVELOPE_TOKENS_MAX = 64, /* JWTs in one document */
+    FC_ENVELOPE_WRAPS_MAX = 4,   /* a JWT in a presentation in a JWT ... */
+};
+
+struct fc_envelope_part {
+    struct fc_envelope_part *next;
+    const struct fc_json_view *json;       /* an object; for a subject, also its id alone */
+    const struct fc_json_view *credential; /* of a subject; may be NULL */
+};
+struct fc_envelope_parts {
+    struct fc_envelope_part *first, *last;
+    uint32_t count;
+};
+
+struct fc_envelope {
+    const struct fc_json_view *root;         /* of a bare JWT, its payload */
+    const struct fc_json_view *presentation; /* the outermost one; may be NULL */
+    struct fc_envelope_parts texts;          /* the JSON-LD documents: the root, and one per JWT */
+    struct fc_envelope_parts credentials, subjects;
+    bool bare_jwt, jwt, enveloped, selective;
+};
+
+/* The result lives in the arena. Errors as for fc_statements_read; `fault` must be all zero. */
+FC_MUST_USE enum fc_err fc_envelope_open(struct fc_span document, bool strict,
+                                         struct fc_arena *arena, struct fc_envelope *envelope,
+                                         struct fc_document_fault *fault);
+
+/* Sets the media type, proof, `did`, key and `id_bytes` (identity.c). FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_envelope_identify(const struct fc_envelope *envelope,
+                                             struct fc_arena *arena, struct fc_statements *out);
+
+/* The ranking of types by which the releases choose a key (key_rank.c). The lowest rank wins. */
+struct fc_key_rank {
+    const char *type; /* a local name, in any case */
+    uint8_t rank;
+    bool suffix; /* `type` is only the end of the name */
+    bool dcat;   /* a catalogue can list it */
+};
+enum { FC_KEY_RANK_COMPLIANCE = 8, FC_KEY_RANK_OTHER = 9 };
+/* NULL: the type is not ranked, or the object has no such type. */
+const struct fc_key_rank *fc_key_rank_of_type(const char *local);
+const struct fc_key_rank *fc_key_rank_of(const struct fc_json_view *object);
+
+#endif

@@ -1,0 +1,24 @@
+/* Reads statements with the caller's contexts alone, for results that must be the same on every
+ * node. The operator's folder is not consulted, and unknown contexts are not guessed. */
+#ifndef FC_STORE_MODEL_DOCUMENT_ISOLATED_READER_H
+#define FC_STORE_MODEL_DOCUMENT_ISOLATED_READER_H
+
+#include "store/model/document/statements.h"
+
+struct fc_ld;
+struct fc_isolated_reader { /* for one thread at a time */
+    /* Appends the context for a URL, always the same one. FC_E_MISSING, FC_E_NOMEM. */
+    enum fc_err (*load)(void *ctx, struct fc_span url, struct fc_buf *text);
+    void *ctx;
+    struct fc_ld *cached; /* initially NULL; keeps the compiled contexts */
+};
+void fc_isolated_reader_finish(struct fc_isolated_reader *reader);
+
+/* As fc_statements_read for a stored entry, but a document whose contexts exceed the limits is
+ * FC_E_BOUND. `fault` is not NULL. */
+FC_MUST_USE enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader,
+                                                struct fc_span document, struct fc_arena *arena,
+                                                struct fc_statements *out,
+                                                struct fc_document_fault *fault);
+
+#endif

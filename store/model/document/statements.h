@@ -1,0 +1,122 @@
+/* A document's RDF statements, grouped by subject. This is the only reader of entries: it opens
+ * JWTs, credentials and presentations, and passes their JSON to the JSON-LD processor. How a
+ * document is spelled (aliases, @nest, maps, nested or flattened) does not show in the result.
+ *
+ * Unlike strict JSON-LD it drops nothing: a member that no context defines becomes a property
+ * without an IRI, so plain JSON is read too. Named graphs are merged. */
+#ifndef FC_STORE_MODEL_DOCUMENT_STATEMENTS_H
+#define FC_STORE_MODEL_DOCUMENT_STATEMENTS_H
+
+#include "store/rdf/contexts/contexts.h"
+#include "store/util/arena.h"
+
+/* All strings are NUL-terminated UTF-8. Everything lives in the arena given to the reader, and
+ * lists are in document order. */
+
+struct fc_stmt_name {  /* of a property or a class */
+    const char *iri;   /* NULL: no context defines it, or its prefix */
+    const char *local; /* the end of the IRI, or the name as written without its prefix */
+    uint64_t serial;   /* for caches: names with the same one, unless it is 0, are equal */
+};
+
+enum fc_stmt_kind {
+    FC_STMT_STRING,
+    FC_STMT_NUMBER,  /* `text` is the JSON number as written */
+    FC_STMT_BOOLEAN, /* `text` is "true" or "false" */
+    FC_STMT_JSON,    /* a JSON literal (@json); `text` is its JSON */
+    FC_STMT_NODE,
+    FC_STMT_LIST,
+};
+struct fc_stmt_value {
+    const struct fc_stmt_value *next;
+    enum fc_stmt_kind kind;
+    const char *text;                  /* of a literal; else NULL */
+    const char *language;              /* NULL: untagged */
+    const char *datatype;              /* an IRI; NULL: none */
+    const struct fc_stmt_node *node;   /* of FC_STMT_NODE; nodes may form cycles */
+    const struct fc_stmt_value *items; /* of FC_STMT_LIST */
+};
+struct fc_stmt_property { /* one for each name */
+    const struct fc_stmt_property *next;
+    struct fc_stmt_name name;
+    const struct fc_stmt_value *values; /* at least one */
+};
+struct fc_stmt_node {  /* everything that the document states about one subject */
+    const char *id;    /* an IRI, or another string that was given as its id; NULL: a blank node */
+    const char *label; /* of a blank node, as written after "_:"; may be NULL */
+    const struct fc_stmt_name *types;
+    uint32_t type_count;
+    uint32_t number; /* its position in `nodes`, for tables of visited nodes */
+    const struct fc_stmt_property *properties; /* NULL: the node is only referred to */
+};
+
+/* A node that the document may be about: a credential's subject, a top-level node, or a dataset or
+ * service that a top-level catalogue lists. */
+struct fc_stmt_subject {
+    const struct fc_stmt_node *node;
+    const struct fc_stmt_node *credential; /* that states it; NULL outside credentials */
+};
+
+struct fc_statements {
+    const struct fc_stmt_node *const *nodes;
+    const struct fc_stmt_subject *subjects;
+    /* The claims of a JWT (jti, iss, nbf, exp) are added to its credential where that has none. */
+    const struct fc_stmt_node *const *credentials;
+    uint32_t node_count, subject_count, credential_count;
+    const struct fc_stmt_node *root;         /* the only top-level node; else NULL */
+    const struct fc_stmt_node *presentation; /* the outermost one; may be NULL */
+
+    /* What the statements do not say about the document. */
+    const char *media_type; /* application/ld+json, application/vc+jwt, ... */
+    const char *proof;      /* "none", "jwt", "enveloped", "jws-2020" or "data-integrity" */
+    bool did;               /* it is a DID document */
+    const char *const *context_urls;     /* the remote contexts and the namespaces that it names */
+    const char *const *unknown_contexts; /* those remote contexts that could not be loaded */
+    uint32_t context_url_count, unknown_context_count;
+
+    /* The key for the document's entry: the credential's own id, else its subject's. It is taken
+     * from the JSON as written, so no context changes it. NULL: there is none. It may be longer
+     * than FC_KEY_BYTES_MAX. */
+    const char *key;
+    size_t id_bytes; /* of an id that was too long and is hashed in `key`; else 0 */
+
+    const struct fc_stmt_tables *tables; /* for the lookups below */
+};
+
+struct fc_document_fault { /* why a document cannot be read, for a one-line message */
+    unsigned line, column; /* 0: unknown */
+    char text[160];        /* the problem and the remedy */
+};
+
+struct fc_statements_options {          /* all zero: for an entry that is already stored */
+    bool strict;                        /* for a new document: reject duplicate names and U+0000 */
+    const struct fc_contexts *contexts; /* besides the built-in ones; may be NULL */
+};
+
+/* Valid JSON is never rejected for being invalid JSON-LD: what the processor cannot expand is read
+ * by its member names. FC_E_JSON or FC_E_BOUND, with `fault` unless that is NULL; FC_E_NOMEM.
+ * Thread-safe. */
+FC_MUST_USE enum fc_err fc_statements_read(struct fc_span document,
+                                           const struct fc_statements_options *options,
+                                           struct fc_arena *arena, struct fc_statements *out,
+                                           struct fc_document_fault *fault);
+
+/* The node with this id, if the document states anything about it; else NULL. For references that
+ * are written as strings. Compact IRIs are not expanded. */
+const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statements,
+                                              const char *id);
+/* Expands a string such as "ex:terms" with the document's prefixes. Returns an absolute IRI as it
+ * is, and NULL for any other text or when out of memory. */
+const char *fc_statements_iri(const struct fc_statements *statements, struct fc_arena *arena,
+                              const char *text);
+
+/* The values of a property, by its IRI or by its local name in any namespace. `node` may be NULL.
+ */
+const struct fc_stmt_value *fc_stmt_values(const struct fc_stmt_node *node, const char *iri);
+const struct fc_stmt_value *fc_stmt_values_named(const struct fc_stmt_node *node,
+                                                 const char *local);
+bool fc_stmt_has_type_named(const struct fc_stmt_node *node, const char *local);
+/* A literal's text or a node's id. NULL for NULL, a list or a blank node. */
+const char *fc_stmt_text(const struct fc_stmt_value *value);
+
+#endif

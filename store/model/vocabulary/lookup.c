@@ -1,0 +1,142 @@
+/* Looks names up in the hash table that compile.c makes of the vocabularies. */
+#include "store/model/vocabulary/compiled.h"
+#include "store/model/vocabulary/tables.h"
+#include "store/util/ascii.h"
+
+#define ADDRESS(name) &fc_vocabulary_##name,
+static const struct fc_vocabulary *const vocabularies[] = {FC_VOCABULARIES(ADDRESS)};
+#undef ADDRESS
+
+enum { VOCABULARIES = sizeof vocabularies / sizeof vocabularies[0], FALLBACK = VOCABULARIES - 1 };
+
+const struct fc_vocabulary *fc_vocabulary_at(size_t number)
+{
+    return number < VOCABULARIES ? vocabularies[number] : NULL;
+}
+
+static bool is_similar(const struct fc_vocabulary_slot *slot, const char *name)
+{
+    const char *own = slot->name;
+    const char *end = own + slot->len;
+    for (;; own++, name++) {
+        while (own < end && fc_vocabulary_is_separator(*own)) {
+            own++;
+        }
+        while (fc_vocabulary_is_separator(*name)) {
+            name++;
+        }
+        if (own == end || *name == '\0' || (*own | 0x20) != (*name | 0x20)) {
+            return own == end && *name == '\0';
+        }
+    }
+}
+
+static unsigned vocabulary_of(const struct fc_stmt_name *name, size_t local_len)
+{
+    const char *iri = name->iri;
+    if (!iri || strncmp(iri, "http", 4) != 0) {
+        return FALLBACK;
+    }
+    iri += iri[4] == 's' ? 5 : 4;
+    size_t len = strlen(iri);
+    if (iri[0] != ':' || len <= local_len) {
+        return FALLBACK;
+    }
+    iri++;
+    len -= local_len + 1;
+    for (size_t i = 0; fc_vocabulary_namespaces[i].text; i++) {
+        const struct fc_vocabulary_namespace *known = &fc_vocabulary_namespaces[i];
+        if ((known->versioned ? known->len <= len : known->len == len) &&
+            known->text[known->len - 2] == iri[known->len - 2] &&
+            memcmp(known->text, iri, known->len) == 0) {
+            return known->vocabulary;
+        }
+    }
+    return FALLBACK;
+}
+
+/* How well a row of the tables matches a name; the best comes first. */
+enum match { OWN, OWN_SIMILAR, BY_NAME, BY_SIMILAR_NAME, BY_PLAIN_NAME, NO_MATCH };
+
+static enum match match_of(const struct fc_vocabulary_slot *slot, unsigned vocabulary,
+                           const char *name, size_t len)
+{
+    bool own = slot->vocabulary == vocabulary && vocabulary != FALLBACK;
+    if (!own && slot->vocabulary != FALLBACK && !vocabularies[slot->vocabulary]->plain) {
+        return NO_MATCH;
+    }
+    bool exact = slot->len == len && memcmp(slot->name, name, len) == 0;
+    if (!exact && !is_similar(slot, name)) {
+        return NO_MATCH;
+    }
+    if (own) {
+        return exact ? OWN : OWN_SIMILAR;
+    }
+    if (slot->vocabulary == FALLBACK) {
+        return exact ? BY_NAME : BY_SIMILAR_NAME;
+    }
+    return BY_PLAIN_NAME;
+}
+
+static const struct fc_vocabulary_slot *find(const struct fc_stmt_name *name, bool is_class,
+                                             bool *misspelt)
+{
+    size_t len = strlen(name->local);
+    uint32_t hash = fc_vocabulary_hash(name->local, len, is_class);
+    unsigned vocabulary = VOCABULARIES; /* not needed unless a table has the name */
+    const struct fc_vocabulary_slot *found = NULL;
+    enum match best = NO_MATCH;
+    for (size_t at = fc_vocabulary_first_slot(hash); fc_vocabulary_slots[at].name && best != OWN;
+         at = (at + 1) % FC_VOCABULARY_SLOTS) {
+        const struct fc_vocabulary_slot *slot = &fc_vocabulary_slots[at];
+        if (slot->hash == hash && vocabulary == VOCABULARIES) {
+            vocabulary = vocabulary_of(name, len);
+        }
+        enum match match =
+            slot->hash == hash ? match_of(slot, vocabulary, name->local, len) : NO_MATCH;
+        if (match < best) {
+            best = match;
+            found = slot;
+        }
+    }
+    *misspelt = found && best != OWN && vocabularies[vocabulary]->complete;
+    return found;
+}
+
+struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *name)
+{
+    bool misspelt;
+    const struct fc_vocabulary_slot *slot = find(name, false, &misspelt);
+    if (!slot) {
+        return (struct fc_property_meaning){.property = FC_PROP_OTHER};
+    }
+    /* Names of plain JSON rank after the fallback table, whichever table has them. */
+    unsigned group = !name->iri && slot->vocabulary != FALLBACK ? VOCABULARIES : slot->vocabulary;
+    return (struct fc_property_meaning){(enum fc_property)slot->meaning,
+                                        (uint16_t)(group * FC_VOCABULARY_RANKS + slot->position),
+                                        misspelt && slot->meaning > FC_PROP_IGNORED};
+}
+
+enum fc_class fc_vocabulary_class(const struct fc_stmt_name *name)
+{
+    /* Gaia-X has hundreds of subclasses that are named after their parents. */
+    static const struct fc_vocabulary_row endings[] = {
+        {FC_CLASS_SERVICE, "ServiceOffering"},  {FC_CLASS_RESOURCE, "Resource"},
+        {FC_CLASS_RESOURCE, "Image"},           {FC_CLASS_CLAIM, "RegistrationNumber"},
+        {FC_CLASS_CLAIM, "TermsAndConditions"},
+    };
+    bool misspelt;
+    const struct fc_vocabulary_slot *slot = find(name, true, &misspelt);
+    if (slot) {
+        return (enum fc_class)slot->meaning;
+    }
+    size_t len = strlen(name->local);
+    for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
+        size_t ending = strlen(endings[i].names);
+        if (len >= ending &&
+            fc_ascii_eq(fc_span(name->local + len - ending, ending), endings[i].names)) {
+            return (enum fc_class)endings[i].meaning;
+        }
+    }
+    return FC_CLASS_UNKNOWN;
+}

@@ -1,0 +1,150 @@
+/* The meanings that the vocabularies' properties and classes are mapped to. */
+#ifndef FC_STORE_MODEL_VOCABULARY_TERMS_H
+#define FC_STORE_MODEL_VOCABULARY_TERMS_H
+
+/* X(id, name in the manual). */
+#define FC_PROPERTY_TABLE(X)                                                                       \
+    X(OTHER, "searched, but not shown")                                                            \
+    X(IGNORED, "not searched")                                                                     \
+    X(TYPE, "class")                                                                               \
+    X(SECTION, "object whose members count as the subject's")                                      \
+    X(LEGAL_NAME, "legal name")                                                                    \
+    X(TITLE, "title")                                                                              \
+    X(LABEL, "label")                                                                              \
+    X(ALTERNATIVE_TITLE, "alternative title")                                                      \
+    X(DESCRIPTION, "description")                                                                  \
+    X(KEYWORD, "keyword")                                                                          \
+    X(KEYWORD_LIST, "keywords, as a list or separated by commas")                                  \
+    X(THEME, "theme")                                                                              \
+    X(HVD_CATEGORY, "high-value category")                                                         \
+    X(IDENTIFIER, "identifier")                                                                    \
+    X(SOURCE, "source")                                                                            \
+    X(VERSION, "version")                                                                          \
+    X(LANGUAGE, "language")                                                                        \
+    X(VALUE, "value of an object")                                                                 \
+    X(URL, "URL of an object")                                                                     \
+    X(PROVIDER, "provider")                                                                        \
+    X(PUBLISHER, "publisher")                                                                      \
+    X(PARTY, "party with a role")                                                                  \
+    X(ROLE, "role")                                                                                \
+    X(OWNER, "provider, if there is no publisher")                                                 \
+    X(CREATOR, "creator")                                                                          \
+    X(CONTACT, "contact")                                                                          \
+    X(CONTACT_NAME, "name of a contact")                                                           \
+    X(EMAIL, "email address")                                                                      \
+    X(PHONE, "phone number")                                                                       \
+    X(ADDRESS, "postal address")                                                                   \
+    X(COUNTRY, "country")                                                                          \
+    X(STREET, "street")                                                                            \
+    X(POSTCODE, "postcode")                                                                        \
+    X(LOCALITY, "town")                                                                            \
+    X(REGISTRATION, "registration number")                                                         \
+    X(DISTRIBUTION, "distribution")                                                                \
+    X(SERVICE, "service that gives access")                                                        \
+    X(SERVES, "dataset that a service gives access to")                                            \
+    X(PART, "resource that it consists of")                                                        \
+    X(ENDPOINT, "endpoint")                                                                        \
+    X(API_DESCRIPTION, "API description")                                                          \
+    X(HOST, "host of an endpoint")                                                                 \
+    X(ACCESS_URL, "access URL")                                                                    \
+    X(DOWNLOAD_URL, "download URL")                                                                \
+    X(LANDING_PAGE, "landing page")                                                                \
+    X(HOMEPAGE, "home page")                                                                       \
+    X(PAGE, "related page")                                                                        \
+    X(DOCUMENTATION, "documentation")                                                              \
+    X(FORMAT, "format")                                                                            \
+    X(MEDIA_TYPE, "media type")                                                                    \
+    X(SIZE, "file size")                                                                           \
+    X(LICENSE, "licence")                                                                          \
+    X(RIGHTS, "rights")                                                                            \
+    X(ACCESS_RIGHTS, "access rights")                                                              \
+    X(TERMS, "terms and conditions")                                                               \
+    X(LEGISLATION, "legislation")                                                                  \
+    X(CERTIFICATION, "certification")                                                              \
+    X(STANDARD, "standard")                                                                        \
+    X(AUDIENCE, "audience")                                                                        \
+    X(DATA_PROTECTION, "data protection law")                                                      \
+    X(PERSONAL_DATA, "contains personal data")                                                     \
+    X(OFFER, "object with a price")                                                                \
+    X(PRICE, "price")                                                                              \
+    X(CURRENCY, "currency")                                                                        \
+    X(PRICE_UNIT, "unit of the price")                                                             \
+    X(PRICE_TYPE, "price type")                                                                    \
+    X(PRICING, "pricing information")                                                              \
+    X(FREE, "free of charge")                                                                      \
+    X(HOSTING, "where the data is stored")                                                         \
+    X(LOCATION, "location")                                                                        \
+    X(HOSTED_ON, "resource that hosts it")                                                         \
+    X(PLACE, "place covered")                                                                      \
+    X(GEOMETRY, "geometry")                                                                        \
+    X(CENTROID, "centre of a place")                                                               \
+    X(LATITUDE, "latitude")                                                                        \
+    X(LONGITUDE, "longitude")                                                                      \
+    X(PERIOD, "time covered")                                                                      \
+    X(START, "start of a period")                                                                  \
+    X(END, "end of a period")                                                                      \
+    X(INSTANT, "date of an instant")                                                               \
+    X(YEARS, "years of a duration")                                                                \
+    X(MONTHS, "months of a duration")                                                              \
+    X(WEEKS, "weeks of a duration")                                                                \
+    X(DAYS, "days of a duration")                                                                  \
+    X(HOURS, "hours of a duration")                                                                \
+    X(FREQUENCY, "update frequency")                                                               \
+    X(ISSUED, "issued")                                                                            \
+    X(RELEASED, "issued, if there is no such date")                                                \
+    X(MODIFIED, "modified")                                                                        \
+    X(VALIDITY, "period of validity")                                                              \
+    X(VALID_FROM, "valid from")                                                                    \
+    X(VALID_UNTIL, "valid until")                                                                  \
+    X(POLICY, "policy")                                                                            \
+    X(POLICY_ID, "identifier of a policy")                                                         \
+    X(PERMISSION, "permission")                                                                    \
+    X(PROHIBITION, "prohibition")                                                                  \
+    X(OBLIGATION, "obligation")                                                                    \
+    X(ACTION, "action of a rule")                                                                  \
+    X(CONSTRAINT, "constraint")                                                                    \
+    X(LEFT_OPERAND, "left operand")                                                                \
+    X(OPERATOR, "operator")                                                                        \
+    X(RIGHT_OPERAND, "right operand")                                                              \
+    X(UNIT, "unit of an amount")                                                                   \
+    X(ISSUER, "issuer of a credential")                                                            \
+    X(CREDENTIAL_SUBJECT, "subject of a credential")                                               \
+    X(STATUS, "status of a credential")                                                            \
+    X(STATUS_PURPOSE, "purpose of a status")                                                       \
+    X(STATUS_LIST, "status list")                                                                  \
+    X(STATUS_INDEX, "index in a status list")                                                      \
+    X(STATUS_SIZE, "bits of a status")
+
+enum fc_property {
+#define FC_PROPERTY_ID(id, name) FC_PROP_##id,
+    FC_PROPERTY_TABLE(FC_PROPERTY_ID)
+#undef FC_PROPERTY_ID
+        FC_PROP_COUNT
+};
+
+/* X(id, kind of entry, rank, defined by DCAT). A document is about its subject of the lowest rank:
+ * what is offered comes before who offers it, and that before statements about either. */
+#define FC_CLASS_TABLE(X)                                                                          \
+    X(SERVICE, "service", 1, false)                                                                \
+    X(CATALOG, "dataset", 2, true)                                                                 \
+    X(DATASET, "dataset", 3, true)                                                                 \
+    X(DATA_PRODUCT, "dataset", 3, false)                                                           \
+    X(DATA_SERVICE, "data service", 4, true)                                                       \
+    X(CONNECTOR, "data service", 4, false)                                                         \
+    X(API, "data service", 4, false)                                                               \
+    X(RESOURCE, "resource", 5, false)                                                              \
+    X(PRODUCT, "service", 6, false)                                                                \
+    X(ACCESS_POINT, "resource", 6, false)                                                          \
+    X(PARTICIPANT, "participant", 7, false)                                                        \
+    X(COMPLIANCE, "compliance", 8, false)                                                          \
+    X(CATALOG_PART, "other", 9, true)                                                              \
+    X(CLAIM, "credential", 10, false)                                                              \
+    X(UNKNOWN, "other", 9, false)
+
+enum fc_class {
+#define FC_CLASS_ID(id, ...) FC_CLASS_##id,
+    FC_CLASS_TABLE(FC_CLASS_ID)
+#undef FC_CLASS_ID
+};
+
+#endif

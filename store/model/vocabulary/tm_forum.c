@@ -1,0 +1,40 @@
+/* TM Forum product offerings (TMF620), as plain JSON or as the NGSI-LD entities of DOME. */
+#include "store/model/vocabulary/tables.h"
+
+static const struct fc_vocabulary_row tm_forum_properties[] = {
+    {FC_PROP_SECTION, "productSpecification"},
+    {FC_PROP_TITLE, "name"},
+    {FC_PROP_DESCRIPTION, "description"},
+    {FC_PROP_THEME, "category"},
+    {FC_PROP_IDENTIFIER, "productNumber"},
+    {FC_PROP_PARTY, "relatedParty"},
+    {FC_PROP_ROLE, "role"},
+    {FC_PROP_VALUE, "value amount partyOrPartyRole"},
+    {FC_PROP_LEGAL_NAME, "tradingName"},
+    {FC_PROP_OWNER, "brand"},
+    {FC_PROP_TERMS, "productOfferingTerm"},
+    {FC_PROP_AUDIENCE, "marketSegment"},
+    {FC_PROP_OFFER, "productOfferingPrice"},
+    {FC_PROP_PRICE, "price taxIncludedAmount dutyFreeAmount"},
+    {FC_PROP_PRICE_UNIT, "recurringChargePeriodType recurringChargePeriod unitOfMeasure"},
+    {FC_PROP_PLACE, "place"},
+    {FC_PROP_MODIFIED, "lastUpdate"},
+    {FC_PROP_VALIDITY, "validFor"},
+    {FC_PROP_START, "startDateTime"},
+    {FC_PROP_END, "endDateTime"},
+    {FC_PROP_IGNORED, "href @referredType @schemaLocation @baseType referredType "
+                      "valueType"},
+    {0},
+};
+static const struct fc_vocabulary_row tm_forum_classes[] = {
+    {FC_CLASS_SERVICE, "ProductOffering BundledProductOffering SimpleProductOffering"},
+    {FC_CLASS_PRODUCT, "ProductSpecification"},
+    {0},
+};
+const struct fc_vocabulary fc_vocabulary_tm_forum = {
+    .title = "TM Forum",
+    .namespaces = "//www.tmforum.org/* //uri.etsi.org/ngsi-ld/*",
+    .properties = tm_forum_properties,
+    .classes = tm_forum_classes,
+    .plain = true,
+};

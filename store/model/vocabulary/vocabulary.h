@@ -1,0 +1,36 @@
+/* Maps properties and classes to their meanings, with one table for each vocabulary. A name without
+ * an IRI, or in a namespace without a table, is looked up in the fallback table. */
+#ifndef FC_STORE_MODEL_VOCABULARY_VOCABULARY_H
+#define FC_STORE_MODEL_VOCABULARY_VOCABULARY_H
+
+#include "store/model/document/statements.h"
+#include "store/model/vocabulary/terms.h"
+
+struct fc_vocabulary_row {
+    int meaning;       /* enum fc_property or enum fc_class */
+    const char *names; /* local names between spaces, the preferred first; NULL ends the table */
+};
+
+struct fc_vocabulary {
+    const char *title;
+    /* Between spaces and without "http:" or "https:". A final "*" matches every version. */
+    const char *namespaces;
+    const struct fc_vocabulary_row *properties, *classes; /* either may be NULL */
+    bool complete; /* the table has all of its properties: any other name is a misspelling */
+    bool plain;    /* it is also written as plain JSON, so its names extend the fallback table */
+};
+
+/* In order of preference. The last one is the fallback table; NULL after that. */
+const struct fc_vocabulary *fc_vocabulary_at(size_t number);
+
+struct fc_property_meaning {
+    enum fc_property property;
+    uint16_t rank; /* among properties of the same meaning, the lowest is preferred */
+    bool misspelt; /* its vocabulary does not define it, but the intention is clear */
+};
+
+/* Both are thread-safe and take constant time. */
+struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *name);
+enum fc_class fc_vocabulary_class(const struct fc_stmt_name *name);
+
+#endif

@@ -1,0 +1,233 @@
+#include "store/rdf/shacl/compile/reader.h"
+
+#include <stdlib.h>
+
+#include "store/rdf/graph/names.h"
+#include "store/util/append.h"
+
+enum { ITEMS = 1000 * 1000, ITEMS_PER_STATEMENT = 8 };
+
+#define COMPONENT_ROW(name, label, parameter) FC_SHACL_NS parameter,
+#define WORD_ROW(name, text)                  FC_SHACL_NS text,
+static const char *const word_iris[FC_SH_WORDS] = {FC_SHACL_COMPONENT_TABLE(COMPONENT_ROW)
+                                                       FC_SHACL_WORD_TABLE(WORD_ROW)};
+
+enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader, struct fc_shacl_shapes *shapes)
+{
+    const struct fc_rdf *rdf = shapes->graph;
+    size_t terms = fc_rdf_term_count(rdf);
+    *reader = (struct fc_shacl_reader){.shapes = shapes,
+                                       .terms = calloc(terms + 1, sizeof *reader->terms),
+                                       .first = fc_rdf_find_iri(rdf, FC_RDF_NS "first"),
+                                       .rest = fc_rdf_find_iri(rdf, FC_RDF_NS "rest"),
+                                       .nil = fc_rdf_find_iri(rdf, FC_RDF_NS "nil")};
+    if (!reader->terms || fc_shacl_graph_index(&reader->graph, rdf) != FC_OK) {
+        return FC_E_NOMEM;
+    }
+    for (size_t i = 0; i < terms; i++) {
+        reader->terms[i].parent = reader->terms[i].component = FC_RDF_NONE;
+    }
+    for (size_t i = 0; i < FC_SH_WORDS; i++) {
+        reader->words[i] = fc_rdf_find_iri(rdf, word_iris[i]);
+    }
+    reader->items_left = ITEMS + ITEMS_PER_STATEMENT * reader->graph.all.count;
+    return fc_shacl_graph_invert(&reader->graph);
+}
+
+void fc_shacl_reader_finish(struct fc_shacl_reader *reader)
+{
+    fc_shacl_graph_finish(&reader->graph);
+    fc_buf_finish(&reader->problem);
+    free(reader->terms);
+}
+
+void *fc_shacl_reader_take(struct fc_shacl_reader *reader, size_t count, size_t item_bytes)
+{
+    void *memory = fc_arena_take(&reader->shapes->arena, count * item_bytes);
+    reader->failed |= !memory;
+    return memory ? memset(memory, 0, count * item_bytes) : NULL;
+}
+
+bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int word, const char *problem,
+                            fc_rdf_id value)
+{
+    struct fc_buf *out = &reader->problem;
+    if (out->len > 0) {
+        return false;
+    }
+    fc_buf_text(out, "sh:");
+    fc_buf_text(out, word_iris[word] + strlen(FC_SHACL_NS));
+    fc_buf_text(out, " ");
+    fc_buf_text(out, problem);
+    if (value != FC_RDF_NONE) {
+        struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, value);
+        fc_buf_text(out, term.kind == FC_RDF_BLANK ? ", not a blank node" : ", not ");
+        if (term.kind != FC_RDF_BLANK) {
+            fc_shacl_term_put(out, &term);
+        }
+    }
+    reader->failed |= out->failed;
+    return false;
+}
+
+bool fc_shacl_reader_spend(struct fc_shacl_reader *reader, int word, uint64_t items)
+{
+    if (items > reader->items_left) {
+        return fc_shacl_reader_reject(
+            reader, word, "exceeds the work limit for compiling one set of shapes", FC_RDF_NONE);
+    }
+    reader->items_left -= items;
+    return true;
+}
+
+struct fc_shacl_range fc_shacl_read_all(const struct fc_shacl_reader *reader, fc_rdf_id subject,
+                                        int word)
+{
+    return fc_shacl_graph_from(&reader->graph, subject, reader->words[word]);
+}
+
+fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, int word)
+{
+    struct fc_shacl_range values = fc_shacl_read_all(reader, subject, word);
+    if (values.count > 1) {
+        fc_shacl_reader_reject(reader, word, "must not have several values", FC_RDF_NONE);
+    }
+    return values.count == 1 ? values.at[0].o : FC_RDF_NONE;
+}
+
+/* SHACL names only the literal true, and W3C's tests require that "1" does not count. */
+bool fc_shacl_read_flag(struct fc_shacl_reader *reader, int word, fc_rdf_id value)
+{
+    struct fc_xsd_value parsed;
+    if (value == FC_RDF_NONE) {
+        return false;
+    }
+    struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, value);
+    if (!fc_xsd_parse(&term, &parsed) || parsed.kind != FC_XSD_BOOLEAN) {
+        return fc_shacl_reader_reject(reader, word, "must be true or false without quotes", value);
+    }
+    return term.text.data[0] == 't';
+}
+
+/* The rest of a list; FC_RDF_NONE: `cell` is not a list cell. */
+static fc_rdf_id list_rest(const struct fc_shacl_reader *reader, fc_rdf_id cell)
+{
+    struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->first);
+    struct fc_shacl_range rest = fc_shacl_graph_from(&reader->graph, cell, reader->rest);
+    return first.count == 1 && rest.count == 1 ? rest.at[0].o : FC_RDF_NONE;
+}
+
+bool fc_shacl_read_list(struct fc_shacl_reader *reader, int word, fc_rdf_id head,
+                        struct fc_shacl_list *list)
+{
+    size_t count = 0;
+    fc_rdf_id checkpoint = head; /* Brent's cycle detection */
+    *list = (struct fc_shacl_list){0};
+    for (fc_rdf_id cell = head; cell != reader->nil; count++) {
+        checkpoint = (count & (count - 1)) == 0 ? cell : checkpoint;
+        cell = list_rest(reader, cell);
+        if (cell == FC_RDF_NONE || cell == checkpoint) {
+            bool named = count == 0 && fc_rdf_kind(reader->graph.rdf, head) != FC_RDF_BLANK;
+            return fc_shacl_reader_reject(reader, word, "must be a well-formed RDF list",
+                                          named && cell == FC_RDF_NONE ? head : FC_RDF_NONE);
+        }
+        if (!fc_shacl_reader_spend(reader, word, 1)) {
+            return false;
+        }
+    }
+    fc_rdf_id *ids = fc_shacl_reader_take(reader, count, sizeof *ids);
+    for (size_t i = 0; ids && i < count; i++, head = list_rest(reader, head)) {
+        ids[i] = fc_shacl_graph_from(&reader->graph, head, reader->first).at[0].o;
+    }
+    *list = (struct fc_shacl_list){ids, ids ? count : 0};
+    return ids != NULL;
+}
+
+/* Finds the kind of a path that is a blank node, and the nodes of its parts. */
+static bool read_operator(struct fc_shacl_reader *reader, fc_rdf_id node,
+                          enum fc_shacl_path_kind *kind, struct fc_shacl_list *parts)
+{
+    static const struct {
+        int word;
+        enum fc_shacl_path_kind kind;
+    } operators[] = {{FC_SH_ALTERNATIVE_PATH, FC_SHACL_PATH_ALTERNATIVE},
+                     {FC_SH_INVERSE_PATH, FC_SHACL_PATH_INVERSE},
+                     {FC_SH_ZERO_OR_MORE_PATH, FC_SHACL_PATH_ZERO_OR_MORE},
+                     {FC_SH_ONE_OR_MORE_PATH, FC_SHACL_PATH_ONE_OR_MORE},
+                     {FC_SH_ZERO_OR_ONE_PATH, FC_SHACL_PATH_ZERO_OR_ONE}};
+    size_t found = 0;
+    if (fc_shacl_graph_from(&reader->graph, node, reader->first).count > 0) {
+        *kind = FC_SHACL_PATH_SEQUENCE;
+        return fc_shacl_read_list(reader, FC_SH_PATH, node, parts);
+    }
+    for (size_t i = 0; i < sizeof operators / sizeof *operators; i++) {
+        struct fc_shacl_range values = fc_shacl_read_all(reader, node, operators[i].word);
+        found += values.count;
+        if (values.count > 0) {
+            *kind = operators[i].kind;
+            *parts = (struct fc_shacl_list){&values.at[0].o, 1};
+        }
+    }
+    if (found != 1) {
+        return fc_shacl_reader_reject(
+            reader, FC_SH_PATH, "has a blank node that is not a list or exactly one path operator",
+            FC_RDF_NONE);
+    }
+    return *kind != FC_SHACL_PATH_ALTERNATIVE ||
+           fc_shacl_read_list(reader, FC_SH_ALTERNATIVE_PATH, parts->ids[0], parts);
+}
+
+static bool read_part(struct fc_shacl_reader *reader, fc_rdf_id node, unsigned depth, size_t *total,
+                      struct fc_shacl_path *path)
+{
+    struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, node);
+    struct fc_shacl_list parts = {0};
+    *path = (struct fc_shacl_path){.kind = FC_SHACL_PATH_PREDICATE, .id = node};
+    if (term.kind == FC_RDF_LITERAL || node == reader->nil) {
+        return fc_shacl_reader_reject(reader, FC_SH_PATH, "must be an IRI or a path", node);
+    }
+    if (term.kind == FC_RDF_IRI) {
+        path->predicate = term;
+        return true;
+    }
+    if (!read_operator(reader, node, &path->kind, &parts) ||
+        !fc_shacl_reader_spend(reader, FC_SH_PATH, parts.count)) {
+        return false;
+    }
+    *total += parts.count;
+    _Static_assert(FC_SHACL_PATH_DEPTH_MAX == 32 && FC_SHACL_PATH_PARTS_MAX == 1024,
+                   "the message states the limits");
+    if (depth >= FC_SHACL_PATH_DEPTH_MAX || *total > FC_SHACL_PATH_PARTS_MAX) {
+        return fc_shacl_reader_reject(reader, FC_SH_PATH,
+                                      "contains itself, or has over 32 levels or 1,024 parts",
+                                      FC_RDF_NONE);
+    }
+    if (parts.count == 0) {
+        return fc_shacl_reader_reject(reader, FC_SH_PATH, "has an empty list", FC_RDF_NONE);
+    }
+    struct fc_shacl_path *read = fc_shacl_reader_take(reader, parts.count, sizeof *read);
+    for (size_t i = 0; read && i < parts.count; i++) {
+        if (!read_part(reader, parts.ids[i], depth + 1, total, &read[i])) {
+            return false;
+        }
+    }
+    path->parts = read;
+    path->part_count = parts.count;
+    return read != NULL;
+}
+
+bool fc_shacl_read_path(struct fc_shacl_reader *reader, fc_rdf_id node, struct fc_shacl_path *path)
+{
+    size_t total = 0;
+    return read_part(reader, node, 0, &total, path);
+}
+
+const struct fc_shacl_shape *fc_shacl_read_reference(struct fc_shacl_reader *reader, int word,
+                                                     fc_rdf_id value)
+{
+    if (!reader->terms[value].is_shape) {
+        fc_shacl_reader_reject(reader, word, "must refer to a shape", value);
+        return NULL;
+    }
+    return &reader->shapes->list[reader->terms[value].shape];
+}

@@ -1,0 +1,100 @@
+/* Reads a shapes graph during compilation: properties, lists, paths and constraints. */
+#ifndef FC_STORE_RDF_SHACL_COMPILE_READER_H
+#define FC_STORE_RDF_SHACL_COMPILE_READER_H
+
+#include "store/rdf/shacl/compiled.h"
+
+enum { FC_SHACL_PATH_DEPTH_MAX = 32, FC_SHACL_PATH_PARTS_MAX = 1024 };
+
+/* The SHACL properties that are not the main parameter of a component. */
+#define FC_SHACL_WORD_TABLE(X)                                                                     \
+    X(TARGET_NODE, "targetNode")                                                                   \
+    X(TARGET_CLASS, "targetClass")                                                                 \
+    X(TARGET_SUBJECTS_OF, "targetSubjectsOf")                                                      \
+    X(TARGET_OBJECTS_OF, "targetObjectsOf")                                                        \
+    X(TARGET, "target")                                                                            \
+    X(SPARQL, "sparql")                                                                            \
+    X(JS, "js")                                                                                    \
+    X(EXPRESSION, "expression")                                                                    \
+    X(PROPERTY, "property")                                                                        \
+    X(QUALIFIED_VALUE_SHAPE, "qualifiedValueShape")                                                \
+    X(QUALIFIED_DISJOINT, "qualifiedValueShapesDisjoint")                                          \
+    X(PATH, "path")                                                                                \
+    X(ALTERNATIVE_PATH, "alternativePath")                                                         \
+    X(INVERSE_PATH, "inversePath")                                                                 \
+    X(ZERO_OR_MORE_PATH, "zeroOrMorePath")                                                         \
+    X(ONE_OR_MORE_PATH, "oneOrMorePath")                                                           \
+    X(ZERO_OR_ONE_PATH, "zeroOrOnePath")                                                           \
+    X(FLAGS, "flags")                                                                              \
+    X(IGNORED_PROPERTIES, "ignoredProperties")                                                     \
+    X(DEACTIVATED, "deactivated")                                                                  \
+    X(SEVERITY, "severity")                                                                        \
+    X(MESSAGE, "message")                                                                          \
+    X(NAME, "name")                                                                                \
+    X(DESCRIPTION, "description")                                                                  \
+    X(ORDER, "order")                                                                              \
+    X(GROUP, "group")                                                                              \
+    X(DEFAULT_VALUE, "defaultValue")                                                               \
+    X(PARAMETER, "parameter")                                                                      \
+    X(OPTIONAL, "optional")
+
+/* A word is one of these properties, or a component, which stands for its main parameter. */
+enum {
+    FC_SH_LAST_COMPONENT = FC_SHACL_QUALIFIED_MAX_COUNT,
+#define FC_SHACL_WORD_ENUM(name, text) FC_SH_##name,
+    FC_SHACL_WORD_TABLE(FC_SHACL_WORD_ENUM)
+#undef FC_SHACL_WORD_ENUM
+        FC_SH_WORDS
+};
+
+struct fc_shacl_list {
+    const fc_rdf_id *ids;
+    size_t count;
+};
+/* What is known about one term of the shapes graph. */
+struct fc_shacl_term_info {
+    bool is_shape, is_class, is_listed;
+    uint32_t shape;      /* its index, if it is a shape */
+    fc_rdf_id parent;    /* a shape that refers to it; FC_RDF_NONE */
+    fc_rdf_id component; /* the custom component whose parameter it is; FC_RDF_NONE */
+    const struct fc_shacl_constraint *in; /* the sh:in with this list, which shapes may share */
+};
+struct fc_shacl_reader {
+    struct fc_shacl_shapes *shapes;
+    struct fc_shacl_graph graph;
+    struct fc_shacl_term_info *terms;
+    fc_rdf_id words[FC_SH_WORDS], first, rest, nil;
+    uint64_t items_left;   /* bounds the work on patterns and on shared lists and paths */
+    struct fc_buf problem; /* why the current shape is malformed; empty: it is not */
+    bool failed;           /* sticky: out of memory */
+};
+
+/* FC_E_NOMEM. Always finish it. */
+FC_MUST_USE enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader,
+                                             struct fc_shacl_shapes *shapes);
+void fc_shacl_reader_finish(struct fc_shacl_reader *reader);
+/* Zeroed memory that lives as long as the shapes; NULL sets `failed`. */
+void *fc_shacl_reader_take(struct fc_shacl_reader *reader, size_t count, size_t item_bytes);
+
+/* Records the first problem of a shape, as "sh:WORD PROBLEM, not VALUE". `value` may be
+ * FC_RDF_NONE. Returns false. */
+bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int word, const char *problem,
+                            fc_rdf_id value);
+/* Spends `items_left`; if there are too few, rejects the shape. */
+bool fc_shacl_reader_spend(struct fc_shacl_reader *reader, int word, uint64_t items);
+
+struct fc_shacl_range fc_shacl_read_all(const struct fc_shacl_reader *reader, fc_rdf_id subject,
+                                        int word);
+/* The only value, or FC_RDF_NONE. Several values are a problem. */
+fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, int word);
+/* Whether `value`, which may be FC_RDF_NONE, is true. Anything but a boolean is a problem. */
+bool fc_shacl_read_flag(struct fc_shacl_reader *reader, int word, fc_rdf_id value);
+/* These return false after a problem, or when out of memory. */
+bool fc_shacl_read_list(struct fc_shacl_reader *reader, int word, fc_rdf_id head,
+                        struct fc_shacl_list *list);
+bool fc_shacl_read_path(struct fc_shacl_reader *reader, fc_rdf_id node, struct fc_shacl_path *path);
+/* The shape that a value of `word` names; NULL after a problem. */
+const struct fc_shacl_shape *fc_shacl_read_reference(struct fc_shacl_reader *reader, int word,
+                                                     fc_rdf_id value);
+
+#endif

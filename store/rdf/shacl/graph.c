@@ -1,0 +1,155 @@
+#include "store/rdf/shacl/graph.h"
+
+#include "store/rdf/graph/names.h"
+#include "store/util/reserve.h"
+#include "store/util/sorted.h"
+
+enum { SCANNED = 64 }; /* up to this many statements, a scan beats comparing predicates by text */
+
+static void drop_inverse(struct fc_shacl_graph *graph)
+{
+    free(graph->by_object);
+    free(graph->object_starts);
+    graph->by_object = NULL;
+    graph->object_starts = NULL;
+}
+
+enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph, const struct fc_rdf *rdf)
+{
+    size_t terms = fc_rdf_term_count(rdf), at = 0;
+    drop_inverse(graph);
+    if (!fc_reserve(graph->starts, graph->starts_cap, terms + 1, 256)) {
+        return FC_E_NOMEM;
+    }
+    graph->rdf = rdf;
+    graph->terms = (uint32_t)terms;
+    graph->all.at = fc_rdf_all(rdf, &graph->all.count);
+    graph->type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
+    graph->subclass_of = fc_rdf_find_iri(rdf, FC_SHACL_RDFS "subClassOf");
+    for (size_t id = 0; id <= terms; id++) {
+        while (at < graph->all.count && graph->all.at[at].s < id) {
+            at++;
+        }
+        graph->starts[id] = at;
+    }
+    return FC_OK;
+}
+
+/* Stable counting sort by object or predicate. `starts` has terms + 2 slots. */
+static void distribute(const struct fc_shacl_graph *graph, const struct fc_rdf_triple *from,
+                       bool by_object, struct fc_rdf_triple *to, size_t *starts)
+{
+    size_t slots = (size_t)graph->terms + 2;
+    memset(starts, 0, slots * sizeof *starts);
+    for (size_t i = 0; i < graph->all.count; i++) {
+        starts[(size_t)(by_object ? from[i].o : from[i].p) + 2]++;
+    }
+    for (size_t i = 1; i < slots; i++) {
+        starts[i] += starts[i - 1];
+    }
+    for (size_t i = 0; i < graph->all.count; i++) {
+        to[starts[(size_t)(by_object ? from[i].o : from[i].p) + 1]++] = from[i];
+    }
+}
+
+enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph)
+{
+    if (graph->by_object) {
+        return FC_OK;
+    }
+    struct fc_rdf_triple *by_predicate = calloc(graph->all.count + 1, sizeof *by_predicate);
+    graph->by_object = calloc(graph->all.count + 1, sizeof *graph->by_object);
+    graph->object_starts = calloc((size_t)graph->terms + 2, sizeof *graph->object_starts);
+    bool allocated = by_predicate && graph->by_object && graph->object_starts;
+    if (allocated) {
+        distribute(graph, graph->all.at, false, by_predicate, graph->object_starts);
+        distribute(graph, by_predicate, true, graph->by_object, graph->object_starts);
+    } else {
+        drop_inverse(graph);
+    }
+    free(by_predicate);
+    return allocated ? FC_OK : FC_E_NOMEM;
+}
+
+void fc_shacl_graph_finish(struct fc_shacl_graph *graph)
+{
+    drop_inverse(graph);
+    free(graph->starts);
+    *graph = (struct fc_shacl_graph){0};
+}
+
+struct fc_shacl_range fc_shacl_graph_about(const struct fc_shacl_graph *graph, fc_rdf_id s)
+{
+    if (s >= graph->terms || graph->starts[s] == graph->starts[s + 1]) {
+        return (struct fc_shacl_range){0};
+    }
+    return (struct fc_shacl_range){graph->all.at + graph->starts[s],
+                                   graph->starts[s + 1] - graph->starts[s]};
+}
+
+static bool sorts_before(const struct fc_rdf *rdf, fc_rdf_id a, fc_rdf_id b)
+{
+    return a != b && fc_span_cmp(fc_rdf_term(rdf, a).text, fc_rdf_term(rdf, b).text) < 0;
+}
+
+struct fc_shacl_range fc_shacl_graph_from(const struct fc_shacl_graph *graph, fc_rdf_id s,
+                                          fc_rdf_id p)
+{
+    struct fc_shacl_range about = fc_shacl_graph_about(graph, s);
+    size_t first = 0;
+    if (p == FC_RDF_NONE || about.count == 0) {
+        return (struct fc_shacl_range){0};
+    }
+    if (about.count > SCANNED) {
+        first = fc_lower_bound(i, about.count, sorts_before(graph->rdf, about.at[i].p, p));
+    } else {
+        while (first < about.count && about.at[first].p != p) {
+            first++;
+        }
+    }
+    size_t end = first;
+    while (end < about.count && about.at[end].p == p) {
+        end++;
+    }
+    return (struct fc_shacl_range){about.at + first, end - first};
+}
+
+struct fc_shacl_range fc_shacl_graph_to(const struct fc_shacl_graph *graph, fc_rdf_id o,
+                                        fc_rdf_id p)
+{
+    if (o >= graph->terms || p == FC_RDF_NONE) {
+        return (struct fc_shacl_range){0};
+    }
+    const struct fc_rdf_triple *at = graph->by_object + graph->object_starts[o];
+    size_t count = graph->object_starts[o + 1] - graph->object_starts[o];
+    size_t first = fc_lower_bound(i, count, at[i].p < p);
+    return (struct fc_shacl_range){at + first, fc_lower_bound(i, count, at[i].p <= p) - first};
+}
+
+enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id start, bool down,
+                                   fc_rdf_id **classes, size_t *count)
+{
+    bool *seen = calloc((size_t)graph->terms + 1, sizeof *seen);
+    fc_rdf_id *found = seen ? malloc(((size_t)graph->terms + 1) * sizeof *found) : NULL;
+    size_t end = 0;
+    if (found && start != FC_RDF_NONE) {
+        found[end++] = start;
+        seen[start] = true;
+    }
+    for (size_t i = 0; i < end; i++) {
+        struct fc_shacl_range links =
+            down ? fc_shacl_graph_to(graph, found[i], graph->subclass_of)
+                 : fc_shacl_graph_from(graph, found[i], graph->subclass_of);
+        for (size_t k = 0; k < links.count; k++) {
+            fc_rdf_id next = down ? links.at[k].s : links.at[k].o;
+            if (!seen[next]) {
+                seen[next] = true;
+                found[end++] = next;
+            }
+        }
+    }
+    free(seen);
+    *classes = found;
+    *count = end;
+    return found ? FC_OK : FC_E_NOMEM;
+}

@@ -1,0 +1,209 @@
+#include "store/rdf/shacl/literal/xsd_time.h"
+
+#include "store/util/ascii.h"
+
+enum { DAY_S = 86400, ZONE_SPAN_S = 14 * 3600 };
+static const int64_t huge_number = 100000000000;
+static const int64_t second_attoseconds = 1000000000000000000;
+
+static bool accept(const char **at, char c)
+{
+    bool found = **at == c;
+    *at += found;
+    return found;
+}
+
+/* Reads two digits; -1 if they are missing or outside the range. */
+static int two_digits(const char **at, int low, int high)
+{
+    const char *text = *at;
+    if (!fc_ascii_digit((uint8_t)text[0]) || !fc_ascii_digit((uint8_t)text[1])) {
+        return -1;
+    }
+    int value = (text[0] - '0') * 10 + (text[1] - '0');
+    *at += 2;
+    return value >= low && value <= high ? value : -1;
+}
+
+/* A huge number keeps its last digits, which decide whether a year is a leap year. */
+static int64_t read_number(const char **at, struct fc_xsd_time *out)
+{
+    int64_t value = 0;
+    for (; fc_ascii_digit((uint8_t) * *at); ++*at) {
+        value = value * 10 + (**at - '0');
+        out->huge |= value >= huge_number;
+        value %= huge_number;
+    }
+    return value;
+}
+
+/* False: a point without digits. */
+static bool read_fraction(const char **at, struct fc_xsd_time *out)
+{
+    if (!accept(at, '.')) {
+        return true;
+    }
+    const char *start = *at;
+    for (int64_t unit = second_attoseconds / 10; fc_ascii_digit((uint8_t) * *at); unit /= 10) {
+        out->attoseconds += unit * (*(*at)++ - '0');
+    }
+    return *at > start;
+}
+
+static int64_t floor_divide(int64_t a, int64_t b)
+{
+    return (a / b) - (a % b < 0);
+}
+
+/* The day on which a month starts, where month 0 is January of the year 0. */
+static int64_t first_day(int64_t months)
+{
+    int64_t year = floor_divide(months - 2, 12); /* years start in March here */
+    int64_t month = months - 2 - year * 12;
+    return year * 365 + floor_divide(year, 4) - floor_divide(year, 100) + floor_divide(year, 400) +
+           (153 * month + 2) / 5;
+}
+
+static bool read_date(const char **at, unsigned parts, struct fc_xsd_time *out)
+{
+    int64_t year = 1972; /* a leap year, for --02-29 */
+    int month = 1, day = 1;
+    if (parts & FC_XSD_YEAR) {
+        bool negative = accept(at, '-');
+        const char *start = *at;
+        year = read_number(at, out) * (negative ? -1 : 1);
+        if (*at - start < 4 || (*at - start > 4 && *start == '0')) {
+            return false;
+        }
+    } else if (!accept(at, '-') || (!(parts & FC_XSD_MONTH) && !accept(at, '-'))) {
+        return false;
+    }
+    if (parts & FC_XSD_MONTH) {
+        month = accept(at, '-') ? two_digits(at, 1, 12) : -1;
+    }
+    int64_t months = year * 12 + month - 1;
+    if (parts & FC_XSD_DAY) {
+        int days = (int)(first_day(months + 1) - first_day(months));
+        day = accept(at, '-') ? two_digits(at, 1, days) : -1;
+    }
+    out->seconds = (first_day(months) + day - 1) * DAY_S;
+    return month > 0 && day > 0;
+}
+
+static bool read_clock(const char **at, bool has_date, struct fc_xsd_time *out)
+{
+    int hour = two_digits(at, 0, 24);
+    int minute = accept(at, ':') ? two_digits(at, 0, 59) : -1;
+    int second = accept(at, ':') ? two_digits(at, 0, 59) : -1;
+    if (hour < 0 || minute < 0 || second < 0 || !read_fraction(at, out)) {
+        return false;
+    }
+    out->seconds += (has_date ? hour : hour % 24) * 3600 + minute * 60 + second;
+    return hour < 24 || (minute == 0 && second == 0 && out->attoseconds == 0);
+}
+
+static bool read_zone(const char **at, struct fc_xsd_time *out)
+{
+    out->has_zone = **at != '\0';
+    if (!out->has_zone || accept(at, 'Z')) {
+        return true;
+    }
+    bool west = accept(at, '-');
+    int hour = west || accept(at, '+') ? two_digits(at, 0, 14) : -1;
+    int minute = accept(at, ':') ? two_digits(at, 0, hour == 14 ? 0 : 59) : -1;
+    out->seconds += (hour * 3600 + minute * 60) * (west ? 1 : -1);
+    return hour >= 0 && minute >= 0;
+}
+
+bool fc_xsd_instant_parse(const char *text, unsigned parts, struct fc_xsd_time *out)
+{
+    bool has_date = parts & (FC_XSD_YEAR | FC_XSD_MONTH | FC_XSD_DAY);
+    *out = (struct fc_xsd_time){0};
+    if (has_date && !read_date(&text, parts, out)) {
+        return false;
+    }
+    if ((parts & FC_XSD_CLOCK) &&
+        ((has_date && !accept(&text, 'T')) || !read_clock(&text, has_date, out))) {
+        return false;
+    }
+    return read_zone(&text, out) && *text == '\0' && (out->has_zone || !(parts & FC_XSD_ZONE));
+}
+
+/* Reads a number with its designator, such as "12H", if that comes next. */
+static int64_t read_unit(const char **at, char designator, struct fc_xsd_time *out)
+{
+    const char *end = *at;
+    struct fc_xsd_time read = *out;
+    int64_t value = read_number(&end, &read);
+    if (end == *at || (designator == 'S' && !read_fraction(&end, &read)) ||
+        !accept(&end, designator)) {
+        return 0;
+    }
+    *at = end;
+    out->huge = read.huge;
+    out->attoseconds = read.attoseconds;
+    return value;
+}
+
+bool fc_xsd_duration_parse(const char *text, unsigned parts, struct fc_xsd_time *out)
+{
+    int64_t sign = accept(&text, '-') ? -1 : 1, months = 0, seconds = 0;
+    *out = (struct fc_xsd_time){0};
+    if (!accept(&text, 'P')) {
+        return false;
+    }
+    if (parts & FC_XSD_MONTH) {
+        months = read_unit(&text, 'Y', out) * 12;
+        months += read_unit(&text, 'M', out);
+    }
+    if (parts & FC_XSD_DAY) {
+        seconds = read_unit(&text, 'D', out) * DAY_S;
+        if (accept(&text, 'T')) {
+            seconds += read_unit(&text, 'H', out) * 3600;
+            seconds += read_unit(&text, 'M', out) * 60;
+            seconds += read_unit(&text, 'S', out);
+        }
+    }
+    out->months = sign * months;
+    out->seconds = sign * seconds;
+    out->attoseconds *= sign;
+    return *text == '\0' && text[-1] != 'P' && text[-1] != 'T';
+}
+
+/* Compares `a` plus `shift_s` with `b`. */
+static enum fc_xsd_order compare_shifted(const struct fc_xsd_time *a, int64_t shift_s,
+                                         const struct fc_xsd_time *b)
+{
+    __extension__ typedef __int128 wide;
+    wide difference = ((wide)a->seconds + shift_s - b->seconds) * second_attoseconds +
+                      a->attoseconds - b->attoseconds;
+    if (difference == 0) {
+        return FC_XSD_EQUAL;
+    }
+    return difference < 0 ? FC_XSD_LESS : FC_XSD_GREATER;
+}
+
+/* A time without a zone is ordered against one with a zone only if every zone gives that order. */
+enum fc_xsd_order fc_xsd_instant_compare(const struct fc_xsd_time *a, const struct fc_xsd_time *b)
+{
+    int64_t doubt_s = a->has_zone == b->has_zone ? 0 : ZONE_SPAN_S;
+    enum fc_xsd_order order = compare_shifted(a, doubt_s, b);
+    bool certain = !a->huge && !b->huge && order == compare_shifted(a, -doubt_s, b);
+    return certain ? order : FC_XSD_UNORDERED;
+}
+
+/* Section 3.3.6.1: durations are ordered if they are so when added to each of four dates. */
+enum fc_xsd_order fc_xsd_duration_compare(const struct fc_xsd_time *a, const struct fc_xsd_time *b)
+{
+    static const int64_t starts[] = {1696 * 12 + 8, 1697 * 12 + 1, 1903 * 12 + 2, 1903 * 12 + 6};
+    enum fc_xsd_order order = FC_XSD_UNORDERED;
+    for (size_t i = 0; i < 4 && !a->huge && !b->huge; i++) {
+        int64_t days = first_day(starts[i] + a->months) - first_day(starts[i] + b->months);
+        enum fc_xsd_order here = compare_shifted(a, days * DAY_S, b);
+        if (i > 0 && here != order) {
+            return FC_XSD_UNORDERED;
+        }
+        order = here;
+    }
+    return order;
+}

@@ -1,0 +1,448 @@
+#include "store/rdf/shacl/report/phrases.h"
+
+#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/append.h"
+#include "store/util/text.h"
+
+enum {
+    LITERAL_BYTES = 80, /* that are shown */
+    IRI_BYTES = 200,
+    LISTED = 12, /* members of a list that are named */
+    NAMED_PROPERTIES = 6,
+    LEVELS = 3,          /* of shapes within shapes that are described */
+    PHRASE_BYTES = 1000, /* beyond this, no further shape is described */
+};
+
+static const struct datatype {
+    const char *iri, *words, *example;
+} datatypes[] = {
+    {FC_XSD "string", "plain text without a language tag", NULL},
+    {FC_RDF_NS "langString", "text with a language tag", NULL},
+    {FC_XSD "date", "a date", "2026-03-31"},
+    {FC_XSD "dateTime", "a date and time", "2026-03-31T10:00:00Z"},
+    {FC_XSD "dateTimeStamp", "a date and time with a time zone", "2026-03-31T10:00:00Z"},
+    {FC_XSD "time", "a time of day", "10:00:00"},
+    {FC_XSD "gYear", "a year", "2026"},
+    {FC_XSD "gYearMonth", "a year and month", "2026-03"},
+    {FC_XSD "duration", "a duration", "P1D"},
+    {FC_XSD "boolean", "true or false", "true"},
+    {FC_XSD "integer", "a whole number", "12"},
+    {FC_XSD "int", "a whole number", "12"},
+    {FC_XSD "long", "a whole number", "12"},
+    {FC_XSD "nonNegativeInteger", "a whole number from 0", "12"},
+    {FC_XSD "positiveInteger", "a whole number from 1", "12"},
+    {FC_XSD "decimal", "a decimal number", "12.5"},
+    {FC_XSD "double", "a number", "12.5"},
+    {FC_XSD "float", "a number", "12.5"},
+    {FC_XSD "hexBinary", "pairs of hexadecimal digits", "9f86d081"},
+    {FC_XSD "anyURI", "a URI written as a literal", "https://example.org/"},
+};
+
+static const struct {
+    const char *iri, *words;
+} node_kinds[] = {
+    {FC_SHACL_NS "IRI", "an IRI (a link)"},
+    {FC_SHACL_NS "Literal", "a literal (text, a number or a date)"},
+    {FC_SHACL_NS "BlankNode", "a nested description without an IRI"},
+    {FC_SHACL_NS "BlankNodeOrIRI", "an IRI (a link) or a nested description"},
+    {FC_SHACL_NS "BlankNodeOrLiteral", "a literal or a nested description without an IRI"},
+    {FC_SHACL_NS "IRIOrLiteral", "an IRI (a link) or a literal"},
+};
+
+static const struct datatype *find_datatype(struct fc_span iri)
+{
+    for (size_t i = 0; i < sizeof datatypes / sizeof datatypes[0]; i++)
+        if (fc_span_eq(iri, fc_span_str(datatypes[i].iri)))
+            return &datatypes[i];
+    return NULL;
+}
+
+const char *fc_phrase_datatype_example(struct fc_span datatype)
+{
+    const struct datatype *known = find_datatype(datatype);
+    return known ? known->example : NULL;
+}
+
+void fc_phrase_add(struct fc_phrase *phrase, const char *text)
+{
+    fc_buf_text(&phrase->text, text);
+}
+
+void fc_phrase_number(struct fc_phrase *phrase, uint64_t number)
+{
+    char digits[24];
+    fc_rdf_format(digits, sizeof digits, "%llu", (unsigned long long)number);
+    fc_phrase_add(phrase, digits);
+}
+
+void fc_phrase_plain(struct fc_phrase *phrase, struct fc_span text, size_t bytes)
+{
+    const size_t len = fc_utf8_fit(text, bytes);
+    size_t start = 0;
+    for (size_t i = 0; i < len; i++) {
+        const bool c1 = text.data[i] == 0xc2 && i + 1 < len && text.data[i + 1] < 0xa0;
+        if (text.data[i] >= ' ' && text.data[i] != 0x7f && !c1)
+            continue;
+        fc_buf_append(&phrase->text, text.data + start, i - start);
+        fc_phrase_add(phrase, " ");
+        i += c1;
+        start = i + 1;
+    }
+    if (start < len)
+        fc_buf_append(&phrase->text, text.data + start, len - start);
+    if (len < text.len)
+        fc_phrase_add(phrase, "…");
+}
+
+static void put_iri(struct fc_phrase *phrase, struct fc_span iri)
+{
+    if (iri.len <= IRI_BYTES && fc_short_names_put(&phrase->text, phrase->names, iri))
+        return;
+    fc_phrase_add(phrase, "<");
+    fc_phrase_plain(phrase, iri, IRI_BYTES);
+    fc_phrase_add(phrase, ">");
+}
+
+static bool is_number(const struct fc_rdf_term *term)
+{
+    const char *example = fc_phrase_datatype_example(term->datatype);
+    return example && strncmp(example, "12", 2) == 0 && term->text.len > 0 &&
+           strspn((const char *)term->text.data, "+-.0123456789") == term->text.len;
+}
+
+void fc_phrase_term(struct fc_phrase *phrase, const struct fc_rdf_term *term)
+{
+    if (term->kind == FC_RDF_IRI) {
+        put_iri(phrase, term->text);
+    } else if (term->kind == FC_RDF_BLANK) {
+        fc_phrase_add(phrase, "a nested description");
+    } else {
+        const char *quote = is_number(term) ? "" : "\"";
+        fc_phrase_add(phrase, quote);
+        fc_phrase_plain(phrase, term->text, LITERAL_BYTES);
+        fc_phrase_add(phrase, quote);
+        if (term->language.len > 0) {
+            fc_phrase_add(phrase, "@");
+            fc_phrase_plain(phrase, term->language, LITERAL_BYTES);
+        }
+    }
+}
+
+static void put_path_part(struct fc_phrase *phrase, const struct fc_shacl_path *part)
+{
+    const bool brackets = part->kind != FC_SHACL_PATH_PREDICATE;
+    fc_phrase_add(phrase, brackets ? "(" : "");
+    fc_phrase_path(phrase, part);
+    fc_phrase_add(phrase, brackets ? ")" : "");
+}
+
+void fc_phrase_path(struct fc_phrase *phrase, const struct fc_shacl_path *path)
+{
+    static const struct {
+        const char *before, *between, *after;
+    } signs[] = {
+        [FC_SHACL_PATH_PREDICATE] = {"", "", ""},       [FC_SHACL_PATH_SEQUENCE] = {"", "/", ""},
+        [FC_SHACL_PATH_ALTERNATIVE] = {"", " or ", ""}, [FC_SHACL_PATH_INVERSE] = {"^", "", ""},
+        [FC_SHACL_PATH_ZERO_OR_MORE] = {"", "", "*"},   [FC_SHACL_PATH_ONE_OR_MORE] = {"", "", "+"},
+        [FC_SHACL_PATH_ZERO_OR_ONE] = {"", "", "?"},
+    };
+    if (path->kind == FC_SHACL_PATH_PREDICATE) {
+        put_iri(phrase, path->predicate.text);
+        return;
+    }
+    fc_phrase_add(phrase, signs[path->kind].before);
+    for (size_t i = 0; i < path->part_count; i++) {
+        fc_phrase_add(phrase, i > 0 ? signs[path->kind].between : "");
+        if (phrase->text.len > PHRASE_BYTES) {
+            fc_phrase_add(phrase, "…");
+            break;
+        }
+        put_path_part(phrase, &path->parts[i]);
+    }
+    fc_phrase_add(phrase, signs[path->kind].after);
+}
+
+static void put_others(struct fc_phrase *phrase, const char *conjunction, size_t count)
+{
+    fc_phrase_add(phrase, conjunction);
+    fc_phrase_number(phrase, count);
+    fc_phrase_add(phrase, count == 1 ? " other" : " others");
+}
+
+void fc_phrase_terms(struct fc_phrase *phrase, const struct fc_rdf_term *terms, size_t count)
+{
+    for (size_t i = 0; i < count && i < LISTED; i++) {
+        fc_phrase_add(phrase, i == 0 ? "" : i + 1 == count ? " or " : ", ");
+        fc_phrase_term(phrase, &terms[i]);
+    }
+    if (count > LISTED)
+        put_others(phrase, " or ", count - LISTED);
+}
+
+static void put_datatype(struct fc_phrase *phrase, struct fc_span iri)
+{
+    const struct datatype *known = find_datatype(iri);
+    fc_phrase_add(phrase, known ? known->words : "a literal of the datatype");
+    fc_phrase_add(phrase, known ? " (" : " ");
+    put_iri(phrase, iri);
+    fc_phrase_add(phrase, known ? ")" : "");
+}
+
+void fc_phrase_kind(struct fc_phrase *phrase, const struct fc_rdf_term *term)
+{
+    if (term->kind != FC_RDF_LITERAL)
+        fc_phrase_add(phrase, term->kind == FC_RDF_IRI ? "an IRI" : "a node without an IRI");
+    else if (term->datatype.len == 0)
+        fc_phrase_add(phrase, term->language.len > 0 ? "text with a language tag" : "plain text");
+    else
+        put_datatype(phrase, term->datatype);
+}
+
+static void put_constraint(struct fc_phrase *phrase, const struct fc_shacl_constraint *constraint,
+                           unsigned level);
+
+static bool has_component(const struct fc_shacl_shape *shape, enum fc_shacl_component component)
+{
+    for (size_t i = 0; i < shape->constraint_count; i++)
+        if (shape->constraints[i].component == component)
+            return true;
+    return false;
+}
+
+static bool is_required(const struct fc_shacl_shape *shape)
+{
+    for (size_t i = 0; i < shape->constraint_count; i++) {
+        const struct fc_shacl_constraint *each = &shape->constraints[i];
+        if (each->component == FC_SHACL_MIN_COUNT && each->number > 0)
+            return true;
+    }
+    return has_component(shape, FC_SHACL_HAS_VALUE);
+}
+
+/* Whether a constraint tells what a value looks like, and no other one tells it better. */
+static bool describes_value(const struct fc_shacl_shape *shape, enum fc_shacl_component component)
+{
+    if (component == FC_SHACL_NODE_KIND && has_component(shape, FC_SHACL_LANGUAGE_IN))
+        return false;
+    if (component == FC_SHACL_NODE_KIND || component == FC_SHACL_DATATYPE)
+        return !has_component(shape, FC_SHACL_IN) && !has_component(shape, FC_SHACL_HAS_VALUE) &&
+               !has_component(shape, FC_SHACL_CLASS) &&
+               (component == FC_SHACL_DATATYPE || !has_component(shape, FC_SHACL_DATATYPE));
+    return component != FC_SHACL_MIN_COUNT && component != FC_SHACL_MAX_COUNT &&
+           component != FC_SHACL_UNIQUE_LANG && component != FC_SHACL_CLOSED &&
+           component != FC_SHACL_QUALIFIED_MAX_COUNT;
+}
+
+/* False: nothing was appended. */
+static bool put_values(struct fc_phrase *phrase, const char *lead,
+                       const struct fc_shacl_shape *shape, unsigned level)
+{
+    bool any = false;
+    for (size_t i = 0; i < shape->constraint_count && i < LISTED; i++) {
+        const struct fc_shacl_constraint *each = &shape->constraints[i];
+        const bool obvious = each->component == FC_SHACL_MIN_LENGTH && each->number <= 1 &&
+                             has_component(shape, FC_SHACL_LANGUAGE_IN);
+        if (obvious || !describes_value(shape, each->component))
+            continue;
+        fc_phrase_add(phrase, !any                             ? lead
+                              : each->component == FC_SHACL_OR ? " that is "
+                                                               : ", and ");
+        put_constraint(phrase, &shape->constraints[i], level);
+        any = true;
+    }
+    return any;
+}
+
+static void put_property(struct fc_phrase *phrase, const struct fc_shacl_shape *shape,
+                         unsigned level)
+{
+    fc_phrase_path(phrase, shape->path);
+    if (put_values(phrase, " (", shape, level + 1))
+        fc_phrase_add(phrase, ")");
+}
+
+/* Names the required properties or, if none is, the restricted ones. */
+static void put_properties(struct fc_phrase *phrase, const struct fc_shacl_shape *shape,
+                           unsigned level)
+{
+    size_t required = 0, named = 0;
+    for (size_t i = 0; i < shape->property_count; i++)
+        required += is_required(shape->properties[i]);
+    const size_t count = required > 0 ? required : shape->property_count;
+    fc_phrase_add(phrase, required > 0 ? "a resource with " : "a resource with valid values of ");
+    for (size_t i = 0; i < shape->property_count && named < NAMED_PROPERTIES; i++) {
+        const struct fc_shacl_shape *property = shape->properties[i];
+        if (!property->path || (required > 0 && !is_required(property)))
+            continue;
+        fc_phrase_add(phrase, named == 0 ? "" : named + 1 == count ? " and " : ", ");
+        if (count <= 2)
+            put_property(phrase, property, level);
+        else
+            fc_phrase_path(phrase, property->path);
+        named++;
+    }
+    if (named < count)
+        put_others(phrase, " and ", count - named);
+}
+
+static void put_shape(struct fc_phrase *phrase, const struct fc_shacl_shape *shape, unsigned level)
+{
+    const size_t before = phrase->text.len;
+    const bool brief = level >= LEVELS || before > PHRASE_BYTES;
+    if (!brief && shape->path) {
+        fc_phrase_add(phrase,
+                      is_required(shape) ? "a resource with " : "a resource with valid values of ");
+        put_property(phrase, shape, level);
+    } else if (!brief) {
+        const bool any = put_values(phrase, "", shape, level + 1);
+        fc_phrase_add(phrase, any && shape->property_count > 0 ? ", and " : "");
+        if (shape->property_count > 0)
+            put_properties(phrase, shape, level);
+    }
+    if (phrase->text.len > before)
+        return;
+    fc_phrase_add(phrase, shape->node.kind == FC_RDF_IRI ? "a value that conforms to "
+                                                         : "a value that conforms to its shape");
+    if (shape->node.kind == FC_RDF_IRI)
+        put_iri(phrase, shape->node.text);
+}
+
+static bool is_class_only(const struct fc_shacl_shape *shape)
+{
+    return !shape->path && shape->property_count == 0 && shape->constraint_count == 1 &&
+           shape->constraints[0].component == FC_SHACL_CLASS;
+}
+
+static void put_shapes(struct fc_phrase *phrase, const struct fc_shacl_constraint *constraint,
+                       const char *conjunction, unsigned level)
+{
+    const size_t count = constraint->shape_count;
+    bool classes = count > 0, compound = false;
+    for (size_t i = 0; i < count; i++) {
+        const struct fc_shacl_shape *member = constraint->shapes[i];
+        classes = classes && is_class_only(member);
+        compound = compound || member->constraint_count + member->property_count > 1;
+    }
+    fc_phrase_add(phrase, classes ? "a resource of the class " : count == 0 ? "nothing" : "");
+    for (size_t i = 0; i < count && i < LISTED; i++) {
+        fc_phrase_add(phrase, i > 0 && compound ? ";" : "");
+        fc_phrase_add(phrase, i == 0 ? "" : i + 1 == count || compound ? conjunction : ", ");
+        if (classes)
+            fc_phrase_term(phrase, &constraint->shapes[i]->constraints[0].parameter);
+        else
+            put_shape(phrase, constraint->shapes[i], level);
+    }
+    if (count > LISTED)
+        put_others(phrase, conjunction, count - LISTED);
+}
+
+static void put_count(struct fc_phrase *phrase, const char *lead, uint64_t count, const char *noun)
+{
+    fc_phrase_add(phrase, lead);
+    if (count == 1)
+        fc_phrase_add(phrase, "one");
+    else
+        fc_phrase_number(phrase, count);
+    fc_phrase_add(phrase, noun);
+    fc_phrase_add(phrase, count == 1 ? "" : "s");
+}
+
+static void put_node_kind(struct fc_phrase *phrase, struct fc_span iri)
+{
+    for (size_t i = 0; i < sizeof node_kinds / sizeof node_kinds[0]; i++)
+        if (fc_span_eq(iri, fc_span_str(node_kinds[i].iri)))
+            fc_phrase_add(phrase, node_kinds[i].words);
+}
+
+/* How each component's phrase begins, and what follows. */
+enum tail { PARAMETER, VALUES, CHARACTERS, MEMBERS, ANY, ALL, QUALIFIED, SPECIAL };
+static const struct {
+    const char *lead;
+    enum tail tail;
+} forms[] = {
+    [FC_SHACL_MIN_COUNT] = {"at least ", VALUES},
+    [FC_SHACL_MAX_COUNT] = {"at most ", VALUES},
+    [FC_SHACL_NODE_KIND] = {"", SPECIAL},
+    [FC_SHACL_DATATYPE] = {"", SPECIAL},
+    [FC_SHACL_CLASS] = {"a resource of the class ", PARAMETER},
+    [FC_SHACL_MIN_EXCLUSIVE] = {"a value above ", PARAMETER},
+    [FC_SHACL_MIN_INCLUSIVE] = {"a value of at least ", PARAMETER},
+    [FC_SHACL_MAX_EXCLUSIVE] = {"a value below ", PARAMETER},
+    [FC_SHACL_MAX_INCLUSIVE] = {"a value of at most ", PARAMETER},
+    [FC_SHACL_MIN_LENGTH] = {"at least ", CHARACTERS},
+    [FC_SHACL_MAX_LENGTH] = {"at most ", CHARACTERS},
+    [FC_SHACL_PATTERN] = {"a value that matches the pattern ", SPECIAL},
+    [FC_SHACL_LANGUAGE_IN] = {"text with the language tag ", MEMBERS},
+    [FC_SHACL_UNIQUE_LANG] = {"at most one value in each language", SPECIAL},
+    [FC_SHACL_IN] = {"", MEMBERS},
+    [FC_SHACL_HAS_VALUE] = {"values that include ", PARAMETER},
+    [FC_SHACL_EQUALS] = {"the same values as ", PARAMETER},
+    [FC_SHACL_DISJOINT] = {"a value that is not also one of ", PARAMETER},
+    [FC_SHACL_LESS_THAN] = {"a value that is less or earlier than ", PARAMETER},
+    [FC_SHACL_LESS_THAN_OR_EQUALS] = {"a value that is not greater or later than ", PARAMETER},
+    [FC_SHACL_CLOSED] = {"the properties ", MEMBERS},
+    [FC_SHACL_NOT] = {"anything but ", ALL},
+    [FC_SHACL_AND] = {"", ALL},
+    [FC_SHACL_OR] = {"", ANY},
+    [FC_SHACL_XONE] = {"exactly one of these: ", ANY},
+    [FC_SHACL_NODE] = {"", ALL},
+    [FC_SHACL_QUALIFIED_MIN_COUNT] = {"at least ", QUALIFIED},
+    [FC_SHACL_QUALIFIED_MAX_COUNT] = {"at most ", QUALIFIED},
+};
+
+static void put_constraint(struct fc_phrase *phrase, const struct fc_shacl_constraint *constraint,
+                           unsigned level)
+{
+    const char *lead = forms[constraint->component].lead;
+    switch (forms[constraint->component].tail) {
+    case PARAMETER:
+        fc_phrase_add(phrase, lead);
+        fc_phrase_term(phrase, &constraint->parameter);
+        break;
+    case VALUES:
+        if (constraint->number == 0 && constraint->component == FC_SHACL_MAX_COUNT)
+            fc_phrase_add(phrase, "no value");
+        else
+            put_count(phrase, lead, constraint->number, " value");
+        break;
+    case CHARACTERS:
+        put_count(phrase, lead, constraint->number, " character");
+        break;
+    case MEMBERS:
+        fc_phrase_add(phrase, constraint->value_count > 0 ? lead : "nothing");
+        fc_phrase_terms(phrase, constraint->values, constraint->value_count);
+        break;
+    case ANY:
+    case ALL:
+        fc_phrase_add(phrase, lead);
+        put_shapes(phrase, constraint, forms[constraint->component].tail == ANY ? " or " : " and ",
+                   level);
+        break;
+    case QUALIFIED:
+        put_count(phrase, lead, constraint->number, " value");
+        fc_phrase_add(phrase, " of this kind: ");
+        put_shapes(phrase, constraint, " and ", level);
+        break;
+    case SPECIAL:
+        fc_phrase_add(phrase, lead);
+        if (constraint->component == FC_SHACL_NODE_KIND)
+            put_node_kind(phrase, constraint->parameter.text);
+        else if (constraint->component == FC_SHACL_DATATYPE)
+            put_datatype(phrase, constraint->parameter.text);
+        else if (constraint->component == FC_SHACL_PATTERN)
+            fc_phrase_plain(phrase, constraint->parameter.text, IRI_BYTES);
+        break;
+    }
+}
+
+void fc_phrase_constraint(struct fc_phrase *phrase, const struct fc_shacl_constraint *constraint)
+{
+    put_constraint(phrase, constraint, 0);
+}
+
+void fc_phrase_values(struct fc_phrase *phrase, const char *lead,
+                      const struct fc_shacl_shape *shape)
+{
+    (void)put_values(phrase, lead, shape, 0);
+}

@@ -1,0 +1,49 @@
+/* Loads a set of shape and vocabulary files, and resolves owl:imports among them. It does no I/O.
+ *
+ * An import is resolved by the first of these that fits: a file whose `iri` it is; another file
+ * that declares it (as an owl:Ontology, its owl:versionIRI, a skos:ConceptScheme, or the subject of
+ * a description among shapes); another file whose name ends it. */
+#ifndef FC_STORE_RDF_SHACL_REPORT_SHAPE_FILES_H
+#define FC_STORE_RDF_SHACL_REPORT_SHAPE_FILES_H
+
+#include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/parse/read.h"
+#include "store/rdf/shacl/report/short_names.h"
+#include "store/util/arena.h"
+
+struct fc_shape_file { /* everything is borrowed */
+    const char *name;  /* its path or name; the syntax is detected from it and the content */
+    const char *base;  /* for relative IRIs; may be NULL */
+    const char *iri;   /* an import that it stands for, whatever it declares; may be NULL */
+    struct fc_span bytes;
+    bool optional; /* used only if it is imported */
+
+    /* Set by the loader. */
+    bool used;
+    bool has_shapes;         /* otherwise it is a vocabulary */
+    const char *imported_as; /* the first import that it resolved; lives as long as the result */
+};
+
+struct fc_missing_import {
+    const char *iri, *file; /* `file` imports it */
+};
+struct fc_shape_files {        /* all zero is empty */
+    struct fc_rdf *shapes;     /* the files that have shapes; sorted, for fc_shacl_compile */
+    struct fc_rdf *vocabulary; /* the other files, as its background; NULL: there are none */
+    struct fc_short_names names;
+    struct fc_missing_import *missing;
+    size_t missing_count;
+    struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */
+    const char *failed;             /* the name of the file that could not be read */
+    struct fc_rdf_fault fault;      /* and why */
+    struct fc_arena texts;
+};
+
+/* `out` is all zero; always finish it. `contexts` may be NULL. FC_E_FORMAT and FC_E_BOUND with
+ * `failed` and `fault`; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_shape_files_load(struct fc_shape_file *files, size_t count,
+                                            const struct fc_contexts *contexts,
+                                            struct fc_shape_files *out);
+void fc_shape_files_finish(struct fc_shape_files *loaded);
+
+#endif

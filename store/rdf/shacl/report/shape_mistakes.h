@@ -1,0 +1,12 @@
+/* Finds mistakes in shapes that SHACL ignores, so that wrong data would pass unnoticed: a misspelt
+ * term, a misspelt namespace, and a reference to a shape that is not defined. */
+#ifndef FC_STORE_RDF_SHACL_REPORT_SHAPE_MISTAKES_H
+#define FC_STORE_RDF_SHACL_REPORT_SHAPE_MISTAKES_H
+
+#include "store/rdf/graph/rdf.h"
+
+/* Calls `each` with one line per mistaken term of a sorted graph, which may be NULL. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_shape_mistakes(const struct fc_rdf *graph,
+                                          void (*each)(void *ctx, const char *text), void *ctx);
+
+#endif

@@ -1,0 +1,428 @@
+#include "store/rdf/shacl/report/violation.h"
+
+#include "store/rdf/graph/names.h"
+#include "store/rdf/shacl/report/phrases.h"
+#include "store/util/append.h"
+#include "store/util/text.h"
+
+enum {
+    VALUE_BYTES = 1000, /* of a value or a shape's message that are kept */
+    ALLOWED_LISTED = 50,
+    DETAILS_NAMED = 3,
+    DETAIL_LEVELS = 3,
+};
+
+/* `fault` continues "dct:title has the value "x", which ..."; NULL: the problem has its own form.
+ * In `fix`, % stands for the property. */
+static const struct {
+    const char *code, *fault, *fix;
+} wordings[] = {
+    [FC_SHACL_MIN_COUNT] = {"min_count", NULL, "Add %"},
+    [FC_SHACL_MAX_COUNT] = {"max_count", NULL, "Remove the extra values of %"},
+    [FC_SHACL_NODE_KIND] = {"node_kind", "is ", "Write % as "},
+    [FC_SHACL_DATATYPE] = {"datatype", "is ", "Write % as "},
+    [FC_SHACL_CLASS] = {"class", "is not described as ",
+                        "Make % refer to a resource that is described with the type "},
+    [FC_SHACL_MIN_EXCLUSIVE] = {"min_exclusive", "is not above ", "Correct the value of %"},
+    [FC_SHACL_MIN_INCLUSIVE] = {"min_inclusive", "is not at least ", "Correct the value of %"},
+    [FC_SHACL_MAX_EXCLUSIVE] = {"max_exclusive", "is not below ", "Correct the value of %"},
+    [FC_SHACL_MAX_INCLUSIVE] = {"max_inclusive", "is not at most ", "Correct the value of %"},
+    [FC_SHACL_MIN_LENGTH] = {"min_length", "is too short", "Make % longer"},
+    [FC_SHACL_MAX_LENGTH] = {"max_length", "is too long", "Shorten %"},
+    [FC_SHACL_PATTERN] = {"pattern", "does not have the required form",
+                          "Write % so that it matches the pattern"},
+    [FC_SHACL_LANGUAGE_IN] = {"language_in", "is not tagged with an allowed language",
+                              "Give % one of the allowed language tags"},
+    [FC_SHACL_UNIQUE_LANG] = {"unique_lang", NULL, "Keep one value of % for each language"},
+    [FC_SHACL_IN] = {"in", "is not among the allowed values",
+                     "Choose one of the allowed values for %"},
+    [FC_SHACL_HAS_VALUE] = {"has_value", NULL, "Give % the value "},
+    [FC_SHACL_EQUALS] = {"equals", NULL, "Give % the same values as "},
+    [FC_SHACL_DISJOINT] = {"disjoint", "is also a value of ", "Remove the value from % or from "},
+    [FC_SHACL_LESS_THAN] = {"less_than", "is not less or earlier than ", "Correct % or "},
+    [FC_SHACL_LESS_THAN_OR_EQUALS] = {"less_than_or_equals", "is greater or later than ",
+                                      "Correct % or "},
+    [FC_SHACL_CLOSED] = {"closed", NULL, "Check the property's spelling and prefix, or remove it"},
+    [FC_SHACL_NOT] = {"not", "is ruled out", "Change or remove what is ruled out in %"},
+    [FC_SHACL_AND] = {"and", "does not meet all requirements", "Make % meet all requirements"},
+    [FC_SHACL_OR] = {"or", "fits none of the alternatives",
+                     "Make % fit one of the allowed alternatives"},
+    [FC_SHACL_XONE] = {"xone", "fits none of the alternatives",
+                       "Make % fit exactly one of the alternatives"},
+    [FC_SHACL_NODE] = {"node", "is not valid here",
+                       "Correct or complete the description of what % refers to"},
+    [FC_SHACL_QUALIFIED_MIN_COUNT] = {"qualified_min_count", NULL, "Add a value of this kind to %"},
+    [FC_SHACL_QUALIFIED_MAX_COUNT] = {"qualified_max_count", NULL,
+                                      "Remove the extra values of this kind from %"},
+};
+
+static bool is_one_of(enum fc_shacl_component component, uint32_t set)
+{
+    return (set >> component) & 1;
+}
+#define BIT(name) (UINT32_C(1) << FC_SHACL_##name)
+#define BOUNDS    (BIT(MIN_EXCLUSIVE) | BIT(MIN_INCLUSIVE) | BIT(MAX_EXCLUSIVE) | BIT(MAX_INCLUSIVE))
+#define PAIRS     (BIT(EQUALS) | BIT(DISJOINT) | BIT(LESS_THAN) | BIT(LESS_THAN_OR_EQUALS))
+#define QUALIFIED (BIT(QUALIFIED_MIN_COUNT) | BIT(QUALIFIED_MAX_COUNT))
+#define COUNTS    (BIT(MIN_COUNT) | BIT(MAX_COUNT) | QUALIFIED)
+#define NAMING    (BIT(CLASS) | BIT(DATATYPE) | BIT(NODE_KIND) | BIT(HAS_VALUE))
+
+/* A sh:node whose shape has a single constraint is worded as that constraint. */
+static const struct fc_shacl_constraint *unwrapped(const struct fc_shacl_constraint *constraint)
+{
+    if (constraint->component != FC_SHACL_NODE || constraint->shape_count != 1)
+        return constraint;
+    const struct fc_shacl_shape *shape = constraint->shapes[0];
+    if (shape->path || shape->property_count > 0 || shape->constraint_count != 1 ||
+        is_one_of(shape->constraints[0].component, BIT(CLOSED) | BIT(HAS_VALUE) | PAIRS))
+        return constraint;
+    return &shape->constraints[0];
+}
+
+/* Whether it is a choice in which each alternative is just a constraint of this component. */
+static bool is_choice_of(const struct fc_shacl_constraint *constraint, uint32_t set)
+{
+    if (!is_one_of(constraint->component, BIT(OR) | BIT(XONE)))
+        return false;
+    for (size_t i = 0; i < constraint->shape_count; i++) {
+        const struct fc_shacl_shape *shape = constraint->shapes[i];
+        if (shape->path || shape->property_count > 0 || shape->constraint_count != 1 ||
+            !is_one_of(shape->constraints[0].component, set))
+            return false;
+    }
+    return constraint->shape_count > 0;
+}
+
+static bool wants_datatype(const struct fc_shacl_constraint *constraint, struct fc_span datatype)
+{
+    if (constraint->component == FC_SHACL_DATATYPE)
+        return fc_span_eq(constraint->parameter.text, datatype);
+    for (size_t i = 0; i < constraint->shape_count; i++)
+        if (fc_span_eq(constraint->shapes[i]->constraints[0].parameter.text, datatype))
+            return true;
+    return false;
+}
+
+static void put_property(struct fc_phrase *phrase, const struct fc_shacl_path *path)
+{
+    if (path)
+        fc_phrase_path(phrase, path);
+    else
+        fc_phrase_add(phrase, "the resource");
+}
+
+static void put_found(struct fc_phrase *phrase, uint64_t found)
+{
+    fc_phrase_add(phrase, " has ");
+    if (found == 0)
+        fc_phrase_add(phrase, "no");
+    else
+        fc_phrase_number(phrase, found);
+    fc_phrase_add(phrase, found > 1 ? " values" : " value");
+}
+
+/* A problem that concerns the property's values as a whole. */
+static void put_property_problem(struct fc_phrase *phrase, const struct fc_shacl_result *result)
+{
+    const enum fc_shacl_component component = result->constraint->component;
+    put_property(phrase, result->path);
+    if (component == FC_SHACL_MIN_COUNT && result->found == 0) {
+        fc_phrase_add(phrase, " is missing");
+    } else if (is_one_of(component, COUNTS)) {
+        put_found(phrase, result->found);
+        fc_phrase_add(phrase, is_one_of(component, QUALIFIED) ? " of the kind in question" : "");
+    } else if (component == FC_SHACL_UNIQUE_LANG) {
+        fc_phrase_add(phrase, " has several values in the language \"");
+        fc_phrase_plain(phrase, result->language, VALUE_BYTES);
+        fc_phrase_add(phrase, "\"");
+    } else if (component == FC_SHACL_HAS_VALUE) {
+        fc_phrase_add(phrase, result->path ? " lacks the value " : " is not ");
+        fc_phrase_term(phrase, &result->constraint->parameter);
+    } else if (component == FC_SHACL_EQUALS) {
+        fc_phrase_add(phrase, " and ");
+        fc_phrase_term(phrase, &result->constraint->parameter);
+        fc_phrase_add(phrase, " differ: only one of them has ");
+        fc_phrase_term(phrase, &result->value);
+    } else {
+        fc_phrase_add(phrase, " is not a property that is allowed here");
+    }
+}
+
+static void put_problem(struct fc_phrase *phrase, const struct fc_shacl_result *result,
+                        unsigned level);
+
+static void put_details(struct fc_phrase *phrase, const struct fc_shacl_result *result,
+                        unsigned level)
+{
+    for (size_t i = 0; i < result->detail_count && i < DETAILS_NAMED; i++) {
+        fc_phrase_add(phrase, i == 0 ? " (" : "; ");
+        put_problem(phrase, &result->details[i], level + 1);
+    }
+    if (result->detail_count > DETAILS_NAMED) {
+        fc_phrase_add(phrase, "; and ");
+        fc_phrase_number(phrase, result->detail_count - DETAILS_NAMED);
+        fc_phrase_add(phrase, " more");
+    }
+    fc_phrase_add(phrase, result->detail_count > 0 ? ")" : "");
+}
+
+/* What is wrong with one value: the words after "which". */
+static void put_fault(struct fc_phrase *phrase, const struct fc_shacl_result *result,
+                      unsigned level)
+{
+    const struct fc_shacl_constraint *constraint = unwrapped(result->constraint);
+    const enum fc_shacl_component component = constraint->component;
+    const struct fc_rdf_term *value = &result->value;
+    const bool typed = component == FC_SHACL_DATATYPE || is_choice_of(constraint, BIT(DATATYPE));
+    const bool classed = component == FC_SHACL_CLASS || is_choice_of(constraint, BIT(CLASS));
+    if (component == FC_SHACL_XONE && result->found > 1) {
+        fc_phrase_add(phrase, "fits more than one of the alternatives");
+    } else if (typed && value->datatype.len > 0 && wants_datatype(constraint, value->datatype)) {
+        fc_phrase_add(phrase, "is not valid as ");
+        fc_phrase_kind(phrase, value);
+    } else if (typed && value->datatype.len > 0) {
+        const struct fc_rdf_term datatype = {.kind = FC_RDF_IRI, .text = value->datatype};
+        fc_phrase_add(phrase, "has the datatype ");
+        fc_phrase_term(phrase, &datatype);
+    } else if (typed || component == FC_SHACL_NODE_KIND ||
+               (classed && value->kind == FC_RDF_LITERAL)) {
+        fc_phrase_add(phrase, value->kind == FC_RDF_BLANK ? "is a node without an IRI" : "is ");
+        if (value->kind != FC_RDF_BLANK)
+            fc_phrase_kind(phrase, value);
+    } else if (classed && component != FC_SHACL_CLASS) {
+        fc_phrase_add(phrase, "is not described with one of the allowed classes");
+    } else {
+        fc_phrase_add(phrase, wordings[component].fault);
+        if (is_one_of(component, BIT(CLASS) | BOUNDS | PAIRS))
+            fc_phrase_term(phrase, &constraint->parameter);
+        if (is_one_of(component, BIT(NODE) | BIT(AND)) && level + 1 < DETAIL_LEVELS)
+            put_details(phrase, result, level);
+    }
+}
+
+static void put_problem(struct fc_phrase *phrase, const struct fc_shacl_result *result,
+                        unsigned level)
+{
+    if (!wordings[result->constraint->component].fault) {
+        put_property_problem(phrase, result);
+        return;
+    }
+    if (result->path) {
+        fc_phrase_path(phrase, result->path);
+        fc_phrase_add(phrase, result->value.kind == FC_RDF_BLANK ? " has " : " has the value ");
+        fc_phrase_term(phrase, &result->value);
+        fc_phrase_add(phrase, ", which ");
+    } else if (result->value.kind == FC_RDF_LITERAL) {
+        fc_phrase_term(phrase, &result->value);
+        fc_phrase_add(phrase, " ");
+    } else {
+        fc_phrase_add(phrase, "the resource ");
+    }
+    put_fault(phrase, result, level);
+}
+
+static void put_template(struct fc_phrase *phrase, const char *text,
+                         const struct fc_shacl_path *path)
+{
+    const char *sign = strchr(text, '%');
+    if (sign) {
+        fc_buf_append(&phrase->text, text, (size_t)(sign - text));
+        put_property(phrase, path);
+    }
+    fc_phrase_add(phrase, sign ? sign + 1 : text);
+}
+
+static void put_typed_example(struct fc_phrase *phrase, const struct fc_rdf_term *datatype)
+{
+    const char *example = fc_phrase_datatype_example(datatype->text);
+    if (!example)
+        return;
+    fc_phrase_add(phrase, ", such as \"");
+    fc_phrase_add(phrase, example);
+    fc_phrase_add(phrase, "\"^^");
+    fc_phrase_term(phrase, datatype);
+}
+
+static void put_fix(struct fc_phrase *phrase, const struct fc_shacl_result *result)
+{
+    const struct fc_shacl_constraint *constraint = unwrapped(result->constraint);
+    if (is_choice_of(constraint, BIT(DATATYPE)))
+        constraint = &constraint->shapes[0]->constraints[0];
+    const enum fc_shacl_component component = constraint->component;
+    if (!result->path && is_one_of(component, BIT(CLASS) | BIT(NODE) | BIT(HAS_VALUE))) {
+        fc_phrase_add(phrase, "Correct or complete the description of the resource.");
+        return;
+    }
+    put_template(phrase, wordings[component].fix, result->path);
+    if (component == FC_SHACL_MIN_COUNT)
+        fc_phrase_values(phrase, ": ", result->shape);
+    else if (is_one_of(component, BIT(NODE_KIND) | BIT(DATATYPE)))
+        fc_phrase_constraint(phrase, constraint);
+    else if (is_one_of(component, BIT(CLASS) | BIT(HAS_VALUE) | PAIRS))
+        fc_phrase_term(phrase, &constraint->parameter);
+    if (component == FC_SHACL_DATATYPE)
+        put_typed_example(phrase, &constraint->parameter);
+    fc_phrase_add(phrase, ".");
+}
+
+struct writer {
+    struct fc_phrase phrase;
+    struct fc_arena *arena;
+    enum fc_err err; /* the first failure */
+};
+
+/* Moves the phrase into the arena. */
+static const char *keep(struct writer *w)
+{
+    struct fc_buf *text = &w->phrase.text;
+    char *copy = text->failed ? NULL : fc_arena_take(w->arena, text->len + 1);
+    if (!copy && w->err == FC_OK)
+        w->err = text->failed ? FC_E_NOMEM : fc_arena_fault(w->arena);
+    if (copy && text->len > 0)
+        memcpy(copy, text->data, text->len);
+    if (copy)
+        copy[text->len] = '\0';
+    fc_buf_clear(text);
+    return copy;
+}
+
+static const char *keep_line(struct writer *w, const char *text)
+{
+    if (!text)
+        return NULL;
+    fc_phrase_plain(&w->phrase, fc_span_str(text), VALUE_BYTES);
+    return keep(w);
+}
+
+/* An IRI is kept whole, because it identifies a node. */
+static const char *keep_text(struct writer *w, const struct fc_rdf_term *term)
+{
+    if (term->kind != FC_RDF_IRI && term->kind != FC_RDF_LITERAL)
+        return NULL;
+    const size_t len =
+        term->kind == FC_RDF_IRI ? term->text.len : fc_utf8_fit(term->text, VALUE_BYTES);
+    fc_buf_append(&w->phrase.text, term->text.data, len);
+    fc_phrase_add(&w->phrase, len < term->text.len ? "…" : "");
+    return keep(w);
+}
+
+static const char *keep_name(struct writer *w, const struct fc_rdf_term *term)
+{
+    if (term->kind == FC_RDF_IRI &&
+        fc_short_names_put(&w->phrase.text, w->phrase.names, term->text))
+        return keep(w);
+    return term->kind == FC_RDF_BLANK ? "[]" : keep_text(w, term);
+}
+
+static void list_allowed(struct writer *w, const struct fc_shacl_constraint *constraint,
+                         struct fc_violation *out)
+{
+    const bool choice = is_choice_of(constraint, NAMING);
+    const bool single = is_one_of(constraint->component, NAMING | PAIRS);
+    const size_t count = choice ? constraint->shape_count : single ? 1 : constraint->value_count;
+    const size_t listed = count < ALLOWED_LISTED ? count : ALLOWED_LISTED;
+    const char **names = listed > 0 ? fc_arena_take(w->arena, listed * sizeof *names) : NULL;
+    if (!names) {
+        w->err = listed > 0 ? fc_arena_fault(w->arena) : w->err;
+        return;
+    }
+    for (size_t i = 0; i < listed; i++)
+        names[i] = keep_name(w, choice   ? &constraint->shapes[i]->constraints[0].parameter
+                                : single ? &constraint->parameter
+                                         : &constraint->values[i]);
+    out->allowed = names;
+    out->allowed_count = listed;
+    out->allowed_more = count - listed;
+}
+
+static void describe_rule(struct writer *w, const struct fc_shacl_result *result,
+                          struct fc_violation *out)
+{
+    const struct fc_shacl_constraint *constraint = result->constraint;
+    out->code = wordings[constraint->component].code;
+    out->severity = result->shape->severity;
+    out->shape = keep_text(w, &result->shape->node);
+    out->label = keep_line(w, fc_shacl_text(result->shape->names, NULL));
+    out->message = keep_line(w, fc_shacl_text(result->shape->messages, NULL));
+    if (result->path) {
+        if (result->path->kind == FC_SHACL_PATH_PREDICATE)
+            fc_buf_put(&w->phrase.text, result->path->predicate.text);
+        else
+            fc_shacl_path_put(&w->phrase.text, result->path);
+        out->path = keep(w);
+        fc_phrase_path(&w->phrase, result->path);
+        out->property = keep(w);
+    }
+    if (is_one_of(constraint->component, COUNTS | BIT(MIN_LENGTH) | BIT(MAX_LENGTH))) {
+        fc_phrase_number(&w->phrase, constraint->number);
+        out->limit = keep(w);
+    } else if (is_one_of(constraint->component, BOUNDS | BIT(PATTERN))) {
+        out->limit = keep_text(w, &constraint->parameter);
+    }
+    list_allowed(w, unwrapped(constraint), out);
+    fc_phrase_constraint(&w->phrase, constraint);
+    out->expected = keep(w);
+    put_fix(&w->phrase, result);
+    out->fix = keep(w);
+}
+
+enum fc_err fc_violation_describe(const struct fc_shacl_result *result, const struct fc_rdf *data,
+                                  const struct fc_short_names *names, struct fc_arena *arena,
+                                  struct fc_violation *out)
+{
+    struct writer w = {.phrase.names = names, .arena = arena};
+    const struct fc_rdf_term language = {.kind = FC_RDF_LITERAL, .text = result->language};
+    const fc_rdf_id type = result->focus_id == FC_RDF_NONE
+                               ? FC_RDF_NONE
+                               : fc_rdf_object(data, result->focus_id, FC_RDF_TYPE);
+    *out = (struct fc_violation){.found = result->found};
+    describe_rule(&w, result, out);
+    out->focus = keep_text(&w, &result->focus);
+    if (type != FC_RDF_NONE && fc_rdf_kind(data, type) == FC_RDF_IRI) {
+        const struct fc_rdf_term term = fc_rdf_term(data, type);
+        out->focus_class = keep_name(&w, &term);
+    }
+    out->value = keep_text(&w, result->language.len > 0 ? &language : &result->value);
+    put_problem(&w.phrase, result, 0);
+    out->problem = keep(&w);
+    fc_buf_finish(&w.phrase.text);
+    return w.err;
+}
+
+const char *fc_violation_severity_name(enum fc_shacl_severity severity)
+{
+    return severity == FC_SHACL_VIOLATION ? "violation"
+           : severity == FC_SHACL_WARNING ? "warning"
+                                          : "info";
+}
+
+void fc_violation_members(struct fc_json *json, const struct fc_violation *violation)
+{
+    fc_json_text(json, "severity", fc_violation_severity_name(violation->severity));
+    fc_json_text(json, "code", violation->code);
+    fc_json_text(json, "focus", violation->focus);
+    fc_json_text(json, "focus_class", violation->focus_class);
+    fc_json_text(json, "path", violation->path);
+    fc_json_text(json, "property", violation->property);
+    fc_json_text(json, "label", violation->label);
+    fc_json_text(json, "value", violation->value);
+    fc_json_text(json, "limit", violation->limit);
+    fc_json_uint(json, "found", violation->found);
+    fc_json_array(json, "allowed");
+    for (size_t i = 0; i < violation->allowed_count; i++)
+        fc_json_text(json, NULL, violation->allowed[i]);
+    fc_json_end(json);
+    fc_json_uint(json, "allowed_more", violation->allowed_more);
+    fc_json_text(json, "shape", violation->shape);
+    fc_json_text(json, "message", violation->message);
+    fc_json_text(json, "problem", violation->problem);
+    fc_json_text(json, "expected", violation->expected);
+    fc_json_text(json, "fix", violation->fix);
+}
+
+void fc_violation_json(struct fc_json *json, const char *key, const struct fc_violation *violation)
+{
+    fc_json_object(json, key);
+    fc_violation_members(json, violation);
+    fc_json_end(json);
+}

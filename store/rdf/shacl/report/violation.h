@@ -1,0 +1,52 @@
+/* A validation result for people and pages: English sentences, and a stable code with parameters
+ * from which a page can word it in another language. It refers to no graph. */
+#ifndef FC_STORE_RDF_SHACL_REPORT_VIOLATION_H
+#define FC_STORE_RDF_SHACL_REPORT_VIOLATION_H
+
+#include "store/rdf/shacl/report/short_names.h"
+#include "store/rdf/shacl/validator.h"
+#include "store/util/arena.h"
+#include "store/util/json/json.h"
+
+struct fc_violation { /* a string is NULL where it does not apply */
+    /* From the shapes alone, so equal for the same mistake in different entries. The exception is
+     * the code "closed", whose `path` and `property` are the data's. */
+    const char *code; /* the constraint's parameter in snake case: "min_count"; never NULL */
+    enum fc_shacl_severity severity;
+    const char *shape;    /* its IRI */
+    const char *path;     /* the property's IRI, or a complex path in SPARQL syntax */
+    const char *property; /* the same for display: "dct:title" */
+    const char *label;    /* sh:name */
+    const char *message;  /* sh:message */
+    const char *limit;    /* a count, length, bound or pattern */
+    /* Short names or literals' texts: classes, datatypes, the node kind, languages, the members of
+     * a list, the required value, or the property that is compared. */
+    const char *const *allowed;
+    size_t allowed_count, allowed_more; /* `allowed_more` were left out */
+    const char *expected;               /* what is allowed: "at least one value"; never NULL */
+    const char *fix;                    /* a full sentence; never NULL */
+
+    /* From the data. */
+    const char *focus;       /* its IRI or literal text; NULL for a blank node */
+    const char *focus_class; /* "dcat:Distribution" */
+    const char *value;       /* likewise; a long one ends with an ellipsis; for "unique_lang", the
+                                language */
+    uint64_t found;          /* values counted, or alternatives matched */
+    const char *problem;     /* "dct:title is missing"; never NULL */
+};
+
+/* Words a result of validating `data`. `names` may be NULL. The strings live in the arena.
+ * FC_E_NOMEM, and FC_E_BOUND if the arena has a limit. */
+FC_MUST_USE enum fc_err fc_violation_describe(const struct fc_shacl_result *result,
+                                              const struct fc_rdf *data,
+                                              const struct fc_short_names *names,
+                                              struct fc_arena *arena, struct fc_violation *out);
+
+/* "violation", "warning" or "info" */
+const char *fc_violation_severity_name(enum fc_shacl_severity severity);
+/* Writes the members into an open object, by the names above. `allowed` is always an array. */
+void fc_violation_members(struct fc_json *json, const struct fc_violation *violation);
+/* The same as an object of its own. */
+void fc_violation_json(struct fc_json *json, const char *key, const struct fc_violation *violation);
+
+#endif

@@ -1,0 +1,346 @@
+#include "store/rdf/shacl/run/checks.h"
+
+#include "store/rdf/graph/names.h"
+#include "store/rdf/shacl/run/paths.h"
+#include "store/util/ascii.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
+#include "store/util/text.h"
+
+enum { RESULT_STEPS = 16 }; /* so that the work limit also bounds memory */
+
+struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_shacl_node value,
+                                            uint64_t found)
+{
+    struct fc_shacl_run *run = check->run;
+    struct fc_shacl_results *results = check->results;
+    check->failed = true;
+    if (!results || !fc_shacl_run_spend(run, RESULT_STEPS)) {
+        return NULL;
+    }
+    results->counts[check->shape->severity]++;
+    if (results->count >= results->most) {
+        return NULL;
+    }
+    fc_shacl_nodes_push(run, &results->values, value);
+    if (run->failed || !fc_list_room(results->at, results->count, results->cap)) {
+        fc_shacl_run_allocated(run, false);
+        return NULL;
+    }
+    struct fc_shacl_result *result = &results->at[results->count++];
+    *result = (struct fc_shacl_result){.shape = check->shape,
+                                       .constraint = check->constraint,
+                                       .path = check->shape->path,
+                                       .focus = fc_shacl_node_term(run, check->focus),
+                                       .focus_id = fc_shacl_node_in_data(check->focus),
+                                       .value_id = fc_shacl_node_in_data(value),
+                                       .found = found};
+    if (value != FC_SHACL_NO_NODE) {
+        result->value = fc_shacl_node_term(run, value);
+    }
+    return result;
+}
+
+static bool is_member(const struct fc_shacl_check *check, fc_shacl_node node)
+{
+    fc_rdf_id id = fc_shacl_node_in_shapes(check->run, node);
+    return bsearch(&id, check->constraint->operands->members, check->constraint->value_count,
+                   sizeof id, fc_compare_u32) != NULL;
+}
+
+static bool has_node_kind(const struct fc_shacl_check *check, const struct fc_rdf_term *term)
+{
+    static const unsigned bits[] = {[FC_RDF_IRI] = FC_SHACL_KIND_IRI,
+                                    [FC_RDF_BLANK] = FC_SHACL_KIND_BLANK,
+                                    [FC_RDF_LITERAL] = FC_SHACL_KIND_LITERAL};
+    return check->constraint->operands->node_kinds & bits[term->kind];
+}
+
+static bool has_datatype(const struct fc_shacl_check *check, const struct fc_rdf_term *term)
+{
+    struct fc_span datatype = term->datatype;
+    struct fc_xsd_value value;
+    if (datatype.len == 0) {
+        datatype = fc_span_str(term->language.len > 0 ? FC_RDF_NS "langString" : FC_XSD "string");
+    }
+    return term->kind == FC_RDF_LITERAL &&
+           fc_span_eq(datatype, check->constraint->parameter.text) &&
+           fc_shacl_run_scan(check->run, term->datatype.len > 0 ? term->text.len : 0) &&
+           fc_xsd_parse(term, &value);
+}
+
+/* Whether `term` is `order` than `other`, or equal to it if `or_equal`. */
+static bool is_ordered(struct fc_shacl_run *run, const struct fc_rdf_term *term,
+                       const struct fc_xsd_value *other, enum fc_xsd_order order, bool or_equal)
+{
+    struct fc_xsd_value value;
+    if (!fc_shacl_run_spend(run, 4 + ((term->text.len + other->text.len) / 8)) ||
+        !fc_xsd_parse(term, &value)) {
+        return false;
+    }
+    enum fc_xsd_order found = fc_xsd_compare(&value, other);
+    return found == order || (or_equal && found == FC_XSD_EQUAL);
+}
+
+static bool is_in_range(const struct fc_shacl_check *check, const struct fc_rdf_term *term)
+{
+    enum fc_shacl_component component = check->constraint->component;
+    bool is_minimum = component == FC_SHACL_MIN_EXCLUSIVE || component == FC_SHACL_MIN_INCLUSIVE;
+    return is_ordered(check->run, term, &check->constraint->operands->bound,
+                      is_minimum ? FC_XSD_GREATER : FC_XSD_LESS,
+                      component == FC_SHACL_MIN_INCLUSIVE || component == FC_SHACL_MAX_INCLUSIVE);
+}
+
+static bool has_length(const struct fc_shacl_check *check, const struct fc_rdf_term *term)
+{
+    if (term->kind == FC_RDF_BLANK || !fc_shacl_run_scan(check->run, term->text.len)) {
+        return false;
+    }
+    size_t length = fc_utf8_length(term->text);
+    return check->constraint->component == FC_SHACL_MIN_LENGTH
+               ? length >= check->constraint->number
+               : length <= check->constraint->number;
+}
+
+static bool matches_pattern(const struct fc_shacl_check *check, const struct fc_rdf_term *term)
+{
+    struct fc_shacl_run *run = check->run;
+    size_t index = check->constraint->operands->regex;
+    struct fc_regex **own = &run->regexes[index];
+    bool found = false;
+    if (term->kind == FC_RDF_BLANK) {
+        return false;
+    }
+    enum fc_err err = *own ? FC_OK : fc_regex_copy(run->shapes->regexes[index], own);
+    if (err == FC_OK) {
+        err = fc_regex_find(*own, term->text, &run->steps_left, &found);
+    }
+    if (err == FC_E_BOUND) {
+        fc_shacl_run_stop(run, "the work limit was reached while matching sh:pattern");
+    }
+    fc_shacl_run_allocated(run, err != FC_E_NOMEM);
+    return found;
+}
+
+/* Basic filtering of RFC 4647, as in SPARQL's langMatches. */
+static bool has_language(const struct fc_shacl_check *check, const struct fc_rdf_term *term)
+{
+    const struct fc_shacl_constraint *constraint = check->constraint;
+    struct fc_span tag = term->language;
+    for (size_t i = 0; tag.len > 0 && i < constraint->value_count; i++) {
+        struct fc_span range = constraint->values[i].text;
+        if (!fc_shacl_run_spend(check->run, 1) || fc_ascii_eq(range, "*") ||
+            (range.len <= tag.len && fc_ascii_begins(tag, (const char *)range.data) &&
+             (range.len == tag.len || tag.data[range.len] == '-'))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_instance(const struct fc_shacl_check *check, fc_shacl_node node)
+{
+    return fc_shacl_is_instance(check->run, node, check->constraint->operands->parameter);
+}
+
+static void check_terms(struct fc_shacl_check *check,
+                        bool (*accepts)(const struct fc_shacl_check *, const struct fc_rdf_term *))
+{
+    for (size_t i = 0; i < check->values.count && fc_shacl_run_spend(check->run, 1); i++) {
+        struct fc_rdf_term term = fc_shacl_node_term(check->run, fc_shacl_check_value(check, i));
+        if (!accepts(check, &term)) {
+            fc_shacl_check_fail(check, fc_shacl_check_value(check, i), 0);
+        }
+    }
+}
+
+static void check_nodes(struct fc_shacl_check *check,
+                        bool (*accepts)(const struct fc_shacl_check *, fc_shacl_node))
+{
+    for (size_t i = 0; i < check->values.count && fc_shacl_run_spend(check->run, 1); i++) {
+        if (!accepts(check, fc_shacl_check_value(check, i))) {
+            fc_shacl_check_fail(check, fc_shacl_check_value(check, i), 0);
+        }
+    }
+}
+
+static void check_count(struct fc_shacl_check *check, bool valid)
+{
+    if (!valid) {
+        fc_shacl_check_fail(check, FC_SHACL_NO_NODE, check->values.count);
+    }
+}
+
+static void check_has_value(struct fc_shacl_check *check)
+{
+    fc_shacl_node wanted =
+        fc_shacl_node_of_shapes(check->run, check->constraint->operands->parameter);
+    bool found = false;
+    for (size_t i = 0; i < check->values.count && !found && fc_shacl_run_spend(check->run, 1);
+         i++) {
+        found = fc_shacl_check_value(check, i) == wanted;
+    }
+    check_count(check, found);
+}
+
+static int by_language(const void *a, const void *b, void *run)
+{
+    struct fc_span x = fc_shacl_node_term(run, *(const fc_shacl_node *)a).language;
+    struct fc_span y = fc_shacl_node_term(run, *(const fc_shacl_node *)b).language;
+    return strcasecmp((const char *)x.data, (const char *)y.data);
+}
+
+/* Ties are broken so that the spelling of a reported tag does not depend on the sort algorithm. */
+static int by_language_and_node(const void *a, const void *b, void *run)
+{
+    fc_shacl_node x = *(const fc_shacl_node *)a, y = *(const fc_shacl_node *)b;
+    int order = by_language(a, b, run);
+    return order ? order : (x > y) - (x < y);
+}
+
+static void check_unique_languages(struct fc_shacl_check *check)
+{
+    struct fc_shacl_run *run = check->run;
+    size_t first = run->stack.count;
+    for (size_t i = 0; i < check->values.count && fc_shacl_run_spend(run, 8); i++) {
+        if (fc_shacl_node_term(run, fc_shacl_check_value(check, i)).language.len > 0) {
+            fc_shacl_nodes_push(run, &run->stack, fc_shacl_check_value(check, i));
+        }
+    }
+    size_t count = run->stack.count - first;
+    if (count > 1) {
+        fc_shacl_node *tagged = run->stack.at + first;
+        qsort_r(tagged, count, sizeof *tagged, by_language_and_node, run);
+        for (size_t i = 0, end = 1; i < count; i = end++) {
+            while (end < count && by_language(&tagged[i], &tagged[end], run) == 0) {
+                end++;
+            }
+            struct fc_shacl_result *result =
+                end - i > 1 ? fc_shacl_check_fail(check, FC_SHACL_NO_NODE, end - i) : NULL;
+            if (result) {
+                result->language = fc_shacl_node_term(run, tagged[i]).language;
+            }
+        }
+    }
+    run->stack.count = first;
+}
+
+/* Pushes the focus node's values of the property that the constraint names. */
+static struct fc_shacl_set other_values(const struct fc_shacl_check *check)
+{
+    const struct fc_shacl_path path = {.kind = FC_SHACL_PATH_PREDICATE,
+                                       .id = check->constraint->operands->parameter};
+    return fc_shacl_path_values(check->run, &path, check->focus);
+}
+
+/* Fails each of `nodes` that is in `sorted` (if `shared`) or that is not. */
+static void fail_by_membership(struct fc_shacl_check *check, struct fc_shacl_set nodes,
+                               struct fc_shacl_set sorted, bool shared)
+{
+    const fc_shacl_node *stack = check->run->stack.at;
+    for (size_t i = 0; i < nodes.count && fc_shacl_run_spend(check->run, 2); i++) {
+        fc_shacl_node node = stack[nodes.first + i];
+        size_t at = fc_lower_bound(k, sorted.count, stack[sorted.first + k] < node);
+        if ((at < sorted.count && stack[sorted.first + at] == node) == shared) {
+            fc_shacl_check_fail(check, node, 0);
+        }
+    }
+}
+
+static void check_sets(struct fc_shacl_check *check, bool equal)
+{
+    struct fc_shacl_run *run = check->run;
+    struct fc_shacl_set others = fc_shacl_sort_top(run, other_values(check).first);
+    fail_by_membership(check, check->values, others, !equal);
+    if (equal) {
+        size_t first = run->stack.count;
+        for (size_t i = 0; i < check->values.count; i++) {
+            fc_shacl_nodes_push(run, &run->stack, fc_shacl_check_value(check, i));
+        }
+        fail_by_membership(check, others, fc_shacl_sort_top(run, first), false);
+    }
+    run->stack.count = others.first;
+}
+
+static void check_less_than(struct fc_shacl_check *check, bool or_equal)
+{
+    struct fc_shacl_run *run = check->run;
+    struct fc_shacl_set others = other_values(check);
+    for (size_t k = 0; k < others.count && check->values.count > 0 && !run->stopped; k++) {
+        struct fc_rdf_term other = fc_shacl_node_term(run, run->stack.at[others.first + k]);
+        struct fc_xsd_value bound;
+        fc_xsd_parse(&other, &bound); /* an ill-formed value is not ordered */
+        for (size_t i = 0; i < check->values.count && !run->stopped; i++) {
+            struct fc_rdf_term term = fc_shacl_node_term(run, fc_shacl_check_value(check, i));
+            if (!is_ordered(run, &term, &bound, FC_XSD_LESS, or_equal)) {
+                fc_shacl_check_fail(check, fc_shacl_check_value(check, i), 0);
+            }
+        }
+    }
+    run->stack.count = others.first;
+}
+
+static void fail_closed(struct fc_shacl_check *check, const struct fc_rdf_triple *statement)
+{
+    struct fc_shacl_run *run = check->run;
+    struct fc_shacl_result *result = fc_shacl_check_fail(check, statement->o, 0);
+    struct fc_shacl_path *path = result ? fc_arena_take(&run->arena, sizeof *path) : NULL;
+    if (path) {
+        *path = (struct fc_shacl_path){.kind = FC_SHACL_PATH_PREDICATE,
+                                       .predicate = fc_rdf_term(run->data.rdf, statement->p),
+                                       .id = FC_RDF_NONE};
+        result->path = path;
+    }
+    fc_shacl_run_allocated(run, path || !result);
+}
+
+/* What the background graph says about a node is not the data's fault, so it is not looked at. */
+static void check_closed(struct fc_shacl_check *check)
+{
+    struct fc_shacl_run *run = check->run;
+    for (size_t i = 0; i < check->values.count && fc_shacl_run_spend(run, 1); i++) {
+        struct fc_shacl_range about =
+            fc_shacl_graph_about(&run->data, fc_shacl_node_in_data(fc_shacl_check_value(check, i)));
+        bool allowed = false;
+        for (size_t k = 0; k < about.count && fc_shacl_run_spend(run, 1); k++) {
+            if (k == 0 || about.at[k].p != about.at[k - 1].p) {
+                allowed = is_member(check, about.at[k].p);
+            }
+            if (!allowed) {
+                fail_closed(check, &about.at[k]);
+            }
+        }
+    }
+}
+
+void fc_shacl_check_simple(struct fc_shacl_check *check)
+{
+    static bool (*const term_tests[FC_SHACL_NOT])(const struct fc_shacl_check *,
+                                                  const struct fc_rdf_term *) = {
+        [FC_SHACL_NODE_KIND] = has_node_kind,   [FC_SHACL_DATATYPE] = has_datatype,
+        [FC_SHACL_MIN_EXCLUSIVE] = is_in_range, [FC_SHACL_MIN_INCLUSIVE] = is_in_range,
+        [FC_SHACL_MAX_EXCLUSIVE] = is_in_range, [FC_SHACL_MAX_INCLUSIVE] = is_in_range,
+        [FC_SHACL_MIN_LENGTH] = has_length,     [FC_SHACL_MAX_LENGTH] = has_length,
+        [FC_SHACL_PATTERN] = matches_pattern,   [FC_SHACL_LANGUAGE_IN] = has_language,
+    };
+    enum fc_shacl_component component = check->constraint->component;
+    if (term_tests[component]) {
+        check_terms(check, term_tests[component]);
+    } else if (component == FC_SHACL_MIN_COUNT) {
+        check_count(check, check->values.count >= check->constraint->number);
+    } else if (component == FC_SHACL_MAX_COUNT) {
+        check_count(check, check->values.count <= check->constraint->number);
+    } else if (component == FC_SHACL_CLASS || component == FC_SHACL_IN) {
+        check_nodes(check, component == FC_SHACL_IN ? is_member : is_instance);
+    } else if (component == FC_SHACL_HAS_VALUE) {
+        check_has_value(check);
+    } else if (component == FC_SHACL_UNIQUE_LANG) {
+        check_unique_languages(check);
+    } else if (component == FC_SHACL_EQUALS || component == FC_SHACL_DISJOINT) {
+        check_sets(check, component == FC_SHACL_EQUALS);
+    } else if (component == FC_SHACL_CLOSED) {
+        check_closed(check);
+    } else {
+        check_less_than(check, component == FC_SHACL_LESS_THAN_OR_EQUALS);
+    }
+}

@@ -1,0 +1,239 @@
+#include "store/rdf/shacl/run/paths.h"
+
+#include <stdlib.h>
+
+#include "store/util/quick_hash.h"
+
+/* One step of a walk: a path, or else a predicate. */
+struct step {
+    const struct fc_shacl_path *path;
+    struct fc_shacl_ids predicate;
+    bool inverse;
+};
+
+static struct fc_shacl_set top_from(const struct fc_shacl_run *run, size_t first)
+{
+    return (struct fc_shacl_set){first, run->stack.count - first};
+}
+
+static int by_node(const void *a, const void *b)
+{
+    fc_shacl_node x = *(const fc_shacl_node *)a, y = *(const fc_shacl_node *)b;
+    return (x > y) - (x < y);
+}
+
+struct fc_shacl_set fc_shacl_sort_top(struct fc_shacl_run *run, size_t first)
+{
+    size_t count = run->stack.count - first, kept = 1;
+    if (count > 1 && fc_shacl_run_spend(run, 4 * count)) {
+        fc_shacl_node *nodes = run->stack.at + first;
+        qsort(nodes, count, sizeof *nodes, by_node);
+        for (size_t i = 1; i < count; i++) {
+            if (nodes[i] != nodes[kept - 1]) {
+                nodes[kept++] = nodes[i];
+            }
+        }
+        run->stack.count = first + kept;
+    }
+    return top_from(run, first);
+}
+
+static void push_set(struct fc_shacl_run *run, struct fc_shacl_set set)
+{
+    for (size_t i = 0; i < set.count && fc_shacl_run_spend(run, 1); i++) {
+        fc_shacl_nodes_push(run, &run->stack, run->stack.at[set.first + i]);
+    }
+}
+
+/* Moves the set on top of the stack down to `first`. */
+static struct fc_shacl_set lower(struct fc_shacl_run *run, struct fc_shacl_set top, size_t first)
+{
+    if (top.count > 0) {
+        memmove(run->stack.at + first, run->stack.at + top.first,
+                top.count * sizeof(fc_shacl_node));
+    }
+    run->stack.count = first + top.count;
+    return top_from(run, first);
+}
+
+/* Returns whether it pushed any. */
+static bool push_linked(struct fc_shacl_run *run, const struct fc_shacl_graph *graph, fc_rdf_id id,
+                        fc_rdf_id predicate, bool inverse)
+{
+    struct fc_shacl_range links = inverse ? fc_shacl_graph_to(graph, id, predicate)
+                                          : fc_shacl_graph_from(graph, id, predicate);
+    if (!fc_shacl_run_spend(run, 1 + links.count)) {
+        return false;
+    }
+    for (size_t i = 0; i < links.count; i++) {
+        fc_rdf_id next = inverse ? links.at[i].s : links.at[i].o;
+        fc_shacl_nodes_push(run, &run->stack,
+                            graph == &run->data ? next : fc_shacl_node_of_background(run, next));
+    }
+    return links.count > 0;
+}
+
+static struct fc_shacl_set follow_predicate(struct fc_shacl_run *run, struct fc_shacl_ids predicate,
+                                            bool inverse, struct fc_shacl_set from)
+{
+    size_t first = run->stack.count, sources = 0;
+    if (inverse && predicate.data != FC_RDF_NONE) {
+        fc_shacl_run_allocated(run, fc_shacl_graph_invert(&run->data) == FC_OK);
+    }
+    for (size_t i = 0; i < from.count && !run->stopped; i++) {
+        fc_shacl_node node = run->stack.at[from.first + i];
+        sources +=
+            push_linked(run, &run->data, fc_shacl_node_in_data(node), predicate.data, inverse);
+        if (predicate.background != FC_RDF_NONE) {
+            sources += push_linked(run, run->background, fc_shacl_node_in_background(run, node),
+                                   predicate.background, inverse);
+        }
+    }
+    return sources > 1 ? fc_shacl_sort_top(run, first) : top_from(run, first);
+}
+
+static struct fc_shacl_set follow(struct fc_shacl_run *run, const struct fc_shacl_path *path,
+                                  bool inverse, struct fc_shacl_set from);
+
+/* Enters the node at `position` into a table of stack positions. False: it was there already. */
+static bool is_new(struct fc_shacl_run *run, struct fc_hash_table *seen, size_t first,
+                   size_t position)
+{
+    fc_shacl_node node = run->stack.at[position];
+    uint32_t hash = (uint32_t)fc_quick_hash(0, fc_span(&node, sizeof node));
+    struct fc_hash_probe probe = fc_hash_table_probe(seen, hash);
+    while (fc_hash_probe_next(&probe)) {
+        if (run->stack.at[first + probe.value] == node) {
+            return false;
+        }
+    }
+    if (!fc_shacl_run_allocated(run, fc_hash_table_reserve(seen, 1) == FC_OK)) {
+        return false;
+    }
+    fc_hash_table_add(seen, hash, (uint32_t)(position - first));
+    return true;
+}
+
+/* Adds to the set on top of the stack all that repeating a step reaches, breadth first. */
+static struct fc_shacl_set close_over(struct fc_shacl_run *run, const struct step *step,
+                                      struct fc_shacl_set top)
+{
+    struct fc_hash_table seen = {0};
+    size_t end = top.first;
+    for (struct fc_shacl_set found = top;
+         found.count > 0 && fc_shacl_run_spend(run, 4 * found.count);) {
+        size_t level = end;
+        for (size_t i = 0; i < found.count; i++) {
+            run->stack.at[end] = run->stack.at[found.first + i];
+            end += is_new(run, &seen, top.first, end);
+        }
+        run->stack.count = end;
+        struct fc_shacl_set fresh = top_from(run, level);
+        found = step->path ? follow(run, step->path, step->inverse, fresh)
+                           : follow_predicate(run, step->predicate, step->inverse, fresh);
+    }
+    run->stack.count = end;
+    fc_hash_table_finish(&seen);
+    return top_from(run, top.first);
+}
+
+static struct fc_shacl_set follow(struct fc_shacl_run *run, const struct fc_shacl_path *path,
+                                  bool inverse, struct fc_shacl_set from)
+{
+    const struct step repeated = {.path = path->parts, .inverse = inverse};
+    size_t first = run->stack.count;
+    if (from.count == 0 || !fc_shacl_run_spend(run, 1)) {
+        return top_from(run, first);
+    }
+    switch (path->kind) {
+    case FC_SHACL_PATH_PREDICATE:
+        return follow_predicate(run, fc_shacl_run_bind(run, path->id), inverse, from);
+    case FC_SHACL_PATH_INVERSE:
+        return follow(run, path->parts, !inverse, from);
+    case FC_SHACL_PATH_SEQUENCE:
+        for (size_t i = 0; i < path->part_count && from.count > 0; i++) {
+            const struct fc_shacl_path *part = &path->parts[inverse ? path->part_count - 1 - i : i];
+            from = lower(run, follow(run, part, inverse, from), first);
+        }
+        break;
+    case FC_SHACL_PATH_ALTERNATIVE:
+        for (size_t i = 0; i < path->part_count; i++) {
+            if (follow(run, &path->parts[i], inverse, from).count > 0) {
+                fc_shacl_sort_top(run, first);
+            }
+        }
+        break;
+    case FC_SHACL_PATH_ZERO_OR_ONE:
+        push_set(run, from);
+        follow(run, path->parts, inverse, from);
+        return fc_shacl_sort_top(run, first);
+    case FC_SHACL_PATH_ZERO_OR_MORE:
+        push_set(run, from);
+        return close_over(run, &repeated, top_from(run, first));
+    case FC_SHACL_PATH_ONE_OR_MORE:
+        return close_over(run, &repeated, follow(run, path->parts, inverse, from));
+    }
+    return top_from(run, first);
+}
+
+struct fc_shacl_set fc_shacl_path_values(struct fc_shacl_run *run, const struct fc_shacl_path *path,
+                                         fc_shacl_node focus)
+{
+    size_t first = run->stack.count;
+    fc_shacl_nodes_push(run, &run->stack, focus);
+    return path ? lower(run, follow(run, path, false, top_from(run, first)), first)
+                : top_from(run, first);
+}
+
+static struct fc_shacl_ids subclass_predicate(const struct fc_shacl_run *run)
+{
+    return (struct fc_shacl_ids){run->data.subclass_of,
+                                 run->background ? run->background->subclass_of : FC_RDF_NONE};
+}
+
+static bool has_hierarchy(const struct fc_shacl_run *run)
+{
+    struct fc_shacl_ids ids = subclass_predicate(run);
+    return ids.data != FC_RDF_NONE || ids.background != FC_RDF_NONE;
+}
+
+struct fc_shacl_set fc_shacl_superclasses(struct fc_shacl_run *run, fc_shacl_node start)
+{
+    const struct step up = {.predicate = subclass_predicate(run)};
+    struct fc_shacl_set own = fc_shacl_path_values(run, NULL, start);
+    return has_hierarchy(run) ? close_over(run, &up, own) : own;
+}
+
+static bool is_subclass(struct fc_shacl_run *run, fc_shacl_node type, fc_shacl_node wanted,
+                        fc_rdf_id wanted_term)
+{
+    uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_ASK_SUBCLASS, type, wanted_term);
+    if (memo != FC_SHACL_NO_MEMO) {
+        return run->memos[memo].holds;
+    }
+    struct fc_shacl_set classes = fc_shacl_superclasses(run, type);
+    bool found = false;
+    for (size_t i = 0; i < classes.count; i++) {
+        found |= run->stack.at[classes.first + i] == wanted;
+    }
+    run->stack.count = classes.first;
+    fc_shacl_memo_add(run, FC_SHACL_ASK_SUBCLASS, type, wanted_term, found);
+    return found;
+}
+
+bool fc_shacl_is_instance(struct fc_shacl_run *run, fc_shacl_node node, fc_rdf_id class_term)
+{
+    const struct fc_shacl_ids type = {run->data.type,
+                                      run->background ? run->background->type : FC_RDF_NONE};
+    fc_shacl_node wanted = fc_shacl_node_of_shapes(run, class_term);
+    struct fc_shacl_set own = fc_shacl_path_values(run, NULL, node);
+    struct fc_shacl_set types = follow_predicate(run, type, false, own);
+    bool found = false;
+    for (size_t i = 0; i < types.count && !found && !run->stopped; i++) {
+        fc_shacl_node direct = run->stack.at[types.first + i];
+        found = direct == wanted ||
+                (has_hierarchy(run) && is_subclass(run, direct, wanted, class_term));
+    }
+    run->stack.count = own.first;
+    return found;
+}

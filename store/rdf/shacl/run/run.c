@@ -1,0 +1,138 @@
+#include "store/rdf/shacl/run/run.h"
+
+#include "store/util/list.h"
+#include "store/util/quick_hash.h"
+
+enum { MEMO_STEPS = 16 }; /* so that the work limit also bounds memory */
+
+void fc_shacl_run_stop(struct fc_shacl_run *run, const char *limit)
+{
+    if (!run->stopped) {
+        run->stopped = true;
+        run->limit = limit;
+    }
+}
+
+bool fc_shacl_run_allocated(struct fc_shacl_run *run, bool allocated)
+{
+    if (!allocated) {
+        run->stopped = run->failed = true;
+    }
+    return allocated;
+}
+
+void fc_shacl_nodes_push(struct fc_shacl_run *run, struct fc_shacl_nodes *nodes, uint64_t node)
+{
+    if (fc_list_room(nodes->at, nodes->count, nodes->cap)) {
+        nodes->at[nodes->count++] = node;
+    } else {
+        fc_shacl_run_allocated(run, false);
+    }
+}
+
+static const struct fc_rdf *graph_of(const struct fc_shacl_run *run, fc_shacl_node node)
+{
+    if (node >> 32 == FC_SHACL_IN_DATA) {
+        return run->data.rdf;
+    }
+    return node >> 32 == FC_SHACL_IN_SHAPES ? run->shapes->graph : run->shapes->background.rdf;
+}
+
+struct fc_rdf_term fc_shacl_node_term(const struct fc_shacl_run *run, fc_shacl_node node)
+{
+    return fc_rdf_term(graph_of(run, node), (fc_rdf_id)node);
+}
+
+/* Blank nodes of different graphs are different, unless `by_label`. */
+static fc_rdf_id translate(struct fc_shacl_run *run, const struct fc_rdf *from, fc_rdf_id id,
+                           const struct fc_rdf *to, bool by_label)
+{
+    if (from == to) {
+        return id;
+    }
+    struct fc_rdf_term term = fc_rdf_term(from, id);
+    fc_shacl_run_scan(run, term.text.len + term.datatype.len);
+    return term.kind != FC_RDF_BLANK || by_label ? fc_rdf_find(to, &term) : FC_RDF_NONE;
+}
+
+fc_rdf_id fc_shacl_node_in_background(struct fc_shacl_run *run, fc_shacl_node node)
+{
+    if (!run->background || node >> 32 == FC_SHACL_IN_SHAPES) {
+        return FC_RDF_NONE;
+    }
+    return translate(run, graph_of(run, node), (fc_rdf_id)node, run->background->rdf, false);
+}
+
+fc_rdf_id fc_shacl_node_in_shapes(struct fc_shacl_run *run, fc_shacl_node node)
+{
+    return translate(run, graph_of(run, node), (fc_rdf_id)node, run->shapes->graph, false);
+}
+
+fc_shacl_node fc_shacl_node_of_background(struct fc_shacl_run *run, fc_rdf_id id)
+{
+    fc_rdf_id own = translate(run, run->background->rdf, id, run->data.rdf, false);
+    return own != FC_RDF_NONE ? own : (uint64_t)FC_SHACL_IN_BACKGROUND << 32 | id;
+}
+
+/* A blank sh:targetNode only makes sense if one file is read as both shapes and data. It then has
+ * the same label in both graphs. */
+struct fc_shacl_ids fc_shacl_run_bind(struct fc_shacl_run *run, fc_rdf_id term)
+{
+    struct fc_shacl_binding *binding = &run->bindings[term];
+    const struct fc_rdf *shapes = run->shapes->graph;
+    if (binding->serial != run->serial) {
+        binding->serial = run->serial;
+        binding->ids.data = translate(run, shapes, term, run->data.rdf, true);
+        binding->ids.background = run->background
+                                      ? translate(run, shapes, term, run->background->rdf, false)
+                                      : FC_RDF_NONE;
+    }
+    return binding->ids;
+}
+
+fc_shacl_node fc_shacl_node_of_shapes(struct fc_shacl_run *run, fc_rdf_id term)
+{
+    struct fc_shacl_ids ids = fc_shacl_run_bind(run, term);
+    if (ids.data != FC_RDF_NONE) {
+        return ids.data;
+    }
+    return ids.background != FC_RDF_NONE ? (uint64_t)FC_SHACL_IN_BACKGROUND << 32 | ids.background
+                                         : (uint64_t)FC_SHACL_IN_SHAPES << 32 | term;
+}
+
+static uint32_t memo_hash(enum fc_shacl_question question, fc_shacl_node node, uint32_t about)
+{
+    return (uint32_t)fc_quick_hash((uint64_t)question << 32 | about, fc_span(&node, sizeof node));
+}
+
+uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_question question,
+                            fc_shacl_node node, uint32_t about)
+{
+    struct fc_hash_probe probe =
+        fc_hash_table_probe(&run->memo_table, memo_hash(question, node, about));
+    while (fc_hash_probe_next(&probe)) {
+        const struct fc_shacl_memo *memo = &run->memos[probe.value];
+        if (memo->node == node && memo->about == about && memo->question == question) {
+            return probe.value;
+        }
+    }
+    return FC_SHACL_NO_MEMO;
+}
+
+uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_question question,
+                           fc_shacl_node node, uint32_t about, bool holds)
+{
+    if (!fc_shacl_run_spend(run, MEMO_STEPS)) {
+        return FC_SHACL_NO_MEMO;
+    }
+    if (!fc_list_room(run->memos, run->memo_count, run->memo_cap) ||
+        fc_hash_table_reserve(&run->memo_table, 1) != FC_OK) {
+        fc_shacl_run_allocated(run, false);
+        return FC_SHACL_NO_MEMO;
+    }
+    uint32_t index = (uint32_t)run->memo_count++;
+    run->memos[index] = (struct fc_shacl_memo){
+        .node = node, .about = about, .question = (uint8_t)question, .holds = holds};
+    fc_hash_table_add(&run->memo_table, memo_hash(question, node, about), index);
+    return index;
+}

@@ -1,0 +1,215 @@
+#include "store/rdf/shacl/validator.h"
+
+#include <stdlib.h>
+
+#include "store/rdf/shacl/run/evaluate.h"
+#include "store/rdf/shacl/run/targets.h"
+
+enum {
+    DETAIL_STEPS = 100 * 1000, /* details may take this many steps, plus a multiple of the rest */
+    DETAIL_STEPS_FACTOR = 8,
+    REUSED_MEMO_SLOTS = 1024, /* a larger table is freed: clearing it would slow small graphs */
+};
+
+struct fc_shacl_validator {
+    struct fc_shacl_run run;
+    struct fc_shacl_evaluator evaluator;
+    struct fc_shacl_tasks tasks;
+    struct fc_shacl_results results, details;
+};
+
+enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
+                                      struct fc_shacl_validator **out)
+{
+    struct fc_shacl_validator *validator = calloc(1, sizeof *validator);
+    *out = NULL;
+    if (!validator) {
+        return FC_E_NOMEM;
+    }
+    struct fc_shacl_run *run = &validator->run;
+    validator->evaluator.run = run;
+    run->shapes = shapes;
+    run->bindings = calloc((size_t)fc_rdf_term_count(shapes->graph) + 1, sizeof *run->bindings);
+    run->regexes = calloc(shapes->regex_count + 1, sizeof *run->regexes);
+    run->regex_count = run->regexes ? shapes->regex_count : 0;
+    if (!run->bindings || !run->regexes) {
+        fc_shacl_validator_destroy(validator);
+        return FC_E_NOMEM;
+    }
+    *out = validator;
+    return FC_OK;
+}
+
+void fc_shacl_validator_destroy(struct fc_shacl_validator *validator)
+{
+    if (!validator) {
+        return;
+    }
+    struct fc_shacl_run *run = &validator->run;
+    for (size_t i = 0; i < run->regex_count; i++) {
+        fc_regex_destroy(run->regexes[i]);
+    }
+    free(run->regexes);
+    free(run->bindings);
+    free(run->stack.at);
+    free(run->memos);
+    fc_hash_table_finish(&run->memo_table);
+    fc_arena_finish(&run->arena);
+    fc_shacl_graph_finish(&run->data);
+    free(validator->evaluator.dependents.at);
+    free(validator->tasks.at);
+    free(validator->tasks.class_shapes.at);
+    free(validator->results.at);
+    free(validator->results.values.at);
+    free(validator->details.at);
+    free(validator->details.values.at);
+    free(validator);
+}
+
+static void clear_results(struct fc_shacl_results *results, size_t most)
+{
+    results->count = results->values.count = 0;
+    results->most = most;
+    memset(results->counts, 0, sizeof results->counts);
+}
+
+static enum fc_err start(struct fc_shacl_validator *validator, const struct fc_rdf *data)
+{
+    struct fc_shacl_run *run = &validator->run;
+    const struct fc_shacl_graph *background = &run->shapes->background;
+    run->background = background->rdf && background->rdf != data ? background : NULL;
+    run->serial++;
+    run->unchecked = run->shapes->unchecked_targets;
+    run->stopped = run->failed = false;
+    run->limit = NULL;
+    run->stack.count = run->memo_count = validator->evaluator.dependents.count = 0;
+    if (run->memo_table.cap > REUSED_MEMO_SLOTS) {
+        fc_hash_table_finish(&run->memo_table);
+    }
+    fc_hash_table_clear(&run->memo_table);
+    fc_arena_clear(&run->arena);
+    return fc_shacl_graph_index(&run->data, data);
+}
+
+/* The first task of a slice. The tasks of one focus node stay together. */
+static size_t slice_start(const struct fc_shacl_tasks *tasks, uint64_t part, uint32_t parts)
+{
+    size_t at = part < parts ? tasks->count * part / parts : tasks->count;
+    while (at > 0 && at < tasks->count && tasks->at[at].focus == tasks->at[at - 1].focus) {
+        at++;
+    }
+    return at;
+}
+
+static void run_tasks(struct fc_shacl_validator *validator, uint32_t part, uint32_t parts,
+                      struct fc_shacl_report *report)
+{
+    struct fc_shacl_run *run = &validator->run;
+    const struct fc_shacl_tasks *tasks = &validator->tasks;
+    fc_shacl_find_tasks(run, &validator->tasks);
+    size_t end = slice_start(tasks, (uint64_t)part + 1, parts);
+    for (size_t i = slice_start(tasks, part, parts); i < end; i++) {
+        const struct fc_shacl_task *task = &tasks->at[i];
+        report->focus_count += i == 0 || task->focus != task[-1].focus;
+        if (!run->stopped) {
+            fc_shacl_evaluate(&validator->evaluator, &run->shapes->list[task->shape], task->focus,
+                              &validator->results);
+        }
+        if (run->stopped && !report->limit_shape) {
+            report->limit_shape = &run->shapes->list[task->shape];
+            report->limit_focus = fc_shacl_node_term(run, task->focus);
+        }
+    }
+}
+
+static bool has_details(const struct fc_shacl_result *result)
+{
+    enum fc_shacl_component component = result->constraint->component;
+    return component == FC_SHACL_NODE || component == FC_SHACL_AND || component == FC_SHACL_OR ||
+           (component == FC_SHACL_XONE && result->found == 0);
+}
+
+static void *keep(struct fc_shacl_run *run, const void *items, size_t bytes)
+{
+    void *copy = fc_arena_take(&run->arena, bytes);
+    fc_shacl_run_allocated(run, copy != NULL);
+    return copy ? memcpy(copy, items, bytes) : NULL;
+}
+
+/* `room`: how many more details the top-level result may have. */
+static void add_details(struct fc_shacl_validator *validator, struct fc_shacl_result *result,
+                        fc_shacl_node value, unsigned level, size_t *room)
+{
+    struct fc_shacl_run *run = &validator->run;
+    struct fc_shacl_results *found = &validator->details;
+    const struct fc_shacl_constraint *constraint = result->constraint;
+    if (!has_details(result) || level >= FC_SHACL_DETAIL_LEVELS) {
+        return;
+    }
+    clear_results(found, *room);
+    for (size_t i = 0; i < constraint->shape_count && found->count < *room && !run->stopped; i++) {
+        size_t first = found->count;
+        fc_shacl_evaluate(&validator->evaluator, constraint->shapes[i], value, found);
+        for (size_t k = first; k < found->count; k++) {
+            found->at[k].member = (uint32_t)i;
+        }
+    }
+    size_t count = run->stopped ? 0 : found->count;
+    if (count == 0) {
+        return;
+    }
+    struct fc_shacl_result *details = keep(run, found->at, count * sizeof *details);
+    const fc_shacl_node *values = keep(run, found->values.at, count * sizeof *values);
+    *room -= count;
+    result->details = details;
+    result->detail_count = count;
+    for (size_t i = 0; details && values && i < count; i++) {
+        add_details(validator, &details[i], values[i], level + 1, room);
+    }
+}
+
+/* Details come last and have their own budget, so that they never change the outcome. */
+static void explain(struct fc_shacl_validator *validator, uint64_t work)
+{
+    struct fc_shacl_results *results = &validator->results;
+    validator->run.steps_left = DETAIL_STEPS + DETAIL_STEPS_FACTOR * work;
+    for (size_t i = 0; i < results->count && !validator->run.stopped; i++) {
+        size_t room = FC_SHACL_DETAILS_KEPT;
+        add_details(validator, &results->at[i], results->values.at[i], 0, &room);
+    }
+}
+
+enum fc_err fc_shacl_validate(struct fc_shacl_validator *validator, const struct fc_rdf *data,
+                              const struct fc_shacl_options *given, struct fc_shacl_report *report)
+{
+    struct fc_shacl_run *run = &validator->run;
+    struct fc_shacl_results *results = &validator->results;
+    struct fc_shacl_options options = given ? *given : (struct fc_shacl_options){0};
+    *report = (struct fc_shacl_report){.outcome = FC_SHACL_INCOMPLETE, .limit = "out of memory"};
+    if (start(validator, data) != FC_OK) {
+        return FC_E_NOMEM;
+    }
+    if (options.work_max == 0) {
+        options.work_max = FC_SHACL_STEPS_MAX + FC_SHACL_STATEMENT_STEPS_MAX * run->data.all.count;
+    }
+    run->steps_left = options.work_max;
+    clear_results(results, options.results_max > 0 ? options.results_max : SIZE_MAX);
+    run_tasks(validator, options.part, options.parts > 0 ? options.parts : 1, report);
+    const char *limit = run->limit;
+    report->work = options.work_max - run->steps_left;
+    report->unchecked = run->unchecked;
+    if (!options.no_details) {
+        explain(validator, report->work);
+    }
+    if (run->failed) {
+        return FC_E_NOMEM;
+    }
+    report->limit = limit;
+    report->results = results->at;
+    report->result_count = results->count;
+    memcpy(report->counts, results->counts, sizeof report->counts);
+    if (!limit) {
+        report->outcome = results->count > 0 ? FC_SHACL_FAILS : FC_SHACL_CONFORMS;
+    }
+    return FC_OK;
+}

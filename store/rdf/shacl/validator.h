@@ -1,0 +1,70 @@
+/* SHACL Core validator. Each thread needs its own; reuse it, because it keeps its memory. */
+#ifndef FC_STORE_RDF_SHACL_VALIDATOR_H
+#define FC_STORE_RDF_SHACL_VALIDATOR_H
+
+#include "store/rdf/shacl/shapes.h"
+
+/* The default work limit: so many steps, plus so many for each statement of the data graph. */
+enum { FC_SHACL_STEPS_MAX = 5 * 1000 * 1000, FC_SHACL_STATEMENT_STEPS_MAX = 1000 };
+/* Details are a help to readers and may be incomplete: a result has at most so many, in so many
+ * levels, and none once a limit has been reached. */
+enum { FC_SHACL_DETAILS_KEPT = 64, FC_SHACL_DETAIL_LEVELS = 4 };
+
+struct fc_shacl_result {
+    const struct fc_shacl_shape *shape;           /* sh:sourceShape; has severity and messages */
+    const struct fc_shacl_constraint *constraint; /* the component and its parameters */
+    const struct fc_shacl_path *path;             /* sh:resultPath; NULL: none */
+    struct fc_rdf_term focus, value;              /* value.kind is 0 if there is no sh:value */
+    fc_rdf_id focus_id, value_id;                 /* in the data graph; else FC_RDF_NONE */
+    uint64_t found; /* values counted (counts, sh:uniqueLang) or shapes matched (sh:xone) */
+    struct fc_span language; /* the repeated tag, for sh:uniqueLang */
+    /* sh:detail: why the value fails sh:node, sh:and, sh:or or sh:xone, member by member. */
+    const struct fc_shacl_result *details;
+    size_t detail_count;
+    uint32_t member; /* of a detail: its index in the `shapes` of the parent's constraint */
+};
+
+enum fc_shacl_outcome {
+    FC_SHACL_CONFORMS,   /* no result of any severity: sh:conforms is true */
+    FC_SHACL_FAILS,      /* there are results, perhaps only warnings: see `counts` */
+    FC_SHACL_INCOMPLETE, /* a limit was reached: the results are right, but there may be more */
+};
+struct fc_shacl_report {
+    enum fc_shacl_outcome outcome;
+    const struct fc_shacl_result *results; /* grouped by the target's focus node, in data order */
+    size_t result_count;
+    uint64_t counts[3];   /* by enum fc_shacl_severity, including results that were not kept */
+    uint64_t focus_count; /* nodes that a target selected; 0: no shape applies to this data */
+    uint64_t unchecked;   /* not 0: a shape with a notice applied, or may have */
+    uint64_t work;        /* steps taken */
+    /* If incomplete: which limit was reached, and for which target. The shape may be NULL. */
+    const char *limit;
+    const struct fc_shacl_shape *limit_shape;
+    struct fc_rdf_term limit_focus;
+};
+
+struct fc_shacl_options { /* all zero is the default */
+    uint64_t work_max;    /* in steps; 0: the default limit */
+    size_t results_max;   /* further results are only counted; 0: keep all */
+    bool no_details;
+    /* For threads that share one large graph: validate only slice `part` (from 0) of `parts` slices
+     * of the focus nodes. The reports of all slices add up to the whole report, in order. Each
+     * slice has the whole work limit. */
+    uint32_t part, parts;
+};
+
+struct fc_shacl_validator;
+/* Borrows the shapes. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
+                                                  struct fc_shacl_validator **validator);
+void fc_shacl_validator_destroy(struct fc_shacl_validator *validator); /* NULL is fine */
+
+/* Validates the default graph of `data`, which is sorted (fc_rdf_sort) and is only read. `options`
+ * may be NULL. The report is valid until the next call, and while `data` is unchanged. It depends
+ * only on the arguments and the shapes, never on earlier calls or a clock. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_shacl_validate(struct fc_shacl_validator *validator,
+                                          const struct fc_rdf *data,
+                                          const struct fc_shacl_options *options,
+                                          struct fc_shacl_report *report);
+
+#endif

@@ -1,0 +1,44 @@
+/* Arena allocator: many small allocations that are freed all at once. */
+#ifndef FC_STORE_UTIL_ARENA_H
+#define FC_STORE_UTIL_ARENA_H
+
+#include <stdalign.h>
+
+#include "store/util/bytes.h"
+
+/* The allocator that supplies the arena's blocks. */
+struct fc_arena_source {
+    void *(*take)(size_t bytes);
+    void (*give)(void *block, size_t bytes);
+    void (*rest)(void *block, size_t bytes); /* hint: the block is full and mostly idle */
+};
+struct fc_arena_block;
+struct fc_arena { /* all zero is empty */
+    struct fc_arena_block *blocks;
+    uint8_t *at, *end;                    /* free space in the newest block */
+    size_t held;                          /* bytes in all blocks */
+    size_t bound;                         /* the limit on those bytes; 0: none */
+    bool full;                            /* an allocation exceeded the limit */
+    const struct fc_arena_source *source; /* NULL: the heap */
+};
+
+void *fc_arena_take_more(struct fc_arena *arena, size_t size); /* used only by fc_arena_take */
+/* Aligned for any type, not cleared. NULL: out of memory, or the limit is reached. */
+static inline void *fc_arena_take(struct fc_arena *arena, size_t size)
+{
+    size = (size + alignof(max_align_t) - 1) / alignof(max_align_t) * alignof(max_align_t);
+    if (!arena->at || (size_t)(arena->end - arena->at) < size)
+        return fc_arena_take_more(arena, size);
+    arena->at += size;
+    return arena->at - size;
+}
+/* Why an allocation failed. */
+FC_MUST_USE static inline enum fc_err fc_arena_fault(const struct fc_arena *arena)
+{
+    return arena->full ? FC_E_BOUND : FC_E_NOMEM;
+}
+/* Frees all allocations; one block is kept for reuse. */
+void fc_arena_clear(struct fc_arena *arena);
+void fc_arena_finish(struct fc_arena *arena); /* frees everything and leaves the arena empty */
+
+#endif

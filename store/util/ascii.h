@@ -1,0 +1,59 @@
+/* ASCII character classes and comparisons. Unlike <ctype.h>, they do not depend on the locale and
+ * accept any byte or code point. */
+#ifndef FC_STORE_UTIL_ASCII_H
+#define FC_STORE_UTIL_ASCII_H
+
+#include <strings.h>
+
+#include "store/util/bytes.h"
+
+static inline bool fc_ascii_letter(uint32_t c)
+{
+    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
+}
+static inline bool fc_ascii_upper(uint32_t c)
+{
+    return c >= 'A' && c <= 'Z';
+}
+static inline bool fc_ascii_digit(uint32_t c)
+{
+    return c >= '0' && c <= '9';
+}
+/* White space as JSON, XML and Turtle define it. */
+static inline bool fc_ascii_space(uint32_t c)
+{
+    return c == ' ' || c == '\t' || c == '\r' || c == '\n';
+}
+/* The value of a hexadecimal digit, or -1. */
+static inline int fc_ascii_hex(uint32_t c)
+{
+    if (fc_ascii_digit(c)) {
+        return (int)c - '0';
+    }
+    return (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (int)(c | 0x20) - 'a' + 10 : -1;
+}
+
+/* These two ignore case. */
+static inline bool fc_ascii_begins(struct fc_span text, const char *prefix)
+{
+    size_t len = strlen(prefix);
+    return text.len >= len && (len == 0 || strncasecmp((const char *)text.data, prefix, len) == 0);
+}
+static inline bool fc_ascii_eq(struct fc_span text, const char *word)
+{
+    return text.len == strlen(word) && fc_ascii_begins(text, word);
+}
+
+/* Removes spaces and tabs from both ends. */
+static inline struct fc_span fc_ascii_trim(struct fc_span text)
+{
+    while (text.len > 0 && (text.data[0] == ' ' || text.data[0] == '\t')) {
+        text = fc_span(text.data + 1, text.len - 1);
+    }
+    while (text.len > 0 && (text.data[text.len - 1] == ' ' || text.data[text.len - 1] == '\t')) {
+        text.len--;
+    }
+    return text;
+}
+
+#endif

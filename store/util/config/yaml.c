@@ -1,0 +1,340 @@
+#include "store/util/config/yaml.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <yaml.h>
+
+#include "store/util/list.h"
+#include "store/util/pack.h"
+
+struct anchor {
+    char *name;
+    struct fc_yaml_node node;
+};
+struct reader {
+    yaml_parser_t parser;
+    struct fc_span text;
+    bool lenient;
+    uint32_t nodes, anchor_count;
+    struct anchor *anchors;
+    struct fc_yaml_fault *fault;
+};
+
+__attribute__((format(printf, 4, 5))) static enum fc_err fail(struct reader *reader,
+                                                              enum fc_err err, yaml_mark_t mark,
+                                                              const char *format, ...)
+{
+    va_list args;
+    reader->fault->line = reader->fault->cause_line = (uint32_t)mark.line + 1;
+    reader->fault->column = (uint32_t)mark.column + 1;
+    va_start(args, format);
+    vsnprintf(reader->fault->text, sizeof reader->fault->text, format, args);
+    va_end(args);
+    return err;
+}
+
+/* The position of byte `offset`, or the start of `line` (from 0) if that comes first. Lines end
+ * with LF, CR or CRLF. */
+static yaml_mark_t seek(struct fc_span text, size_t offset, size_t line)
+{
+    yaml_mark_t mark = {0};
+    while (mark.index < offset && mark.index < text.len && mark.line < line) {
+        uint8_t byte = text.data[mark.index++];
+        bool crlf = mark.index < text.len && text.data[mark.index] == '\n';
+        bool ends = byte == '\n' || (byte == '\r' && !crlf);
+        mark.line += ends;
+        mark.column = ends ? 0 : mark.column + 1;
+    }
+    return mark;
+}
+
+/* libyaml's messages and ours. With `earlier`, the mistake is where the construct began. */
+static const struct {
+    const char *problem, *text;
+    bool earlier;
+} explanations[] = {
+    {"mapping values are not allowed",
+     "extra colon or too much indentation; quote values that contain a colon"},
+    {"did not find expected key", "wrong indentation, or extra text after the value"},
+    {"could not find expected ':'", "missing colon after the key", true},
+    {"found unexpected end of stream", "missing closing quote", true},
+    {"did not find expected ',' or", "missing closing bracket", true},
+    {"did not find expected node content", "missing value or closing bracket"},
+    {"<document start>", "the document was ended by '...'; remove that line"},
+    {"cannot start any token", "quote values that begin with a special character"},
+};
+
+static enum fc_err fail_syntax(struct reader *reader)
+{
+    const yaml_parser_t *parser = &reader->parser;
+    const char *why = parser->problem ? parser->problem : "syntax error";
+    size_t line = parser->problem_mark.line;
+    for (size_t i = 0; i < sizeof explanations / sizeof explanations[0]; i++)
+        if (parser->problem && strstr(parser->problem, explanations[i].problem)) {
+            why = explanations[i].text;
+            line = explanations[i].earlier && parser->context ? parser->context_mark.line : line;
+        }
+    char source[80] = "", shown[64];
+    for (line++; line > 0 && source[0] == 0;) { /* at the end of the file, the last text */
+        size_t at = seek(reader->text, SIZE_MAX, --line).index;
+        while (at < reader->text.len && reader->text.data[at] == ' ')
+            at++;
+        snprintf(source, sizeof source, "%.*s", (int)(reader->text.len - at),
+                 (const char *)reader->text.data + at);
+        source[strcspn(source, "\r\n")] = 0;
+    }
+    for (size_t len = strlen(source); len > sizeof shown && !fc_utf8_valid(fc_span(source, len));)
+        source[--len] = 0; /* a character that was cut in two */
+    fc_yaml_show(source, shown, sizeof shown);
+    enum fc_err err = fail(reader, FC_E_FORMAT, parser->problem_mark, "not YAML: %s, in \"%s\"",
+                           source[0] == '\t' ? "indent with spaces, not tabs" : why, shown);
+    reader->fault->cause_line = (uint32_t)line + 1;
+    return err;
+}
+
+static enum fc_err next(struct reader *reader, yaml_event_t *event)
+{
+    const yaml_parser_t *parser = &reader->parser;
+    if (yaml_parser_parse(&reader->parser, event))
+        return FC_OK;
+    if (parser->error == YAML_MEMORY_ERROR)
+        return FC_E_NOMEM;
+    if (parser->error != YAML_READER_ERROR)
+        return fail_syntax(reader);
+    return fail(reader, FC_E_FORMAT, seek(reader->text, parser->problem_offset, SIZE_MAX),
+                parser->problem_value >= 0 && parser->problem_value < ' '
+                    ? "control character (byte 0x%02x): remove it"
+                    : "invalid UTF-8 (byte 0x%02x): save the file as UTF-8, not as Windows-1252 "
+                      "or Latin-1",
+                (unsigned)parser->problem_value & 0xff);
+}
+
+static enum fc_err read_node(struct reader *reader, const yaml_event_t *event, unsigned depth,
+                             struct fc_yaml_node *node);
+
+static enum fc_err read_scalar(struct reader *reader, const yaml_event_t *event,
+                               struct fc_yaml_node *node)
+{
+    struct fc_span text = fc_span(event->data.scalar.value, event->data.scalar.length);
+    if (memchr(text.data, 0, text.len) || !fc_utf8_valid(text))
+        return fail(reader, FC_E_FORMAT, event->start_mark,
+                    "a string must be UTF-8 without NUL characters");
+    node->quoted = event->data.scalar.style != YAML_PLAIN_SCALAR_STYLE;
+    node->text = (char *)fc_span_dup(text);
+    return node->text ? FC_OK : FC_E_NOMEM;
+}
+
+static enum fc_err read_alias(struct reader *reader, const yaml_event_t *event,
+                              struct fc_yaml_node *node)
+{
+    for (uint32_t i = reader->anchor_count; i-- > 0;)
+        if (strcmp(reader->anchors[i].name, (const char *)event->data.alias.anchor) == 0) {
+            *node = reader->anchors[i].node;
+            node->alias = true;
+            return FC_OK;
+        }
+    return fail(reader, FC_E_FORMAT, event->start_mark, "%s; quote values that begin with '*'",
+                reader->lenient ? "undefined alias" : "aliases are not supported");
+}
+
+/* Reads the last key of `map`. */
+static enum fc_err read_key(struct reader *reader, const yaml_event_t *event, unsigned depth,
+                            struct fc_yaml_node *map)
+{
+    struct fc_yaml_node *key = &map->keys[map->count - 1];
+    if (map->count > FC_YAML_KEYS_MAX)
+        return fail(reader, FC_E_BOUND, event->start_mark, "too many keys in one map");
+    enum fc_err err = read_node(reader, event, depth, key);
+    if (err == FC_OK && key->kind != FC_YAML_SCALAR)
+        return fail(reader, FC_E_FORMAT, event->start_mark, "a key cannot be a list or a map");
+    for (uint32_t i = 0; err == FC_OK && i + 1 < map->count; i++)
+        if (strcmp(map->keys[i].text, key->text) == 0) {
+            char shown[48];
+            fc_yaml_show(key->text, shown, sizeof shown);
+            err = fail(reader, FC_E_FORMAT, event->start_mark,
+                       "duplicate key '%s', first used on line %u", shown, map->keys[i].line);
+        }
+    return err;
+}
+
+static enum fc_err read_child(struct reader *reader, yaml_event_t *event, unsigned depth,
+                              struct fc_yaml_node *node)
+{
+    enum fc_err err = FC_OK;
+    if (!fc_list_room_of(node->nodes, node->count) ||
+        (node->kind == FC_YAML_MAP && !fc_list_room_of(node->keys, node->count)))
+        return FC_E_NOMEM;
+    uint32_t at = node->count++; /* so that an incomplete child is freed with the others */
+    node->nodes[at] = (struct fc_yaml_node){0};
+    if (node->kind == FC_YAML_MAP) {
+        node->keys[at] = (struct fc_yaml_node){0};
+        err = read_key(reader, event, depth, node);
+        yaml_event_delete(event);
+        if (err == FC_OK)
+            err = next(reader, event);
+    }
+    return err == FC_OK ? read_node(reader, event, depth, &node->nodes[at]) : err;
+}
+
+/* Reads up to the end of the current list or map. */
+static enum fc_err read_children(struct reader *reader, unsigned depth, struct fc_yaml_node *node)
+{
+    enum fc_err err = FC_OK;
+    yaml_event_t event;
+    for (bool end = false; err == FC_OK && !end; yaml_event_delete(&event)) {
+        err = next(reader, &event);
+        end = event.type == YAML_SEQUENCE_END_EVENT || event.type == YAML_MAPPING_END_EVENT;
+        if (err == FC_OK && !end)
+            err = read_child(reader, &event, depth, node);
+    }
+    return err;
+}
+
+static enum fc_err read_node(struct reader *reader, const yaml_event_t *event, unsigned depth,
+                             struct fc_yaml_node *node)
+{
+    bool scalar = event->type == YAML_SCALAR_EVENT;
+    node->line = (uint32_t)event->start_mark.line + 1;
+    node->column = (uint32_t)event->start_mark.column + 1;
+    if (++reader->nodes > FC_YAML_NODES_MAX)
+        return fail(reader, FC_E_BOUND, event->start_mark, "too many values");
+    if (event->type == YAML_ALIAS_EVENT)
+        return read_alias(reader, event, node);
+    /* Scalars, lists and maps have these as the common initial members of the union. */
+    const char *anchor = (const char *)event->data.scalar.anchor;
+    if (!reader->lenient && (anchor || event->data.scalar.tag))
+        return fail(reader, FC_E_FORMAT, event->start_mark, "%s are not supported; remove this one",
+                    anchor ? "anchors" : "tags");
+    if (!scalar && depth == FC_YAML_DEPTH_MAX)
+        return fail(reader, FC_E_BOUND, event->start_mark, "lists and maps are nested too deeply");
+    if (!scalar)
+        node->kind = event->type == YAML_SEQUENCE_START_EVENT ? FC_YAML_LIST : FC_YAML_MAP;
+    enum fc_err err =
+        scalar ? read_scalar(reader, event, node) : read_children(reader, depth + 1, node);
+    if (err != FC_OK || !anchor)
+        return err;
+    char *name = fc_list_room_of(reader->anchors, reader->anchor_count) ? strdup(anchor) : NULL;
+    if (name)
+        reader->anchors[reader->anchor_count++] = (struct anchor){name, *node};
+    return name ? FC_OK : FC_E_NOMEM;
+}
+
+static bool is_null(const char *text)
+{
+    static const char *const nulls[] = {"", "~", "null", "Null", "NULL"};
+    for (size_t i = 0; i < sizeof nulls / sizeof nulls[0]; i++)
+        if (strcmp(text, nulls[i]) == 0)
+            return true;
+    return false;
+}
+
+/* Whether an event may follow the first document. */
+static bool may_follow(const struct reader *reader, const yaml_event_t *event)
+{
+    if (event->type == YAML_SCALAR_EVENT)
+        return event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE &&
+               is_null((const char *)event->data.scalar.value);
+    return event->type == YAML_DOCUMENT_END_EVENT || event->type == YAML_STREAM_END_EVENT ||
+           (event->type == YAML_DOCUMENT_START_EVENT && reader->lenient);
+}
+
+static enum fc_err parse(struct reader reader, size_t bytes_max, struct fc_yaml_node *root)
+{
+    struct fc_span text = reader.text;
+    enum fc_err err = FC_OK;
+    yaml_event_t event;
+    *root = (struct fc_yaml_node){.kind = FC_YAML_MAP, .line = 1, .column = 1};
+    *reader.fault = (struct fc_yaml_fault){1, 1, 1, "out of memory"};
+    if (text.len > bytes_max) {
+        *reader.fault = (struct fc_yaml_fault){0};
+        snprintf(reader.fault->text, sizeof reader.fault->text, "larger than %zu bytes", bytes_max);
+        return FC_E_BOUND;
+    }
+    if (!yaml_parser_initialize(&reader.parser))
+        return FC_E_NOMEM;
+    yaml_parser_set_input_string(&reader.parser, text.len ? text.data : (const uint8_t *)"",
+                                 text.len);
+    for (bool end = false; err == FC_OK && !end; yaml_event_delete(&event)) {
+        err = next(&reader, &event);
+        end = err != FC_OK || event.type == YAML_STREAM_END_EVENT;
+        if (!end && reader.nodes > 0 && !may_follow(&reader, &event)) {
+            err = fail(&reader, FC_E_FORMAT, event.start_mark,
+                       "only one YAML document is allowed; remove the '---' or '...' line");
+        } else if (!end && reader.nodes == 0 && event.type != YAML_STREAM_START_EVENT &&
+                   event.type != YAML_DOCUMENT_START_EVENT) {
+            *root = (struct fc_yaml_node){0};
+            err = read_node(&reader, &event, 0, root);
+        }
+    }
+    yaml_parser_delete(&reader.parser);
+    for (uint32_t i = 0; i < reader.anchor_count; i++)
+        free(reader.anchors[i].name);
+    free(reader.anchors);
+    if (err != FC_OK)
+        fc_yaml_finish(root);
+    return err;
+}
+
+enum fc_err fc_yaml_parse(struct fc_span text, size_t bytes_max, struct fc_yaml_node *root,
+                          struct fc_yaml_fault *fault)
+{
+    return parse((struct reader){.text = text, .fault = fault}, bytes_max, root);
+}
+
+enum fc_err fc_yaml_parse_lenient(struct fc_span text, struct fc_yaml_node *root,
+                                  struct fc_yaml_fault *fault)
+{
+    return parse((struct reader){.text = text, .lenient = true, .fault = fault}, INT32_MAX, root);
+}
+
+void fc_yaml_finish(struct fc_yaml_node *root)
+{
+    if (root->alias)
+        return;
+    for (uint32_t i = 0; i < root->count; i++) {
+        fc_yaml_finish(&root->nodes[i]);
+        if (root->keys)
+            fc_yaml_finish(&root->keys[i]);
+    }
+    free(root->nodes);
+    free(root->keys);
+    free(root->text);
+    *root = (struct fc_yaml_node){0};
+}
+
+const struct fc_yaml_node *fc_yaml_find(const struct fc_yaml_node *map, const char *key)
+{
+    for (uint32_t i = 0; map->kind == FC_YAML_MAP && i < map->count; i++)
+        if (strcmp(map->keys[i].text, key) == 0)
+            return &map->nodes[i];
+    return NULL;
+}
+
+bool fc_yaml_is_null(const struct fc_yaml_node *node)
+{
+    return node->kind == FC_YAML_SCALAR && !node->quoted && is_null(node->text);
+}
+
+void fc_yaml_show(const char *text, char *out, size_t out_bytes)
+{
+    size_t len = strlen(text), used = 0;
+    bool cut = len >= out_bytes, letters = fc_utf8_valid(fc_span(text, len));
+    size_t take = cut ? out_bytes - 4 : len;
+    while (letters && take > 0 && take < len && ((uint8_t)text[take] & 0xc0) == 0x80)
+        take--; /* do not split a character */
+    for (size_t i = 0; i < take; i++) {
+        uint8_t byte = (uint8_t)text[i];
+        /* C2 80 to C2 9F are control characters too */
+        bool control = byte == 0xc2 && (uint8_t)text[i + 1] < 0xa0;
+        out[used++] =
+            (char)(byte > 0x1f && byte != 0x7f && (byte < 0x80 || letters) && !control ? byte
+                                                                                       : '?');
+        i += control;
+    }
+    if (cut)
+        for (int i = 0; i < 3; i++)
+            out[used++] = '.';
+    out[used] = 0;
+}

@@ -1,0 +1,40 @@
+/* Field tables: struct serialisation to canonical MessagePack (store/util/pack.h). One table drives
+ * both encoder and decoder, with a row for each member in encoding order. */
+#ifndef FC_STORE_UTIL_FIELD_TABLE_H
+#define FC_STORE_UTIL_FIELD_TABLE_H
+
+#include "store/util/pack.h"
+
+struct fc_member {
+    enum fc_member_kind {
+        FC_MEMBER_END,
+        FC_MEMBER_UINT,     /* a number, flag or enum, up to `max` */
+        FC_MEMBER_FIXED,    /* binary of `size` bytes: a hash, a key */
+        FC_MEMBER_BIN,      /* a span, up to `max` bytes */
+        FC_MEMBER_STR,      /* the same, as a string */
+        FC_MEMBER_OPTIONAL, /* the same, nil if empty; its length is a multiple of `size` */
+        FC_MEMBER_OWN,      /* `size` values with a custom encoder and decoder */
+    } kind;
+    size_t size, offset;
+    uint64_t max;
+    void (*put)(struct fc_buf *out, const void *member);
+    void (*get)(struct fc_unpack *in, void *member);
+};
+#define FC_MEMBER_OF(kind, type, member, max)                                                      \
+    {                                                                                              \
+        kind, sizeof(((type *)0)->member), offsetof(type, member), max, NULL, NULL                 \
+    }
+
+/* Reads an integer member: a flag, or unsigned of 2, 4 or 8 bytes. */
+uint64_t fc_member_number(const void *at, size_t size);
+void fc_member_set_number(void *at, size_t size, uint64_t value);
+
+uint32_t fc_fields_count(const struct fc_member *members); /* encoded values */
+void fc_fields_put(struct fc_buf *out, const struct fc_member *members, const void *object);
+/* Leaves the rest of `object` as it is. */
+void fc_fields_get(struct fc_unpack *in, const struct fc_member *members, void *object);
+/* The same, wrapped in an array. */
+void fc_fields_pack(struct fc_buf *out, const struct fc_member *members, const void *object);
+void fc_fields_unpack(struct fc_unpack *in, const struct fc_member *members, void *object);
+
+#endif

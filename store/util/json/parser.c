@@ -1,0 +1,152 @@
+#include "store/util/json/parser.h"
+
+#include <string.h>
+
+static const uint32_t invalid = UINT32_MAX; /* in place of a code point */
+
+uint8_t fc_json_parser_skip_space(struct fc_json_parser *parser)
+{
+    const uint8_t *at = parser->at, *end = parser->end;
+    for (; at < end && *at <= ' '; at++) {
+        if (*at == ' ' || *at == '\n' || *at == '\t' || *at == '\r')
+            continue;
+        if (!parser->lenient || (*at != '\v' && *at != '\f'))
+            break;
+        parser->seen |= FC_JSON_SEEN_IRREGULAR;
+    }
+    parser->seen |= at > parser->at ? FC_JSON_SEEN_SPACE : 0;
+    parser->at = at;
+    return at < end ? *at : 0;
+}
+
+/* The value of the escape at `*at` (for \uXXXX one UTF-16 code unit). Advances `*at` past it. */
+static uint32_t read_escape(const uint8_t **at, const uint8_t *end)
+{
+    static const uint8_t values[256] = {['"'] = '"',  ['\\'] = '\\', ['/'] = '/',  ['b'] = '\b',
+                                        ['f'] = '\f', ['n'] = '\n',  ['r'] = '\r', ['t'] = '\t'};
+    uint8_t letter = end - *at > 1 ? (*at)[1] : 0;
+    uint32_t code = 0;
+    *at += end - *at > 1 ? 2 : 1;
+    if (letter != 'u')
+        return values[letter] ? values[letter] : invalid;
+    for (int i = 0; i < 4; i++, ++*at) {
+        uint8_t c = *at < end ? **at : 0, lower = c | 0x20;
+        if (c >= '0' && c <= '9')
+            code = code << 4 | (uint32_t)(c - '0');
+        else if (lower >= 'a' && lower <= 'f')
+            code = code << 4 | (uint32_t)(lower - 'a' + 10);
+        else
+            return invalid;
+    }
+    return code;
+}
+
+/* The code point of the escape or surrogate pair at `*at`. The lenient results must not change,
+ * because stored documents are indexed by them: a high surrogate combines with any \uXXXX after it,
+ * and otherwise becomes a question mark. */
+static uint32_t read_code_point(struct fc_json_parser *parser, const uint8_t **at,
+                                const uint8_t *end)
+{
+    const uint8_t *start = *at;
+    uint32_t code = read_escape(at, end);
+    bool regular = code != 0 && (code < 0xd800 || code >= 0xe000);
+    parser->seen |= code == '/' || *at - start > 2 ? FC_JSON_SEEN_ESCAPE : 0;
+    if (code >= 0xd800 && code < 0xdc00) {
+        if (end - *at >= 2 && memcmp(*at, "\\u", 2) == 0) {
+            uint32_t low = read_escape(at, end);
+            regular = low >= 0xdc00 && low < 0xe000;
+            code = 0x10000 + ((code & 0x3ff) << 10 | (low & 0x3ff));
+        } else {
+            code = '?';
+        }
+    }
+    if (regular)
+        return code;
+    parser->seen |= FC_JSON_SEEN_IRREGULAR;
+    return parser->lenient || code == 0 ? code : invalid;
+}
+
+static uint8_t *put_utf8(uint8_t *out, uint32_t code)
+{
+    static const uint8_t leads[] = {0, 0, 0xc0, 0xe0, 0xf0};
+    unsigned len = 1 + (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
+    for (unsigned i = len; i-- > 1; code >>= 6)
+        out[i] = (uint8_t)(0x80 | (code & 0x3f));
+    out[0] = (uint8_t)(leads[len] | code);
+    return out + len;
+}
+
+/* The first pass validates the string and finds its end; the second decodes it. After an error,
+ * `at` is at the end of the input only if all that is wrong is the missing closing quote. */
+bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text)
+{
+    const uint8_t *at = parser->at + 1, *end = at;
+    while ((parser->at = end = fc_json_mark(end, parser->end)) < parser->end && *end == '\\')
+        if (read_escape(&end, parser->end) == invalid)
+            return fc_json_parser_fail(parser);
+    if (end == parser->end || *end != '"')
+        return fc_json_parser_fail(parser);
+    uint8_t *out = fc_arena_take(parser->arena, (size_t)(end - at)); /* escapes always shrink */
+    if (!out) {
+        parser->err = fc_arena_fault(parser->arena);
+        return false;
+    }
+    text->data = out;
+    while (at < end) {
+        const uint8_t *escape = memchr(at, '\\', (size_t)(end - at));
+        out = mempcpy(out, at, (size_t)((escape ? escape : end) - at));
+        if (!escape)
+            break;
+        at = escape;
+        uint32_t code = read_code_point(parser, &at, end);
+        if (code == invalid)
+            return fc_json_parser_fail(parser);
+        out = put_utf8(out, code);
+    }
+    text->len = (size_t)(out - text->data);
+    parser->at++;
+    return true;
+}
+
+static bool skip(struct fc_json_parser *parser, const char *word)
+{
+    size_t len = strlen(word);
+    bool found = (size_t)(parser->end - parser->at) >= len && memcmp(parser->at, word, len) == 0;
+    parser->at += found ? len : 0;
+    return found;
+}
+
+static bool skip_digits(struct fc_json_parser *parser)
+{
+    const uint8_t *start = parser->at;
+    while (parser->at < parser->end && *parser->at >= '0' && *parser->at <= '9')
+        parser->at++;
+    return parser->at > start;
+}
+
+static enum fc_json_kind read_number(struct fc_json_parser *parser)
+{
+    parser->seen |= FC_JSON_SEEN_NUMBER;
+    (void)skip(parser, "-");
+    if (!skip(parser, "0") && !skip_digits(parser))
+        return FC_JSON_NONE;
+    bool fraction = skip(parser, ".");
+    if (fraction && !skip_digits(parser))
+        return FC_JSON_NONE;
+    if (!skip(parser, "e") && !skip(parser, "E"))
+        return fraction ? FC_JSON_REAL : FC_JSON_INT;
+    (void)(skip(parser, "+") || skip(parser, "-"));
+    return skip_digits(parser) ? FC_JSON_REAL : FC_JSON_NONE;
+}
+
+enum fc_json_kind fc_json_parser_scalar(struct fc_json_parser *parser, struct fc_span *text)
+{
+    const uint8_t *start = parser->at;
+    enum fc_json_kind kind = skip(parser, "true") || skip(parser, "false") ? FC_JSON_BOOL
+                             : skip(parser, "null")                        ? FC_JSON_NULL
+                                                                           : read_number(parser);
+    *text = fc_span(start, (size_t)(parser->at - start));
+    if (kind == FC_JSON_NONE)
+        (void)fc_json_parser_fail(parser);
+    return kind;
+}

@@ -1,0 +1,100 @@
+/* Pull parser for JSON (RFC 8259). It checks the syntax and decodes strings; the caller builds
+ * what it needs, and checks the encoding, the depth and duplicate names. Syntax errors are
+ * described for users by store/util/json/strict.h. */
+#ifndef FC_STORE_UTIL_JSON_PARSER_H
+#define FC_STORE_UTIL_JSON_PARSER_H
+
+#include "store/util/arena.h"
+#include "store/util/json/json.h"
+#include "store/util/json/scan.h"
+
+enum fc_json_seen {
+    FC_JSON_SEEN_SPACE = 1,     /* white space between tokens */
+    FC_JSON_SEEN_NUMBER = 2,    /* any number */
+    FC_JSON_SEEN_ESCAPE = 4,    /* \/ or \uXXXX: the character can be written in another way */
+    FC_JSON_SEEN_IRREGULAR = 8, /* \u0000, or something that only `lenient` allows */
+};
+
+struct fc_json_parser {
+    const uint8_t *at, *end;
+    struct fc_arena *arena; /* for strings that contain escapes */
+    bool lenient;           /* accept unpaired surrogates, and \v and \f as white space */
+    unsigned seen;          /* enum fc_json_seen: what the input has contained so far */
+    enum fc_err err;        /* FC_E_JSON with `at` near the error, or the arena's error */
+};
+
+/* The less common cases of the inline functions below. */
+uint8_t fc_json_parser_skip_space(struct fc_json_parser *parser);
+bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text);
+enum fc_json_kind fc_json_parser_scalar(struct fc_json_parser *parser, struct fc_span *text);
+
+/* Records a syntax error and returns false. */
+static inline bool fc_json_parser_fail(struct fc_json_parser *parser)
+{
+    parser->err = FC_E_JSON;
+    return false;
+}
+
+/* Skips white space and returns the next byte without consuming it; 0 at the end. */
+static inline uint8_t fc_json_parser_peek(struct fc_json_parser *parser)
+{
+    return parser->at<parser->end && * parser->at> ' ' ? *parser->at
+                                                       : fc_json_parser_skip_space(parser);
+}
+
+/* Consumes the next byte if it is this punctuation mark. */
+static inline bool fc_json_parser_accept(struct fc_json_parser *parser, uint8_t mark)
+{
+    if (fc_json_parser_peek(parser) != mark)
+        return false;
+    parser->at++;
+    return true;
+}
+
+/* Reads a string. `*text` points into the input, or into the arena if there were escapes; in both
+ * cases it is followed by one byte that the parser does not need again. */
+static inline bool fc_json_parser_string(struct fc_json_parser *parser, struct fc_span *text)
+{
+    if (fc_json_parser_peek(parser) != '"')
+        return fc_json_parser_fail(parser);
+    const uint8_t *start = parser->at + 1, *mark = fc_json_mark(start, parser->end);
+    if (mark == parser->end || *mark != '"')
+        return fc_json_parser_unescape(parser, text);
+    *text = fc_span(start, (size_t)(mark - start));
+    parser->at = mark + 1;
+    return true;
+}
+
+/* Reads a member's name and the colon after it. */
+static inline bool fc_json_parser_name(struct fc_json_parser *parser, struct fc_span *name)
+{
+    return fc_json_parser_string(parser, name) &&
+           (fc_json_parser_accept(parser, ':') || fc_json_parser_fail(parser));
+}
+
+/* Reads a string, number or literal into `*text` (the latter two as written), or the opening
+ * bracket of an array or object. Returns FC_JSON_NONE on error. */
+static inline enum fc_json_kind fc_json_parser_value(struct fc_json_parser *parser,
+                                                     struct fc_span *text)
+{
+    uint8_t first = fc_json_parser_peek(parser);
+    if (first == '"')
+        return fc_json_parser_string(parser, text) ? FC_JSON_TEXT : FC_JSON_NONE;
+    if (first != '{' && first != '[')
+        return fc_json_parser_scalar(parser, text);
+    parser->at++;
+    return first == '{' ? FC_JSON_OBJECT : FC_JSON_ARRAY;
+}
+
+/* Whether another element follows the `count` that were read of an array or object. Returns false
+ * after consuming the closing bracket, and on error. */
+static inline bool fc_json_parser_more(struct fc_json_parser *parser, bool object, size_t count)
+{
+    if (count > 0 && fc_json_parser_accept(parser, ','))
+        return true;
+    if (fc_json_parser_accept(parser, object ? '}' : ']'))
+        return false;
+    return count == 0 || fc_json_parser_fail(parser);
+}
+
+#endif

@@ -1,0 +1,92 @@
+#include "store/util/json/view.h"
+
+#include <stdlib.h>
+
+#include "store/util/json/inside.h"
+#include "store/util/json/strict.h"
+#include "store/util/pack.h"
+
+void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, unsigned *column)
+{
+    const uint8_t *start = text.data;
+    *line = *column = 0;
+    if ((uintptr_t)at < (uintptr_t)text.data || (uintptr_t)at > (uintptr_t)text.data + text.len)
+        return;
+    *line = 1;
+    for (const uint8_t *c = text.data; c < at; c++)
+        if (*c == '\n') {
+            ++*line;
+            start = c + 1;
+        }
+    *column = 1;
+    for (const uint8_t *c = start; c < at; c++)
+        *column += (*c & 0xc0) != 0x80;
+}
+
+/* Syntax errors are described by fc_strict_check, so that all readers report them alike. */
+static void describe(const struct fc_json_parser *parser, struct fc_span text,
+                     struct fc_json_fault *fault)
+{
+    struct fc_strict_fault strict = {0};
+    if (parser->err == FC_E_JSON && fc_strict_check(text, &strict) == FC_E_JSON) {
+        *fault = (struct fc_json_fault){.line = strict.line, .column = strict.column};
+        snprintf(fault->text, sizeof fault->text, "%s", strict.text);
+    } else if (parser->err == FC_E_JSON || (parser->err == FC_E_BOUND && !parser->arena->full)) {
+        fc_json_view_place(text, parser->at, &fault->line, &fault->column);
+        snprintf(fault->text, sizeof fault->text, "%s",
+                 parser->err == FC_E_JSON ? "the JSON syntax is not valid here"
+                                          : "nested too deeply: the limit is 128 levels");
+    }
+}
+
+/* `utf8`: the encoding was already checked. `whole`: nothing may follow the value. */
+static enum fc_err read_top(struct fc_arena *arena, struct fc_span text, bool utf8, bool whole,
+                            size_t *used, const struct fc_json_view **value,
+                            struct fc_json_fault *fault)
+{
+    if (text.len == 0)
+        text = fc_span_str("");
+    struct fc_json_parser parser = {.at = text.data, .end = text.data + text.len, .arena = arena};
+    *fault = (struct fc_json_fault){0};
+    *value = NULL;
+    if ((!utf8 && !fc_utf8_valid(text)) ||
+        ((*value = fc_json_view_build(&parser)) && fc_json_parser_peek(&parser) && whole))
+        parser.err = FC_E_JSON;
+    *used = (size_t)(parser.at - text.data);
+    describe(&parser, text, fault);
+    return parser.err;
+}
+
+enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_t *used,
+                              const struct fc_json_view **value, struct fc_json_fault *fault)
+{
+    size_t end;
+    return read_top(arena, text, false, !used, used ? used : &end, value, fault);
+}
+
+enum fc_err fc_json_view_next(struct fc_arena *arena, struct fc_span text, size_t *used,
+                              const struct fc_json_view **value, struct fc_json_fault *fault)
+{
+    return read_top(arena, text, true, false, used, value, fault);
+}
+
+const struct fc_json_view *fc_json_view_get(const struct fc_json_view *object, const char *name)
+{
+    struct fc_span sought = fc_span_str(name);
+    if (!object || object->kind != FC_JSON_OBJECT)
+        return NULL;
+    const struct fc_json_view *member = object->first;
+    while (member && !fc_span_eq(member->name, sought))
+        member = member->next;
+    return member;
+}
+
+bool fc_json_view_is(const struct fc_json_view *value, const char *text)
+{
+    return value && value->kind == FC_JSON_TEXT && fc_span_eq(value->text, fc_span_str(text));
+}
+
+double fc_json_view_real(const struct fc_json_view *number)
+{
+    return strtod((const char *)number->text.data, NULL); /* a comma or bracket follows it */
+}

@@ -1,0 +1,58 @@
+/* Loads a catalogue document as a view (store/util/json/view.h) of a copy of its text. Names and
+ * strings are NUL-terminated, and arrays and objects know their length in the text. */
+#ifndef FC_STORE_UTIL_JSON_VIEW_LOAD_H
+#define FC_STORE_UTIL_JSON_VIEW_LOAD_H
+
+#include "store/util/json/strict.h"
+#include "store/util/json/view.h"
+
+enum {
+    FC_JSON_LOAD_DEPTH_MAX = 64,
+    FC_JSON_LOAD_VALUES_MAX = 1024 * 1024, /* one per byte of a document, so that any fits */
+};
+
+/* Without `strict`, the first of two members with one name is kept and a string ends at U+0000;
+ * with it, both are errors. The result lives in the arena. FC_E_JSON or FC_E_BOUND, with the fault;
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
+                                          const struct fc_json_view **value,
+                                          struct fc_strict_fault *fault);
+
+/* The functions below accept NULL. */
+
+/* The text of a string; else NULL. */
+static inline const char *fc_json_view_text(const struct fc_json_view *value)
+{
+    return value && value->kind == FC_JSON_TEXT ? (const char *)value->text.data : NULL;
+}
+static inline bool fc_json_view_is_object(const struct fc_json_view *value)
+{
+    return value && value->kind == FC_JSON_OBJECT;
+}
+static inline bool fc_json_view_is_array(const struct fc_json_view *value)
+{
+    return value && value->kind == FC_JSON_ARRAY;
+}
+
+/* The text of an array or object in the `text` that `root` was loaded from. Empty if it is from
+ * another text or was changed. */
+struct fc_span fc_json_view_source(const struct fc_json_view *root, struct fc_span text,
+                                   const struct fc_json_view *value);
+
+/* The number of items that the next two functions give. */
+static inline size_t fc_json_view_count(const struct fc_json_view *list)
+{
+    return fc_json_view_is_array(list) ? list->count : list != NULL;
+}
+/* Iterates over the items of an array; any other value counts as one item. */
+static inline const struct fc_json_view *fc_json_view_first(const struct fc_json_view *list)
+{
+    return list && list->kind == FC_JSON_ARRAY ? list->first : list;
+}
+static inline const struct fc_json_view *fc_json_view_after(const struct fc_json_view *list,
+                                                            const struct fc_json_view *item)
+{
+    return item == list ? NULL : item->next;
+}
+
+#endif

@@ -1,0 +1,218 @@
+#include "store/util/os/spill.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "store/util/os/file.h"
+#include "store/util/os/resident.h"
+
+/* Returns -1 on failure. */
+static int make_file(void)
+{
+    const char *given = getenv("TMPDIR"), *folder = given && *given ? given : "/var/tmp";
+    int fd = open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
+    char *path = NULL;
+    if (fd >= 0 || asprintf(&path, "%s/fedcat-XXXXXX", folder) < 0)
+        return fd;
+    fd = mkostemp(path, O_CLOEXEC); /* some file systems do not support unnamed files */
+    if (fd >= 0)
+        (void)unlink(path);
+    free(path);
+    return fd;
+}
+
+/* With read-ahead, the kernel caches a file in units of up to 2 MiB and maps a whole unit on each
+ * fault, so a few scattered reads would exceed the budget. */
+static void add_to_budget(void *memory, size_t bytes)
+{
+    fc_resident_add(memory, bytes);
+    if (fc_resident_is_tight())
+        (void)madvise(memory, bytes, MADV_RANDOM);
+}
+
+/* Allocate the blocks now: a disk that fills up later would kill the process. */
+static void *map(size_t bytes)
+{
+    void *memory = MAP_FAILED;
+    int fd = make_file();
+    if (fd >= 0 && posix_fallocate(fd, 0, (off_t)bytes) == 0)
+        memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+    if (fd >= 0)
+        close(fd);
+    if (memory != MAP_FAILED)
+        add_to_budget(memory, bytes);
+    else /* also shared, so that its pages can be released */
+        memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    return memory == MAP_FAILED ? NULL : memory;
+}
+
+enum { PAGE_BYTES = 2 * 1024 * 1024 };
+
+/* Anonymous memory in 2 MiB huge pages where available, and the remainder in small pages: with 4
+ * KiB pages, page faults take a tenth of the time spent on a graph. */
+static void *take_pages(size_t bytes)
+{
+    const size_t small = 4096;
+    uint8_t *taken =
+        mmap(NULL, bytes + PAGE_BYTES, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    if (taken == MAP_FAILED)
+        return NULL;
+    size_t before = (PAGE_BYTES - (uintptr_t)taken % PAGE_BYTES) % PAGE_BYTES;
+    uint8_t *memory = taken + before, *end = memory + (bytes + small - 1) / small * small;
+    if (before > 0)
+        munmap(taken, before);
+    munmap(end, PAGE_BYTES - before);
+    (void)madvise(memory, bytes / PAGE_BYTES * PAGE_BYTES, MADV_HUGEPAGE);
+    return memory;
+}
+
+void *fc_spill_alloc(size_t bytes)
+{
+    if (bytes < PAGE_BYTES)
+        return calloc(1, bytes);
+    return bytes > FC_SPILL_BYTES || fc_resident_is_tight() ? map(bytes) : take_pages(bytes);
+}
+
+void *fc_spill_grow(void *memory, size_t before, size_t bytes)
+{
+    if (bytes < PAGE_BYTES)
+        return realloc(memory, bytes);
+    void *grown = fc_spill_alloc(bytes);
+    if (grown && before > 0)
+        memcpy(grown, memory, before);
+    if (grown)
+        fc_spill_free(memory, before);
+    return grown;
+}
+
+void fc_spill_free(void *memory, size_t bytes)
+{
+    if (!memory || bytes < PAGE_BYTES) {
+        free(memory);
+        return;
+    }
+    fc_resident_remove(memory);
+    munmap(memory, bytes);
+}
+
+void fc_spill_rest(void *memory, size_t bytes)
+{
+    if (memory && bytes > FC_SPILL_BYTES)
+        (void)madvise(memory, bytes, MADV_DONTNEED);
+}
+
+static void *take_block(size_t bytes)
+{
+    return fc_spill_grow(NULL, 0, bytes); /* need not be cleared */
+}
+
+const struct fc_arena_source fc_spill_source = {take_block, fc_spill_free, fc_spill_rest};
+
+static size_t grow_list(void *list, size_t item_bytes, size_t cap, size_t larger)
+{
+    void *items;
+    memcpy(&items, list, sizeof items);
+    items = fc_spill_grow(items, cap * item_bytes, larger * item_bytes);
+    if (!items)
+        return cap;
+    memcpy(list, &items, sizeof items);
+    return larger;
+}
+
+size_t fc_spill_double(void *list, size_t item_bytes, size_t cap)
+{
+    return grow_list(list, item_bytes, cap, cap ? 2 * cap : 4);
+}
+
+size_t fc_spill_reserve(void *list, size_t item_bytes, size_t count, size_t cap)
+{
+    return count > cap ? grow_list(list, item_bytes, cap, count > 2 * cap ? count : 2 * cap) : cap;
+}
+
+/* -- texts ------------------------------------------------------------------------------------- */
+
+static enum fc_err make_room(struct fc_spill_text *text, size_t bytes)
+{
+    if (text->cap - text->len >= bytes)
+        return FC_OK;
+    size_t cap = text->len + bytes > 2 * text->cap ? text->len + bytes : 2 * text->cap;
+    uint8_t *grown = fc_spill_grow(text->bytes, text->cap, cap);
+    if (!grown)
+        return FC_E_NOMEM;
+    text->bytes = grown;
+    text->cap = cap;
+    return FC_OK;
+}
+
+enum fc_err fc_spill_text_add(struct fc_spill_text *text, struct fc_span bytes)
+{
+    enum fc_err err = make_room(text, bytes.len);
+    if (err == FC_OK && bytes.len > 0)
+        memcpy(text->bytes + text->len, bytes.data, bytes.len);
+    text->len += err == FC_OK ? bytes.len : 0;
+    return err;
+}
+
+/* The bytes left in a stream if it is a file; else 0. */
+static size_t left_of(FILE *in)
+{
+    struct stat about;
+    off_t at = ftello(in);
+    bool file = at >= 0 && fstat(fileno(in), &about) == 0 && S_ISREG(about.st_mode);
+    return file && about.st_size > at ? (size_t)(about.st_size - at) : 0;
+}
+
+enum fc_err fc_spill_text_read(struct fc_spill_text *text, FILE *in)
+{
+    enum { STEP_BYTES = 256 * 1024 };
+    enum fc_err err = make_room(text, left_of(in) + 1);
+    while (err == FC_OK && !feof(in)) {
+        if (text->cap == text->len)
+            err = make_room(text, STEP_BYTES);
+        if (err == FC_OK)
+            text->len += fread(text->bytes + text->len, 1, text->cap - text->len, in);
+        if (ferror(in))
+            err = FC_E_IO;
+    }
+    return err;
+}
+
+enum fc_err fc_spill_text_load(struct fc_spill_text *text, const char *path)
+{
+    bool standard = strcmp(path, "-") == 0;
+    FILE *in = standard ? stdin : fopen(path, "re");
+    enum fc_err err = in ? fc_spill_text_read(text, in) : fc_file_error(errno);
+    int saved = errno;
+    if (in && !standard)
+        (void)fclose(in);
+    errno = saved;
+    return err;
+}
+
+enum fc_err fc_spill_text_map(struct fc_spill_text *text, const char *path)
+{
+    struct stat about;
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0)
+        return fc_file_error(errno);
+    bool large = fstat(fd, &about) == 0 && about.st_size > FC_SPILL_BYTES;
+    size_t size = large ? (size_t)about.st_size : 0;
+    void *bytes = large ? mmap(NULL, size, PROT_READ, MAP_SHARED, fd, 0) : MAP_FAILED;
+    close(fd);
+    if (bytes == MAP_FAILED)
+        return fc_spill_text_load(text, path);
+    fc_resident_add(bytes, size);
+    *text = (struct fc_spill_text){bytes, size, size};
+    return FC_OK;
+}
+
+void fc_spill_text_finish(struct fc_spill_text *text)
+{
+    fc_spill_free(text->bytes, text->cap);
+    *text = (struct fc_spill_text){0};
+}

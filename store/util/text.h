@@ -1,0 +1,16 @@
+/* Validation of strings that are signed or sent to peers. */
+#ifndef FC_STORE_UTIL_TEXT_H
+#define FC_STORE_UTIL_TEXT_H
+
+#include "store/util/bytes.h"
+
+/* "tcp://host:port": a DNS name, an IPv4 address or an IPv6 address in brackets, and 1..65535. */
+bool fc_endpoint_valid(struct fc_span endpoint);
+/* UTF-8 without control characters, `len_min` to `len_max` bytes: the rule for text in records. */
+bool fc_text_valid(struct fc_span text, size_t len_min, size_t len_max);
+/* The number of code points in UTF-8 text. */
+size_t fc_utf8_length(struct fc_span text);
+/* The length of the longest prefix of at most `bytes_max` bytes that splits no character. */
+size_t fc_utf8_fit(struct fc_span text, size_t bytes_max);
+
+#endif

@@ -1,0 +1,34 @@
+/* The one way to start a thread. docs/architecture.md lists the threads and their roles. */
+#ifndef FC_STORE_UTIL_THREAD_H
+#define FC_STORE_UTIL_THREAD_H
+
+#include <pthread.h>
+#include <stdbool.h>
+
+enum fc_thread_role {                    /* and what it may use */
+                      FC_THREAD_LOOP,    /* everything; the only writer. Also the role of the main
+                                            thread */
+                      FC_THREAD_READER,  /* its own snapshot, and configuration that does not change
+                                          */
+                      FC_THREAD_COMPUTE, /* its job's input and output */
+                      FC_THREAD_BLOCKING, /* its request and response */
+                      FC_THREAD_STORAGE,  /* file descriptors and commit numbers */
+                      FC_THREAD_MONITOR,  /* its queue, under one mutex */
+};
+
+struct fc_thread { /* all zero: none */
+    pthread_t id;
+    bool started; /* and not joined yet */
+};
+
+/* `name` is a literal of at most 15 bytes. With `thread` NULL it cannot be joined. The thread gets
+ * 8 MiB of stack, and only the signals that it causes itself. False: the system has no thread. */
+bool fc_thread_start(struct fc_thread *thread, const char *name, enum fc_thread_role role,
+                     void *(*run)(void *arg), void *arg);
+void fc_thread_join(struct fc_thread *thread); /* does nothing unless it was started */
+
+/* For a thread that runs calls of several kinds. */
+void fc_thread_become(const char *name, enum fc_thread_role role);
+enum fc_thread_role fc_thread_role(void);
+
+#endif

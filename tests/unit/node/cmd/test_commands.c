@@ -1,0 +1,287 @@
+/* Commands as people type them, rightly and not: what they print, and with which status they end.
+ * The node does not run. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/commands.h"
+#include "tests/support/command.h"
+#include "tests/support/lose_row.h"
+
+static int setup_founded(void **state)
+{
+    command_setup(state);
+    command_shell_found(*state);
+    command_file(*state, "offer.json", "{\"id\":\"https://x.example/1\",\"price\":19.99}");
+    return command_run(*state, NULL, "publish offer.json");
+}
+
+/* -- before there is a node -------------------------------------------------------------------- */
+
+static void each_command_helps(void **state)
+{
+    for (const struct fc_command *const *at = fc_commands; *at; at++) {
+        char line[64];
+        snprintf(line, sizeof line, "%s --help", (*at)->name);
+        const struct command_case one = {line, 0, "\nExample:\n", NULL};
+        assert_true(command_cases(*state, &one, 1));
+    }
+}
+
+static void help_is_given_however_it_is_asked_for(void **state)
+{
+    static const struct command_case cases[] = {
+        {"", FC_EXIT_USAGE, NULL, "Usage: fedcat COMMAND"},
+        {"help", 0, "Usage: fedcat COMMAND", NULL},
+        {"-h", 0, "Usage: fedcat COMMAND", NULL},
+        {"status -h", 0, "Usage: fedcat status", NULL},
+        {"--version", 0, "fedcat ", NULL},
+        {"pubish offer.json", FC_EXIT_USAGE, NULL, "unknown command \"pubish\""},
+        {"set status x", FC_EXIT_USAGE, NULL, "unknown command \"set\""},
+        {"status --jsn", FC_EXIT_USAGE, NULL, "--jsn"},
+        {"manual", 0, ".SH EXIT STATUS", NULL},
+        {"completion", 0, "set-status) options=\"", NULL},
+    };
+    COMMANDS_HOLD(*state, cases);
+}
+
+static void without_a_node_it_is_said_what_makes_one(void **state)
+{
+    static const char *const lines[] = {
+        "list",   "get x",       "status",   "search x", "history x", "verify",
+        "digest", "peers",       "prove x",  "reindex",  "export",    "participants",
+        "log",    "backup copy", "delete x", "revoke x", "bootstrap",
+    };
+    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+        const struct command_case one = {lines[i], FC_EXIT_MISSING, NULL,
+                                         "create one with fedcat setup or fedcat join"};
+        assert_true(command_cases(*state, &one, 1));
+    }
+}
+
+static void keys_are_made_shown_and_kept(void **state)
+{
+    static const struct command_case cases[] = {
+        {"key list", 0, NULL, NULL},
+        {"key", FC_EXIT_USAGE, NULL, "missing subcommand: new, show, seal, list or export"},
+        {"key new", FC_EXIT_USAGE, NULL, "new requires a key kind"},
+        {"key new boss alice", FC_EXIT_USAGE, NULL, "governor, feed, recovery or node"},
+        {"key new governor", FC_EXIT_USAGE, NULL, "a governor key needs a name"},
+        {"key new governor 'alice b'", FC_EXIT_USAGE, NULL, "invalid key name \"alice b\""},
+        {"key new governor alice", 0, "keys/governor-alice.key", NULL},
+        {"key new governor alice", FC_EXIT_FAILED, NULL, "the key already exists"},
+        {"key new feed --out feed.key --json", 0, "\"kind\":\"feed\"", NULL},
+        {"key show feed.key", 0, "feed ", NULL},
+        {"key show none.key", FC_EXIT_MISSING, NULL, "none.key: not found"},
+        {"key list", 0, "governor ", NULL},
+        {"init --operator 'my company'", FC_EXIT_USAGE, NULL, "invalid key name \"my company\""},
+    };
+    COMMANDS_HOLD(*state, cases);
+}
+
+static void a_node_is_made_once(void **state)
+{
+    struct command_shell *shell = *state;
+    static const struct command_case cases[] = {
+        {"init --listen localhost:7400", FC_EXIT_USAGE, NULL,
+         "not an endpoint, such as tcp://host:7400"},
+        {"init --listen tcp://127.0.0.1:* --region DE --quiet", 0, "recovery_key", NULL},
+        {"run", FC_EXIT_MISSING, NULL, "has not joined a federation yet"},
+        {"join none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},
+    };
+    COMMANDS_HOLD(shell, cases);
+    char *first = shell->out;
+    shell->out = NULL;
+    assert_int_equal(command_run(shell, NULL, "key list"), 0);
+    free(first);
+    first = shell->out;
+    shell->out = NULL;
+    assert_int_equal(command_run(shell, NULL, "init"), 0);
+    assert_non_null(strstr(shell->err, "already exists and was not changed"));
+    assert_int_equal(command_run(shell, NULL, "key list"), 0);
+    assert_string_equal(shell->out, first);
+    free(first);
+}
+
+static void tokens_are_for_who_has_a_name(void **state)
+{
+    static const struct command_case cases[] = {
+        {"token list", 0, NULL, NULL},
+        {"token new", FC_EXIT_USAGE, NULL, "require a token name"},
+        {"token list shop", FC_EXIT_USAGE, NULL, "list takes no argument"},
+        {"token new shop", FC_EXIT_USAGE, NULL, "--participant WHO or --any"},
+        {"token new shop --any --participant x", FC_EXIT_USAGE, NULL, "--participant WHO or --any"},
+        {"token new shop --any", FC_EXIT_MISSING, NULL, "create one with fedcat init"},
+        {"init", 0, "", ""},
+        {"token new 'a b' --any", FC_EXIT_USAGE, NULL, "invalid token name \"a b\""},
+        {"token new shop --any", 0, "fedcat_", "cannot show it again"},
+        {"token new shop --any", FC_EXIT_USAGE, NULL, "revoke it first"},
+        {"token new other --any --json", 0, "\"token\":\"fedcat_", NULL},
+        {"token list", 0, "shop  ", NULL},
+        {"token list --json", 0, "{\"name\":\"other\",\"participant\":null,", NULL},
+        {"token revoke shop", 0, NULL, NULL},
+        {"token revoke shop", FC_EXIT_MISSING, NULL, "no token named \"shop\""},
+    };
+    COMMANDS_HOLD(*state, cases);
+}
+
+/* -- with entries ------------------------------------------------------------------------------ */
+
+static void an_entry_is_found_and_shown(void **state)
+{
+    static const struct command_case cases[] = {
+        {"get https://x.example/1", 0, "{\"id\":\"https://x.example/1\",\"price\":19.99}", NULL},
+        {"get https://x.example/1 --json", 0,
+         "\"document\":{\"id\":\"https://x.example/1\",\"price\":19.99}", NULL},
+        {"get https://x.example/1 --about", 0, "unsigned", NULL},
+        {"get https://x.example/1 --out copy.json", 0, NULL, NULL},
+        {"get https://x.example/1 --out none/copy.json", FC_EXIT_MISSING, NULL, "none/copy.json"},
+        {"get https://x.example/1 --participant 'Nimbus Cloud'", 0, "19.99", NULL},
+        {"get https://x.example/1 --participant Nimbus", FC_EXIT_MISSING, NULL,
+         "no participant is named \"Nimbus\""},
+        {"get https://x.example/2", FC_EXIT_MISSING, NULL, "https://x.example/2: "},
+        {"get https://x.example/1 https://x.example/2", FC_EXIT_USAGE, NULL, "unexpected argument"},
+        {"get", FC_EXIT_USAGE, NULL, "missing argument: the entry's key"},
+        {"list", 0, "https://x.example/1", NULL},
+        {"list --long --participant 'Nimbus Cloud'", 0, "unsigned", NULL},
+        {"list --long --json", 0, "\"signature\":{\"state\":\"unsigned\"", NULL},
+        {"list --prefix https://y --json", 0, NULL, NULL},
+        {"list --prefix https://x.example/12 --json", 0, NULL, NULL},
+        {"list --status ended --json", 0, NULL, NULL},
+        {"list --status gone", FC_EXIT_USAGE, NULL, "unknown status \"gone\""},
+        {"participants", 0, "Nimbus Cloud ", NULL},
+        {"participants --json", 0, "\"state\":\"ok\"", NULL},
+        {"history 'Nimbus Cloud' --count 1", 0, "1.1 ", NULL},
+        {"history 'Nimbus Cloud' --json", 0, "https://x.example/1", NULL},
+        {"history 'Nimbus Cloud' --count 0", FC_EXIT_USAGE, NULL, "--count must be at least 1"},
+        {"history", FC_EXIT_USAGE, NULL, "missing argument: a participant's id"},
+        {"status", 0, "not running", NULL},
+        {"status --json", 0, "\"entries\":1", NULL},
+        {"peers", FC_EXIT_BUSY, NULL, "is not running"},
+        {"digest", 0, "1 feeds  1 entries", NULL},
+        {"digest --json", 0, "\"entries\":1", NULL},
+        {"verify", 0, "sound", NULL},
+        {"reindex", 0, "", ""},
+    };
+    COMMANDS_HOLD(*state, cases);
+}
+
+static void searching_from_a_shell(void **state)
+{
+    static const struct command_case cases[] = {
+        {"search example", 0, "1 of 1 entries", NULL},
+        {"search --limit 0", 0, "1 of 1 entries", NULL},
+        {"search example --facets=state", 0, "state  active 1", NULL},
+        {"search --json nothing", 0, "\"total\":0", NULL},
+        {"search --limit many", FC_EXIT_USAGE, NULL, "must be a number from 0 to 200"},
+        {"search --facets=colour", FC_EXIT_USAGE, NULL, "the facets are"},
+        {"search example -beta", FC_EXIT_USAGE, NULL, "put -- before the words"},
+        {"search -- example -beta", 0, "1 of 1 entries", NULL},
+        {"search --next nonsense", FC_EXIT_USAGE, NULL, "invalid search cursor"},
+    };
+    COMMANDS_HOLD(*state, cases);
+}
+
+static void a_proof_is_checked_anywhere(void **state)
+{
+    struct command_shell *shell = *state;
+    static const struct command_case cases[] = {
+        {"prove https://x.example/1 --out proof", 0, NULL, "fedcat check-proof proof"},
+        {"prove https://x.example/2", FC_EXIT_MISSING, NULL, "name the feed with --participant"},
+        {"prove https://x.example/2 --participant 'Nimbus Cloud' --out absent", 0, NULL, "absent"},
+        {"check-proof proof", 0, "proven  https://x.example/1", NULL},
+        {"check-proof proof --federation charter.fcr --json", 0, "https://x.example/1", NULL},
+        {"check-proof proof --federation cert.fcr", FC_EXIT_USAGE, NULL, "cert.fcr"},
+        {"check-proof proof --federation "
+         "0000000000000000000000000000000000000000000000000000000000000000",
+         FC_EXIT_REFUSED, "", ""},
+        {"check-proof absent", 0, "https://x.example/2", NULL},
+        {"check-proof offer.json", FC_EXIT_REFUSED, NULL, "offer.json: not proven"},
+        {"check-proof none", FC_EXIT_MISSING, NULL, "none"},
+    };
+    COMMANDS_HOLD(shell, cases);
+}
+
+static void a_backup_comes_back(void **state)
+{
+    static const struct command_case cases[] = {
+        {"backup", FC_EXIT_USAGE, NULL, "missing argument: the backup directory"},
+        {"backup none/copy", FC_EXIT_MISSING, NULL, "none/copy"},
+        {"backup copy", 0, NULL, "keys, counters and tokens are not included"},
+        {"backup copy", FC_EXIT_FAILED, NULL, "copy already exists"},
+        {"restore copy", FC_EXIT_FAILED, NULL, "use --force to move it aside"},
+        {"restore none --force", FC_EXIT_MISSING, NULL, "none"},
+        {"digest", 0, "1 entries", NULL},
+        {"restore copy --force", 0, NULL, "1 entries in 2 feeds restored"},
+        {"digest", 0, "1 entries", NULL},
+        {"restore copy --home other", 0, NULL, "1 entries in 2 feeds restored"},
+        {"digest --home other", 0, "1 entries", NULL},
+    };
+    COMMANDS_HOLD(*state, cases);
+}
+
+static void one_key_in_two_feeds(void **state)
+{
+    static const struct command_case cases[] = {
+        {"key new feed second --quiet", 0, "", NULL},
+        {"key new recovery second", 0, "", NULL},
+        {"apply --name Second --country FR --url https://s.example --keys second --node-key none "
+         "--out s.app",
+         0, "", ""},
+        {"admit s.app --key alice.key --key bruno.key --out s.cert --submit", 0, "2 of 2", ""},
+        {"publish offer.json --as second", 0, "Second: 1 published", NULL},
+        {"get https://x.example/1", FC_EXIT_USAGE, NULL, "2 feeds have an entry with this key"},
+        {"get https://x.example/1 --participant Second", 0, "19.99", NULL},
+        {"prove https://x.example/1", FC_EXIT_USAGE, NULL, "choose one with --participant"},
+        {"history Second", 0, "https://x.example/1", NULL},
+        {"delete https://x.example/1 --as second", 0, "1 deleted", NULL},
+        {"get https://x.example/1", 0, "19.99", NULL},
+    };
+    COMMANDS_HOLD(*state, cases);
+}
+
+static void damage_is_named_and_mended(void **state)
+{
+    static const struct command_case sound[] = {{"verify", 0, "sound", NULL}};
+    static const struct command_case cases[] = {
+        {"verify", FC_EXIT_FAILED, "run fedcat verify --repair", NULL},
+        {"verify --json", FC_EXIT_FAILED, "\"repaired\":false}", NULL},
+        {"verify --repair", 0, "", ""},
+        {"verify", 0, "sound", NULL},
+    };
+    COMMANDS_HOLD(*state, sound);
+    lose_first_row(*state, FC_TABLE_BYVER);
+    COMMANDS_HOLD(*state, cases);
+    lose_first_row(*state, FC_TABLE_INDEX);
+    COMMANDS_HOLD(*state, cases);
+}
+
+int main(void)
+{
+    const struct CMUnitTest fresh[] = {
+        cmocka_unit_test_setup_teardown(each_command_helps, command_setup, command_teardown),
+        cmocka_unit_test_setup_teardown(help_is_given_however_it_is_asked_for, command_setup,
+                                        command_teardown),
+        cmocka_unit_test_setup_teardown(without_a_node_it_is_said_what_makes_one, command_setup,
+                                        command_teardown),
+        cmocka_unit_test_setup_teardown(keys_are_made_shown_and_kept, command_setup,
+                                        command_teardown),
+        cmocka_unit_test_setup_teardown(a_node_is_made_once, command_setup, command_teardown),
+        cmocka_unit_test_setup_teardown(tokens_are_for_who_has_a_name, command_setup,
+                                        command_teardown),
+    };
+    const struct CMUnitTest founded[] = {
+        cmocka_unit_test(an_entry_is_found_and_shown), cmocka_unit_test(searching_from_a_shell),
+        cmocka_unit_test(a_proof_is_checked_anywhere), cmocka_unit_test(one_key_in_two_feeds),
+        cmocka_unit_test(damage_is_named_and_mended),  cmocka_unit_test(a_backup_comes_back),
+    };
+    int failed = cmocka_run_group_tests(fresh, NULL, NULL);
+    return failed + cmocka_run_group_tests(founded, setup_founded, command_teardown);
+}

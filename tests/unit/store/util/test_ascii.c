@@ -1,0 +1,63 @@
+/* ASCII classes, checked against <ctype.h> in the C locale, and binary search. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <ctype.h>
+#include <stdlib.h>
+
+#include "store/util/ascii.h"
+#include "store/util/sorted.h"
+
+static void classes_match_the_c_locale(void **state)
+{
+    (void)state;
+    for (uint32_t c = 0; c < 1024; c++) {
+        const char text[] = {(char)(c < 128 ? c : 0), 0};
+        assert_int_equal(fc_ascii_letter(c), isalpha(text[0]) != 0);
+        assert_int_equal(fc_ascii_upper(c), isupper(text[0]) != 0);
+        assert_int_equal(fc_ascii_digit(c), isdigit(text[0]) != 0);
+        assert_int_equal(fc_ascii_space(c), isspace(text[0]) && c != '\v' && c != '\f');
+        assert_true(fc_ascii_hex(c) == (isxdigit(text[0]) ? strtol(text, NULL, 16) : -1));
+    }
+}
+
+static void comparisons_ignore_case(void **state)
+{
+    (void)state;
+    assert_true(fc_ascii_eq(fc_ascii_trim(fc_span_str(" \tGZip\t ")), "gzip"));
+    assert_true(fc_ascii_eq(fc_ascii_trim(fc_span(NULL, 0)), ""));
+    assert_true(fc_ascii_begins(fc_span_str("GZip"), "gz"));
+    assert_false(fc_ascii_eq(fc_span_str("GZip"), "gz"));
+    assert_false(fc_ascii_begins(fc_span("gzip", 1), "gz"));
+}
+
+static void lower_bound_finds_the_first_of_equal_items(void **state)
+{
+    uint32_t items[] = {5, 3, UINT32_MAX, 3, 1, 3};
+    (void)state;
+    qsort(items, 6, sizeof *items, fc_compare_u32);
+    for (size_t count = 0; count <= 6; count++) {
+        for (uint32_t wanted = 0; wanted < 7; wanted++) {
+            size_t smaller = 0;
+            for (size_t i = 0; i < count; i++) {
+                smaller += items[i] < wanted;
+            }
+            size_t at = fc_lower_bound(i, count, items[i] < wanted);
+            assert_int_equal(at, smaller);
+        }
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(classes_match_the_c_locale),
+        cmocka_unit_test(comparisons_ignore_case),
+        cmocka_unit_test(lower_bound_finds_the_first_of_equal_items),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
