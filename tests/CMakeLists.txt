@@ -197,7 +197,7 @@ fc_add_test(page_report COST 80 NEEDS fedcat-sim make_sample PACKAGES node chrom
             COMMAND ${here}/page/run $<TARGET_FILE:fedcat-sim> $<TARGET_FILE:make_sample>)
 
 # The project itself: source rules, lint, the demo, build folders and packages.
-fc_add_test(source_check COMMAND ${here}/check-source --no-format)
+fc_add_test(source_check COMMAND ${here}/check-source)
 fc_add_test(runner COMMAND python3 -B ${here}/runner/test_results.py)
 fc_add_test(lint COMMAND ${here}/check-new ${PROJECT_BINARY_DIR} LABELS all NEEDS fedcat
             PACKAGES lint node TIMEOUT 3000 COST 400)

@@ -176,9 +176,8 @@ static void restart_spread(struct fc_core *core)
 {
     struct fc_spread_host host = fc_host_spread(core);
     struct fc_spread *fresh = NULL;
-    if (core->spread_ops->create(&host, &fresh) != FC_OK) {
+    if (core->spread_ops->create(&host, &fresh) != FC_OK)
         return;
-    }
     core->spread_ops->destroy(core->spread);
     core->spread = fresh;
 }

@@ -47,9 +47,8 @@ const char *fc_named_hub_text(enum fc_named_hub_state state)
 
 static void destroy(struct fc_named_hubs *hubs)
 {
-    for (uint32_t i = 0; hubs && i < hubs->name_count; i++) {
+    for (uint32_t i = 0; hubs && i < hubs->name_count; i++)
         free(hubs->names[i]);
-    }
     free(hubs);
 }
 
@@ -61,9 +60,8 @@ void fc_named_hubs_destroy(struct fc_core *core)
 
 enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names, uint32_t count)
 {
-    if (count > FC_VIEW_NAMED_MAX) {
+    if (count > FC_VIEW_NAMED_MAX)
         return FC_E_BOUND;
-    }
     struct fc_named_hubs *hubs = calloc(1, sizeof *hubs);
     for (uint32_t i = 0; hubs && i < count; i++) {
         hubs->names[hubs->name_count++] = strdup(names[i]);
@@ -72,9 +70,8 @@ enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names, uin
             hubs = NULL;
         }
     }
-    if (!hubs) {
+    if (!hubs)
         return FC_E_NOMEM;
-    }
     destroy(core->named_hubs);
     core->named_hubs = hubs;
     core->membership_changed = true;
@@ -86,9 +83,8 @@ static bool is_prefix(const char *name, const uint8_t id[32])
 {
     char hex[65];
     size_t len = strlen(name);
-    if (len < PREFIX_DIGITS || strspn(name, "0123456789abcdefABCDEF") != len) {
+    if (len < PREFIX_DIGITS || strspn(name, "0123456789abcdefABCDEF") != len)
         return false;
-    }
     fc_hex(id, 32, hex);
     return strncasecmp(hex, name, len) == 0;
 }
@@ -96,14 +92,11 @@ static bool is_prefix(const char *name, const uint8_t id[32])
 static bool add_node(struct fc_core *core, const char *name, const struct fc_key *key)
 {
     struct fc_named_hubs *hubs = core->named_hubs;
-    for (uint32_t i = 0; i < hubs->row_count; i++) {
-        if (fc_key_eq(&hubs->rows[i].key, key)) {
+    for (uint32_t i = 0; i < hubs->row_count; i++)
+        if (fc_key_eq(&hubs->rows[i].key, key))
             return true;
-        }
-    }
-    if (hubs->node_count == FC_VIEW_NAMED_MAX) {
+    if (hubs->node_count == FC_VIEW_NAMED_MAX)
         return false;
-    }
     bool self = fc_key_eq(key, &core->config.node_key);
     hubs->rows[hubs->row_count++] = (struct fc_named_hub){
         .name = name, .key = *key, .state = self ? FC_NAMED_HUB_SELF : FC_NAMED_HUB_CONNECTING};
@@ -124,9 +117,8 @@ static enum fc_named_hub_state add_member(struct fc_core *core, const char *name
             state =
                 add_node(core, name, &node.key) ? FC_NAMED_HUB_CONNECTING : FC_NAMED_HUB_TOO_MANY;
         }
-        if (state == FC_NAMED_HUB_TOO_MANY) {
+        if (state == FC_NAMED_HUB_TOO_MANY)
             break;
-        }
     }
     return state;
 }
@@ -156,15 +148,12 @@ static enum fc_named_hub_state add_name(struct fc_core *core, const char *name)
             members++;
         }
     }
-    if (nodes + members != 1) {
+    if (nodes + members != 1)
         return nodes + members == 0 ? FC_NAMED_HUB_UNKNOWN : FC_NAMED_HUB_AMBIGUOUS;
-    }
-    if (members == 1) {
+    if (members == 1)
         return add_member(core, name, &id);
-    }
-    if (found.endpoint_count == 0) {
+    if (found.endpoint_count == 0)
         return FC_NAMED_HUB_NO_ENDPOINT;
-    }
     return add_node(core, name, &found.key) ? FC_NAMED_HUB_CONNECTING : FC_NAMED_HUB_TOO_MANY;
 }
 
@@ -173,9 +162,8 @@ uint32_t fc_named_hubs_resolve(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX])
     struct fc_core *core = ctx;
     struct fc_named_hubs *hubs = core->named_hubs;
     uint32_t count = 0;
-    if (!hubs) {
+    if (!hubs)
         return 0;
-    }
     hubs->row_count = hubs->node_count = 0;
     for (uint32_t i = 0; i < hubs->name_count; i++) {
         enum fc_named_hub_state state = add_name(core, hubs->names[i]);
@@ -189,11 +177,9 @@ uint32_t fc_named_hubs_resolve(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX])
         }
         hubs->logged[i] = state;
     }
-    for (uint32_t i = 0; i < hubs->row_count; i++) {
-        if (hubs->rows[i].state == FC_NAMED_HUB_CONNECTING) {
+    for (uint32_t i = 0; i < hubs->row_count; i++)
+        if (hubs->rows[i].state == FC_NAMED_HUB_CONNECTING)
             keys[count++] = hubs->rows[i].key;
-        }
-    }
     return count;
 }
 
@@ -206,7 +192,6 @@ void fc_core_hub_at(struct fc_core *core, size_t index, struct fc_named_hub *out
 {
     *out = core->named_hubs->rows[index];
     const struct fc_session *session = fc_session_of(core, &out->key);
-    if (out->state == FC_NAMED_HUB_CONNECTING && session && session->active && !session->leaving) {
+    if (out->state == FC_NAMED_HUB_CONNECTING && session && session->active && !session->leaving)
         out->state = FC_NAMED_HUB_LINKED;
-    }
 }

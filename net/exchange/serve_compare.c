@@ -104,7 +104,7 @@ struct finding {
     struct found {
         bool head;
         struct fc_hash hash; /* a head's participant */
-    } * found;               /* by place */
+    } *found;                /* by place */
     bool *is_found;
 };
 

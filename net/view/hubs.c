@@ -29,32 +29,27 @@ struct links {
 
 static bool is_better(const struct rank *a, const struct rank *b)
 {
-    if (a->missed != b->missed) {
+    if (a->missed != b->missed)
         return b->missed;
-    }
-    if (a->shared != b->shared) {
+    if (a->shared != b->shared)
         return b->shared;
-    }
-    if (!a->shared && a->operator_score != b->operator_score) {
+    if (!a->shared && a->operator_score != b->operator_score)
         return a->operator_score < b->operator_score;
-    }
     return a->node_score < b->node_score;
 }
 
 static uint64_t score(uint64_t secret, const uint8_t id[32])
 {
-    for (size_t at = 0; at < 32; at += 8) {
+    for (size_t at = 0; at < 32; at += 8)
         secret = fc_splitmix_scramble(secret ^ fc_get_be64(id + at));
-    }
     return secret;
 }
 
 /* The operator is ranked first, so that running many hubs gives it no more weight. */
 static struct rank rank_of(struct fc_view *view, const struct fc_view_node *node)
 {
-    if (view->hubs.secret == 0) {
+    if (view->hubs.secret == 0)
         view->hubs.secret = 1 + view->host.random(view->host.ctx, INT64_MAX);
-    }
     return (struct rank){.operator_score = score(view->hubs.secret, node->participant.b),
                          .node_score = score(view->hubs.secret, node->key.b)};
 }
@@ -85,9 +80,8 @@ static void gather(struct fc_view *view, bool pending, struct links *links)
     for (uint32_t i = 0; i < view->count && links->count < LINKS; i++) {
         struct fc_registry_place *place = &view->places[i];
         bool sought = place->purpose == SEEK && (place->state == DIALLING || place->state == ASKED);
-        if (place->state != ACTIVE && !(pending && sought)) {
+        if (place->state != ACTIVE && !(pending && sought))
             continue;
-        }
         struct link *link = &links->list[links->count++];
         struct fc_view_node node;
         *link = (struct link){.place = place, .rank = {.shared = true, .node_score = UINT64_MAX}};
@@ -103,13 +97,11 @@ static const struct link *worst_of(struct links *links)
     const struct link *worst = NULL;
     for (uint32_t i = 0; i < links->count; i++) {
         struct link *link = &links->list[i];
-        if (!is_ranked(link->place)) {
+        if (!is_ranked(link->place))
             continue;
-        }
         link->rank.shared |= is_shared(links, &link->participant, link->rank.node_score);
-        if (!worst || is_better(&worst->rank, &link->rank)) {
+        if (!worst || is_better(&worst->rank, &link->rank))
             worst = link;
-        }
     }
     return worst;
 }
@@ -135,17 +127,14 @@ static bool search(struct fc_view *view, const struct links *links, const struct
     for (uint32_t i = 0; i < RANKED && fc_view_walk_next(&walk, &node); i++) {
         struct rank rank = rank_of(view, &node);
         rank.shared = is_shared(links, &node.participant, bar ? rank.node_score : UINT64_MAX);
-        if ((bar && !is_better(&rank, bar)) || (found && !is_better(&rank, &best))) {
+        if ((bar && !is_better(&rank, bar)) || (found && !is_better(&rank, &best)))
             continue;
-        }
         const struct fc_registry_place *place = fc_registry_find(view, &node.key);
         *exists |= !place || place->state != ACTIVE;
-        if (!may_ask(view, &node.key)) {
+        if (!may_ask(view, &node.key))
             continue;
-        }
-        if (fc_view_noted(&view->missed, &node.key, view->now_us)) {
+        if (fc_view_noted(&view->missed, &node.key, view->now_us))
             rank = (struct rank){.missed = true, .node_score = host->random(host->ctx, INT64_MAX)};
-        }
         if (!found || is_better(&rank, &best)) {
             found = true;
             best = rank;
@@ -158,9 +147,8 @@ static bool search(struct fc_view *view, const struct links *links, const struct
 static uint32_t count_in(const struct fc_view *view, enum fc_registry_state state)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < view->count; i++) {
+    for (uint32_t i = 0; i < view->count; i++)
         count += view->places[i].state == state;
-    }
     return count;
 }
 
@@ -168,27 +156,24 @@ uint32_t fc_hubs_wanted(const struct fc_view *view)
 {
     uint32_t wanted =
         view->host.active_max < FC_REGISTRY_HUBS ? view->host.active_max : FC_REGISTRY_HUBS;
-    for (uint32_t i = 0; i < view->count && wanted > 1; i++) {
+    for (uint32_t i = 0; i < view->count && wanted > 1; i++)
         wanted -= view->places[i].state == ACTIVE && view->places[i].named;
-    }
     return wanted;
 }
 
 enum fc_view_priority fc_hubs_priority(const struct fc_view *view)
 {
     uint32_t links = count_in(view, ACTIVE) + count_in(view, ASKED);
-    if (links == 0) {
+    if (links == 0)
         return FC_VIEW_HIGH;
-    }
     return links == 1 ? FC_VIEW_SWAP : FC_VIEW_LOW;
 }
 
 static void report_if_full(struct fc_view *view)
 {
     uint32_t links = count_in(view, ACTIVE), full = 0;
-    for (uint32_t i = 0; i < view->hubs.full.count; i++) {
+    for (uint32_t i = 0; i < view->hubs.full.count; i++)
         full += view->hubs.full.list[i].until_us > view->now_us;
-    }
     if (links < 2 && full > 0 && count_in(view, ASKED) == 0) {
         fc_view_report(&view->host, &view->hubs.report_us, FC_REGISTRY_NO_ROOM, links,
                        view->now_us);
@@ -210,9 +195,8 @@ bool fc_hubs_pick(struct fc_view *view, struct fc_key *out)
         *out = bootstrap;
         found = true;
     }
-    if (!found || fc_view_noted(&view->missed, out, view->now_us)) {
+    if (!found || fc_view_noted(&view->missed, out, view->now_us))
         report_if_full(view);
-    }
     return found;
 }
 
@@ -220,9 +204,8 @@ bool fc_hubs_pick_better(struct fc_view *view, struct fc_key *out)
 {
     struct links links;
     size_t nodes = view->host.node_count(view->host.ctx);
-    if (view->hubs.settled_count == nodes) {
+    if (view->hubs.settled_count == nodes)
         return false;
-    }
     gather(view, false, &links);
     const struct link *worst = worst_of(&links);
     bool exists = false;
@@ -240,9 +223,8 @@ struct fc_registry_place *fc_hubs_surplus(struct fc_view *view)
         place->near &= wanted == FC_REGISTRY_HUBS; /* two links are always left to chance */
         chosen += place->state == ACTIVE && place->ours && !place->named;
     }
-    if (chosen <= wanted) {
+    if (chosen <= wanted)
         return NULL;
-    }
     gather(view, false, &links);
     const struct link *worst = worst_of(&links);
     view->hubs.settled_count = 0;
@@ -258,13 +240,11 @@ bool fc_hubs_is_nearer(const struct fc_view *view, const struct fc_key *key)
         return false;
     }
     for (uint32_t i = 0; i < view->count; i++) {
-        if (view->places[i].state != ACTIVE) {
+        if (view->places[i].state != ACTIVE)
             continue;
-        }
         uint64_t other_us = host->round_trip_us(host->ctx, &view->places[i].key);
-        if (own_us >= other_us / 4 * 3 || own_us + NEAR_GAIN_US > other_us) {
+        if (own_us >= other_us / 4 * 3 || own_us + NEAR_GAIN_US > other_us)
             return false;
-        }
     }
     return true;
 }
@@ -286,7 +266,6 @@ void fc_hubs_on_refused(struct fc_view *view, const struct fc_key *key)
 
 void fc_hubs_on_lost(struct fc_view *view)
 {
-    if (count_in(view, ACTIVE) < 2) { /* the priority has risen, so full hubs may make room */
+    if (count_in(view, ACTIVE) < 2) /* the priority has risen, so full hubs may make room */
         fc_view_notes_finish(&view->hubs.full);
-    }
 }

@@ -7,9 +7,8 @@ void fc_view_send(const struct fc_view_host *host, const struct fc_key *key,
 {
     struct fc_buf bytes = {0};
     fc_view_encode(&message, &bytes);
-    if (!bytes.failed) {
+    if (!bytes.failed)
         host->send(host->ctx, key, fc_buf_span(&bytes));
-    }
     fc_buf_finish(&bytes);
 }
 

@@ -36,17 +36,15 @@ bool fc_served_has(const struct fc_served *served, const struct fc_key *key)
 static void close_at(struct fc_served *served, struct fc_served_peer *peer, uint64_t at_us)
 {
     peer->close_us = (at_us + SECOND_US - 1) / SECOND_US * SECOND_US;
-    if (peer->close_us < served->deadline_us) {
+    if (peer->close_us < served->deadline_us)
         served->deadline_us = peer->close_us;
-    }
 }
 
 bool fc_served_add(struct fc_served *served, const struct fc_key *key, enum fc_served_state state,
                    uint64_t now_us)
 {
-    if (!fc_list_room(served->peers, served->count, served->cap)) {
+    if (!fc_list_room(served->peers, served->count, served->cap))
         return false;
-    }
     size_t at = position(served, key);
     struct fc_served_peer *peer = &served->peers[at];
     memmove(peer + 1, peer, (served->count++ - at) * sizeof *peer);
@@ -63,9 +61,8 @@ bool fc_served_add(struct fc_served *served, const struct fc_key *key, enum fc_s
 bool fc_served_remove(struct fc_served *served, const struct fc_key *key)
 {
     struct fc_served_peer *peer = find(served, key);
-    if (!peer) {
+    if (!peer)
         return false;
-    }
     served->active -= peer->state == FC_SERVED_ACTIVE;
     served->count--;
     memmove(peer, peer + 1, (size_t)(served->peers + served->count - peer) * sizeof *peer);
@@ -97,9 +94,8 @@ static int urgency(enum fc_view_priority priority)
  * another's second, and both to a first. */
 static bool evict(struct fc_served *served, enum fc_view_priority priority, uint64_t now_us)
 {
-    if (priority == FC_VIEW_LOW) {
+    if (priority == FC_VIEW_LOW)
         return false;
-    }
     struct fc_served_peer *victim = NULL;
     int least = urgency(priority);
     uint64_t start = served->host->random(served->host->ctx, served->count);
@@ -110,9 +106,8 @@ static bool evict(struct fc_served *served, enum fc_view_priority priority, uint
             least = urgency(peer->priority);
         }
     }
-    if (!victim) {
+    if (!victim)
         return false;
-    }
     struct fc_key key = victim->key;
     retire(served, victim, now_us + LEAVE_US);
     fc_view_send(served->host, &key, (struct fc_view_message){.kind = FC_VIEW_DISCONNECT});
@@ -131,9 +126,8 @@ static void on_neighbor(struct fc_served *served, const struct fc_key *key,
     }
     fc_view_send(host, key, (struct fc_view_message){.kind = FC_VIEW_REPLY, .accepted = accepted});
     struct fc_served_peer *peer = find(served, key); /* sending may close links */
-    if (!peer || !accepted) {
+    if (!peer || !accepted)
         return;
-    }
     peer->priority = priority;
     if (peer->state != FC_SERVED_ACTIVE) {
         peer->state = FC_SERVED_ACTIVE;
@@ -147,33 +141,28 @@ void fc_served_on_message(struct fc_served *served, const struct fc_key *key,
                           const struct fc_view_message *message, uint64_t now_us)
 {
     struct fc_served_peer *peer = find(served, key);
-    if (peer->state == FC_SERVED_LEAVING) {
+    if (peer->state == FC_SERVED_LEAVING)
         return;
-    }
-    if (message->kind == FC_VIEW_NEIGHBOR) {
+    if (message->kind == FC_VIEW_NEIGHBOR)
         on_neighbor(served, key, message->priority, now_us);
-    } else if (message->kind == FC_VIEW_DISCONNECT && peer->state == FC_SERVED_ACTIVE) {
+    else if (message->kind == FC_VIEW_DISCONNECT && peer->state == FC_SERVED_ACTIVE)
         retire(served, peer, now_us + LEAVE_US + LEAVE_US); /* the other end closes it first */
-    } else if (message->kind == FC_VIEW_DISCONNECT) {
+    else if (message->kind == FC_VIEW_DISCONNECT)
         drop(served, *key);
-    }
 }
 
 void fc_served_on_tick(struct fc_served *served, uint64_t now_us)
 {
-    if (served->deadline_us > now_us) {
+    if (served->deadline_us > now_us)
         return;
-    }
     served->deadline_us = NEVER;
     for (uint32_t i = served->count; i-- > 0;) {
-        if (i >= served->count) { /* dropping a link may close others */
+        if (i >= served->count) /* dropping a link may close others */
             continue;
-        }
         const struct fc_served_peer *peer = &served->peers[i];
-        if (peer->close_us <= now_us) {
+        if (peer->close_us <= now_us)
             drop(served, peer->key);
-        } else if (peer->close_us < served->deadline_us) {
+        else if (peer->close_us < served->deadline_us)
             served->deadline_us = peer->close_us;
-        }
     }
 }

@@ -56,15 +56,10 @@ static void get_tally(struct fc_unpack *in, void *member)
 #define TEXT(member, max)     OF(FC_MEMBER_STR, member, max)
 /* nil, or up to so many runs of bytes; of at least one byte. */
 #define RUNS(member, run_bytes, runs_max)                                                          \
-    {                                                                                              \
-        FC_MEMBER_OPTIONAL, run_bytes, offsetof(struct fc_wire, member), (run_bytes) * (runs_max), \
-            NULL, NULL                                                                             \
-    }
+    {FC_MEMBER_OPTIONAL,       run_bytes, offsetof(struct fc_wire, member),                        \
+     (run_bytes) * (runs_max), NULL,      NULL}
 #define OPTIONAL(member, max) RUNS(member, 1, max)
-#define MARK(member)                                                                               \
-    {                                                                                              \
-        FC_MEMBER_OWN, 3, offsetof(struct fc_wire, member), 0, put_mark, get_mark                  \
-    }
+#define MARK(member)          {FC_MEMBER_OWN, 3, offsetof(struct fc_wire, member), 0, put_mark, get_mark}
 
 static const struct fc_member hello[] = {NUMBER(hello.version_min, FC_WIRE_VERSIONS_MAX),
                                          NUMBER(hello.version_max, FC_WIRE_VERSIONS_MAX),

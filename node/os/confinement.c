@@ -31,9 +31,8 @@ bool fc_confinement_is_set(void)
 static bool is_listed(const struct fc_confinement *confinement, const struct sockaddr *address)
 {
     const bool six = address->sa_family == AF_INET6;
-    if (!six && address->sa_family != AF_INET) {
+    if (!six && address->sa_family != AF_INET)
         return false;
-    }
     const uint8_t *bytes =
         (const uint8_t *)address +
         (six ? offsetof(struct sockaddr_in6, sin6_addr) : offsetof(struct sockaddr_in, sin_addr));
@@ -54,9 +53,8 @@ bool fc_confinement_allows(const struct sockaddr *address)
 
 bool fc_confinement_spend(uint64_t requests, uint64_t bytes)
 {
-    if (!active) {
+    if (!active)
         return true;
-    }
     const uint64_t made = atomic_fetch_add(&requests_made, requests) + requests;
     const uint64_t received = atomic_fetch_add(&bytes_received, bytes) + bytes;
     return made <= active->requests_max && received <= active->bytes_max &&
@@ -76,12 +74,10 @@ bool fc_confinement_refuses_host(const struct fc_confinement *confinement, struc
     const struct addrinfo hints = {.ai_flags = AI_NUMERICHOST, .ai_socktype = SOCK_STREAM};
     struct addrinfo *found = NULL;
     char text[64];
-    if (host.len > 1 && host.data[0] == '[') {
+    if (host.len > 1 && host.data[0] == '[')
         host = fc_span(host.data + 1, host.len - 1 - (host.data[host.len - 1] == ']'));
-    }
-    if (host.len == 0 || host.len >= sizeof text) {
+    if (host.len == 0 || host.len >= sizeof text)
         return false;
-    }
     (void)snprintf(text, sizeof text, "%.*s", (int)host.len, (const char *)host.data);
     if (getaddrinfo(strcasecmp(text, "localhost") == 0 ? "127.0.0.1" : text, NULL, &hints,
                     &found) != 0) {

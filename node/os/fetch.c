@@ -54,9 +54,8 @@ static bool is_redirect(const struct fc_fetch *fetch)
 static bool is_trickling(struct fc_fetch *fetch)
 {
     uint64_t now_ms = fc_clock_mono_us() / 1000, took_ms = now_ms - fetch->window_ms;
-    if (fetch->taken > 0 && took_ms < fetch->stall_ms) {
+    if (fetch->taken > 0 && took_ms < fetch->stall_ms)
         return false;
-    }
     bool slow = fetch->taken > 0 && fetch->stall_ms > 0 &&
                 (fetch->taken - fetch->window_taken) * 1000 < took_ms * TRICKLE_BYTES;
     fetch->window_ms = now_ms;
@@ -70,13 +69,11 @@ static size_t take(char *bytes, size_t size, size_t count, void *ctx)
     size_t len = size * count;
     fetch->too_large = len > fetch->most - fetch->taken;
     fetch->trickled = is_trickling(fetch);
-    if (fetch->too_large || fetch->trickled || !fc_confinement_spend(0, len)) {
+    if (fetch->too_large || fetch->trickled || !fc_confinement_spend(0, len))
         return 0;
-    }
     fetch->taken += len;
-    if (is_redirect(fetch)) {
+    if (is_redirect(fetch))
         return len;
-    }
     if (fetch->file) {
         errno = EIO;
         fetch->unwritten = fwrite(bytes, 1, len, fetch->file) == len ? 0 : errno;
@@ -93,9 +90,8 @@ static curl_socket_t open_socket(void *ctx, curlsocktype purpose, struct curl_so
     (void)purpose;
     fetch->refused =
         !fc_address_is_public(&address->addr) && !fc_confinement_allows(&address->addr);
-    if (fetch->refused) {
+    if (fetch->refused)
         return CURL_SOCKET_BAD;
-    }
     return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
 }
 
@@ -149,9 +145,8 @@ enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup, struct fc_fetch 
 {
     struct fc_fetch *fetch = calloc(1, sizeof *fetch);
     *out = NULL;
-    if (!fetch) {
+    if (!fetch)
         return FC_E_NOMEM;
-    }
     if (curl_global_init(CURL_GLOBAL_DEFAULT) != 0) {
         free(fetch);
         return FC_E_NOMEM;
@@ -205,9 +200,8 @@ static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, char *
                  strerror(fetch->unwritten));
         return fc_file_error(fetch->unwritten);
     }
-    if (fetch->refused) {
+    if (fetch->refused)
         return FC_E_DENIED;
-    }
     if (fetch->trickled) {
         snprintf(fault, fault_bytes,
                  "the response is too slow: less than %d bytes a second for %" PRIu64
@@ -257,17 +251,14 @@ static enum fc_err transfer(struct fc_fetch *fetch, const char *url, unsigned *s
     fetch->unwritten = 0;
     fetch->too_large = fetch->trickled = fetch->refused = false;
     fetch->error[0] = 0;
-    if (curl_easy_setopt(fetch->curl, CURLOPT_URL, url)) {
+    if (curl_easy_setopt(fetch->curl, CURLOPT_URL, url))
         return FC_E_NOMEM;
-    }
     CURLcode result = curl_easy_perform(fetch->curl);
     curl_easy_getinfo(fetch->curl, CURLINFO_RESPONSE_CODE, &code);
-    if ((fetch->out && fetch->out->failed) || result == CURLE_OUT_OF_MEMORY) {
+    if ((fetch->out && fetch->out->failed) || result == CURLE_OUT_OF_MEMORY)
         return FC_E_NOMEM;
-    }
-    if (fetch->proxied && has_proxy_failed(fetch, result, code, fault, fault_bytes)) {
+    if (fetch->proxied && has_proxy_failed(fetch, result, code, fault, fault_bytes))
         return FC_E_IO;
-    }
     *status = code > 0 ? (unsigned)code : 0;
     return result == CURLE_OK ? FC_OK : explain(fetch, result, fault, fault_bytes);
 }
@@ -314,13 +305,11 @@ static bool is_same_server(const char *first, const char *next)
 /* Behind a proxy, this node often has no DNS for the Internet: it waits for a name only once. */
 static bool may_ask_proxy(struct fc_fetch *fetch, const char *host)
 {
-    if (fetch->unresolved[0] && strcmp(host, fetch->unresolved) == 0) {
+    if (fetch->unresolved[0] && strcmp(host, fetch->unresolved) == 0)
         return true;
-    }
     enum fc_outbound_host kind = fc_outbound_host_classify(host);
-    if (kind == FC_OUTBOUND_UNRESOLVED && strlen(host) < sizeof fetch->unresolved) {
+    if (kind == FC_OUTBOUND_UNRESOLVED && strlen(host) < sizeof fetch->unresolved)
         memcpy(fetch->unresolved, host, strlen(host) + 1);
-    }
     return kind != FC_OUTBOUND_PRIVATE;
 }
 
@@ -393,9 +382,8 @@ static enum fc_err hop(struct fc_fetch *fetch, const char *first, const char *ur
                                          elsewhere ? fetch->sent_elsewhere : fetch->sent)) {
         err = FC_E_NOMEM;
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = transfer(fetch, url, status, fault, fault_bytes);
-    }
     if (err == FC_E_DENIED && !fault[0] && url == first) {
         snprintf(fault, fault_bytes, "the host is on this machine or in a private network");
     } else if (err == FC_E_DENIED && !fault[0]) {
@@ -422,9 +410,8 @@ static enum fc_err perform(struct fc_fetch *fetch, const char *first, unsigned *
         err = curl_easy_setopt(fetch->curl, CURLOPT_TIMEOUT_MS, fetch->timeout_ms ? left_ms : 0L)
                   ? FC_E_NOMEM
                   : hop(fetch, first, url, status, fault, fault_bytes);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = take_redirect(fetch, hops, url, &next, fault, fault_bytes);
-        }
         free(target);
         target = next;
     }
@@ -472,9 +459,8 @@ enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *t
     *status = 0;
     fault[0] = 0;
     fetch->sent = fetch->sent_elsewhere = &headers;
-    if (set_body(fetch, body)) {
+    if (set_body(fetch, body))
         err = fc_fetch_get(fetch, url, out, status, fault, fault_bytes);
-    }
     return make_plain(fetch) ? err : FC_E_NOMEM;
 }
 
@@ -489,9 +475,8 @@ bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_U
               !curl_url_set(url, CURLUPART_FRAGMENT, NULL, 0) &&
               !curl_url_get(url, CURLUPART_URL, &whole, 0) && strlen(whole) < FC_FETCH_URL_BYTES;
     out[0] = 0;
-    if (is) {
+    if (is)
         memcpy(out, whole, strlen(whole) + 1);
-    }
     curl_free(whole);
     curl_url_cleanup(url);
     return is;
@@ -534,9 +519,8 @@ static void read_links(const char *value, struct fc_fetch_head *head)
     while (open && !head->next[0]) {
         const char *close = strchr(open, '>'), *end = close ? strchr(close, '<') : NULL;
         char address[FC_FETCH_URL_BYTES];
-        if (!close) {
+        if (!close)
             return;
-        }
         end = end ? end : close + strlen(close);
         if (leads_on(close, end) && (size_t)(close - open) < sizeof address) {
             memcpy(address, open + 1, (size_t)(close - open) - 1);
@@ -559,9 +543,8 @@ static void read_head(CURL *curl, struct fc_fetch_head *head)
     keep(head->url, sizeof head->url, url);
     keep(head->type, sizeof head->type, type);
     head->type[strcspn(head->type, "; \t")] = 0;
-    for (char *at = head->type; *at; at++) {
+    for (char *at = head->type; *at; at++)
         *at = (char)tolower((unsigned char)*at);
-    }
     read_header(curl, "ETag", head->etag, sizeof head->etag);
     read_header(curl, "Last-Modified", head->modified, sizeof head->modified);
     read_header(curl, "Cache-Control", caching, sizeof caching);
@@ -578,9 +561,8 @@ static void read_head(CURL *curl, struct fc_fetch_head *head)
 static bool put_header(struct curl_slist **headers, const char *name, const char *value)
 {
     char *line = NULL;
-    if (!value || !value[0]) {
+    if (!value || !value[0])
         return true;
-    }
     struct curl_slist *more =
         asprintf(&line, "%s: %s", name, value) < 0 ? NULL : curl_slist_append(*headers, line);
     *headers = more ? more : *headers;
@@ -618,9 +600,8 @@ enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *
         fetch->file = request->file;
         fetch->most = request->bytes_max ? request->bytes_max : fetch->bytes_max;
         err = perform(fetch, request->url, status, fault, fault_bytes);
-        if (*status > 0) {
+        if (*status > 0)
             read_head(fetch->curl, head);
-        }
         err = make_plain(fetch) ? err : FC_E_NOMEM;
     }
     curl_slist_free_all(credential);

@@ -40,9 +40,8 @@ static enum fc_err inflate_all(z_stream *stream, const uint8_t *end,
         stream->avail_out = sizeof part;
         result = inflate(stream, Z_NO_FLUSH);
         enum fc_err err = take(ctx, fc_span(part, sizeof part - stream->avail_out));
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
         /* A file may have several members (RFC 1952, 2.2), as cat and bgzip write it. */
         if (result == Z_STREAM_END && end - stream->next_in > 1 &&
             memcmp(stream->next_in, "\x1f\x8b", 2) == 0) {
@@ -56,12 +55,10 @@ enum fc_err fc_gzip_stream(struct fc_span packed,
                            enum fc_err (*take)(void *ctx, struct fc_span plain), void *ctx)
 {
     z_stream stream = {.next_in = (Bytef *)(uintptr_t)packed.data};
-    if (packed.len == 0) {
+    if (packed.len == 0)
         return FC_E_FORMAT;
-    }
-    if (inflateInit2(&stream, GZIP_WINDOW) != Z_OK) {
+    if (inflateInit2(&stream, GZIP_WINDOW) != Z_OK)
         return FC_E_NOMEM;
-    }
     enum fc_err err = inflate_all(&stream, packed.data + packed.len, take, ctx);
     inflateEnd(&stream);
     return err;
@@ -75,9 +72,8 @@ struct collecting {
 static enum fc_err collect(void *ctx, struct fc_span plain)
 {
     struct collecting *collecting = ctx;
-    if (plain.len > collecting->left) {
+    if (plain.len > collecting->left)
         return FC_E_BOUND;
-    }
     collecting->left -= plain.len;
     fc_buf_append(collecting->out, plain.data, plain.len);
     return fc_buf_check(collecting->out);

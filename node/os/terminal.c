@@ -7,18 +7,14 @@
 /* Length in bytes of the UTF-8 character at `at`; 0 if it is invalid or a control character. */
 static size_t printable(const uint8_t *at, size_t left)
 {
-    if (at[0] < 0x80) {
+    if (at[0] < 0x80)
         return at[0] >= 0x20 && at[0] != 0x7f ? 1 : 0;
-    }
     size_t len = at[0] >= 0xf0 ? 4 : at[0] >= 0xe0 ? 3 : 2;
-    if (at[0] < 0xc2 || at[0] > 0xf4 || len > left || (at[0] == 0xc2 && at[1] < 0xa0)) {
+    if (at[0] < 0xc2 || at[0] > 0xf4 || len > left || (at[0] == 0xc2 && at[1] < 0xa0))
         return 0;
-    }
-    for (size_t i = 1; i < len; i++) {
-        if ((at[i] & 0xc0) != 0x80) {
+    for (size_t i = 1; i < len; i++)
+        if ((at[i] & 0xc0) != 0x80)
             return 0;
-        }
-    }
     return len;
 }
 
@@ -54,11 +50,10 @@ void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
             at += len;
             continue;
         }
-        if (len) {
+        if (len)
             fwrite(text.data + at, 1, len, out);
-        } else {
+        else
             fputc('?', out);
-        }
         at += len ? len : 1;
         shown++;
     }
@@ -66,9 +61,8 @@ void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
         fputs("\xe2\x80\xa6", out);
         shown++;
     }
-    for (; pad && shown < columns; shown++) {
+    for (; pad && shown < columns; shown++)
         fputc(' ', out);
-    }
 }
 
 static bool is_break(uint8_t byte)
@@ -80,16 +74,13 @@ void fc_terminal_put_unwrapped(FILE *out, struct fc_span text)
 {
     for (size_t at = 0; at < text.len;) {
         size_t start = at;
-        while (at < text.len && !is_break(text.data[at])) {
+        while (at < text.len && !is_break(text.data[at]))
             at++;
-        }
         fc_terminal_put(out, fc_span(text.data + start, at - start), UINT_MAX, false);
-        while (at < text.len && (is_break(text.data[at]) || text.data[at] == ' ')) {
+        while (at < text.len && (is_break(text.data[at]) || text.data[at] == ' '))
             at++;
-        }
-        if (at < text.len) {
+        if (at < text.len)
             fputc(' ', out);
-        }
     }
 }
 

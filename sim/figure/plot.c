@@ -40,12 +40,11 @@ __attribute__((format(printf, 2, 3))) static void put(struct fc_buf *out, const 
 
 static void put_escaped(struct fc_buf *out, const char *text)
 {
-    for (; *text; text++) {
+    for (; *text; text++)
         if (*text == '&' || *text == '<' || *text == '>')
             put(out, "&#%d;", *text);
         else
             fc_buf_append(out, (unsigned char)*text < ' ' ? " " : text, 1);
-    }
 }
 
 /* An estimate, since the font is the viewer's. */

@@ -13,8 +13,8 @@ FC_MODULE_TABLE(DECLARE)
 #define ADDRESS(name, text) &fc_protocol_##name,
 static const struct fedcat_protocol *const shipped[] = {FC_MODULE_TABLE(ADDRESS)};
 
-static enum fc_err __attribute__((format(printf, 2, 3)))
-fail(struct fc_module_error *error, const char *format, ...)
+static enum fc_err __attribute__((format(printf, 2, 3))) fail(struct fc_module_error *error,
+                                                              const char *format, ...)
 {
     va_list args;
     va_start(args, format);

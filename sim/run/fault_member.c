@@ -62,12 +62,11 @@ static void join_full(struct fc_run *run, const struct fc_active_fault *fault)
 void fc_fault_join(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    for (uint32_t i = 0; i < fault->spec.pick.count; i++) {
+    for (uint32_t i = 0; i < fault->spec.pick.count; i++)
         if (run->fleet.light)
             join_light(run, fault);
         else
             join_full(run, fault);
-    }
 }
 
 uint32_t fc_run_newcomers(const struct fc_scenario *scenario)

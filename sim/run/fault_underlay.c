@@ -224,12 +224,11 @@ static void flag_separated(struct fc_run *run, const struct fc_active_fault *fau
             sites[i] = true;
     for (uint32_t i = 0; pick->kind == FC_PICK_SITES && i < pick->count; i++)
         sites[fc_sites_lookup(&run->sites, pick->names[i])] = true;
-    for (uint32_t i = 0, next = 0; i < run->fleet.nodes; i++) {
+    for (uint32_t i = 0, next = 0; i < run->fleet.nodes; i++)
         if (next < fault->count && fault->nodes[next] == i)
             next++;
         else
             sites[run->site_of[i]] = false;
-    }
 }
 
 void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *fault)

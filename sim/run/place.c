@@ -203,12 +203,11 @@ static enum fc_err find_first_nodes(struct fc_run *run)
     if (!run->first_at)
         return FC_E_NOMEM;
     memset(run->first_at, 0xff, run->topology.node_count * sizeof *run->first_at);
-    for (uint32_t i = 0; i < run->scenario->federation.nodes; i++) {
+    for (uint32_t i = 0; i < run->scenario->federation.nodes; i++)
         if (run->first_at[run->site_of[i]] == FC_TOPOLOGY_NONE)
             run->first_at[run->site_of[i]] = i;
         else
             sharing++;
-    }
     warn_of_site_latency(run, sharing);
     return FC_OK;
 }

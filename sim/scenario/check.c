@@ -15,8 +15,8 @@ struct check {
     struct fc_scenario_clash *clash;
 };
 
-static bool __attribute__((format(printf, 3, 4)))
-clash(const struct check *check, const char *key, const char *format, ...)
+static bool __attribute__((format(printf, 3, 4))) clash(const struct check *check, const char *key,
+                                                        const char *format, ...)
 {
     va_list args;
     va_start(args, format);
@@ -27,9 +27,9 @@ clash(const struct check *check, const char *key, const char *format, ...)
 }
 
 /* As `clash`, of a key of an item of a list. */
-static bool __attribute__((format(printf, 5, 6)))
-clash_in(const struct check *check, const char *list, uint32_t index, const char *key,
-         const char *format, ...)
+static bool __attribute__((format(printf, 5, 6))) clash_in(const struct check *check,
+                                                           const char *list, uint32_t index,
+                                                           const char *key, const char *format, ...)
 {
     va_list args;
     va_start(args, format);

@@ -74,8 +74,8 @@ struct place { /* the list item being checked */
     uint32_t index;
 };
 
-static bool __attribute__((format(printf, 3, 4)))
-refuse(const struct place *at, const char *key, const char *format, ...)
+static bool __attribute__((format(printf, 3, 4))) refuse(const struct place *at, const char *key,
+                                                         const char *format, ...)
 {
     va_list args;
     va_start(args, format);

@@ -16,7 +16,7 @@
 #define LABEL(type, member) AT(type, member), .kind = FC_FIELD_LABEL
 #define BANDWIDTHS(type, member)                                                                   \
     AT(type, member), .kind = FC_FIELD_RANGE, .quantity = FC_QUANTITY_BANDWIDTH,                   \
-                      .min = BANDWIDTH_BPS_MIN, .max = BANDWIDTH_BPS_MAX
+        .min = BANDWIDTH_BPS_MIN, .max = BANDWIDTH_BPS_MAX
 #define COUNT_OF(table) (sizeof table / sizeof table[0])
 #define ANY             .word = "any", .word_value = 0
 #define NOT_ASKED(type) .word = "any", .word_value = type##_MAX, .preset = type##_MAX
@@ -506,7 +506,7 @@ static const struct fc_field fault_fields[] = {
     {.name = "skew",
      AT(FAULT, skew_ms),
      .quantity = FC_QUANTITY_OFFSET,
-     .min = (uint64_t) - (int64_t)(366LL * 86400000),
+     .min = (uint64_t)-(int64_t)(366LL * 86400000),
      .max = 366LL * 86400000,
      .of = GOES_WITH(FC_WITH_SKEW),
      .needed_by = GOES_WITH(FC_WITH_SKEW),

@@ -81,9 +81,10 @@ static bool find_file(const struct fc_scenario *scenario, const char *name,
 }
 
 /* Blames the key `param` of the module's entry, the entry, or the place that names the module. */
-static enum fc_err __attribute__((format(printf, 5, 6)))
-refuse(const struct fc_scenario *scenario, const char *name, const char *param,
-       struct fc_scenario_clash *clash, const char *format, ...)
+static enum fc_err __attribute__((format(printf, 5, 6))) refuse(const struct fc_scenario *scenario,
+                                                                const char *name, const char *param,
+                                                                struct fc_scenario_clash *clash,
+                                                                const char *format, ...)
 {
     uint32_t use = first_use(scenario, name);
     va_list args;

@@ -27,7 +27,7 @@ struct fc_coverage {
         char id[65];
         uint32_t runs, found;
         bool *has; /* by run number */
-    } * sweeps;
+    } *sweeps;
     uint32_t count;
 };
 /* Counts a row that has `sweep`, and gives the index of its sweep. False, with a message, if the

@@ -27,9 +27,8 @@ static inline bool fc_ascii_space(uint32_t c)
 /* The value of a hexadecimal digit, or -1. */
 static inline int fc_ascii_hex(uint32_t c)
 {
-    if (fc_ascii_digit(c)) {
+    if (fc_ascii_digit(c))
         return (int)c - '0';
-    }
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (int)(c | 0x20) - 'a' + 10 : -1;
 }
 
@@ -47,12 +46,10 @@ static inline bool fc_ascii_eq(struct fc_span text, const char *word)
 /* Removes spaces and tabs from both ends. */
 static inline struct fc_span fc_ascii_trim(struct fc_span text)
 {
-    while (text.len > 0 && (text.data[0] == ' ' || text.data[0] == '\t')) {
+    while (text.len > 0 && (text.data[0] == ' ' || text.data[0] == '\t'))
         text = fc_span(text.data + 1, text.len - 1);
-    }
-    while (text.len > 0 && (text.data[text.len - 1] == ' ' || text.data[text.len - 1] == '\t')) {
+    while (text.len > 0 && (text.data[text.len - 1] == ' ' || text.data[text.len - 1] == '\t'))
         text.len--;
-    }
     return text;
 }
 

@@ -65,9 +65,8 @@ void fc_decode_utf16(enum fc_encoding encoding, struct fc_span bytes, struct fc_
     size_t at = 0;
     uint8_t *to = fc_buf_extend(out, bytes.len / 2 * 3 + 1);
     size_t len = 0;
-    if (!to) {
+    if (!to)
         return;
-    }
     while (at + 1 < bytes.len) {
         uint32_t unit = unit_at(encoding, bytes.data + at);
         uint32_t next = at + 3 < bytes.len ? unit_at(encoding, bytes.data + at + 2) : 0;
@@ -76,15 +75,13 @@ void fc_decode_utf16(enum fc_encoding encoding, struct fc_span bytes, struct fc_
             unit = 0x10000 + ((unit - 0xd800) << 10) + (next - 0xdc00);
             at += 2;
         }
-        if (is_high(unit) || is_low(unit)) {
+        if (is_high(unit) || is_low(unit))
             to[len++] = NEVER_UTF8;
-        } else {
+        else
             len += put_point(unit, to + len);
-        }
     }
-    if (at < bytes.len && bytes.data[at] != '\0' && bytes.data[at] != FC_CTRL_Z) {
+    if (at < bytes.len && bytes.data[at] != '\0' && bytes.data[at] != FC_CTRL_Z)
         to[len++] = NEVER_UTF8;
-    }
     out->len -= bytes.len / 2 * 3 + 1 - len;
 }
 

@@ -21,9 +21,7 @@ struct fc_member {
     void (*get)(struct fc_unpack *in, void *member);
 };
 #define FC_MEMBER_OF(kind, type, member, max)                                                      \
-    {                                                                                              \
-        kind, sizeof(((type *)0)->member), offsetof(type, member), max, NULL, NULL                 \
-    }
+    {kind, sizeof(((type *)0)->member), offsetof(type, member), max, NULL, NULL}
 
 /* Reads an integer member: a flag, or unsigned of 2, 4 or 8 bytes. */
 uint64_t fc_member_number(const void *at, size_t size);

@@ -22,9 +22,8 @@ void *fc_hash_map_get(const struct fc_hash_map *map, struct fc_span key)
     struct fc_hash_probe probe = fc_hash_table_probe(&map->table, (uint32_t)fc_quick_hash(0, key));
     while (fc_hash_probe_next(&probe)) {
         uint8_t *entry = map->entries.data + (size_t)probe.value * ALIGN;
-        if (fc_span_eq(fc_span(entry + LENGTH_BYTES, fc_get_be32(entry)), key)) {
+        if (fc_span_eq(fc_span(entry + LENGTH_BYTES, fc_get_be32(entry)), key))
             return entry + aligned(LENGTH_BYTES + key.len);
-        }
     }
     return NULL;
 }
@@ -43,12 +42,10 @@ enum fc_err fc_hash_map_add(struct fc_hash_map *map, struct fc_span key, const v
         return FC_E_NOMEM;
     }
     fc_put_be32(entry, (uint32_t)key.len);
-    if (key.len > 0) {
+    if (key.len > 0)
         memcpy(entry + LENGTH_BYTES, key.data, key.len);
-    }
-    if (value_bytes > 0) {
+    if (value_bytes > 0)
         memcpy(entry + head_bytes, value, value_bytes);
-    }
     fc_hash_table_add(&map->table, (uint32_t)fc_quick_hash(0, key), (uint32_t)position);
     return FC_OK;
 }

@@ -21,21 +21,18 @@ void fc_hash_table_finish(struct fc_hash_table *table)
 
 void fc_hash_table_clear(struct fc_hash_table *table)
 {
-    if (table->cap > 0) {
+    if (table->cap > 0)
         memset(table->slots, 0, table->cap * sizeof *table->slots);
-    }
     table->count = 0;
 }
 
 enum fc_err fc_hash_table_copy(struct fc_hash_table *to, const struct fc_hash_table *from)
 {
-    if (from->cap == 0) {
+    if (from->cap == 0)
         return FC_OK;
-    }
     struct fc_hash_slot *slots = fc_wide_alloc(from->cap * sizeof *slots);
-    if (!slots) {
+    if (!slots)
         return FC_E_NOMEM;
-    }
     memcpy(slots, from->slots, from->cap * sizeof *slots);
     *to = (struct fc_hash_table){slots, from->count, from->cap};
     return FC_OK;
@@ -44,32 +41,26 @@ enum fc_err fc_hash_table_copy(struct fc_hash_table *to, const struct fc_hash_ta
 static void place(struct fc_hash_table *table, struct fc_hash_slot slot)
 {
     uint32_t mask = table->cap - 1, at = slot.hash & mask;
-    while (table->slots[at].stored) {
+    while (table->slots[at].stored)
         at = (at + 1) & mask;
-    }
     table->slots[at] = slot;
 }
 
 enum fc_err fc_hash_table_reserve(struct fc_hash_table *table, uint32_t more)
 {
     uint64_t needed = (uint64_t)table->count + more, cap = SLOTS_FIRST;
-    if (needed <= entries_for(table->cap)) {
+    if (needed <= entries_for(table->cap))
         return FC_OK;
-    }
-    while (needed > entries_for(cap)) {
+    while (needed > entries_for(cap))
         cap *= 2;
-    }
     struct fc_hash_table larger = {.cap = (uint32_t)cap};
     larger.slots = cap <= UINT32_MAX ? fc_wide_alloc(cap * sizeof *larger.slots) : NULL;
-    if (!larger.slots) {
+    if (!larger.slots)
         return FC_E_NOMEM;
-    }
     fc_hash_table_clear(&larger);
-    for (uint32_t i = 0; i < table->cap; i++) {
-        if (table->slots[i].stored) {
+    for (uint32_t i = 0; i < table->cap; i++)
+        if (table->slots[i].stored)
             place(&larger, table->slots[i]);
-        }
-    }
     larger.count = table->count;
     free(table->slots);
     *table = larger;

@@ -49,9 +49,8 @@ static inline bool fc_hash_probe_next(struct fc_hash_probe *probe)
     const struct fc_hash_table *table = probe->table;
     while (table->cap > 0) {
         const struct fc_hash_slot *slot = &table->slots[probe->at++ & (table->cap - 1)];
-        if (slot->stored == 0) {
+        if (slot->stored == 0)
             break;
-        }
         if (slot->hash == probe->hash) {
             probe->value = slot->stored - 1;
             return true;
@@ -63,9 +62,8 @@ static inline bool fc_hash_probe_next(struct fc_hash_probe *probe)
 /* Starts loading the first slot of a later probe into the CPU cache. */
 static inline void fc_hash_table_prefetch(const struct fc_hash_table *table, uint32_t hash)
 {
-    if (table->cap > 0) {
+    if (table->cap > 0)
         __builtin_prefetch(&table->slots[hash & (table->cap - 1)]);
-    }
 }
 
 #endif

@@ -13,7 +13,7 @@
 /* The same for an array that starts empty and grows one item at a time: its capacity is derived
  * from its count. */
 #define fc_list_room_of(list, count)                                                               \
-    (((count) & ((count)-1)) != 0 || fc_list_double(&(list), sizeof *(list), (count)) > (count))
+    (((count) & ((count) - 1)) != 0 || fc_list_double(&(list), sizeof *(list), (count)) > (count))
 
 /* `list` points to the pointer to the items. Returns the new capacity, or `cap` when out of memory.
  */

@@ -6,9 +6,8 @@ enum fc_err fc_percent_decode(struct fc_span text, bool plus, struct fc_buf *out
 {
     size_t start = out->len, len = 0;
     uint8_t *at = text.len ? fc_buf_extend(out, text.len) : NULL;
-    if (!at) {
+    if (!at)
         return text.len ? FC_E_NOMEM : FC_OK;
-    }
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
         if (c == '%') {
@@ -41,10 +40,9 @@ void fc_percent_encode(struct fc_span text, struct fc_buf *out)
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
         const char escaped[3] = {'%', digits[c >> 4], digits[c & 15]};
-        if (is_unreserved(c)) {
+        if (is_unreserved(c))
             fc_buf_append(out, &c, 1);
-        } else {
+        else
             fc_buf_append(out, escaped, sizeof escaped);
-        }
     }
 }

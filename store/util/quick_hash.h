@@ -28,9 +28,8 @@ static inline uint64_t fc_quick_hash_keyed(const uint64_t key[2], struct fc_span
     const uint8_t *at = bytes.data;
     size_t len = bytes.len;
     uint64_t hash = seed ^ len;
-    if (len < 8) {
+    if (len < 8)
         return fc_quick_hash_fold(fc_bytes_word(at, len) ^ key[0], key[1] ^ hash);
-    }
     for (; len > 16; at += 16, len -= 16) {
         hash = fc_quick_hash_fold(fc_quick_hash_load(at) ^ key[0],
                                   fc_quick_hash_load(at + 8) ^ key[1] ^ hash);
@@ -59,9 +58,8 @@ static inline uint64_t fc_fnv_byte(uint64_t hash, uint8_t byte)
 }
 static inline uint64_t fc_fnv(uint64_t hash, struct fc_span bytes)
 {
-    for (size_t i = 0; i < bytes.len; i++) {
+    for (size_t i = 0; i < bytes.len; i++)
         hash = fc_fnv_byte(hash, bytes.data[i]);
-    }
     return hash;
 }
 

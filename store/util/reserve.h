@@ -17,14 +17,12 @@ static inline size_t fc_reserve_grow(void *list, size_t item_bytes, size_t cap, 
 {
     void *items;
     size_t larger = cap ? cap : first;
-    while (larger < needed) {
+    while (larger < needed)
         larger *= 2;
-    }
     memcpy(&items, list, sizeof items);
     items = realloc(items, larger * item_bytes);
-    if (!items) {
+    if (!items)
         return cap;
-    }
     memcpy(list, &items, sizeof items);
     return larger;
 }

@@ -55,9 +55,8 @@ static void figure(struct bench *bench, const char *name, const struct fc_buf *d
     double took_us[ROUNDS];
     for (size_t round = 0; round < ROUNDS; round++) {
         const double start = bench_cpu_s();
-        for (size_t i = 0; i < DOCUMENTS; i++) {
+        for (size_t i = 0; i < DOCUMENTS; i++)
             reader(fc_buf_span(&documents[i]));
-        }
         took_us[round] = (bench_cpu_s() - start) * 1e6 / DOCUMENTS;
     }
     qsort(took_us, ROUNDS, sizeof took_us[0], bench_compare_doubles);
@@ -69,22 +68,18 @@ void bench_describe(struct bench *bench)
     static const char *const names[] = {"describe_offer_statements_us", "describe_offer_us",
                                         "describe_dataset_statements_us", "describe_dataset_us",
                                         NULL};
-    if (!bench_wants(bench, names)) {
+    if (!bench_wants(bench, names))
         return;
-    }
     for (size_t kind = 0; kind < 2; kind++) {
         struct fc_buf documents[DOCUMENTS] = {0};
-        for (unsigned i = 0; i < DOCUMENTS; i++) {
-            if (kind == 0) {
+        for (unsigned i = 0; i < DOCUMENTS; i++)
+            if (kind == 0)
                 offer_write(i, 0, &documents[i]);
-            } else {
+            else
                 write_dataset(i, &documents[i]);
-            }
-        }
         figure(bench, names[2 * kind], documents, read_statements);
         figure(bench, names[2 * kind + 1], documents, read_description);
-        for (size_t i = 0; i < DOCUMENTS; i++) {
+        for (size_t i = 0; i < DOCUMENTS; i++)
             fc_buf_finish(&documents[i]);
-        }
     }
 }

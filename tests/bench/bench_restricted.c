@@ -53,9 +53,8 @@ struct restricted {
 
 static void fill(void *bytes, size_t len, uint64_t seed)
 {
-    for (size_t i = 0; i < len; i++) {
+    for (size_t i = 0; i < len; i++)
         ((uint8_t *)bytes)[i] = (uint8_t)fc_splitmix_next(&seed);
-    }
 }
 
 static struct fc_group_key group_key(uint64_t number)
@@ -172,9 +171,8 @@ static void open_view(struct restricted *all, bool is_new)
     bench_check(fc_private_views_create(&all->home, all->after, &all->views), "views");
     bench_check(fc_private_views_catch_up(all->views), "building the view");
     cpu = bench_cpu_s() - cpu;
-    if (!is_new) {
+    if (!is_new)
         return;
-    }
     bench_note(all->bench,
                "%u entries, %u of them restricted in %u groups; the view took %.2f s elapsed",
                all->bench->documents, all->offers, provider.groups, bench_now_s() - start);
@@ -251,18 +249,16 @@ static void time_query(struct restricted *all, size_t kind, unsigned number, str
     /* PUBLIC and PRIVATE share caches, and would warm them for one another with the same query. */
     for (unsigned turn = 0; turn < SIDES; turn++) {
         enum side side = turn == PRIVATE ? PRIVATE : (enum side)((turn + number) % 2);
-        if (side == PRIVATE) {
+        if (side == PRIVATE)
             make_query(&kinds[kind], (kind + KINDS) << 20 | number, &query);
-        }
         query.facets = all->facets;
         double start = bench_now_s(), cpu = bench_cpu_s();
         totals[side] = search(all, side, &query);
         times->cpu[side][at] = (bench_cpu_s() - cpu) * 1000;
         times->elapsed[side][at] = (bench_now_s() - start) * 1000;
     }
-    if (totals[BEFORE] != totals[PUBLIC]) {
+    if (totals[BEFORE] != totals[PUBLIC])
         bench_die("restricted entries changed a public answer");
-    }
 }
 
 struct spread {
@@ -295,13 +291,11 @@ static void warm_stores(void)
     FILE *maps = fopen("/proc/self/maps", "r");
     while (maps && fgets(line, sizeof line, maps)) {
         void *start, *end;
-        if (strstr(line, "/data.mdb\n") && sscanf(line, "%p-%p", &start, &end) == 2) {
+        if (strstr(line, "/data.mdb\n") && sscanf(line, "%p-%p", &start, &end) == 2)
             (void)madvise(start, (size_t)((char *)end - (char *)start), MADV_POPULATE_READ);
-        }
     }
-    if (!maps || fclose(maps) != 0) {
+    if (!maps || fclose(maps) != 0)
         bench_die("cannot read /proc/self/maps");
-    }
 }
 
 static void time_searches(struct restricted *all)
@@ -310,9 +304,8 @@ static void time_searches(struct restricted *all)
     struct spread cpu[SIDES];
     for (size_t kind = 0; kind < KINDS; kind++) {
         warm_stores();
-        for (unsigned number = QUERIES + WARM_UP; number-- > 0;) {
+        for (unsigned number = QUERIES + WARM_UP; number-- > 0;)
             time_query(all, kind, number, &times);
-        }
         report(all->bench, kinds[kind].name, &times, kind * QUERIES, QUERIES, cpu);
     }
     report(all->bench, "all", &times, 0, (size_t)KINDS * QUERIES, cpu);
@@ -327,9 +320,8 @@ static void time_searches(struct restricted *all)
 void bench_restricted(struct bench *bench)
 {
     struct restricted all = {.bench = bench, .offers = bench->documents / 10};
-    if (!bench_wants(bench, names)) {
+    if (!bench_wants(bench, names))
         return;
-    }
     fixture_init(&all.fixture, "restricted");
     fixture_keep_in(&all.fixture, getenv("FEDCAT_BENCH_KEEP"));
     open_view(&all, open_stores(&all));

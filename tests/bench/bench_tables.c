@@ -12,9 +12,8 @@ static const char common[] = "store/util/hash_table.h";
 
 static void require(bool condition)
 {
-    if (!condition) {
+    if (!condition)
         bench_die("a table ran out of memory or lost an entry");
-    }
 }
 
 /* Prints the best time of each job, per added entry. */
@@ -22,9 +21,8 @@ static void compare(struct bench *bench, const char *name, void (*special_job)(v
                     void (*common_job)(void))
 {
     double best[2] = {0};
-    if (!bench_wants(bench, (const char *const[]){name, NULL})) {
+    if (!bench_wants(bench, (const char *const[]){name, NULL}))
         return;
-    }
     for (unsigned i = 0; i < 2 * ROUNDS; i++) {
         double start = bench_cpu_s();
         (i % 2 ? common_job : special_job)();
@@ -47,9 +45,8 @@ static void recent_special(void)
     struct fc_recents recents = {0};
     for (uint32_t i = 0; i < ADDS; i++) {
         require(fc_recents_add(&recents, id_of(i), 0) != NULL);
-        for (uint32_t k = 0; k < LOOKUPS_PER_ADD; k++) {
+        for (uint32_t k = 0; k < LOOKUPS_PER_ADD; k++)
             require(fc_recents_find(&recents, id_of(i - i % (k + 1))) != NULL);
-        }
     }
     fc_recents_finish(&recents);
 }
@@ -61,11 +58,9 @@ struct ring_entry { /* as large as an fc_recent */
 static bool has_id(const struct fc_hash_table *table, const struct ring_entry *ring, uint64_t id)
 {
     struct fc_hash_probe probe = fc_hash_table_probe(table, (uint32_t)id);
-    while (fc_hash_probe_next(&probe)) {
-        if (ring[probe.value].id == id) {
+    while (fc_hash_probe_next(&probe))
+        if (ring[probe.value].id == id)
             return true;
-        }
-    }
     return false;
 }
 
@@ -77,15 +72,13 @@ static void recent_common(void)
     for (uint32_t i = 0; i < ADDS; i++) {
         uint32_t at = i % FC_RECENTS_MAX;
         require(!has_id(&table, ring, id_of(i)));
-        if (i >= FC_RECENTS_MAX) {
+        if (i >= FC_RECENTS_MAX)
             fc_hash_table_remove(&table, (uint32_t)ring[at].id, at);
-        }
         require(fc_hash_table_reserve(&table, 1) == FC_OK);
         ring[at] = (struct ring_entry){.id = id_of(i)};
         fc_hash_table_add(&table, (uint32_t)ring[at].id, at);
-        for (uint32_t k = 0; k < LOOKUPS_PER_ADD; k++) {
+        for (uint32_t k = 0; k < LOOKUPS_PER_ADD; k++)
             require(has_id(&table, ring, id_of(i - i % (k + 1))));
-        }
     }
     fc_hash_table_finish(&table);
 }
@@ -98,9 +91,8 @@ static void compare_terms(struct bench *bench)
     struct fc_rdf_terms terms;
     struct fc_hash_table table = {0};
     double special_bytes = 0, common_bytes = 0;
-    if (!bench_wants(bench, (const char *const[]){name, NULL})) {
+    if (!bench_wants(bench, (const char *const[]){name, NULL}))
         return;
-    }
     bench_check(fc_rdf_terms_init(&terms), "creating a term table");
     for (unsigned count = 1; count <= ADDS; count++) {
         char iri[NAME_BYTES];

@@ -12,14 +12,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fc_catalogue catalogue = {0};
     struct fc_csw_response response = {0};
     struct fc_rdf_fault fault = {0};
-    if (fc_rdf_create(&catalogue.rdf) != FC_OK) {
+    if (fc_rdf_create(&catalogue.rdf) != FC_OK)
         abort();
-    }
     (void)fc_iso_converter.is(file.bytes);
     enum fc_err err = fc_iso_converter.convert(&catalogue, &file, &fault);
-    if (err == FC_E_FORMAT && !fault.text[0]) {
+    if (err == FC_E_FORMAT && !fault.text[0])
         abort();
-    }
     (void)!fc_csw_response_read(file.bytes, &response, NULL);
     fc_catalogue_finish(&catalogue);
     return 0;

@@ -32,9 +32,8 @@ static void harvest(const struct fc_harvester *kind, const char *url, struct fc_
     (void)kind->is(&page);
     enum fc_err err = kind->read(&catalogue, &page, fault, sizeof fault);
     assert(err == FC_OK || err == FC_E_NOMEM || (err == FC_E_FORMAT && fault[0]));
-    if (err == FC_OK) {
+    if (err == FC_OK)
         kind->next(&catalogue, &page, &(struct fc_source_leads){.add = check_link});
-    }
     fc_catalogue_finish(&catalogue);
 }
 
@@ -45,9 +44,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct fc_span bytes = fc_span(data, size);
     convert(&fc_ckan_converter, bytes);
     convert(&fc_ogc_records_converter, bytes);
-    if (fc_ckan_harvester.changes("https://p.example/api/3/action/package_search", 0, url)) {
+    if (fc_ckan_harvester.changes("https://p.example/api/3/action/package_search", 0, url))
         harvest(&fc_ckan_harvester, url, bytes);
-    }
     harvest(&fc_ogc_records_harvester, "https://p.example/collections/c/items", bytes);
     return 0;
 }

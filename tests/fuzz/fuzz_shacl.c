@@ -14,9 +14,8 @@ static struct fc_rdf *read_graph(struct fc_span text)
     struct fc_rdf *rdf;
     struct fc_rdf_fault fault = {0};
     struct fc_rdf_diagnostics diagnostics = {0};
-    if (fc_rdf_create(&rdf) != FC_OK) {
+    if (fc_rdf_create(&rdf) != FC_OK)
         abort();
-    }
     enum fc_err err = fc_rdf_read(rdf, FC_RDF_TURTLE, text, "https://e/", &diagnostics, &fault);
     fc_rdf_diagnostics_finish(&diagnostics);
     if (err != FC_OK) {
@@ -49,9 +48,8 @@ static void list_fields(const struct fc_shacl_shapes *shapes)
     const char *const *classes = fc_shacl_target_classes(shapes, &count);
     for (size_t i = 0; i < count; i++) {
         struct fc_shacl_field *fields;
-        if (fc_shacl_class_fields(shapes, classes[i], &fields, &field_count) != FC_OK) {
+        if (fc_shacl_class_fields(shapes, classes[i], &fields, &field_count) != FC_OK)
             abort();
-        }
         free(fields);
     }
 }
@@ -62,9 +60,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fc_rdf *copy = read_graph(fc_span(data, size));
     struct fc_shacl_shapes *shapes = NULL;
     if (graph && copy) {
-        if (fc_shacl_compile(graph, size % 2 ? graph : NULL, &shapes) != FC_OK) {
+        if (fc_shacl_compile(graph, size % 2 ? graph : NULL, &shapes) != FC_OK)
             abort();
-        }
         validate_twice(shapes, graph);
         validate_twice(shapes, copy);
         list_fields(shapes);

@@ -27,9 +27,8 @@ static unsigned count_terms(const struct fc_solr *solr, const struct fc_solr_nod
         check_text(solr, node->high.value);
         return 1;
     }
-    for (const struct fc_solr_node *operand = node->first; operand; operand = operand->next) {
+    for (const struct fc_solr_node *operand = node->first; operand; operand = operand->next)
         terms += count_terms(solr, operand);
-    }
     require(terms > 0 || node == solr->root);
     return terms;
 }

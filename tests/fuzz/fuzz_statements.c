@@ -43,20 +43,17 @@ static uint64_t checksum(const struct fc_statements *statements)
         const struct fc_stmt_node *node = statements->nodes[i];
         require(node->number == i && (!node->id || strncmp(node->id, "_:", 2) != 0));
         sum = mix(sum, node->id);
-        for (uint32_t k = 0; k < node->type_count; k++) {
+        for (uint32_t k = 0; k < node->type_count; k++)
             sum = mix(mix(sum, node->types[k].iri), node->types[k].local);
-        }
         for (const struct fc_stmt_property *p = node->properties; p; p = p->next) {
             require(p->values && p->name.local);
             sum = mix_values(statements, mix(mix(sum, p->name.iri), p->name.local), p->values);
         }
     }
-    for (uint32_t i = 0; i < statements->subject_count; i++) {
+    for (uint32_t i = 0; i < statements->subject_count; i++)
         check_node(statements, statements->subjects[i].node);
-    }
-    for (uint32_t i = 0; i < statements->credential_count; i++) {
+    for (uint32_t i = 0; i < statements->credential_count; i++)
         check_node(statements, statements->credentials[i]);
-    }
     return sum;
 }
 

@@ -6,9 +6,8 @@
 
 static inline void require(int condition)
 {
-    if (!condition) {
+    if (!condition)
         abort();
-    }
 }
 
 #endif

@@ -89,7 +89,7 @@ int running_finish(struct running *node)
 
 static void put_filled(const struct running *node, const char *text, FILE *out)
 {
-    for (; *text; text++) {
+    for (; *text; text++)
         if (*text == '@')
             fputs(node->participant, out);
         else if (*text == '#')
@@ -98,7 +98,6 @@ static void put_filled(const struct running *node, const char *text, FILE *out)
             fputs(node->token, out);
         else
             fputc(*text, out);
-    }
 }
 
 static char *receive_all(int fd)

@@ -72,9 +72,8 @@ static enum fc_err print_urls(struct fc_files *files, struct fc_url_counts *coun
 {
     struct fc_document document = {0};
     enum fc_err err = fc_document_describe(files->content, &document, NULL);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     files->about = &document.about;
     err = fc_description_print_urls(files, stdout, counts);
     files->about = NULL;
@@ -86,13 +85,11 @@ static enum fc_err print_about(const struct found *found, struct fc_files *files
 {
     struct fc_credential credential;
     struct fc_roots *roots = fc_signature_roots(found->cli);
-    if (found->entry.opened) {
+    if (found->entry.opened)
         printf("%-14s%s\n", "restricted", "only the members of a group can read this offer");
-    }
     enum fc_err err = fc_show_document(files, stdout);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_signature_check(found->client, files->content, roots, &credential);
-    }
     fc_roots_destroy(roots);
     if (err == FC_OK) {
         fc_signature_print(&credential, stdout);
@@ -107,9 +104,8 @@ static enum fc_exit print_text(struct found *found, const struct input *input,
     struct fc_files files = files_of(found, input->key, content);
     struct fc_url_counts counts = {0};
     enum fc_err err = input->urls ? print_urls(&files, &counts) : print_about(found, &files);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_client_fail(found->cli, found->client, err, input->key);
-    }
     if (files.missing > 0) {
         fc_cli_warn(
             found->cli,
@@ -138,9 +134,8 @@ static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client, str
     found->entry.entry.media_type = fc_span_str(found->media_type);
     fc_json_object(json, NULL);
     fc_show_entry_json(json, &found->entry);
-    if (held == FC_E_WITHHELD) {
+    if (held == FC_E_WITHHELD)
         fc_json_text(json, "takedown", fc_client_explain(client, held));
-    }
     if (fc_client_participant(client, &found->entry.participant, &message) == FC_OK) {
         struct fc_show_participant participant;
         fc_show_participant_read(&message, &participant);
@@ -149,18 +144,16 @@ static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client, str
         fc_json_end(json);
     }
     enum fc_err err = fc_verdict_entry_json(json, client, &found->entry);
-    if (err == FC_OK && has_content) {
+    if (err == FC_OK && has_content)
         err = fc_show_description_json(json, files_of(found, key, content));
-    }
     if (err != FC_OK) {
         fc_json_destroy(json);
         return fc_client_fail(cli, client, err, key);
     }
     if (has_content) {
         struct fc_roots *roots = fc_signature_roots(cli);
-        if (fc_signature_check(client, content, roots, &credential) == FC_OK) {
+        if (fc_signature_check(client, content, roots, &credential) == FC_OK)
             fc_signature_json(json, &credential);
-        }
         fc_roots_destroy(roots);
         fc_json_embed(json, "document", content);
     } else {
@@ -206,20 +199,17 @@ static enum fc_exit get(struct fc_cli *cli, struct fc_client *client, void *from
         fc_cli_warn(cli, "--urls cannot be combined with --about, --json or --out");
         return FC_EXIT_USAGE;
     }
-    if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
+    if (fc_client_read_as(cli, client, input->reader) != FC_OK)
         return cli->status;
-    }
     if (input->participant) {
-        if (fc_client_find_participant(cli, client, input->participant, &participant) != FC_OK) {
+        if (fc_client_find_participant(cli, client, input->participant, &participant) != FC_OK)
             return cli->status;
-        }
         in_feed = &participant;
     }
     struct fc_span key = fc_span_str(input->key);
     enum fc_err err = fc_client_find(client, in_feed, key, keep, &found);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_client_fail(cli, client, err, input->key);
-    }
     if (found.count > 1) {
         fc_cli_warn(cli, "%s: %u feeds have an entry with this key; choose one:", input->key,
                     found.count);

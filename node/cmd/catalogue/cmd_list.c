@@ -64,9 +64,8 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
     if (content) {
         enum fc_err err =
             fc_signature_check(listing->client, fc_buf_span(content), listing->roots, &credential);
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
     }
     if (listing->cli->json) {
         struct fc_json *json = fc_json_create();
@@ -88,9 +87,8 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
         fputs("\n               ", stdout);
         fc_show_document_line(fc_buf_span(content), stdout);
         printf("  %s", fc_credential_state_name(credential.state));
-        if (credential.state == FC_CREDENTIAL_VERIFIED && !fc_signature_is_valid(&credential)) {
+        if (credential.state == FC_CREDENTIAL_VERIFIED && !fc_signature_is_valid(&credential))
             fputs(", not valid", stdout);
-        }
     }
     putchar('\n');
     return FC_OK;
@@ -100,17 +98,14 @@ static enum fc_err show_entry(void *ctx, const struct fc_message_entry *entry)
 {
     struct listing *listing = ctx;
     struct fc_buf content = {0};
-    if (!wanted(listing->input, entry)) {
+    if (!wanted(listing->input, entry))
         return FC_OK;
-    }
-    if (!listing->input->detailed || fc_restricted_is(entry->entry.key)) {
+    if (!listing->input->detailed || fc_restricted_is(entry->entry.key))
         return print_entry(listing, entry, NULL);
-    }
     enum fc_err err =
         fc_client_content(listing->client, &entry->participant, &entry->entry.key_hash, &content);
-    if (err == FC_OK || err == FC_E_MISSING || err == FC_E_WITHHELD) {
+    if (err == FC_OK || err == FC_E_MISSING || err == FC_E_WITHHELD)
         err = print_entry(listing, entry, err == FC_OK ? &content : NULL);
-    }
     fc_buf_finish(&content);
     return err;
 }
@@ -122,9 +117,8 @@ static enum fc_err show_feed(void *ctx, const struct fc_message_participant *mes
     struct fc_hash id = message->id;
     char version[FC_VERSION_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES], state[FC_SHOW_STATE_BYTES];
     uint64_t now_ms = fc_clock_wall_ms(), signed_ms = message->feed.time_ms;
-    if (message->feed.version == 0) {
+    if (message->feed.version == 0)
         return FC_OK;
-    }
     if (!listing->cli->json) {
         fc_show_participant_read(message, &participant);
         fputs(fc_cli_bold(listing->cli), stdout);
@@ -144,9 +138,8 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *fro
     struct listing listing = {.cli = cli, .client = client, .input = input};
     struct fc_hash id;
     enum fc_err err;
-    if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
+    if (fc_client_read_as(cli, client, input->reader) != FC_OK)
         return cli->status;
-    }
     if (input->participant &&
         fc_client_find_participant(cli, client, input->participant, &id) != FC_OK) {
         return cli->status;

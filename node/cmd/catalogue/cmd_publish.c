@@ -68,9 +68,8 @@ static enum fc_err add_document(struct work *work, const char *place, struct fc_
             ? FC_OK
             : fc_conformity_check(&work->conformity, place,
                                   &(struct fc_judge_input){.content = bytes}, &refused);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     if (refused) {
         fc_batch_fault(work->batch, place, (const char *)work->conformity.problems.data);
         return FC_OK;
@@ -93,13 +92,12 @@ static enum fc_err add_exported(struct work *work, const char *place,
         work->lacks_audience = true;
         return FC_E_DENIED;
     }
-    if (exported->error) {
+    if (exported->error)
         fc_batch_fault(work->batch, place, exported->error);
-    } else if (audience->group && strcmp(audience->group, exported->group) != 0) {
+    else if (audience->group && strcmp(audience->group, exported->group) != 0)
         work->of_other_groups++;
-    } else {
+    else
         return add_document(work, place, exported->offer.document, &exported->offer);
-    }
     return FC_OK;
 }
 
@@ -110,11 +108,10 @@ static enum fc_err add(void *ctx, const char *place, struct fc_span bytes)
     struct fc_json_value *hold;
     fc_progress_show(&work->progress, ++work->read, 0);
     enum fc_err err = fc_exported_offer_read(bytes, &hold, &exported);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = add_exported(work, place, &exported);
-    } else if (err == FC_E_MISSING) {
+    else if (err == FC_E_MISSING)
         err = add_document(work, place, bytes, NULL);
-    }
     fc_json_free(hold);
     return err;
 }
@@ -157,9 +154,8 @@ static enum fc_exit report(struct work *work, enum fc_err err)
         char version[FC_VERSION_TEXT_BYTES];
         printf("%s: %" PRIu64 " published, %" PRIu64 " unchanged, %" PRIu64 " failed",
                work->publisher.name, counts.published, counts.unchanged, counts.failed);
-        if (work->publisher.version) {
+        if (work->publisher.version)
             printf("; version %s", fc_version_text(work->publisher.version, version));
-        }
         printf(" (%.2f s)\n", (double)(fc_clock_mono_us() - work->started_us) / 1e6);
         fc_faults_print(&work->faults, work->publisher.full);
     }
@@ -169,9 +165,8 @@ static enum fc_exit report(struct work *work, enum fc_err err)
                     "reactivate them with fedcat set-status active KEY",
                     work->publisher.not_active);
     }
-    if (work->publisher.audience.group && counts.published > 0) {
+    if (work->publisher.audience.group && counts.published > 0)
         fc_audience_print_limits(cli, work->publisher.audience.group);
-    }
     if (work->skipped) {
         fc_cli_note(cli,
                     "%" PRIu64 " files in directories were skipped because of their file names",
@@ -189,9 +184,8 @@ static enum fc_exit report(struct work *work, enum fc_err err)
                     "the node stopped before it answered: some of the failed documents may have "
                     "been published, and it is safe to publish them again");
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_client_fail(cli, work->publisher.client, err, "stopped");
-    }
     fc_named_contexts_tell(&work->contexts, cli, work->publisher.client,
                            &work->publisher.participant);
     fc_conformity_warn(&work->conformity);
@@ -215,9 +209,8 @@ static enum fc_err refuse_if_read(void *ctx, const struct fc_message_entry *entr
     struct work *work = ctx;
     const struct fc_hash key_hash = fc_key_hash(entry->entry.key);
     const char *place = fc_batch_place(work->batch, &key_hash);
-    if (!place) {
+    if (!place)
         return FC_OK;
-    }
     fc_progress_end(&work->progress);
     fc_cli_warn(work->cli,
                 "%s is a restricted offer, so nothing was published: add --for GROUP, or --public "
@@ -239,24 +232,20 @@ static enum fc_exit publish(struct fc_cli *cli, const struct input *input, struc
     struct fc_documents documents = {
         .ndjson = input->ndjson, .ctx = work, .each = add, .fault = file_fault};
     enum fc_err err = fc_batch_create(&config, &work->batch);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot start");
-    }
     /* If --for was forgotten, the input's new offers must not become public either, so all of it is
      * read and checked before the first delta is signed. */
     bool checks = !fc_audience_is_set(&input->audience) &&
                   fc_held_for_others(&work->publisher, stop_at_first, NULL) != FC_OK;
-    if (checks) {
+    if (checks)
         fc_batch_defer(work->batch);
-    }
     fc_progress_start(&work->progress, cli, "documents read:");
     work->started_us = fc_clock_mono_us();
-    for (int i = 0; i < input->path_count && err == FC_OK; i++) {
+    for (int i = 0; i < input->path_count && err == FC_OK; i++)
         err = fc_documents_read(&documents, input->paths[i], &work->skipped);
-    }
-    if (checks && err == FC_OK) {
+    if (checks && err == FC_OK)
         err = fc_held_for_others(&work->publisher, refuse_if_read, work);
-    }
     enum fc_err sent = err == FC_OK ? fc_batch_flush(work->batch) : fc_batch_wait(work->batch);
     err = err == FC_OK ? sent : err;
     enum fc_exit status = work->lacks_audience ? FC_EXIT_REFUSED : report(work, err);
@@ -270,16 +259,13 @@ static enum fc_exit work_on(struct fc_cli *cli, struct fc_client *client, void *
 {
     const struct input *input = from;
     struct work work = {.cli = cli};
-    if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK) {
+    if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK)
         return cli->status;
-    }
     enum fc_exit status = fc_audience_apply(&work.publisher, &input->audience);
-    if (status == FC_EXIT_OK) {
+    if (status == FC_EXIT_OK)
         status = fc_conformity_init(&work.conformity, cli, client, input->strict);
-    }
-    if (status == FC_EXIT_OK) {
+    if (status == FC_EXIT_OK)
         status = publish(cli, input, &work);
-    }
     fc_conformity_finish(&work.conformity);
     fc_publisher_close(&work.publisher);
     return status;

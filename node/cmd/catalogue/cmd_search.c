@@ -60,9 +60,8 @@ static void check(struct argp_state *state)
         argp_error(state, "invalid --facets \"%s\": the facets are " FC_FACET_NAMES "or all",
                    facets);
     }
-    if (input->follow && (input->cursor || facets || input->reader)) {
+    if (input->follow && (input->cursor || facets || input->reader))
         argp_error(state, "--follow cannot be combined with --next, --facets or --reader");
-    }
     for (int i = 0; i < input->word_count; i++) {
         fc_buf_append(&input->query, " ", i > 0);
         fc_buf_append(&input->query, input->words[i], strlen(input->words[i]));
@@ -79,11 +78,10 @@ static void get_text(struct fc_unpack *in, struct fc_query_text *out)
     out->mark_count = numbers / 2;
     for (uint32_t i = 0; i < numbers; i++) {
         uint16_t number = (uint16_t)fc_unpack_uint(in, UINT16_MAX);
-        if (i % 2 == 0) {
+        if (i % 2 == 0)
             out->marks[i / 2].at = number;
-        } else {
+        else
             out->marks[i / 2].len = number;
-        }
     }
 }
 
@@ -168,18 +166,16 @@ static void print_text(struct fc_cli *cli, const struct fc_query_text *text, uns
     size_t at = 0;
     for (uint32_t i = 0; i < text->mark_count; i++) {
         size_t from = text->marks[i].at, to = from + text->marks[i].len;
-        if (from < at || to > text->text.len) {
+        if (from < at || to > text->text.len)
             continue;
-        }
         fc_terminal_put(stdout, fc_span(text->text.data + at, from - at), columns, false);
         fputs(fc_cli_bold(cli), stdout);
         fc_terminal_put(stdout, fc_span(text->text.data + from, to - from), columns, false);
         fputs(fc_cli_plain(cli), stdout);
         at = to;
     }
-    if (at < text->text.len) {
+    if (at < text->text.len)
         fc_terminal_put(stdout, fc_span(text->text.data + at, text->text.len - at), columns, false);
-    }
 }
 
 static void print_part(struct fc_span text)
@@ -199,12 +195,10 @@ static void print_by(struct fc_span name)
 /* What became of its credential. */
 static void print_standing(const struct shown *shown, uint64_t now_ms)
 {
-    if (shown->standing >= FC_STANDING_SUSPENDED) {
+    if (shown->standing >= FC_STANDING_SUSPENDED)
         printf(", credential %s", fc_standing_state_name(shown->standing));
-    }
-    if (shown->hit.valid_until_ms > 0 && shown->hit.valid_until_ms < now_ms) {
+    if (shown->hit.valid_until_ms > 0 && shown->hit.valid_until_ms < now_ms)
         fputs(", expired", stdout);
-    }
 }
 
 static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t now_ms)
@@ -212,13 +206,12 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
     const struct fc_query_hit *hit = &shown->hit;
     char age[FC_CLOCK_TEXT_BYTES];
     const char *status = fc_status_name(hit->status);
-    if (hit->name.text.len > 0) {
+    if (hit->name.text.len > 0)
         print_text(cli, &hit->name, 120);
-    } else if (fc_show_restricted_label(hit->key)) {
+    else if (fc_show_restricted_label(hit->key))
         fputs(fc_show_restricted_label(hit->key), stdout);
-    } else {
+    else
         fc_terminal_put(stdout, hit->key, 120, false);
-    }
     fputs("\n  ", stdout);
     fc_terminal_put(stdout, hit->key, FC_KEY_BYTES_MAX, false);
     fputs("\n  ", stdout);
@@ -233,9 +226,8 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
     fc_search_print_verdict(hit->verdict);
     print_part(hit->kind);
     print_part(hit->provider);
-    if (hit->country_from != FC_SAID_MEMBER || fc_span_eq(hit->member, hit->provider)) {
+    if (hit->country_from != FC_SAID_MEMBER || fc_span_eq(hit->member, hit->provider))
         print_part(hit->country);
-    }
     if (hit->member.len > 0 && !fc_span_eq(hit->member, hit->provider)) {
         fputs(", by", stdout);
         print_by(hit->member);
@@ -262,9 +254,8 @@ static void print_facet(struct fc_cli *cli, struct fc_unpack *in)
     fc_unpack_array(in, 3, 3);
     enum fc_facet facet = (enum fc_facet)fc_unpack_uint(in, FC_FACETS - 1);
     uint32_t count = fc_unpack_array(in, 0, FC_QUERY_FACET_VALUES_MAX);
-    if (count > 0) {
+    if (count > 0)
         printf("%s%s%s", fc_cli_bold(cli), fc_facet_name(facet), fc_cli_plain(cli));
-    }
     for (uint32_t i = 0; i < count && in->err == FC_OK; i++) {
         struct fc_query_value value = get_value(in);
         fputs(i ? ", " : "  ", stdout);
@@ -272,19 +263,16 @@ static void print_facet(struct fc_cli *cli, struct fc_unpack *in)
         printf(" %" PRIu64, value.count);
     }
     uint64_t others = fc_unpack_uint(in, UINT64_MAX);
-    if (others > 0) {
+    if (others > 0)
         printf(", and %" PRIu64 " more", others);
-    }
-    if (count > 0) {
+    if (count > 0)
         putchar('\n');
-    }
 }
 
 static void print_next(const struct input *input, struct fc_span next)
 {
-    if (next.len > 0 && input->limit > 0) {
+    if (next.len > 0 && input->limit > 0)
         printf("more: --next %.*s\n", (int)next.len, (const char *)next.data);
-    }
 }
 
 /* "Krankenhaus" was also looked for as hôpital, ziekenhuis. */
@@ -321,16 +309,14 @@ static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, s
         struct shown shown;
         get_hit(in, &shown);
         if (in->err == FC_OK) {
-            if (shown.hit.partial && partial++ == 0) {
+            if (shown.hit.partial && partial++ == 0)
                 puts("-- with some of the words:");
-            }
             print_hit(cli, &shown, now_ms);
         }
     }
     uint32_t facets = fc_unpack_array(in, 0, FC_FACETS);
-    for (uint32_t i = 0; i < facets && in->err == FC_OK; i++) {
+    for (uint32_t i = 0; i < facets && in->err == FC_OK; i++)
         print_facet(cli, in);
-    }
     struct fc_span next = fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX);
     struct fc_query_also also[FC_QUERY_ALSO_MAX];
     print_also(also, get_also(in, also));
@@ -386,9 +372,8 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     fc_json_end(json);
     uint32_t facets = fc_unpack_array(in, 0, FC_FACETS);
     fc_json_object(json, "facets");
-    for (uint32_t i = 0; i < facets && in->err == FC_OK; i++) {
+    for (uint32_t i = 0; i < facets && in->err == FC_OK; i++)
         facet_json(json, in);
-    }
     fc_json_end(json);
     fc_search_span_json(json, "next", fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX));
     struct fc_query_also also[FC_QUERY_ALSO_MAX];
@@ -443,9 +428,8 @@ static struct fc_span own_language(void)
 {
     const char *names[] = {"LC_ALL", "LC_MESSAGES", "LANG"};
     const char *value = NULL;
-    for (size_t i = 0; i < 3 && (!value || !value[0]); i++) {
+    for (size_t i = 0; i < 3 && (!value || !value[0]); i++)
         value = getenv(names[i]);
-    }
     size_t len = value ? strcspn(value, "_.@") : 0;
     return fc_span(value, len == 2 || len == 3 ? len : 0);
 }
@@ -462,12 +446,10 @@ static void put_question(struct fc_buf *arguments, const struct input *input, st
     fc_pack_uint(arguments, together);
     fc_pack_str(arguments, own_language());
     fc_pack_array(arguments, input->declined_count);
-    for (uint32_t i = 0; i < input->declined_count; i++) {
+    for (uint32_t i = 0; i < input->declined_count; i++)
         fc_pack_str(arguments, fc_span_str(input->declined[i]));
-    }
-    if (explained) {
+    if (explained)
         fc_pack_uint(arguments, 1);
-    }
 }
 
 static enum fc_exit search(struct fc_cli *cli, struct input *input)
@@ -475,9 +457,8 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
     struct fc_client *client = NULL;
     struct fc_buf arguments = {0};
     struct fc_unpack in;
-    if (read_note(cli, input) != FC_OK || fc_client_open(cli, &client) != FC_OK) {
+    if (read_note(cli, input) != FC_OK || fc_client_open(cli, &client) != FC_OK)
         return cli->status;
-    }
     if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
         fc_client_close(client);
         return cli->status;
@@ -531,18 +512,15 @@ static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
         put_question(&arguments, &one, fc_span_str(text), false, false);
         err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     fc_unpack_array(&in, 8, 13);
-    for (int i = 0; i < 4; i++) {
+    for (int i = 0; i < 4; i++)
         (void)fc_unpack_uint(&in, UINT64_MAX);
-    }
     uint32_t hits = fc_unpack_array(&in, 0, FC_QUERY_LIMIT_MAX);
     struct shown shown;
-    if (hits > 0) { /* else it was deleted meanwhile */
+    if (hits > 0) /* else it was deleted meanwhile */
         get_hit(&in, &shown);
-    }
     return hits > 0 && in.err == FC_OK ? show_hit(cli, &shown) : FC_OK;
 }
 
@@ -550,9 +528,8 @@ static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
 static bool is_word_left_out(const char *arg)
 {
     uint32_t facets = 0;
-    if (arg[0] != '-' || !isalpha((unsigned char)arg[1]) || !isalpha((unsigned char)arg[2])) {
+    if (arg[0] != '-' || !isalpha((unsigned char)arg[1]) || !isalpha((unsigned char)arg[2]))
         return false;
-    }
     return arg[1] != 'x' && !(arg[1] == 'f' && fc_search_facets(fc_span_str(arg + 2), &facets));
 }
 

@@ -28,9 +28,8 @@ void fc_search_print_reasons(const struct fc_query_hit *hit)
             putchar(')');
         }
     }
-    if (hit->reason_count > 0) {
+    if (hit->reason_count > 0)
         putchar('\n');
-    }
 }
 
 void fc_search_print_advice(const struct fc_query_filter *filters, uint32_t count,
@@ -51,9 +50,8 @@ void fc_search_print_advice(const struct fc_query_filter *filters, uint32_t coun
 
 void fc_search_print_loose(uint64_t count)
 {
-    if (count > 0) {
+    if (count > 0)
         printf("looser matches: %" PRIu64 " (add match:all to see them)\n", count);
-    }
 }
 
 void fc_search_print_verdict(enum fc_verdict verdict)

@@ -33,9 +33,8 @@ static enum fc_err ask(struct follow *follow, struct fc_client *client, bool *mo
     fc_pack_uint(&arguments, follow->mark.version);
     fc_pack_bin(&arguments, fc_span(follow->mark.key_hash.b, 32));
     enum fc_err err = fc_client_call(client, FC_VERB_NEWS, &arguments, &in);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     fc_unpack_array(&in, 6, 6);
     follow->epoch = fc_unpack_uint(&in, UINT64_MAX);
     follow->mark.index = fc_unpack_uint(&in, UINT64_MAX);
@@ -44,9 +43,8 @@ static enum fc_err ask(struct follow *follow, struct fc_client *client, bool *mo
     *more = fc_unpack_uint(&in, 1) == 1;
     uint32_t count = fc_unpack_array(&in, 0, MATCHES_MAX);
     for (uint32_t i = 0; i < 2 * count; i++) {
-        if (i % 2 == 0) {
+        if (i % 2 == 0)
             fc_unpack_array(&in, 2, 2);
-        }
         struct fc_hash hash = fc_message_get_hash(&in);
         fc_buf_append(&follow->pending, hash.b, sizeof hash.b);
     }
@@ -60,9 +58,8 @@ static enum fc_err show_pending(struct follow *follow, struct fc_client *client)
     for (; follow->shown < follow->pending.len / (2 * sizeof *hashes); follow->shown++) {
         const struct fc_hash *match = &hashes[2 * follow->shown];
         enum fc_err err = follow->show(follow->cli, client, &match[0], &match[1]);
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
     }
     fc_buf_clear(&follow->pending);
     follow->shown = 0;
@@ -76,13 +73,11 @@ static enum fc_exit tell(struct follow *follow, struct fc_client *client)
     enum fc_err err = show_pending(follow, client);
     while (more && err == FC_OK) {
         err = ask(follow, client, &more);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = show_pending(follow, client);
-        }
     }
-    if (err == FC_OK || err == FC_E_CLOSED) { /* the node is stopping: resume when it is back */
+    if (err == FC_OK || err == FC_E_CLOSED) /* the node is stopping: resume when it is back */
         return FC_EXIT_OK;
-    }
     return fc_client_fail(follow->cli, client, err, "search");
 }
 
@@ -99,10 +94,8 @@ enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query, fc_searc
     struct fc_client *first = NULL;
     enum fc_exit status = FC_EXIT_OK;
     bool away = false;
-    if (fc_client_open(cli, &first) !=
-        FC_OK) { /* fails if there is no node; also locates its home */
+    if (fc_client_open(cli, &first) != FC_OK) /* fails if there is no node; also locates its home */
         return cli->status;
-    }
     fc_client_close(first);
     sigemptyset(&follow.ending);
     sigaddset(&follow.ending, SIGINT);
@@ -125,13 +118,11 @@ enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query, fc_searc
             status = cli->status;
             break;
         }
-        if (fc_client_running(client)) {
+        if (fc_client_running(client))
             status = tell(&follow, client);
-        }
         fc_client_close(client);
-        if (fflush(stdout) != 0) {
+        if (fflush(stdout) != 0)
             status = FC_EXIT_FAILED;
-        }
     } while (status == FC_EXIT_OK && wait_a_while(&follow));
     fc_buf_finish(&follow.pending);
     return status;

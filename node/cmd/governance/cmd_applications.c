@@ -36,16 +36,14 @@ static void check(struct argp_state *state)
     bool dropping = strcmp(verb, "drop") == 0, saving = strcmp(verb, "save") == 0;
     bool by_age = input->older_ms != NOT_GIVEN;
     int ways = (input->count > 0) + input->all + by_age;
-    if (!dropping && (input->all || by_age)) {
+    if (!dropping && (input->all || by_age))
         argp_error(state, "--all and --older-than are only valid with drop");
-    }
     if (dropping && ways != 1) {
         argp_error(state,
                    "drop requires exactly one of: ids or id prefixes, --all, --older-than TIME");
     }
-    if (!dropping && input->count != saving) {
+    if (!dropping && input->count != saving)
         argp_error(state, "save requires one id or id prefix; list takes no argument");
-    }
 }
 
 static enum fc_err show(void *ctx, const struct fc_record *record, uint64_t came_ms)
@@ -86,11 +84,10 @@ static enum fc_exit save(struct fc_cli *cli, const struct input *input)
     const char *out = input->out ? input->out : "-";
     enum fc_exit status = FC_EXIT_OK;
     enum fc_err err = fc_applications_read(&cli->home, input->which[0], &bytes);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         status = fail(cli, err, input->which[0]);
-    } else if ((err = fc_output_write(cli, NULL, out, fc_buf_span(&bytes), 0644)) != FC_OK) {
+    else if ((err = fc_output_write(cli, NULL, out, fc_buf_span(&bytes), 0644)) != FC_OK)
         status = fc_cli_fail(cli, err, "%s", out);
-    }
     fc_buf_finish(&bytes);
     return status;
 }
@@ -107,9 +104,8 @@ static enum fc_err drop(struct fc_cli *cli, const struct input *input, size_t *b
         uint64_t older_ms = input->older_ms < now_ms ? input->older_ms : now_ms;
         err = fc_dropping_by_age(&cli->home, input->all ? UINT64_MAX : now_ms - older_ms, &dropped);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_cli_note(cli, "%u dropped", dropped);
-    }
     return err;
 }
 
@@ -118,18 +114,15 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct input input = {.older_ms = NOT_GIVEN};
     size_t bad = 0;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
-    }
     enum fc_err err;
-    if (strcmp(input.verb, "save") == 0) {
+    if (strcmp(input.verb, "save") == 0)
         return save(cli, &input);
-    }
-    if (strcmp(input.verb, "drop") == 0) {
+    if (strcmp(input.verb, "drop") == 0)
         err = drop(cli, &input, &bad);
-    } else {
+    else
         err = fc_applications_each(&cli->home, cli, show);
-    }
     return err == FC_OK ? FC_EXIT_OK : fail(cli, err, input.count ? input.which[bad] : NULL);
 }
 

@@ -164,12 +164,11 @@ static enum fc_exit change_governors(struct fc_cli *cli, struct input *input,
                                      struct fc_charter *next)
 {
     uint32_t kept = 0, left = 0;
-    for (uint32_t i = 0; i < next->governor_count; i++) {
+    for (uint32_t i = 0; i < next->governor_count; i++)
         if (leaves(&next->governors[i], input))
             left++;
         else
             next->governors[kept++] = next->governors[i];
-    }
     if (left != input->drop_count) {
         fc_cli_warn(cli,
                     "--drop was given %u times but matches %u governors in the charter: check "

@@ -51,11 +51,10 @@ static void make_name(const char *path, char name[FC_RULESET_NAME_BYTES_MAX + 1]
     size_t len = 0;
     for (const char *at = slash ? slash + 1 : path; *at && len < FC_RULESET_NAME_BYTES_MAX; at++) {
         name[len] = *at;
-        if (fc_ruleset_name_ok(fc_span(name, len + 1))) {
+        if (fc_ruleset_name_ok(fc_span(name, len + 1)))
             len++;
-        } else if (len > 0 && name[len - 1] != '-') {
+        else if (len > 0 && name[len - 1] != '-')
             name[len++] = '-';
-        }
     }
     name[len] = '\0';
 }

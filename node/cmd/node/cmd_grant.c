@@ -155,11 +155,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return fc_cli_fail(cli, err, "%s/grants", cli->home.path);
     if (input.user)
         status = revoke_grants(cli, &input, participant, grants, count);
-    for (size_t i = 0; !input.user && i < count && status == FC_EXIT_OK; i++) {
+    for (size_t i = 0; !input.user && i < count && status == FC_EXIT_OK; i++)
         if (selects(&input, grants[i].role) &&
             (!participant || fc_hash_eq(participant, &grants[i].participant)))
             status = show(cli, &grants[i]);
-    }
     free(grants);
     return status;
 }

@@ -55,9 +55,8 @@ static enum fc_exit print_key(struct fc_cli *cli, const char *path, const struct
 static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
 {
     enum fc_key_kind kind = FC_KEY_NODE;
-    while (kind <= FC_KEY_GOVERNOR && strcmp(fc_key_kind_name(kind), input->kind) != 0) {
+    while (kind <= FC_KEY_GOVERNOR && strcmp(fc_key_kind_name(kind), input->kind) != 0)
         kind++;
-    }
     if (kind > FC_KEY_GOVERNOR) {
         fc_cli_warn(cli, "unknown key kind \"%s\": expected governor, feed, recovery or node",
                     input->kind);
@@ -95,9 +94,8 @@ static enum fc_exit seal(struct fc_cli *cli, const char *path)
         return FC_EXIT_USAGE;
     }
     enum fc_exit status = fc_passphrase_seal_key(cli, path);
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
-    }
     if (fc_keyfile_read(path, &key) == FC_OK && key.kind == FC_KEY_FEED) {
         fc_cli_note(cli, "a running node cannot sign with a passphrase-protected feed key: publish "
                          "with the commands, which ask for the passphrase");
@@ -118,9 +116,8 @@ static enum fc_exit run_list(struct fc_cli *cli)
             status = show_path(cli, path);
             free(path);
         }
-        if (fc_home_keys(&cli->home, kind_name, &names, &count) != FC_OK) {
+        if (fc_home_keys(&cli->home, kind_name, &names, &count) != FC_OK)
             return fc_cli_fail(cli, FC_E_IO, "%s/keys", cli->home.path);
-        }
         for (size_t i = 0; i < count; i++) {
             if (fc_home_key_path(&cli->home, kind_name, names[i], &path) == FC_OK) {
                 enum fc_exit shown = show_path(cli, path);
@@ -137,18 +134,14 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
-    }
-    if (strcmp(input.verb, "new") == 0) {
+    if (strcmp(input.verb, "new") == 0)
         return run_new(cli, &input);
-    }
-    if (strcmp(input.verb, "seal") == 0) {
+    if (strcmp(input.verb, "seal") == 0)
         return seal(cli, input.kind);
-    }
-    if (strcmp(input.verb, "show") == 0) {
+    if (strcmp(input.verb, "show") == 0)
         return show_path(cli, input.kind);
-    }
     fc_home_choose(&cli->home, FC_HOME_NODE);
     return strcmp(input.verb, "export") == 0 ? fc_keys_export(cli, input.kind) : run_list(cli);
 }

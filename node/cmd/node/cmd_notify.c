@@ -107,11 +107,10 @@ static enum fc_exit check_key_is_new(struct fc_cli *cli, const struct fc_curve_k
     const enum fc_err err = fc_curve_subscribers(&cli->home, &list, &count);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/" FC_CURVE_SUBSCRIBERS, cli->home.path);
-    for (size_t i = 0; i < count && status == FC_EXIT_OK; i++) {
+    for (size_t i = 0; i < count && status == FC_EXIT_OK; i++)
         if (list[i].err == FC_OK && strcmp(list[i].key.text, key->text) == 0)
             status = refuse(cli, FC_EXIT_USAGE, "this subscriber already has the same key",
                             list[i].name);
-    }
     free(list);
     return status;
 }
@@ -148,7 +147,7 @@ static enum fc_exit run_list(struct fc_cli *cli)
     const enum fc_err err = fc_curve_subscribers(&cli->home, &list, &count);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/" FC_CURVE_SUBSCRIBERS, cli->home.path);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         if (list[i].err != FC_OK)
             status = refuse(cli, FC_EXIT_PARTLY,
                             "its file is not a readable CURVE certificate; remove the subscriber",
@@ -157,7 +156,6 @@ static enum fc_exit run_list(struct fc_cli *cli)
             printf("%s  %s\n", list[i].key.text, list[i].name);
         else if (print_json(cli, list[i].name, &list[i].key) != FC_EXIT_OK)
             status = FC_EXIT_FAILED;
-    }
     free(list);
     return status;
 }

@@ -17,9 +17,8 @@ static enum fc_err ask_renewal(struct fc_client *client, bool *more, struct fc_i
     fc_pack_array(&arguments, 1);
     fc_pack_uint(&arguments, 1);
     enum fc_err err = fc_client_call(client, FC_VERB_REINDEX, &arguments, &in);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err == FC_E_FORMAT ? FC_OK : err;
-    }
     fc_unpack_array(&in, 3, 3);
     *more = fc_unpack_uint(&in, 1) == 1;
     at->done = fc_unpack_uint(&in, UINT64_MAX);
@@ -32,9 +31,8 @@ static enum fc_err ask(struct fc_client *client, bool *more, struct fc_index_pro
     struct fc_message_status status;
     enum fc_err err = fc_client_status(client, &status);
     *more = err == FC_OK && !status.index_ready;
-    if (*more) {
+    if (*more)
         *at = (struct fc_index_progress){status.indexed, status.digest.entries};
-    }
     return err == FC_OK && !*more ? ask_renewal(client, more, at) : err;
 }
 
@@ -71,11 +69,10 @@ enum fc_err fc_reindex(struct fc_cli *cli, struct fc_client *client, uint64_t *e
 /* A terminal gets one line that counts up, a log a line for each part. */
 static void show_part(struct fc_progress *progress, const struct fc_index_progress *at)
 {
-    if (isatty(STDERR_FILENO)) {
+    if (isatty(STDERR_FILENO))
         fc_progress_show(progress, at->done, at->total);
-    } else if (!progress->cli->quiet) {
+    else if (!progress->cli->quiet)
         fc_cli_warn(progress->cli, "%s %" PRIu64 " of %" PRIu64, what, at->done, at->total);
-    }
 }
 
 enum fc_err fc_reindex_if_outdated(const struct fc_cli *cli, struct fc_client *client)
@@ -84,20 +81,17 @@ enum fc_err fc_reindex_if_outdated(const struct fc_cli *cli, struct fc_client *c
     const struct fc_service *service = fc_client_service(client);
     struct fc_progress progress;
     enum fc_err err = FC_OK;
-    if (!service || fc_replica_index_state(service->replica) == FC_INDEX_READY) {
+    if (!service || fc_replica_index_state(service->replica) == FC_INDEX_READY)
         return FC_OK;
-    }
-    if (!cli->quiet) {
+    if (!cli->quiet)
         fc_cli_warn(cli, "the search index is outdated or incomplete; rebuilding it first");
-    }
     fc_progress_start(&progress, cli, what);
     for (uint64_t shown = 0;
          err == FC_OK && fc_replica_index_state(service->replica) != FC_INDEX_READY;) {
         struct fc_index_progress at;
         err = fc_replica_index_build(service->replica, PART_ENTRIES);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_replica_index_progress(service->replica, &at);
-        }
         if (err == FC_OK && at.done > shown) {
             shown = at.done;
             show_part(&progress, &at);
@@ -112,9 +106,8 @@ static enum fc_exit reindex(struct fc_cli *cli, struct fc_client *client, void *
     uint64_t entries = 0;
     (void)input;
     enum fc_err err = fc_reindex(cli, client, &entries);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_client_fail(cli, client, err, "reindex");
-    }
     if (!cli->json) {
         printf("%" PRIu64 " %s indexed\n", entries, fc_cli_entries(entries));
         return FC_EXIT_OK;

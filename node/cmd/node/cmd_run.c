@@ -26,18 +26,15 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    if (input->format && !fc_cli_is_one_of(input->format, fc_config_formats)) {
+    if (input->format && !fc_cli_is_one_of(input->format, fc_config_formats))
         argp_error(state, "unknown log format \"%s\": expected text or json", input->format);
-    }
 }
 
 static int place_of(const char *word, const char *const *words)
 {
-    for (int i = 0; words[i]; i++) {
-        if (strcmp(words[i], word) == 0) {
+    for (int i = 0; words[i]; i++)
+        if (strcmp(words[i], word) == 0)
             return i;
-        }
-    }
     return -1;
 }
 
@@ -46,17 +43,14 @@ static enum fc_err check_thesauri(struct fc_cli *cli, const struct fc_config *co
 {
     struct fc_thesaurus_files files;
     enum fc_err err = fc_thesaurus_files_list(&files, &cli->home, config);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_thesaurus_files_load(&files);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         (void)snprintf(fault, fault_bytes, "%s", files.error);
-    } else if (files.warning[0]) {
+    else if (files.warning[0])
         fc_cli_warn(cli, "%s", files.warning);
-    }
-    if (files.summary[0]) {
+    if (files.summary[0])
         fc_cli_note(cli, "%s", files.summary);
-    }
     fc_thesaurus_files_finish(&files);
     return err;
 }
@@ -79,23 +73,19 @@ static enum fc_exit look(struct fc_cli *cli, const struct fc_config *config)
         err = fc_http_pem_read(pems[i], &pem, fault, sizeof fault);
         free(pem);
     }
-    if (err == FC_OK && http->dsp_default_policy[0]) {
+    if (err == FC_OK && http->dsp_default_policy[0])
         err = fc_dsp_policy_load(http->dsp_default_policy, &policy, fault, sizeof fault);
-    }
     fc_buf_finish(&policy);
     struct fc_logo logo = {0};
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_logo_load(&cli->home, http->site.logo, &logo, fault, sizeof fault);
-    }
     fc_buf_finish(&logo.bytes);
     struct fc_roots *roots = NULL;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_roots_load(config->credential_roots, &roots, fault, sizeof fault);
-    }
     fc_roots_destroy(roots);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = check_thesauri(cli, config, fault, sizeof fault);
-    }
     if (err != FC_OK) {
         fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
         return fc_cli_exit(err);
@@ -113,21 +103,18 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct fc_config *config = NULL;
     char fault[300];
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
-    }
-    if (input.check) {
+    if (input.check)
         fc_home_choose(&cli->home, FC_HOME_NODE);
-    }
     enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
     if (err != FC_OK) {
         fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
         return fc_cli_exit(err);
     }
     fc_outbound_proxy_set(config->outbound_proxy, config->no_proxy);
-    if (input.format) {
+    if (input.format)
         config->log.format = (enum fc_log_format)place_of(input.format, fc_config_formats);
-    }
     int level = input.level ? place_of(input.level, fc_config_levels) : (int)config->log.level;
     if (level < 0) {
         fc_cli_warn(cli, "unknown log level \"%s\": expected error, warning, info or debug",

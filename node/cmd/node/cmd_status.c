@@ -46,22 +46,20 @@ static void audit_text(const struct fc_message_status *status)
 {
     const struct fc_core_audit *audit = &status->core.audit;
     char text[FC_CLOCK_TEXT_BYTES];
-    if (!status->running) {
+    if (!status->running)
         return;
-    }
     if (audit->last_ms == 0) {
         printf("compared    with no peer yet\n");
         return;
     }
     printf("compared    %s ago with ", fc_clock_age(age(status->now_ms, audit->last_ms), text));
     put_node(status->audit_name, &audit->peer);
-    if (audit->lacking) {
+    if (audit->lacking)
         printf(": %u records were missing here and have been requested\n", audit->lacking);
-    } else if (audit->ahead) {
+    else if (audit->ahead)
         printf(": nothing is missing here, the peer lacks %u records\n", audit->ahead);
-    } else {
+    else
         printf(": nothing is missing here\n");
-    }
 }
 
 static void witness_line(const struct fc_message_status *status,
@@ -97,12 +95,10 @@ static void witnesses_text(const struct fc_message_status *status)
     } else if (status->witness_count) {
         printf("checkpoints no other node's checkpoint matches this node: it may be cut off\n");
     }
-    for (uint32_t i = 0; i < status->witness_count; i++) {
+    for (uint32_t i = 0; i < status->witness_count; i++)
         witness_line(status, &status->witnesses[i]);
-    }
-    if (status->witness_count && status->contested) {
+    if (status->witness_count && status->contested)
         printf("            (contested feeds can differ even if no node withholds anything)\n");
-    }
 }
 
 /* Who is hosted here and has to be renewed. */
@@ -116,9 +112,8 @@ static void endings_text(const struct fc_cli *cli, const struct fc_message_statu
         fc_terminal_put(stdout, ending->name, 60, false);
         printf(": the certificate %s\n", fc_expiry_text(ending->until_ms, status->now_ms, text));
     }
-    if (status->ending_total > status->ending_count) {
+    if (status->ending_total > status->ending_count)
         printf("            and %" PRIu64 " others\n", status->ending_total - status->ending_count);
-    }
     if (status->ending_count > 0) {
         printf("            governors renew it with fedcat review; to request that, repeat fedcat "
                "join\n");
@@ -161,9 +156,8 @@ static void troubles_text(const struct fc_message_status *status)
     if (status->unanswered > 0) {
         printf("names       no name server responds to the lookup of ");
         fc_terminal_put(stdout, status->unanswered_host, 60, false);
-        if (status->unanswered > 1) {
+        if (status->unanswered > 1)
             printf(" and %u others", status->unanswered - 1);
-        }
         printf(": see /etc/resolv.conf\n");
     }
 }
@@ -177,19 +171,15 @@ static const char *membership_text(const struct fc_message_status *status,
         puts("left        " FC_LEFT_TEXT "\nremedy      " FC_LEFT_REMEDY);
         return "has left the federation, or its last node was dropped";
     }
-    if (bootstrap->revoked) {
+    if (bootstrap->revoked)
         return "revoked";
-    }
-    if (bootstrap->retired) {
+    if (bootstrap->retired)
         return "none: this node was retired";
-    }
-    if (status->health.restored && status->health.membership == FC_MEMBERSHIP_NONE) {
+    if (status->health.restored && status->health.membership == FC_MEMBERSHIP_NONE)
         return "none until the restore is finished";
-    }
     bool unreachable = fc_status_bootstrap_print(fc_buf_span(&bootstrap->report));
-    if (!fc_hash_is_zero(&status->operator_id)) {
+    if (!fc_hash_is_zero(&status->operator_id))
         return NULL;
-    }
     return unreachable ? "unknown: only a peer can tell this node that it was admitted"
                        : "not admitted yet";
 }
@@ -225,9 +215,8 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
             printf(", last %s ago",
                    fc_clock_age(age(status->now_ms, status->core.synced_ms), text));
         }
-        if (status->core.loading) {
+        if (status->core.loading)
             printf(", fetching %u feeds", status->core.loading);
-        }
     }
     if (status->running && !fc_show_ready(status))
         printf("; not ready");
@@ -295,9 +284,8 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
     fc_status_hubs_fetch(client, &hubs);
     struct fc_message_status status;
     enum fc_err err = fc_client_status(client, &status);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_client_fail(cli, client, err, "status");
-    }
     if (input->check) {
         return !status.running          ? FC_EXIT_BUSY
                : fc_show_ready(&status) ? FC_EXIT_OK
@@ -453,9 +441,8 @@ static enum fc_exit digest(struct fc_cli *cli, struct fc_client *client, void *i
     uint64_t entries = fc_unpack_uint(&in, UINT64_MAX);
     uint64_t bytes = fc_unpack_uint(&in, UINT64_MAX);
     err = err == FC_OK ? fc_unpack_end(&in) : err;
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_client_fail(cli, client, err, "digest");
-    }
     if (!cli->json) {
         fc_hex(hash.b, 32, hex);
         printf("%s  %" PRIu64 " feeds  %" PRIu64 " entries  %" PRIu64 " bytes\n", hex, feeds,

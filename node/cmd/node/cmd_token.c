@@ -33,9 +33,8 @@ static const struct fc_option options[] = {
 static bool read_role(const char *text, enum fc_token_role *role)
 {
     unsigned at = 0;
-    while (text && fc_token_role_names[at] && strcmp(text, fc_token_role_names[at]) != 0) {
+    while (text && fc_token_role_names[at] && strcmp(text, fc_token_role_names[at]) != 0)
         at++;
-    }
     *role = (enum fc_token_role)at;
     return fc_token_role_names[at] != NULL;
 }
@@ -45,21 +44,17 @@ static void check(struct argp_state *state)
     struct input *input = state->input;
     fc_cli_check_subcommand(state, input->verb,
                             (const char *const[]){"new", "list", "revoke", NULL});
-    if ((strcmp(input->verb, "list") == 0) != !input->name) {
+    if ((strcmp(input->verb, "list") == 0) != !input->name)
         argp_error(state, "new and revoke require a token name; list takes no argument");
-    }
     enum fc_token_role role;
-    if (!read_role(input->role, &role)) {
+    if (!read_role(input->role, &role))
         argp_error(state, "--role must be publisher, reader, governor or applicant");
-    }
     /* For a publisher's token the last one counts, as it did in earlier releases. */
     input->participant = input->named_count > 0 ? input->named[input->named_count - 1] : NULL;
-    if (input->named_count > 1 && (input->read || role != FC_TOKEN_PUBLISHER)) {
+    if (input->named_count > 1 && (input->read || role != FC_TOKEN_PUBLISHER))
         argp_error(state, "--participant can be given only once");
-    }
-    if (input->read && !input->participant) {
+    if (input->read && !input->participant)
         argp_error(state, "--read requires --participant WHO");
-    }
     if (role != FC_TOKEN_PUBLISHER &&
         (input->any || (input->participant && role != FC_TOKEN_READER))) {
         argp_error(state, "a token has one role: create another one for publishing");
@@ -100,9 +95,8 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
     struct fc_token token = {.any = input->any};
     char text[FC_TOKEN_TEXT_BYTES];
     struct fc_client *client = NULL;
-    if (strlen(input->name) >= sizeof token.name) {
+    if (strlen(input->name) >= sizeof token.name)
         return fail(cli, FC_E_ARG, input->name);
-    }
     memcpy(token.name, input->name, strlen(input->name) + 1);
     (void)read_role(input->role, &token.role);
     token.reads = input->participant && (input->read || token.role == FC_TOKEN_READER);
@@ -110,24 +104,20 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
         fc_cli_warn(cli, "%s: no node found; create one with fedcat init", cli->home.path);
         return FC_EXIT_MISSING;
     }
-    if (input->named_count > 1) {
+    if (input->named_count > 1)
         fc_cli_warn(cli, "only the last --participant counts: %s", input->participant);
-    }
     if (input->participant) {
-        if (fc_client_open(cli, &client) != FC_OK) {
+        if (fc_client_open(cli, &client) != FC_OK)
             return cli->status;
-        }
         enum fc_err found =
             fc_client_find_participant(cli, client, input->participant, &token.participant);
         fc_client_close(client);
-        if (found != FC_OK) {
+        if (found != FC_OK)
             return cli->status;
-        }
     }
     enum fc_err err = fc_token_new(&cli->home, &token, text);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fail(cli, err, input->name);
-    }
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
@@ -165,9 +155,8 @@ static void show(struct fc_cli *cli, const struct fc_token *token)
     fc_json_text(json, "role", role);
     fc_json_bool(json, "reads_restricted", token->reads);
     fc_json_end(json);
-    if (fc_json_print(json, stdout, false) != FC_OK) {
+    if (fc_json_print(json, stdout, false) != FC_OK)
         fc_cli_warn(cli, "cannot write the output");
-    }
     fc_json_destroy(json);
 }
 
@@ -178,9 +167,8 @@ static enum fc_exit run_list(struct fc_cli *cli)
     size_t count;
     enum fc_exit status = FC_EXIT_OK;
     enum fc_err err = fc_token_list(&cli->home, &tokens, &count);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_cli_fail(cli, err, "tokens");
-    }
     for (size_t i = 0; i < count; i++) {
         if (tokens[i].fault == FC_OK) {
             show(cli, &tokens[i]);
@@ -199,15 +187,12 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
-    }
-    if (strcmp(input.verb, "new") == 0) {
+    if (strcmp(input.verb, "new") == 0)
         return run_new(cli, &input);
-    }
-    if (strcmp(input.verb, "list") == 0) {
+    if (strcmp(input.verb, "list") == 0)
         return run_list(cli);
-    }
     enum fc_err err = fc_token_revoke(&cli->home, input.name);
     return err == FC_OK ? FC_EXIT_OK : fail(cli, err, input.name);
 }

@@ -46,12 +46,10 @@ static void damage_json(struct fc_json *json, const struct damage *damage)
 {
     fc_json_object(json, NULL);
     fc_json_span(json, "damage", damage->text);
-    if (!fc_hash_is_zero(&damage->participant)) {
+    if (!fc_hash_is_zero(&damage->participant))
         fc_json_hash(json, "participant", &damage->participant);
-    }
-    if (!fc_hash_is_zero(&damage->key_hash)) {
+    if (!fc_hash_is_zero(&damage->key_hash))
         fc_json_hash(json, "key_hash", &damage->key_hash);
-    }
     fc_json_bool(json, "repaired", damage->repaired);
     fc_json_end(json);
 }
@@ -59,12 +57,10 @@ static void damage_json(struct fc_json *json, const struct damage *damage)
 static void damage_text(const struct damage *damage)
 {
     char feed[65] = "", key[65] = "";
-    if (!fc_hash_is_zero(&damage->participant)) {
+    if (!fc_hash_is_zero(&damage->participant))
         fc_hex(damage->participant.b, 32, feed);
-    }
-    if (!fc_hash_is_zero(&damage->key_hash)) {
+    if (!fc_hash_is_zero(&damage->key_hash))
         fc_hex(damage->key_hash.b, 32, key);
-    }
     fc_terminal_put(stdout, damage->text, 200, false);
     printf("%s%.12s%s%.12s%s\n", feed[0] ? "  feed " : "", feed, key[0] ? "  entry " : "", key,
            damage->repaired ? "  (rebuilt)" : "");
@@ -81,11 +77,10 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_unpack *in, bool repair
     for (uint32_t i = 0; i < listed && in->err == FC_OK; i++) {
         struct damage damage = read_damage(in);
         open += !damage.repaired;
-        if (json) {
+        if (json)
             damage_json(json, &damage);
-        } else {
+        else
             damage_text(&damage);
-        }
     }
     uint64_t count = fc_unpack_uint(in, UINT64_MAX);
     enum fc_err err = fc_unpack_end(in);
@@ -116,11 +111,9 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_unpack *in, bool repair
 
 static void add_feed(struct input *input, const struct fc_hash *participant)
 {
-    for (size_t at = 0; at < input->feeds.len; at += sizeof *participant) {
-        if (memcmp(input->feeds.data + at, participant, sizeof *participant) == 0) {
+    for (size_t at = 0; at < input->feeds.len; at += sizeof *participant)
+        if (memcmp(input->feeds.data + at, participant, sizeof *participant) == 0)
             return;
-        }
-    }
     fc_buf_append(&input->feeds, participant, sizeof *participant);
 }
 
@@ -133,9 +126,8 @@ static void plan(struct input *input, struct fc_unpack in)
         struct damage damage = read_damage(&in);
         input->index = input->index || fc_span_eq(damage.text, fc_span_str(FC_DAMAGE_INDEX));
         input->whole = input->whole || fc_span_eq(damage.text, fc_span_str(FC_DAMAGE_STRUCTURE));
-        if (!fc_hash_is_zero(&damage.participant)) {
+        if (!fc_hash_is_zero(&damage.participant))
             add_feed(input, &damage.participant);
-        }
     }
     input->damaged = listed > 0;
     input->whole = input->whole || fc_unpack_uint(&in, UINT64_MAX) > listed;
@@ -150,9 +142,8 @@ struct found {
 
 static void list_damage(struct found *found, const struct damage *damage)
 {
-    if (found->listed == LISTED_MAX) {
+    if (found->listed == LISTED_MAX)
         return;
-    }
     found->listed++;
     fc_pack_array(&found->list, 4);
     fc_pack_str(&found->list, damage->text);
@@ -210,9 +201,8 @@ static enum fc_err repair_parts(const struct input *input, struct found *found)
         memcpy(&participant, input->feeds.data + at, sizeof participant);
         err = repair_part(found, FC_VERIFY_FEED, &participant);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = repair_part(found, FC_VERIFY_ARRIVALS, &none);
-    }
     return err == FC_OK && input->index ? repair_part(found, FC_VERIFY_INDEX, &none) : err;
 }
 
@@ -252,15 +242,12 @@ static enum fc_err repair_rolled_back(struct fc_cli *cli, struct fc_client *clie
     struct found found = {.client = client};
     enum fc_err err =
         fc_journal_repair_run(&input->journal, fc_client_service(client), add_loss, &found);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = go_through(cli, client, true, answer);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = add_answer(&found, answer);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_journal_repair_end(&cli->home);
-    }
     return merge_answers(&found, err, out, answer);
 }
 
@@ -271,23 +258,20 @@ static enum fc_exit verify(struct fc_cli *cli, struct fc_client *client, struct 
     struct fc_buf merged = {0};
     struct fc_unpack in;
     enum fc_err err;
-    if (input->journal.damage.found) {
+    if (input->journal.damage.found)
         err = repair_rolled_back(cli, client, input, &merged, &in);
-    } else if (input->damaged && !input->whole) {
+    else if (input->damaged && !input->whole)
         err = repair_running(input, client, &merged, &in);
-    } else {
+    else
         err = go_through(cli, client, repair, &in);
-    }
     if (err != FC_OK) {
         fc_buf_finish(&merged);
         return fc_client_fail(cli, client, err, "verify");
     }
-    if (asks_first) {
+    if (asks_first)
         plan(input, in);
-    }
-    if (asks_first && input->damaged) {
+    if (asks_first && input->damaged)
         return FC_EXIT_OK;
-    }
     enum fc_exit status = report(cli, &in, input->repair);
     fc_buf_finish(&merged);
     uint64_t entries;
@@ -311,13 +295,11 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct input input = {0};
     fc_journal_repair_init(&input.journal);
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status == FC_EXIT_OK) {
+    if (status == FC_EXIT_OK)
         status = open_and_verify(cli, &input);
-    }
     /* Nobody waits for a running node while it looks; for a repair they do, a part at a time. */
-    if (status == FC_EXIT_OK && input.damaged) {
+    if (status == FC_EXIT_OK && input.damaged)
         status = open_and_verify(cli, &input);
-    }
     fc_journal_repair_finish(&input.journal);
     fc_buf_finish(&input.feeds);
     return status;

@@ -52,14 +52,11 @@ static void note_loss(void *ctx, enum fc_table table, struct fc_span key)
 {
     struct fc_buf *losses = ctx;
     struct loss loss = {0};
-    if (!read_loss(table, key, &loss)) {
+    if (!read_loss(table, key, &loss))
         return;
-    }
-    for (size_t at = 0; at < losses->len; at += sizeof loss) {
-        if (memcmp(losses->data + at, &loss, sizeof loss) == 0) {
+    for (size_t at = 0; at < losses->len; at += sizeof loss)
+        if (memcmp(losses->data + at, &loss, sizeof loss) == 0)
             return;
-        }
-    }
     fc_buf_append(losses, &loss, sizeof loss);
 }
 
@@ -77,15 +74,12 @@ void fc_journal_repair_finish(struct fc_journal_repair *repair)
 static enum fc_err draw_epoch(struct fc_replica *replica)
 {
     enum fc_err err = fc_kv_reserve(fc_replica_kv(replica), EPOCH_ROOM_BYTES);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_begin(replica);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_new_epoch(replica);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         return fc_replica_commit(replica);
-    }
     fc_replica_abort(replica);
     return err;
 }
@@ -128,12 +122,10 @@ enum fc_err fc_journal_repair_run(const struct fc_journal_repair *repair,
 {
     struct reporter reporter = {report, ctx};
     enum fc_err err = fc_buf_check(&repair->losses);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = draw_epoch(service->replica);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     report_journal(&repair->damage, &reporter);
     for (size_t at = 0; at < repair->losses.len; at += sizeof(struct loss)) {
         struct loss loss;

@@ -80,14 +80,13 @@ static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     int files = 0;
-    for (int i = 0; i < input->path_count; i++) { /* --send URL URL... */
+    for (int i = 0; i < input->path_count; i++) /* --send URL URL... */
         if (input->member_count == 0 || !fc_member_is_url(input->paths[i]))
             input->paths[files++] = input->paths[i];
         else if (input->member_count < MEMBERS_MAX)
             input->members[input->member_count++] = input->paths[i];
         else
             argp_error(state, "--send takes at most %d URLs", MEMBERS_MAX);
-    }
     input->path_count = files;
     if (input->hash && (input->only_count > 0 || input->yes))
         argp_error(state, "--hash cannot be combined with --only or --yes");

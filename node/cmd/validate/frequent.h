@@ -9,7 +9,7 @@ struct fc_validate_frequent { /* all zero is empty */
     struct fc_validate_kind {
         char *text;
         uint64_t count;
-    } * kinds;
+    } *kinds;
     size_t count;
     struct fc_hash_table table;
     struct fc_buf text;

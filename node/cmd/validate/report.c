@@ -118,12 +118,11 @@ static void put_json(struct fc_validate_report *report, const struct fc_validate
     fc_json_text(json, "entry", finding->entry.iri);
     fc_json_text(json, "entry_title", finding->entry.title);
     fc_json_text(json, "file", finding->location.file);
-    for (int row = 0; row < 2; row++) {
+    for (int row = 0; row < 2; row++)
         if (finding->location.line > 0 && (!row || finding->location.row))
             fc_json_uint(json, row ? "row" : "line", finding->location.line);
         else
             fc_json_null(json, row ? "row" : "line");
-    }
     fc_violation_members(json, &finding->violation);
     fc_json_end(json);
     fc_phrase_add(&report->out, findings(report) > 0 ? ",\n" : "\n");

@@ -74,15 +74,12 @@ static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
     struct fc_replica_config config = {.verifier = fc_verifier_plain(),
                                        .observer = &fc_search_index};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_kv_lmdb_open(&kv_config, &config.kv);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_open(&config, &client->replica);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_thesaurus_slot_create(client->replica, &client->thesaurus);
-    }
     if (err == FC_OK) {
         fc_thesaurus_slot_defer(client->thesaurus, load_thesaurus, cli);
         err = fc_private_views_create(&cli->home, client->replica, &client->views);
@@ -104,9 +101,8 @@ static void describe_self(struct fc_cli *cli, struct fc_client *client)
     if (fc_home_key_path(&cli->home, "node", "", &path) == FC_OK &&
         fc_keyfile_read(path, &key) == FC_OK) {
         service->node_key = key.public_key;
-        if (fc_ledger_node(fc_replica_ledger(client->replica), &key.public_key, &node) == FC_OK) {
+        if (fc_ledger_node(fc_replica_ledger(client->replica), &key.public_key, &node) == FC_OK)
             service->operator_id = node.participant;
-        }
     }
     free(path);
 }
@@ -122,11 +118,9 @@ static const char *without_node(const struct fc_command *command)
          ". To work without a node, pass the federation's id or charter with --federation"},
     };
     for (const struct fc_option *at = command->options; at && at->kind != FC_OPTION_NONE; at++) {
-        for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
-            if (at->name && strcmp(at->name, ways[i].option) == 0) {
+        for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++)
+            if (at->name && strcmp(at->name, ways[i].option) == 0)
                 return ways[i].text;
-            }
-        }
     }
     return "";
 }
@@ -151,9 +145,8 @@ static enum fc_err read_contexts(const struct fc_cli *cli)
     struct fc_config *config = NULL;
     char fault[300];
     enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_contexts_snapshot_take(config->contexts);
-    }
     fc_config_free(config);
     return err == FC_E_NOMEM ? err : FC_OK;
 }
@@ -163,25 +156,21 @@ static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
                          struct fc_client *client)
 {
     uint64_t started_us = fc_clock_mono_us();
-    if (read_contexts(cli) != FC_OK) {
+    if (read_contexts(cli) != FC_OK)
         return FC_E_NOMEM;
-    }
     for (;;) {
         char *path = fc_home_path(&cli->home, "fedcat.sock");
         enum fc_err err =
             path ? fc_socket_connect_within(path, client->timeout_s, &client->fd) : FC_E_NOMEM;
         free(path);
         client->timed_out = err == FC_E_AGAIN;
-        if (err != FC_E_MISSING) {
+        if (err != FC_E_MISSING)
             return err;
-        }
         err = open_store(cli, damage, client);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             describe_self(cli, client);
-        }
-        if (err != FC_E_LOCKED || fc_clock_mono_us() - started_us > LOCK_WAIT_MS * 1000ull) {
+        if (err != FC_E_LOCKED || fc_clock_mono_us() - started_us > LOCK_WAIT_MS * 1000ull)
             return err;
-        }
         usleep(LOCK_PAUSE_MS * 1000);
     }
 }
@@ -214,15 +203,13 @@ static enum fc_err open_client(struct fc_cli *cli, struct fc_lmdb_damage *damage
         client->timeout_s = timeout_s;
         err = reach(cli, damage, client);
     }
-    if (err == FC_E_MISSING && fc_home_turn_to_system(&cli->home)) {
+    if (err == FC_E_MISSING && fc_home_turn_to_system(&cli->home))
         err = reach(cli, damage, client);
-    }
     if (err != FC_OK) {
-        if (client && client->timed_out) {
+        if (client && client->timed_out)
             report_timeout(cli);
-        } else if (!fc_journal_error_print(cli, err, damage)) {
+        else if (!fc_journal_error_print(cli, err, damage))
             explain(cli, err);
-        }
         fc_client_close(client);
         return err;
     }
@@ -238,12 +225,10 @@ enum fc_err fc_client_open_damaged(struct fc_cli *cli, struct fc_lmdb_damage *da
 
 void fc_client_close(struct fc_client *client)
 {
-    if (!client) {
+    if (!client)
         return;
-    }
-    if (client->fd >= 0) {
+    if (client->fd >= 0)
         close(client->fd);
-    }
     fc_group_checks_finish(&client->group_checks);
     fc_private_views_destroy(client->views);
     fc_replica_close(client->replica);
@@ -266,9 +251,8 @@ enum fc_exit fc_client_run(struct fc_cli *cli, int argc, char **argv, void *inpu
 {
     struct fc_client *client = NULL;
     enum fc_exit status = fc_client_begin(cli, argc, argv, input, &client);
-    if (status == FC_EXIT_OK) {
+    if (status == FC_EXIT_OK)
         status = work(cli, client, input);
-    }
     fc_client_close(client);
     return status;
 }
@@ -370,12 +354,10 @@ enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct f
     do {
         write_request(client, verb, given, &client->request);
         err = arguments && arguments->failed ? FC_E_NOMEM : fc_buf_check(&client->request);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = ask(client);
-        }
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_service_read(fc_buf_span(&client->response), &code, &text, &body);
-        }
         /* A node that has just started first hears from its peers what its feeds hold. */
         if (err == FC_OK && code == FC_E_AGAIN) {
             tell_why(client, text, started_us, &told);
@@ -383,20 +365,16 @@ enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct f
         }
     } while (err == FC_OK && code == FC_E_AGAIN &&
              fc_clock_mono_us() - started_us < BUSY_WAIT_MS * 1000ull);
-    if (fc_span_eq(text, fc_span_str("the request is not one of this version"))) {
+    if (fc_span_eq(text, fc_span_str("the request is not one of this version")))
         text = fc_span_str("the node runs an earlier release: restart it to run this one");
-    }
     size_t len = err == FC_OK && text.len < sizeof client->text ? text.len : 0;
-    if (len) {
+    if (len)
         memcpy(client->text, text.data, len);
-    }
     client->text[len] = 0;
-    if (answer) {
+    if (answer)
         fc_unpack_init(answer, body);
-    }
-    if (arguments) {
+    if (arguments)
         fc_buf_finish(arguments);
-    }
     return err == FC_OK ? code : err;
 }
 
@@ -486,9 +464,8 @@ static enum fc_err receive_part(struct fc_client *client, struct fc_span *part)
     fc_buf_clear(&client->response);
     enum fc_err err =
         fc_socket_receive(client->fd, FC_RESPONSE_BYTES_MAX + 4096, &client->response);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_service_read(fc_buf_span(&client->response), &code, &text, part);
-    }
     return err == FC_OK ? code : err;
 }
 
@@ -498,19 +475,16 @@ static enum fc_err receive_copy(struct fc_client *client, const char *path)
     uint64_t sent = 0;
     struct fc_unpack first;
     enum fc_err err = fc_lmdb_draft_open(path, &fd);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     err = fc_client_call(client, FC_VERB_COPY, NULL, &first);
     struct fc_span part = fc_span(first.data, first.len);
     while (err == FC_OK && part.len > 0) {
         err = fc_file_write_all(fd, part);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_file_trickle(fd, &sent);
-        }
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = receive_part(client, &part);
-        }
     }
     return fc_lmdb_draft_close(path, fd, err);
 }
@@ -518,9 +492,8 @@ static enum fc_err receive_copy(struct fc_client *client, const char *path)
 enum fc_err fc_client_backup(struct fc_client *client, const char *path)
 {
     enum fc_err err = client->fd >= 0 ? receive_copy(client, path) : FC_E_FORMAT;
-    if (err != FC_E_FORMAT) {
+    if (err != FC_E_FORMAT)
         return err;
-    }
     /* The store is open here, or the node runs a program that writes backups itself. */
     struct fc_buf arguments = {0};
     fc_pack_array(&arguments, 1);
@@ -543,9 +516,8 @@ enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, 
         fputc('\n', stderr);
         return cli->status = fc_cli_exit(err);
     }
-    if (client && client->text[0]) {
+    if (client && client->text[0])
         return fc_cli_fail(cli, err, "%s: %s", what, client->text);
-    }
     return fc_cli_fail(cli, err, "%s", what);
 }
 
@@ -554,9 +526,8 @@ bool fc_client_node_runs(const struct fc_cli *cli)
     int fd = -1;
     char *path = fc_home_path(&cli->home, "fedcat.sock");
     bool runs = path && fc_socket_connect(path, &fd) == FC_OK;
-    if (runs) {
+    if (runs)
         close(fd);
-    }
     free(path);
     return runs;
 }

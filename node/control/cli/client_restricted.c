@@ -33,16 +33,14 @@ enum fc_err fc_client_own_offers(struct fc_client *client, const struct fc_hash 
         fc_message_put_hash_or_nil(&arguments, first ? NULL : &after);
         fc_pack_uint(&arguments, UINT16_MAX);
         err = fc_client_call(client, FC_VERB_OWN_OFFERS, &arguments, &in);
-        if (err == FC_E_FORMAT && first) {
+        if (err == FC_E_FORMAT && first)
             return FC_OK; /* the node runs a release without restricted offers */
-        }
         if (err == FC_OK) {
             fc_buf_append(&page, in.data, in.len);
             err = fc_buf_check(&page);
         }
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = visit_page(fc_buf_span(&page), &after, &more, each, ctx);
-        }
         fc_keyfile_wipe_buf(&page);
     }
     return err;
@@ -58,9 +56,8 @@ enum fc_err fc_client_own_offer(struct fc_client *client, const struct fc_hash *
     fc_message_put_hash(&arguments, participant);
     fc_message_put_hash(&arguments, key_hash);
     enum fc_err err = fc_client_call(client, FC_VERB_OWN_OFFER, &arguments, &in);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err == FC_E_FORMAT ? FC_E_MISSING : err;
-    }
     fc_own_offer_get(&in, &offer);
     err = fc_unpack_end(&in);
     return err == FC_OK ? each(ctx, &offer) : err;

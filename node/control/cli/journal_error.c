@@ -5,9 +5,8 @@ bool fc_journal_error_print(struct fc_cli *cli, enum fc_err err,
 {
     const char *text = "the journal is damaged or incomplete; fedcat verify --repair rolls back to "
                        "the last good commit, and peers supply later changes";
-    if (err != FC_E_CORRUPT || !damage->found) {
+    if (err != FC_E_CORRUPT || !damage->found)
         return false;
-    }
     if (damage->repair) {
         text =
             "the journal is damaged, and data.mdb has no intact commit to roll back to; restore a "

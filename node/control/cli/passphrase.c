@@ -30,9 +30,8 @@ static enum fc_err read_first_line(const char *path, struct fc_buf *out)
 {
     struct stat stat_buf;
     /* A pipe (<(...), /dev/fd) has no permissions worth asking about. */
-    if (stat(path, &stat_buf) == 0 && S_ISREG(stat_buf.st_mode) && (stat_buf.st_mode & 077) != 0) {
+    if (stat(path, &stat_buf) == 0 && S_ISREG(stat_buf.st_mode) && (stat_buf.st_mode & 077) != 0)
         return FC_E_PERMISSION;
-    }
     enum fc_err err = fc_file_read(path, PASSPHRASE_BYTES_MAX, out);
     const uint8_t *end = err == FC_OK && out->len ? memchr(out->data, '\n', out->len) : NULL;
     if (end) {
@@ -61,12 +60,10 @@ static ssize_t read_line(int tty, const sigset_t *ending, char *line, size_t siz
     struct pollfd either[] = {{.fd = tty, .events = POLLIN}, {.events = POLLIN}};
     ssize_t got = -1;
     either[1].fd = signalfd(-1, ending, SFD_CLOEXEC);
-    if (either[1].fd >= 0 && poll(either, 2, -1) > 0 && either[1].revents == 0) {
+    if (either[1].fd >= 0 && poll(either, 2, -1) > 0 && either[1].revents == 0)
         got = read(tty, line, size);
-    }
-    if (either[1].fd >= 0) {
+    if (either[1].fd >= 0)
         close(either[1].fd);
-    }
     return got;
 }
 
@@ -75,9 +72,8 @@ static enum fc_err ask(int tty, const char *prompt, struct fc_buf *out)
 {
     struct termios before, silent;
     sigset_t ending, mask;
-    if (tcgetattr(tty, &before) != 0) {
+    if (tcgetattr(tty, &before) != 0)
         return FC_E_PASSPHRASE;
-    }
     silent = before;
     silent.c_lflag &= ~(tcflag_t)ECHO;
     silent.c_lflag |= ECHONL;
@@ -94,9 +90,8 @@ static enum fc_err ask(int tty, const char *prompt, struct fc_buf *out)
         err = fc_file_write_all(tty, fc_span_str(prompt));
         got = err == FC_OK ? read_line(tty, &ending, line, sizeof line) : -1;
     }
-    if (tcsetattr(tty, TCSAFLUSH, &before) != 0 || got < 0) {
+    if (tcsetattr(tty, TCSAFLUSH, &before) != 0 || got < 0)
         err = FC_E_IO;
-    }
     sigprocmask(SIG_SETMASK, &mask, NULL);
     if (err == FC_OK) {
         size_t len = got > 0 && line[got - 1] == '\n' ? (size_t)got - 1 : (size_t)got;
@@ -117,16 +112,14 @@ static enum fc_err from_terminal(struct fc_cli *cli, const char *prompt, bool co
     }
     struct fc_buf again = {0};
     enum fc_err err = ask(tty, prompt, out);
-    if (err == FC_OK && confirm && out->len > 0) {
+    if (err == FC_OK && confirm && out->len > 0)
         err = ask(tty, "Repeat the passphrase: ", &again);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_cli_fail(cli, err, "cannot read the passphrase");
-    } else if (out->len == 0) {
+    else if (out->len == 0)
         err = refuse(cli, "the passphrase must not be empty");
-    } else if (confirm && !fc_span_eq(fc_buf_span(out), fc_buf_span(&again))) {
+    else if (confirm && !fc_span_eq(fc_buf_span(out), fc_buf_span(&again)))
         err = refuse(cli, "the passphrases do not match: nothing was changed");
-    }
     fc_keyfile_wipe_buf(&again);
     close(tty);
     return err;
@@ -146,9 +139,8 @@ void fc_passphrase_keep(struct fc_cli *cli, struct fc_buf *kept)
 
 void fc_passphrase_forget(struct fc_cli *cli)
 {
-    if (cli->passphrase) {
+    if (cli->passphrase)
         fc_keyfile_wipe_buf(cli->passphrase);
-    }
     cli->passphrase = NULL;
 }
 
@@ -169,9 +161,8 @@ static void keep(const struct fc_cli *cli, struct fc_buf *passphrase)
 
 static void set(enum fc_exit *status, enum fc_exit value)
 {
-    if (status) {
+    if (status)
         *status = value;
-    }
 }
 
 /* Says why a key does not open, and hands the error on. */
@@ -205,21 +196,17 @@ enum fc_err fc_passphrase_open_key(struct fc_cli *cli, const char *path, struct 
     struct fc_buf passphrase = {0};
     enum fc_err err = told(cli, path, fc_keyfile_read(path, key));
     if (err == FC_OK && key->sealed) {
-        if (is_kept(cli) && fc_keyfile_open(path, fc_buf_span(cli->passphrase), key) == FC_OK) {
+        if (is_kept(cli) && fc_keyfile_open(path, fc_buf_span(cli->passphrase), key) == FC_OK)
             return FC_OK;
-        }
         err = ask_for_key(cli, path, &passphrase);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = told(cli, path, fc_keyfile_open(path, fc_buf_span(&passphrase), key));
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         keep(cli, &passphrase);
-    }
     fc_keyfile_wipe_buf(&passphrase);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         set(status, cli->status);
-    }
     return err;
 }
 
@@ -228,13 +215,11 @@ static enum fc_err make_key(struct fc_cli *cli, const char *path, enum fc_key_ki
 {
     uint8_t seed[32];
     enum fc_err err = fc_entropy_fill(seed, sizeof seed);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_keyfile_create(path, kind, seed, fc_buf_span(passphrase), public_key);
-    }
     fc_wipe(seed, sizeof seed);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         keep(cli, passphrase);
-    }
     return told(cli, path, err);
 }
 
@@ -248,18 +233,15 @@ enum fc_err fc_passphrase_create_key(struct fc_cli *cli, const char *path, enum 
         set(status, FC_EXIT_FAILED);
         return FC_E_KNOWN;
     }
-    if (sealed && is_kept(cli)) {
+    if (sealed && is_kept(cli))
         fc_buf_append(&passphrase, cli->passphrase->data, cli->passphrase->len);
-    } else if (sealed) {
+    else if (sealed)
         err = get(cli, "New passphrase for the key: ", true, &passphrase);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = make_key(cli, path, kind, &passphrase, public_key);
-    }
     fc_keyfile_wipe_buf(&passphrase);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         set(status, cli->status);
-    }
     return err;
 }
 
@@ -269,9 +251,8 @@ enum fc_exit fc_passphrase_seal_key(struct fc_cli *cli, const char *path)
     struct fc_buf old = {0}, next = {0};
     enum fc_err err = told(cli, path, fc_keyfile_read(path, &key));
     bool again = err == FC_OK && key.sealed;
-    if (again) {
+    if (again)
         err = ask_for_key(cli, path, &old);
-    }
     if (err == FC_OK && again) { /* before the next one is typed for nothing */
         err = told(cli, path, fc_keyfile_open(path, fc_buf_span(&old), &key));
         fc_keyfile_wipe(&key);
@@ -280,9 +261,8 @@ enum fc_exit fc_passphrase_seal_key(struct fc_cli *cli, const char *path)
         err = again ? from_terminal(cli, "New passphrase for the key: ", true, &next)
                     : get(cli, "Passphrase for the key: ", true, &next);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = told(cli, path, fc_keyfile_seal(path, fc_buf_span(&old), fc_buf_span(&next)));
-    }
     fc_keyfile_wipe_buf(&old);
     fc_keyfile_wipe_buf(&next);
     return err == FC_OK ? FC_EXIT_OK : cli->status;

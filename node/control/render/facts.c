@@ -27,23 +27,19 @@ void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, u
             i++;
             continue;
         }
-        if (form == FC_FACT_LIST) {
+        if (form == FC_FACT_LIST)
             fc_json_array(json, told[field].name);
-        } else if (form == FC_FACT_SAID) {
+        else if (form == FC_FACT_SAID)
             fc_json_object(json, told[field].name);
-        }
-        for (; i < count && facts[i].field == field; i++) {
-            if (form == FC_FACT_FLAG) {
+        for (; i < count && facts[i].field == field; i++)
+            if (form == FC_FACT_FLAG)
                 fc_json_bool(json, told[field].name, strcmp(facts[i].text, "true") == 0);
-            } else if (form == FC_FACT_TEXT) {
+            else if (form == FC_FACT_TEXT)
                 fc_json_text(json, told[field].name, facts[i].text);
-            } else {
+            else
                 fc_json_text(json, form == FC_FACT_SAID ? facts[i].language : NULL, facts[i].text);
-            }
-        }
-        if (form == FC_FACT_LIST || form == FC_FACT_SAID) {
+        if (form == FC_FACT_LIST || form == FC_FACT_SAID)
             fc_json_end(json);
-        }
     }
 }
 

@@ -11,24 +11,20 @@ static enum fc_err add_members(struct fc_rewrite *rewrite, struct fc_group_draft
     size_t before = group->member_count, count = before;
     struct fc_restricted_member *members =
         realloc(group->members, (before + audience->member_count + 1) * sizeof *members);
-    if (!members) {
+    if (!members)
         return FC_E_NOMEM;
-    }
     group->members = members;
     for (uint32_t i = 0; i < audience->member_count; i++) {
         const struct fc_hash *id = &audience->members[i];
-        if (!fc_hash_eq(id, &rewrite->owner.participant) && !fc_roster_member(group, id)) {
+        if (!fc_hash_eq(id, &rewrite->owner.participant) && !fc_roster_member(group, id))
             members[count++] = (struct fc_restricted_member){.participant = *id};
-        }
     }
     group->member_count = count;
     fc_roster_sort(group);
     group->member_count = 0;
-    for (size_t i = 0; i < count; i++) {
-        if (i == 0 || !fc_hash_eq(&members[i].participant, &members[i - 1].participant)) {
+    for (size_t i = 0; i < count; i++)
+        if (i == 0 || !fc_hash_eq(&members[i].participant, &members[i - 1].participant))
             members[group->member_count++] = members[i];
-        }
-    }
     if (group->member_count >= FC_RESTRICTED_MEMBERS_MAX) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_BOUND,
                                    "the group would have %zu members, and the limit is 4,096 "
@@ -62,9 +58,8 @@ static enum fc_err check_new_name(struct fc_rewrite *rewrite, const char *name)
     struct fc_entry entry;
     size_t len = strlen(name);
     bool is_printable = true;
-    for (size_t i = 0; i < len; i++) {
+    for (size_t i = 0; i < len; i++)
         is_printable = is_printable && (unsigned char)name[i] >= ' ' && name[i] != '\x7f';
-    }
     if (len == 0 || len > FC_RESTRICTED_NAME_BYTES_MAX || !is_printable || strchr(" .-", name[0]) ||
         name[len - 1] == ' ') {
         return fc_group_owner_fail(
@@ -72,9 +67,8 @@ static enum fc_err check_new_name(struct fc_rewrite *rewrite, const char *name)
             "a group's name has 1 to 128 bytes, no control characters, and "
             "does not start with a dot, a hyphen or a space, or end with a space");
     }
-    if (strcmp(name, "public") == 0) {
+    if (strcmp(name, "public") == 0)
         return fc_group_owner_fail(owner, FC_E_ARG, "a group cannot be named \"public\"");
-    }
     enum fc_err err =
         owner->has_index ? fc_group_owner_entry(owner, &key_hash, &entry) : FC_E_MISSING;
     if (err == FC_OK) {
@@ -92,9 +86,8 @@ static enum fc_err create_or_add(struct fc_rewrite *rewrite, const char *name, b
         err = is_new ? fc_rewrite_new_group(rewrite, name, &draft)
                      : fc_rewrite_use_group(rewrite, name, &draft);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = add_members(rewrite, draft);
-    }
     return err == FC_OK ? check_known(rewrite) : err;
 }
 
@@ -137,9 +130,8 @@ static enum fc_err delete_group(struct fc_rewrite *rewrite, const char *name)
         err = FC_OK;
     }
     fc_restricted_group_finish(&group);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     if (has_offers) {
         return fc_group_owner_fail(owner, FC_E_DENIED,
                                    "the group still has offers: delete them, or publish them for "
@@ -160,9 +152,8 @@ static enum fc_err publish_reading_key(struct fc_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_key *wanted = &rewrite->request->audience.reading_key;
-    if (owner->has_key && fc_key_eq(&owner->key.public_key, wanted)) {
+    if (owner->has_key && fc_key_eq(&owner->key.public_key, wanted))
         return FC_OK;
-    }
     enum fc_err err =
         fc_reading_key_load(owner->context.home, &owner->participant, wanted, &owner->key);
     if (err != FC_OK) {
@@ -192,9 +183,8 @@ static enum fc_err discard(struct fc_rewrite *rewrite)
     struct fc_restricted_id index = fc_group_index_id();
     enum fc_err err = fc_replica_entries_all(rewrite->roster.replica, &rewrite->owner.participant,
                                              NULL, discard_entry, rewrite);
-    if (err == FC_OK && rewrite->owner.has_index) {
+    if (err == FC_OK && rewrite->owner.has_index)
         err = fc_rewrite_delete(rewrite, fc_span_str(index.text));
-    }
     return err == FC_E_CLOSED || err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -202,22 +192,17 @@ enum fc_err fc_rewrite_action(struct fc_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     const char *name = audience->group ? audience->group : "";
-    if (rewrite->request->author->op_count > 0) {
+    if (rewrite->request->author->op_count > 0)
         return FC_E_ARG;
-    }
-    if (audience->action == FC_GROUP_DISCARD) {
+    if (audience->action == FC_GROUP_DISCARD)
         return discard(rewrite);
-    }
     enum fc_err err = fc_group_owner_require(&rewrite->owner);
-    if (err != FC_OK || audience->action == FC_GROUP_REFRESH) {
+    if (err != FC_OK || audience->action == FC_GROUP_REFRESH)
         return err;
-    }
-    if (audience->action == FC_GROUP_READING_KEY) {
+    if (audience->action == FC_GROUP_READING_KEY)
         return publish_reading_key(rewrite);
-    }
-    if (audience->action == FC_GROUP_DELETE) {
+    if (audience->action == FC_GROUP_DELETE)
         return delete_group(rewrite, name);
-    }
     if (strcmp(name, FC_GROUP_OF_MEMBERS) == 0) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_ARG,
                                    "\"members\" is built in, and always holds all current members "

@@ -10,11 +10,10 @@ bool fc_audience_is_set(const struct fc_audience *audience)
 void fc_audience_put(struct fc_buf *out, const struct fc_audience *audience)
 {
     fc_pack_array(out, FIELDS);
-    if (audience->group) {
+    if (audience->group)
         fc_pack_str(out, fc_span_str(audience->group));
-    } else {
+    else
         fc_pack_nil(out);
-    }
     fc_pack_uint(out, audience->is_public);
     fc_pack_uint(out, audience->action);
     fc_pack_bin(out, fc_span(audience->members, audience->member_count * sizeof(struct fc_hash)));
@@ -28,9 +27,8 @@ void fc_audience_get(struct fc_unpack *in, char name[FC_TEXT_BYTES_MAX + 1],
     fc_unpack_array(in, FIELDS, FIELDS);
     if (!fc_unpack_nil(in)) {
         struct fc_span text = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
-        if (text.len > 0) {
+        if (text.len > 0)
             memcpy(name, text.data, text.len);
-        }
         name[text.len] = '\0';
         out->group = name;
     }

@@ -21,17 +21,15 @@ struct fc_group_check fc_group_check_unrestricted(struct fc_replica *replica,
 static size_t find(const struct fc_group_checks *checks, const struct fc_hash *participant)
 {
     size_t at = 0;
-    while (at < checks->count && !fc_hash_eq(&checks->list[at].participant, participant)) {
+    while (at < checks->count && !fc_hash_eq(&checks->list[at].participant, participant))
         at++;
-    }
     return at;
 }
 
 bool fc_group_checks_has(const struct fc_group_checks *checks, const struct fc_group_check *check)
 {
-    if (!checks) {
+    if (!checks)
         return false;
-    }
     size_t at = find(checks, &check->participant);
     return at < checks->count && checks->list[at].version == check->version &&
            fc_hash_eq(&checks->list[at].roster, &check->roster);
@@ -39,13 +37,11 @@ bool fc_group_checks_has(const struct fc_group_checks *checks, const struct fc_g
 
 void fc_group_checks_add(struct fc_group_checks *checks, const struct fc_group_check *check)
 {
-    if (!checks) {
+    if (!checks)
         return;
-    }
     size_t at = find(checks, &check->participant);
-    if (at < checks->count) {
+    if (at < checks->count)
         checks->list[at] = *check;
-    } else if (fc_list_room_of(checks->list, checks->count)) {
+    else if (fc_list_room_of(checks->list, checks->count))
         checks->list[checks->count++] = *check;
-    }
 }

@@ -49,9 +49,8 @@ enum fc_err fc_rewrite_put(struct fc_rewrite *rewrite, struct fc_span key, const
     };
     bool is_owned = own(rewrite->out, document->data);
     *document = (struct fc_buf){0};
-    if (!is_owned || !set_key(rewrite->out, key, &op)) {
+    if (!is_owned || !set_key(rewrite->out, key, &op))
         return FC_E_NOMEM;
-    }
     content.key_hash = op.key_hash;
     return fc_rewrite_keep(rewrite, &op, &content);
 }

@@ -23,9 +23,8 @@ enum fc_err fc_rewrite_need_key(struct fc_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     enum fc_err err = owner->has_key ? FC_OK : fc_group_owner_find_key(owner);
-    if (err != FC_OK || owner->has_key) {
+    if (err != FC_OK || owner->has_key)
         return err;
-    }
     if (owner->has_published_key) {
         return fc_group_owner_fail(owner, FC_E_DENIED,
                                    "the participant's reading key is not on this node: add it with "
@@ -78,9 +77,8 @@ static enum fc_err add_draft(struct fc_rewrite *rewrite, struct fc_restricted_gr
                              enum fc_roster_change change, struct fc_group_draft **out)
 {
     struct fc_group_draft *draft = calloc(1, sizeof *draft);
-    if (!draft) {
+    if (!draft)
         return FC_E_NOMEM;
-    }
     draft->group = *group;
     fc_wipe(group, sizeof *group);
     draft->is_changed = change != FC_ROSTER_SAME;
@@ -92,9 +90,8 @@ static enum fc_err add_draft(struct fc_rewrite *rewrite, struct fc_restricted_gr
 static struct fc_group_draft *find_draft(const struct fc_rewrite *rewrite, const char *name)
 {
     struct fc_group_draft *draft = rewrite->drafts;
-    while (draft && strcmp(draft->group.name, name) != 0) {
+    while (draft && strcmp(draft->group.name, name) != 0)
         draft = draft->next;
-    }
     return draft;
 }
 
@@ -111,18 +108,16 @@ static enum fc_err add_to_index(struct fc_rewrite *rewrite, const char *name)
         rewrite->out->is_checked = false;
     }
     struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
-    if (err != FC_OK || fc_roster_member(index, &key_hash)) {
+    if (err != FC_OK || fc_roster_member(index, &key_hash))
         return err;
-    }
     if (index->member_count >= FC_PROVIDER_GROUPS_MAX) {
         return fc_group_owner_fail(owner, FC_E_BOUND,
                                    "a participant can have at most 4,095 groups");
     }
     struct fc_restricted_member *rows =
         realloc(index->members, (index->member_count + 1) * sizeof *rows);
-    if (!rows) {
+    if (!rows)
         return FC_E_NOMEM;
-    }
     index->members = rows;
     rows[index->member_count++] = (struct fc_restricted_member){.participant = key_hash};
     fc_roster_sort(index);
@@ -137,16 +132,14 @@ enum fc_err fc_rewrite_new_group(struct fc_rewrite *rewrite, const char *name,
     enum fc_roster_change change;
     snprintf(group.name, sizeof group.name, "%s", name);
     enum fc_err err = fc_rewrite_need_key(rewrite);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = add_to_index(rewrite, name);
-    }
     if (err == FC_OK) {
         group.naming_secret = rewrite->owner.index.naming_secret;
         err = fc_roster_update(&rewrite->roster, &rewrite->owner.participant, &group, &change);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = add_draft(rewrite, &group, FC_ROSTER_SHRANK, out);
-    }
     fc_restricted_group_finish(&group);
     return err;
 }
@@ -158,26 +151,21 @@ enum fc_err fc_rewrite_use_group(struct fc_rewrite *rewrite, const char *name,
     enum fc_roster_change change = FC_ROSTER_SAME;
     bool is_stale = false;
     *out = find_draft(rewrite, name);
-    if (*out) {
+    if (*out)
         return FC_OK;
-    }
     enum fc_err err = fc_group_owner_load_named(&rewrite->owner, name, &group, &is_stale);
     if (err == FC_E_ARG && strcmp(name, FC_GROUP_OF_MEMBERS) == 0) {
         rewrite->owner.context.text[0] = '\0';
         return fc_rewrite_new_group(rewrite, name, out);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_rewrite_need_key(rewrite);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_group_owner_remember(&rewrite->owner, &group);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_roster_update(&rewrite->roster, &rewrite->owner.participant, &group, &change);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = add_draft(rewrite, &group, is_stale ? FC_ROSTER_SHRANK : change, out);
-    }
     fc_restricted_group_finish(&group);
     return err;
 }
@@ -216,11 +204,10 @@ static enum fc_err refresh_group(struct fc_rewrite *rewrite, const struct fc_has
         !find_draft(rewrite, group.name)) {
         room->ops++;
         room->bytes += entry_bytes(&group);
-        if (room->ops <= rewrite->ops_max && room->bytes <= FC_REWRITE_BYTES) {
+        if (room->ops <= rewrite->ops_max && room->bytes <= FC_REWRITE_BYTES)
             err = add_draft(rewrite, &group, change, &draft);
-        } else {
+        else
             room->is_complete = false;
-        }
     }
     fc_restricted_group_finish(&group);
     return err;
@@ -232,9 +219,8 @@ enum fc_err fc_rewrite_refresh(struct fc_rewrite *rewrite)
     const struct fc_group_context *context = &owner->context;
     struct fc_group_check *check = &rewrite->out->check;
     struct fc_feed feed;
-    if (!owner->has_index || owner->locked != FC_OK || !owner->has_key) {
+    if (!owner->has_index || owner->locked != FC_OK || !owner->has_key)
         return FC_OK;
-    }
     check->participant = owner->participant;
     bool has_feed = fc_replica_feed_kept(context->replica, &owner->participant, &feed) == FC_OK;
     check->version = has_feed ? feed.version : 0;
@@ -249,9 +235,8 @@ enum fc_err fc_rewrite_refresh(struct fc_rewrite *rewrite)
         room.bytes += entry_bytes(&owner->index);
     }
     bool is_known = !owner->index_is_stale && fc_group_checks_has(context->checks, check);
-    for (size_t i = 0; i < owner->index.member_count && !is_known && err == FC_OK; i++) {
+    for (size_t i = 0; i < owner->index.member_count && !is_known && err == FC_OK; i++)
         err = refresh_group(rewrite, &owner->index.members[i].participant, &room);
-    }
     rewrite->out->is_checked = room.is_complete;
     return err;
 }
@@ -264,9 +249,8 @@ static enum fc_err write_group(struct fc_rewrite *rewrite, const struct fc_restr
     struct fc_restricted_seed seed;
     struct fc_buf document = {0};
     enum fc_err err = fc_rewrite_need_key(rewrite);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     err = fc_entropy_fill(seed.b, sizeof seed.b);
     if (err == FC_OK) {
         err = fc_restricted_group_seal(group, &place, &rewrite->owner.key.secret, &seed, &document,
@@ -295,9 +279,8 @@ enum fc_err fc_rewrite_write_groups(struct fc_rewrite *rewrite)
             err = write_group(rewrite, &at->group, &id);
         }
     }
-    if (err != FC_OK || !rewrite->index_is_changed) {
+    if (err != FC_OK || !rewrite->index_is_changed)
         return err;
-    }
     struct fc_restricted_id id = fc_group_index_id();
     return index->member_count > 0 ? write_group(rewrite, index, &id)
                                    : fc_rewrite_delete(rewrite, fc_span_str(id.text));

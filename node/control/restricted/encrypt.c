@@ -6,9 +6,8 @@
 
 void fc_encrypted_batch_finish(struct fc_encrypted_batch *batch)
 {
-    for (size_t i = 0; i < batch->owned_count; i++) {
+    for (size_t i = 0; i < batch->owned_count; i++)
         free(batch->owned[i]);
-    }
     free(batch->owned);
     free(batch->ops);
     free(batch->contents);
@@ -18,9 +17,8 @@ void fc_encrypted_batch_finish(struct fc_encrypted_batch *batch)
 void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const struct fc_home *home,
                                 const struct fc_hash *participant)
 {
-    if (!fc_key_is_zero(&batch->made_key)) {
+    if (!fc_key_is_zero(&batch->made_key))
         (void)!fc_reading_key_remove(home, participant, &batch->made_key);
-    }
 }
 
 /* Only the node writes encrypted entries and reading keys. */
@@ -36,9 +34,8 @@ static enum fc_err check_reserved(const struct fc_rewrite *rewrite, const struct
     const bool deletes = op->kind == FC_OP_DELETE;
     const bool creates =
         op->kind == FC_OP_PUT && request->audience.otherwise != FC_AUDIENCE_UNCHANGED;
-    if (kind == FC_RESTRICTED_NONE || (deletes && request->asker == FC_ASKER_FORCING)) {
+    if (kind == FC_RESTRICTED_NONE || (deletes && request->asker == FC_ASKER_FORCING))
         return FC_OK;
-    }
     if (protections[kind] && !creates) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_PROTECTED, "the entry %.*s %s",
                                    (int)op->key.len, (const char *)op->key.data, protections[kind]);
@@ -94,9 +91,8 @@ static enum fc_err lock_if_index_is_lost(struct fc_rewrite *rewrite)
     struct fc_encrypted_batch *out = rewrite->out;
     out->check = fc_group_check_unrestricted(owner->context.replica, &owner->participant);
     out->is_checked = fc_group_checks_has(owner->context.checks, &out->check);
-    if (out->is_checked || !(audience->group || (rewrite->puts && !audience->is_public))) {
+    if (out->is_checked || !(audience->group || (rewrite->puts && !audience->is_public)))
         return FC_OK;
-    }
     enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant, NULL,
                                              stop_at_offer, NULL);
     out->is_checked = err == FC_OK;
@@ -121,17 +117,14 @@ static enum fc_err rewrite_request(struct fc_rewrite *rewrite)
         action == FC_GROUP_PUBLISH && audience->group && rewrite->request->author->op_count == 0;
     enum fc_err err =
         action == FC_GROUP_PUBLISH ? fc_rewrite_offers(rewrite) : fc_rewrite_action(rewrite);
-    if (err != FC_OK || only_checks || action == FC_GROUP_DISCARD) {
+    if (err != FC_OK || only_checks || action == FC_GROUP_DISCARD)
         return err;
-    }
     /* A change of one group writes that group alone. */
     bool changes_one = action >= FC_GROUP_NEW && action <= FC_GROUP_DELETE;
-    if (!rewrite->forces && !changes_one) {
+    if (!rewrite->forces && !changes_one)
         err = fc_rewrite_refresh(rewrite);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_rewrite_write_groups(rewrite);
-    }
     if (err == FC_OK && rewrite->out->op_count > rewrite->ops_max) {
         err = fc_group_owner_fail(&rewrite->owner, FC_E_BOUND,
                                   "the change takes %u operations, and the participant's limit is "
@@ -154,18 +147,15 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
     };
     *out = (struct fc_encrypted_batch){0};
     enum fc_err err = fc_group_owner_open(context, participant, &rewrite.owner);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = check_request(&rewrite);
-    }
-    if (err == FC_OK && !rewrite.owner.has_index) {
+    if (err == FC_OK && !rewrite.owner.has_index)
         err = lock_if_index_is_lost(&rewrite);
-    }
     out->is_rewritten = rewrite.owner.has_index || rewrite.owner.locked != FC_OK ||
                         fc_audience_is_set(&request->audience) ||
                         request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
-    if (err == FC_OK && out->is_rewritten) {
+    if (err == FC_OK && out->is_rewritten)
         err = rewrite_request(&rewrite);
-    }
     while (rewrite.drafts) {
         struct fc_group_draft *draft = rewrite.drafts;
         rewrite.drafts = draft->next;
@@ -185,16 +175,14 @@ enum fc_err fc_encrypted_entry(const struct fc_group_context *context,
     struct fc_restricted_opened opened = {0};
     const char *group;
     enum fc_err err = fc_group_owner_open(context, participant, &owner);
-    if (err == FC_OK && (!owner.has_index || owner.locked != FC_OK)) {
+    if (err == FC_OK && (!owner.has_index || owner.locked != FC_OK))
         err = FC_E_MISSING;
-    }
     if (err == FC_OK) {
         struct fc_restricted_id id = fc_group_owner_offer_id(&owner, key_hash);
         struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
         err = fc_group_owner_entry(&owner, &stored, out);
-        if (err == FC_OK && fc_group_owner_open_offer(&owner, &stored, &opened, &group) == FC_OK) {
+        if (err == FC_OK && fc_group_owner_open_offer(&owner, &stored, &opened, &group) == FC_OK)
             out->status = opened.offer.status;
-        }
     }
     fc_restricted_opened_finish(&opened);
     fc_group_owner_finish(&owner);

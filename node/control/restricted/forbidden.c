@@ -11,9 +11,8 @@ enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context)
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_RESTRICTED_SECTION));
     const struct fc_ruling ruling =
         fc_ledger_ruling(fc_replica_ledger(context->replica), &federation, &name);
-    if (!ruling.held || ruling.rule.kind != FC_RULE_SECTION) {
+    if (!ruling.held || ruling.rule.kind != FC_RULE_SECTION)
         return FC_OK;
-    }
     struct fc_buf manifest = {0};
     enum fc_err err = fc_manifest_write(fc_span_str(fc_restricted_rule_data(true)), &manifest);
     const struct fc_hash forbidding = fc_piece_hash(fc_buf_span(&manifest));

@@ -22,9 +22,8 @@ static bool is_withheld_only_here(const struct fc_group_owner *owner, const stru
 static enum fc_err examine(void *ctx, const struct fc_entry *entry)
 {
     struct search *search = ctx;
-    if (fc_restricted_kind(entry->key) != FC_RESTRICTED_OFFER) {
+    if (fc_restricted_kind(entry->key) != FC_RESTRICTED_OFFER)
         return FC_OK;
-    }
     struct fc_restricted_place place = {search->owner->participant, entry->key};
     size_t found = 0;
     fc_buf_clear(&search->document);
@@ -39,9 +38,8 @@ static enum fc_err examine(void *ctx, const struct fc_entry *entry)
         err = fc_restricted_offer_find_key(fc_buf_span(&search->document), &place, search->keys,
                                            search->unused_count, &found);
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_group_error_is_fatal(err) ? err : FC_OK;
-    }
     search->keys[found] = search->keys[--search->unused_count];
     return search->unused_count <= search->stop_at ? FC_E_CLOSED : FC_OK;
 }
@@ -76,28 +74,21 @@ enum fc_err fc_rewrite_drop_unused_keys(struct fc_rewrite *rewrite)
 {
     struct search search = {.owner = &rewrite->owner};
     size_t count = 0;
-    for (const struct fc_group_draft *at = rewrite->drafts; at; at = at->next) {
+    for (const struct fc_group_draft *at = rewrite->drafts; at; at = at->next)
         count += at->is_changed ? at->group.key_count - 1 : 0;
-    }
-    if (count == 0) {
+    if (count == 0)
         return FC_OK;
-    }
     search.keys = calloc(count, sizeof *search.keys);
-    if (!search.keys) {
+    if (!search.keys)
         return FC_E_NOMEM;
-    }
-    for (const struct fc_group_draft *at = rewrite->drafts; at; at = at->next) {
-        for (size_t i = 1; at->is_changed && i < at->group.key_count; i++) {
+    for (const struct fc_group_draft *at = rewrite->drafts; at; at = at->next)
+        for (size_t i = 1; at->is_changed && i < at->group.key_count; i++)
             search.keys[search.unused_count++] = at->group.keys[i];
-        }
-    }
     enum fc_err err = run(&search);
     qsort(search.keys, search.unused_count, sizeof *search.keys, by_bytes);
-    for (struct fc_group_draft *at = rewrite->drafts; at && err == FC_OK; at = at->next) {
-        if (at->is_changed && !search.is_incomplete) {
+    for (struct fc_group_draft *at = rewrite->drafts; at && err == FC_OK; at = at->next)
+        if (at->is_changed && !search.is_incomplete)
             drop(&at->group, &search);
-        }
-    }
     fc_wipe(search.keys, count * sizeof *search.keys);
     free(search.keys);
     return err;
@@ -113,9 +104,8 @@ enum fc_err fc_rewrite_group_has_offers(struct fc_rewrite *rewrite,
         .unused_count = group->key_count,
         .stop_at = group->key_count - 1,
     };
-    if (!search.keys) {
+    if (!search.keys)
         return FC_E_NOMEM;
-    }
     memcpy(search.keys, group->keys, bytes);
     enum fc_err err = run(&search);
     *has_offers = search.is_incomplete || search.unused_count < group->key_count;

@@ -28,9 +28,8 @@ static enum fc_err look_up(struct fc_rewrite *rewrite, struct target *target)
     enum fc_err err = fc_group_owner_entry(owner, &target->op->key_hash, &entry);
     target->is_public = err == FC_OK;
     target->status = target->is_public ? entry.status : 0;
-    if ((err != FC_OK && err != FC_E_MISSING) || !owner->has_index || owner->locked != FC_OK) {
+    if ((err != FC_OK && err != FC_E_MISSING) || !owner->has_index || owner->locked != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
-    }
     if (fc_restricted_kind(target->op->key) == FC_RESTRICTED_OFFER && !rewrite->forces) {
         target->is_public = false; /* it is named by the key of its encrypted entry */
         memcpy(target->id.text, target->op->key.data, target->op->key.len);
@@ -40,12 +39,10 @@ static enum fc_err look_up(struct fc_rewrite *rewrite, struct target *target)
     struct fc_hash stored = fc_key_hash(fc_span_str(target->id.text));
     err = fc_group_owner_open_offer(owner, &stored, &target->opened, &target->group);
     target->is_restricted = err != FC_E_MISSING;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         target->status = target->opened.offer.status;
-    }
-    if (err == FC_E_AGAIN && !fc_restricted_is(target->op->key)) {
+    if (err == FC_E_AGAIN && !fc_restricted_is(target->op->key))
         return refuse(rewrite, err, "the restricted offer has not arrived from peers yet");
-    }
     return fc_group_error_is_fatal(err) ? err : FC_OK;
 }
 
@@ -53,9 +50,8 @@ static enum fc_err check_confirmed(const struct fc_rewrite *rewrite)
 {
     const struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_home *home = owner->context.home;
-    if (!home || fc_mark_find(home, FC_MARK_UNCONFIRMED, owner->participant.b) == FC_E_MISSING) {
+    if (!home || fc_mark_find(home, FC_MARK_UNCONFIRMED, owner->participant.b) == FC_E_MISSING)
         return FC_OK;
-    }
     return refuse(rewrite, FC_E_DENIED,
                   "a recovery may have put a removed member back into the participant's groups: "
                   "the node's operator must check them, and then run fedcat group confirm");
@@ -99,13 +95,11 @@ static enum fc_err delete_part(void *ctx, struct fc_span key)
         skips = fc_hash_eq(&author->ops[i].key_hash, &real) ||
                 fc_hash_eq(&author->ops[i].key_hash, &stored);
     }
-    for (uint32_t i = 0; i < rewrite->out->op_count && !skips; i++) {
+    for (uint32_t i = 0; i < rewrite->out->op_count && !skips; i++)
         skips = fc_hash_eq(&rewrite->out->ops[i].key_hash, &stored);
-    }
     enum fc_err err = skips ? FC_E_MISSING : fc_group_owner_entry(&rewrite->owner, &stored, &entry);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
-    }
     rewrite->out->extra_count++;
     return fc_rewrite_delete(rewrite, fc_span_str(id.text));
 }
@@ -114,9 +108,8 @@ static enum fc_err delete_restricted(struct fc_rewrite *rewrite, const struct ta
 {
     enum fc_err err = fc_rewrite_delete(rewrite, fc_span_str(target->id.text));
     const struct fc_restricted_offer *offer = &target->opened.offer;
-    if (err == FC_OK && target->group && !fc_part_is(offer->key)) {
+    if (err == FC_OK && target->group && !fc_part_is(offer->key))
         err = fc_part_named(offer->key, offer->document, delete_part, rewrite);
-    }
     return err;
 }
 
@@ -131,9 +124,8 @@ static enum fc_err put_restricted(struct fc_rewrite *rewrite, const struct targe
                                   const struct fc_group_draft *draft)
 {
     const struct fc_op *op = target->op;
-    if (!target->content || target->content->compressed) {
+    if (!target->content || target->content->compressed)
         return FC_E_ARG;
-    }
     struct fc_restricted_offer offer = {op->key, op->media_type, status_of_put(rewrite, target),
                                         target->content->bytes};
     bool is_same = target->group && strcmp(target->group, draft->group.name) == 0 &&
@@ -160,9 +152,8 @@ static enum fc_err put_public(struct fc_rewrite *rewrite, const struct target *t
             "show it to everybody",
             owner->has_index ? "import" : "new --replace --discard-groups");
     }
-    if (!target->is_restricted) {
+    if (!target->is_restricted)
         return fc_rewrite_keep(rewrite, &op, target->content);
-    }
     if (!is_meant) {
         return refuse(rewrite, FC_E_DENIED,
                       "the offer is restricted now: name its group with --for, or say --public to "
@@ -182,9 +173,8 @@ static enum fc_err set_status(struct fc_rewrite *rewrite, const struct target *t
         return refuse(rewrite, FC_E_DENIED,
                       "the restricted offer cannot be opened: publish it again, or delete it");
     }
-    if (offer.status == target->op->status) {
+    if (offer.status == target->op->status)
         return FC_OK;
-    }
     offer.status = target->op->status;
     enum fc_err err = check_confirmed(rewrite);
     err = err == FC_OK ? fc_rewrite_use_group(rewrite, target->group, &draft) : err;
@@ -195,9 +185,8 @@ static enum fc_err delete_or_set_status(struct fc_rewrite *rewrite, const struct
 {
     const struct fc_op *op = target->op;
     enum fc_err err = target->is_public ? fc_rewrite_keep(rewrite, op, NULL) : FC_OK;
-    if (err != FC_OK || !target->is_restricted) {
+    if (err != FC_OK || !target->is_restricted)
         return err;
-    }
     return op->kind == FC_OP_DELETE ? delete_restricted(rewrite, target)
                                     : set_status(rewrite, target);
 }
@@ -236,9 +225,8 @@ static enum fc_err open_group(struct fc_rewrite *rewrite, const char *name,
         err = fc_restricted_check_allowed(&rewrite->owner.context);
         err = err == FC_OK ? check_confirmed(rewrite) : err;
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     return rewrite->puts ? fc_rewrite_use_group(rewrite, name, draft) : check_group(rewrite, name);
 }
 
@@ -250,16 +238,14 @@ static enum fc_err change(struct fc_rewrite *rewrite, struct target *target,
     const bool is_put = target->op->kind == FC_OP_PUT;
     const bool needs_entry = !is_put || request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
     const bool may_read = request->asker >= FC_ASKER_OWNER;
-    if (!may_read && !is_put) {
+    if (!may_read && !is_put)
         target->is_restricted = false;
-    }
     if (needs_entry && !target->is_public && !(target->is_restricted && may_read)) {
         enum fc_err err = fc_group_owner_require(&rewrite->owner);
         return err == FC_OK ? FC_E_MISSING : err;
     }
-    if (!is_put) {
+    if (!is_put)
         return delete_or_set_status(rewrite, target);
-    }
     const bool stays = draft && target->group && strcmp(target->group, draft->group.name) == 0;
     if (target->is_restricted && !may_read && fc_audience_is_set(&request->audience) && !stays) {
         return refuse(rewrite, FC_E_DENIED,
@@ -268,9 +254,8 @@ static enum fc_err change(struct fc_rewrite *rewrite, struct target *target,
     if (needs_entry && !fc_audience_is_set(&request->audience) && !target->is_public &&
         target->group) {
         enum fc_err err = open_group(rewrite, target->group, &draft);
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
     }
     return draft ? put_restricted(rewrite, target, draft) : put_public(rewrite, target);
 }

@@ -46,17 +46,15 @@ enum fc_err fc_group_owner_fail(const struct fc_group_owner *owner, enum fc_err 
     vsnprintf(text, owner->context.text_bytes, format, arguments);
     va_end(arguments);
     /* A text that was cut inside a character would make the response malformed. */
-    for (size_t len = strlen(text); !fc_utf8_valid(fc_span(text, len));) {
+    for (size_t len = strlen(text); !fc_utf8_valid(fc_span(text, len));)
         text[--len] = '\0';
-    }
     return err;
 }
 
 enum fc_err fc_group_owner_require(const struct fc_group_owner *owner)
 {
-    if (owner->locked == FC_OK) {
+    if (owner->locked == FC_OK)
         return FC_OK;
-    }
     if (owner->locked == FC_E_AGAIN) {
         return fc_group_owner_fail(owner, FC_E_AGAIN,
                                    "the participant's groups have not arrived from peers yet");
@@ -107,9 +105,8 @@ static enum fc_err read_stored(const struct fc_group_owner *owner, const struct 
     struct fc_replica *replica = owner->context.replica;
     struct fc_entry entry;
     enum fc_err err = fc_replica_entry(replica, &owner->participant, key_hash, &out->row, &entry);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     out->place = (struct fc_restricted_place){owner->participant, entry.key};
     err = fc_replica_content(replica, &owner->participant, key_hash, &out->document);
     return err == FC_E_MISSING ? FC_E_AGAIN : err;
@@ -127,9 +124,8 @@ static enum fc_err recover_with_others(struct fc_group_owner *owner, const struc
     const struct fc_home *home = owner->context.home;
     if (!owner->has_others && home) {
         owner->has_others = true;
-        if (fc_reading_keys_load(home, &owner->participant, &owner->others) == FC_E_NOMEM) {
+        if (fc_reading_keys_load(home, &owner->participant, &owner->others) == FC_E_NOMEM)
             return FC_E_NOMEM;
-        }
     }
     enum fc_err err = FC_E_DENIED;
     for (size_t i = 0; i < owner->others.count && err == FC_E_DENIED; i++) {
@@ -165,18 +161,16 @@ enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *
 {
     *out = (struct fc_restricted_group){0};
     enum fc_err err = fc_group_owner_require(owner);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
     err = owner->has_index ? fc_group_owner_load(owner, &key_hash, out, is_stale) : FC_E_MISSING;
     if (err == FC_E_MISSING) {
         return fc_group_owner_fail(owner, FC_E_ARG,
                                    "there is no group \"%.128s\": see fedcat group list", name);
     }
-    if (err == FC_OK || fc_group_error_is_fatal(err)) {
+    if (err == FC_OK || fc_group_error_is_fatal(err))
         return err;
-    }
     return fc_group_owner_fail(owner, err == FC_E_AGAIN ? err : FC_E_DENIED,
                                "cannot open the group \"%.128s\": %s", name,
                                err == FC_E_DENIED  ? "its reading key is not on this node"
@@ -191,9 +185,8 @@ enum fc_err fc_group_owner_open(const struct fc_group_context *context,
     struct fc_entry entry;
     *out = (struct fc_group_owner){.context = *context, .participant = *participant};
     enum fc_err err = fc_group_owner_entry(out, &key_hash, &entry);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
-    }
     out->has_index = true;
     err = fc_group_owner_find_key(out);
     out->locked =
@@ -205,9 +198,8 @@ void fc_group_owner_finish(struct fc_group_owner *owner)
 {
     fc_restricted_group_finish(&owner->index);
     fc_reading_keys_finish(&owner->others);
-    if (owner->ring) {
+    if (owner->ring)
         fc_wipe(owner->ring, owner->ring_count * sizeof *owner->ring);
-    }
     free(owner->ring);
     fc_home_names_free(owner->ring_names, owner->ring_count);
     fc_wipe(owner, sizeof *owner);
@@ -250,13 +242,11 @@ static enum fc_err remember_more(struct fc_group_owner *owner)
         bool is_stale;
         const struct fc_hash *key_hash = &owner->index.members[owner->ring_groups++].participant;
         enum fc_err err = fc_group_owner_load(owner, key_hash, &group, &is_stale);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_group_owner_remember(owner, &group);
-        }
         fc_restricted_group_finish(&group);
-        if (fc_group_error_is_fatal(err) || err == FC_E_AGAIN) {
+        if (fc_group_error_is_fatal(err) || err == FC_E_AGAIN)
             return err;
-        }
     }
     return FC_OK;
 }
@@ -273,12 +263,10 @@ enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner, const struct
                   : fc_restricted_offer_open(fc_buf_span(&stored.document), &stored.place,
                                              owner->ring + tried, owner->ring_count - tried, out,
                                              NULL);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             *group = owner->ring_names[tried + out->key_index];
-        }
-        if (err != FC_E_DENIED || owner->ring_groups >= owner->index.member_count) {
+        if (err != FC_E_DENIED || owner->ring_groups >= owner->index.member_count)
             break;
-        }
         tried = owner->ring_count;
         err = remember_more(owner);
     }

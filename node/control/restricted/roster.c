@@ -21,12 +21,10 @@ const char *fc_reader_state_name(enum fc_reader_state state)
 
 static enum fc_reader_state standing(const struct fc_participant *member, uint64_t now_ms)
 {
-    if (member->revocation) {
+    if (member->revocation)
         return FC_READER_REVOKED;
-    }
-    if (member->contested || member->recovery_frozen) {
+    if (member->contested || member->recovery_frozen)
         return FC_READER_CONTESTED;
-    }
     return now_ms > member->certificate->certificate.not_after_ms ? FC_READER_EXPIRED
                                                                   : FC_READER_READS;
 }
@@ -44,9 +42,8 @@ enum fc_err fc_roster_published_key(struct fc_replica *replica, const struct fc_
         err = fc_replica_content(replica, participant, &key_hash, &bytes);
         err = err == FC_E_MISSING ? FC_E_AGAIN : err;
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_reading_key_entry_parse(fc_buf_span(&bytes), key, NULL);
-    }
     fc_buf_finish(&bytes);
     return err;
 }
@@ -95,14 +92,12 @@ static int by_id(const void *a, const void *b)
 static enum fc_err list_rows(struct fc_roster *roster)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(roster->replica);
-    if (roster->rows) {
+    if (roster->rows)
         return FC_OK;
-    }
     size_t count = fc_ledger_participant_count(ledger);
     roster->rows = calloc(count + 1, sizeof *roster->rows);
-    if (!roster->rows) {
+    if (!roster->rows)
         return FC_E_NOMEM;
-    }
     for (size_t i = 0; i < count; i++) {
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
@@ -115,13 +110,11 @@ static enum fc_err list_rows(struct fc_roster *roster)
 
 static enum fc_err load_row(const struct fc_roster *roster, struct fc_roster_row *row)
 {
-    if (row->is_loaded || row->state != FC_READER_READS) {
+    if (row->is_loaded || row->state != FC_READER_READS)
         return FC_OK;
-    }
     enum fc_err err = fc_roster_published_key(roster->replica, &row->participant, &row->key);
-    if (err == FC_E_NOMEM || err == FC_E_IO) {
+    if (err == FC_E_NOMEM || err == FC_E_IO)
         return err;
-    }
     row->is_loaded = true;
     row->state = err == FC_OK ? FC_READER_READS : FC_READER_NO_KEY;
     return FC_OK;
@@ -152,9 +145,8 @@ struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *
 
 void fc_roster_sort(struct fc_restricted_group *group)
 {
-    if (group->member_count > 1) {
+    if (group->member_count > 1)
         qsort(group->members, group->member_count, sizeof *group->members, by_id);
-    }
 }
 
 /* The built-in group lists only those who can read. */
@@ -199,9 +191,8 @@ enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *pro
             member->reading_key = key;
         }
     }
-    if (err == FC_OK && strcmp(group->name, FC_GROUP_OF_MEMBERS) == 0) {
+    if (err == FC_OK && strcmp(group->name, FC_GROUP_OF_MEMBERS) == 0)
         err = list_readers(roster, provider, group, &grew);
-    }
     *change = shrank ? FC_ROSTER_SHRANK : grew ? FC_ROSTER_GREW : FC_ROSTER_SAME;
     return err;
 }

@@ -15,9 +15,8 @@ bool fc_page_room(struct fc_page *page)
 enum fc_err fc_page_end(struct fc_page *page, enum fc_err err)
 {
     struct fc_buf *body = &page->call->body;
-    if (err == FC_OK || err == FC_E_AGAIN) {
+    if (err == FC_OK || err == FC_E_AGAIN)
         err = fc_buf_check(&page->items);
-    }
     if (err == FC_OK) {
         fc_pack_array(body, 2);
         fc_pack_array(body, page->count);

@@ -22,12 +22,10 @@ static enum fc_err note_head(void *ctx, struct fc_span bytes, struct fc_span ops
     struct fc_head head;
     (void)ops;
     enum fc_err err = fc_record_parse(bytes, &record);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_head_parse(&record, &head);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_feed_times_add(ctx, head.version, head.time_ms);
-    }
     return err;
 }
 

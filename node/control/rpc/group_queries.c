@@ -12,9 +12,8 @@ static enum fc_err begin(struct fc_call *call, const struct fc_hash *participant
 {
     *owner = (struct fc_group_owner){0};
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_group_owner_open(FC_CALL_GROUP_CONTEXT(call), participant, owner);
-    }
     return err == FC_OK ? fc_group_owner_require(owner) : err;
 }
 
@@ -24,9 +23,8 @@ static enum fc_err put_offer(struct fc_group_owner *owner, const struct fc_entry
     struct fc_restricted_opened opened;
     const char *group = NULL;
     enum fc_err err = fc_group_owner_open_offer(owner, &stored->key_hash, &opened, &group);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     struct fc_own_offer offer = {
         .entry = {owner->participant, *stored,
                   fc_replica_hidden(owner->context.replica, &owner->participant, stored->version)},
@@ -66,12 +64,10 @@ static enum fc_err add_listed(struct listing *listing, const struct fc_entry *st
 
 static const char *explain_unopened(enum fc_err err)
 {
-    if (err == FC_E_AGAIN) {
+    if (err == FC_E_AGAIN)
         return "the offer or its group has not arrived from peers yet: export again later";
-    }
-    if (err == FC_E_WITHHELD) {
+    if (err == FC_E_WITHHELD)
         return "the offer was taken down or hidden: ask the governors to lift that";
-    }
     return err == FC_E_DENIED ? "no key on this node opens the offer: add an earlier reading key "
                                 "with fedcat reading-key import, or delete the offer"
                               : "the offer is damaged: publish it again, or delete it";
@@ -109,16 +105,14 @@ static enum fc_err collect_offer(void *ctx, const struct fc_entry *entry)
 {
     enum { ENTRIES_PER_PASS = 1024 };
     struct listing *listing = ctx;
-    if (fc_restricted_kind(entry->key) != FC_RESTRICTED_OFFER) {
+    if (fc_restricted_kind(entry->key) != FC_RESTRICTED_OFFER)
         return FC_OK;
-    }
     if (listing->count == ENTRIES_PER_PASS) {
         listing->has_more = true;
         return FC_E_CLOSED;
     }
-    if (!fc_list_room_of(listing->entries, listing->count)) {
+    if (!fc_list_room_of(listing->entries, listing->count))
         return FC_E_NOMEM;
-    }
     listing->entries[listing->count++] = *entry;
     return FC_OK;
 }
@@ -172,9 +166,8 @@ enum fc_err fc_service_own_export(struct fc_call *call)
     struct fc_hash after, participant = fc_message_get_hash(&call->in);
     bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
     enum fc_err err = begin(call, &participant, &listing.owner);
-    for (listing.has_more = true; listing.has_more && err == FC_OK; has_after = true) {
+    for (listing.has_more = true; listing.has_more && err == FC_OK; has_after = true)
         err = list_some(&listing, &after, has_after);
-    }
     fc_pack_array(&call->body, 5);
     fc_pack_bin(&call->body, fc_buf_span(&listing.page.items));
     fc_pack_uint(&call->body, listing.page.count);
@@ -198,9 +191,8 @@ enum fc_err fc_service_own_offer(struct fc_call *call)
         struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
         err = owner.has_index ? fc_group_owner_entry(&owner, &stored, &entry) : FC_E_MISSING;
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = put_offer(&owner, &entry, true, &call->body);
-    }
     fc_group_owner_finish(&owner);
     return err;
 }
@@ -223,9 +215,8 @@ enum fc_err fc_service_groups(struct fc_call *call)
         struct fc_restricted_group group;
         bool is_stale;
         err = fc_group_owner_load(&owner, &owner.index.members[i].participant, &group, &is_stale);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             memcpy(names[count++], group.name, sizeof *names);
-        }
         err = fc_group_error_is_fatal(err) || err == FC_E_AGAIN ? err : FC_OK;
         fc_restricted_group_finish(&group);
     }
@@ -233,9 +224,8 @@ enum fc_err fc_service_groups(struct fc_call *call)
         qsort(names, count, sizeof *names, by_name);
         fc_pack_array(&call->body, 1);
         fc_pack_array(&call->body, count);
-        for (uint32_t i = 0; i < count; i++) {
+        for (uint32_t i = 0; i < count; i++)
             fc_pack_str(&call->body, fc_span_str(names[i]));
-        }
     }
     free(names);
     fc_group_owner_finish(&owner);
@@ -274,11 +264,10 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
     size_t total = is_built_in ? fc_ledger_participant_count(ledger) : group->member_count;
     for (size_t i = 0; i < total && err == FC_OK; i++) {
         struct fc_participant member = {0};
-        if (is_built_in) {
+        if (is_built_in)
             fc_ledger_participant_at(ledger, i, &member);
-        } else {
+        else
             member.id = group->members[i].participant;
-        }
         if (!member.revocation && !fc_hash_eq(&member.id, provider)) {
             err = put_member(&roster, group, &member.id, &items);
             count++;
@@ -302,16 +291,14 @@ enum fc_err fc_service_group(struct fc_call *call)
     char *name = (char *)fc_span_dup(fc_unpack_str(&call->in, FC_TEXT_BYTES_MAX));
     bool is_stale, is_built_in = name && strcmp(name, FC_GROUP_OF_MEMBERS) == 0;
     enum fc_err err = begin(call, &participant, &owner);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = name ? fc_group_owner_load_named(&owner, name, &group, &is_stale) : FC_E_NOMEM;
-    }
     if (err == FC_E_ARG && is_built_in) { /* it has not been used yet */
         call->text[0] = '\0';
         err = FC_OK;
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = put_members(call, &participant, &group, is_built_in);
-    }
     free(name);
     fc_restricted_group_finish(&group);
     fc_group_owner_finish(&owner);

@@ -75,15 +75,12 @@ enum fc_err fc_service_stale_groups(struct fc_call *call)
     struct survey survey = {.call = call,
                             .roster = {.replica = call->replica, .now_ms = call->now_ms}};
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && call->service->home) {
+    if (err == FC_OK && call->service->home)
         err = fc_group_indexes(call->replica, add_provider, &survey.providers);
-    }
-    if (err == FC_OK && survey.providers.len > 0) {
+    if (err == FC_OK && survey.providers.len > 0)
         err = fc_key_set_load(call->service->home, FC_KEY_FEED, &survey.feed_keys);
-    }
-    for (size_t at = 0; at < survey.providers.len && err == FC_OK; at += sizeof(struct fc_hash)) {
+    for (size_t at = 0; at < survey.providers.len && err == FC_OK; at += sizeof(struct fc_hash))
         err = examine(&survey, (const void *)(survey.providers.data + at));
-    }
     fc_pack_array(&call->body, survey.count);
     fc_buf_append(&call->body, survey.items.data, survey.items.len);
     err = err == FC_OK ? fc_buf_check(&survey.items) : err;

@@ -28,18 +28,16 @@ struct fc_hash fc_message_get_hash(struct fc_unpack *in)
 
 void fc_message_put_hash_or_nil(struct fc_buf *out, const struct fc_hash *hash)
 {
-    if (hash) {
+    if (hash)
         fc_message_put_hash(out, hash);
-    } else {
+    else
         fc_pack_nil(out);
-    }
 }
 
 bool fc_message_get_hash_or_nil(struct fc_unpack *in, struct fc_hash *hash)
 {
-    if (fc_unpack_nil(in)) {
+    if (fc_unpack_nil(in))
         return false;
-    }
     *hash = fc_message_get_hash(in);
     return true;
 }
@@ -92,9 +90,8 @@ static const struct fc_member entry[] = {FIXED(participant),
 
 void fc_message_put_entry(struct fc_buf *out, const struct fc_message_entry *in)
 {
-    if (in->opened) {
+    if (in->opened)
         fc_pack_array(out, 1);
-    }
     fc_fields_pack(out, entry, in);
 }
 
@@ -103,9 +100,8 @@ void fc_message_get_entry(struct fc_unpack *in, struct fc_message_entry *out)
     struct fc_unpack inside = *in;
     fc_unpack_array(&inside, 1, 1);
     *out = (struct fc_message_entry){.opened = inside.err == FC_OK};
-    if (out->opened) {
+    if (out->opened)
         *in = inside;
-    }
     fc_fields_unpack(in, entry, out);
 }
 
@@ -146,9 +142,8 @@ void fc_message_get_op(struct fc_unpack *in, struct fc_op *out)
     *out = (struct fc_op){0};
     fc_fields_unpack(in, op, out);
     out->key_hash = fc_key_hash(out->key);
-    if (out->kind == 0 || out->key.len == 0) {
+    if (out->kind == 0 || out->key.len == 0)
         fc_unpack_fail(in, FC_E_FORMAT);
-    }
 }
 
 #define OF fc_content
@@ -159,9 +154,8 @@ static const struct fc_member content[] = {
 void fc_message_put_contents(struct fc_buf *out, const struct fc_content *contents, uint32_t count)
 {
     fc_pack_array(out, count);
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count; i++)
         fc_fields_pack(out, content, &contents[i]);
-    }
 }
 
 enum fc_err fc_message_get_contents(struct fc_unpack *in, struct fc_content **contents,
@@ -170,12 +164,10 @@ enum fc_err fc_message_get_contents(struct fc_unpack *in, struct fc_content **co
     /* The header's count was held against the bytes that are left, so it bounds the memory. */
     *count = fc_unpack_array(in, 0, FC_OPS_MAX);
     *contents = calloc(*count ? *count : 1, sizeof **contents);
-    if (!*contents) {
+    if (!*contents)
         return FC_E_NOMEM;
-    }
-    for (uint32_t i = 0; i < *count && in->err == FC_OK; i++) {
+    for (uint32_t i = 0; i < *count && in->err == FC_OK; i++)
         fc_fields_unpack(in, content, &(*contents)[i]);
-    }
     return FC_OK;
 }
 
@@ -224,18 +216,16 @@ static void put_witnesses(struct fc_buf *out, const void *member)
 {
     const struct fc_message_status *status = member;
     fc_pack_array(out, status->witness_count);
-    for (uint32_t i = 0; i < status->witness_count; i++) {
+    for (uint32_t i = 0; i < status->witness_count; i++)
         fc_fields_pack(out, witness, &status->witnesses[i]);
-    }
 }
 
 static void get_witnesses(struct fc_unpack *in, void *member)
 {
     struct fc_message_status *status = member;
     status->witness_count = fc_unpack_array(in, 0, FC_MESSAGE_WITNESSES_MAX);
-    for (uint32_t i = 0; i < status->witness_count; i++) {
+    for (uint32_t i = 0; i < status->witness_count; i++)
         fc_fields_unpack(in, witness, &status->witnesses[i]);
-    }
 }
 
 #define OF fc_message_ending
@@ -247,18 +237,16 @@ static void put_endings(struct fc_buf *out, const void *member)
 {
     const struct fc_message_status *status = member;
     fc_pack_array(out, status->ending_count);
-    for (uint32_t i = 0; i < status->ending_count; i++) {
+    for (uint32_t i = 0; i < status->ending_count; i++)
         fc_fields_pack(out, ending, &status->endings[i]);
-    }
 }
 
 static void get_endings(struct fc_unpack *in, void *member)
 {
     struct fc_message_status *status = member;
     status->ending_count = fc_unpack_array(in, 0, FC_MESSAGE_ENDINGS_MAX);
-    for (uint32_t i = 0; i < status->ending_count; i++) {
+    for (uint32_t i = 0; i < status->ending_count; i++)
         fc_fields_unpack(in, ending, &status->endings[i]);
-    }
 }
 
 #define OF fc_message_status
@@ -349,9 +337,8 @@ enum fc_err fc_message_participant_of(struct fc_replica *replica, const struct f
         .contested = from->contested,
         .unsettled = from->unsettled,
     };
-    if (from->revocation) {
+    if (from->revocation)
         out->revoked = from->revocation->revocation.mode;
-    }
     enum fc_err err = fc_replica_feed(replica, &from->id, &out->feed);
     if (err == FC_E_MISSING) {
         out->feed = (struct fc_feed){.participant = from->id};

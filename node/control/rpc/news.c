@@ -50,9 +50,8 @@ static enum fc_err match(struct news *news)
         fc_hex(news->entries[i].key_hash.b, 32, digits);
         err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL, fc_span_str(digits));
     }
-    if (err == FC_OK && news->count > 0) {
+    if (err == FC_OK && news->count > 0)
         err = fc_query_run(news->call->replica, &query, &result);
-    }
     for (uint32_t i = 0; err == FC_OK && i < news->count; i++) {
         const struct fc_hash *participant = &news->entries[i].participant;
         const struct fc_hash *key_hash = &news->entries[i].key_hash;
@@ -101,9 +100,8 @@ static bool will_be_judged(const struct news *news, const struct fc_news *one)
 static bool must_wait(const struct news *news, const struct fc_news *one)
 {
     const bool recent = one->accepted_ms + CONTENT_WAIT_MS > news->call->now_ms;
-    if (one->entry.state == FC_CONTENT_MISSING) {
+    if (one->entry.state == FC_CONTENT_MISSING)
         return recent;
-    }
     return awaits_verdict(news, one) && (recent || will_be_judged(news, one));
 }
 
@@ -125,9 +123,8 @@ static bool asks_for_pending(const struct fc_query *query)
 static enum fc_err look_at(void *ctx, const struct fc_news *one)
 {
     struct news *news = ctx;
-    if (!fc_restricted_is(one->entry.key) && must_wait(news, one)) {
+    if (!fc_restricted_is(one->entry.key) && must_wait(news, one))
         return FC_E_CLOSED; /* stop here until it has its content and its verdict */
-    }
     if (news->looked_at++ == LOOKED_AT) {
         news->more = true;
         return FC_E_CLOSED;
@@ -170,9 +167,8 @@ enum fc_err fc_service_news(struct fc_call *call)
     struct fc_arrival_mark now = fc_replica_arrival_mark(call->replica);
     uint64_t epoch;
     enum fc_err err = read_question(&news, &epoch);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     if (epoch == now.epoch && fc_replica_index_state(call->replica) != FC_INDEX_READY) {
         news.more = false; /* index being rebuilt: report these once it is searchable */
     } else if (epoch == now.epoch) {

@@ -10,17 +10,14 @@ enum fc_err fc_service_scrub(struct fc_call *call)
     const struct fc_service *service = call->service;
     uint64_t ticket = fc_unpack_uint(&call->in, UINT64_MAX);
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
-    if (service->scrub) {
+    if (service->scrub)
         err = service->scrub(service->scrub_ctx, &ticket);
-    } else if (fc_scrub_needed(call->replica)) {
+    else if (fc_scrub_needed(call->replica))
         err = fc_scrub_run(call->replica);
-    }
-    if (err == FC_OK && !service->scrub && service->private_views) {
+    if (err == FC_OK && !service->scrub && service->private_views)
         err = fc_private_views_scrub(service->private_views);
-    }
     if (err != FC_OK && err != FC_E_AGAIN) {
         snprintf(call->text, sizeof call->text, "%s",
                  err == FC_E_MISSING ? "the node was restarted meanwhile"

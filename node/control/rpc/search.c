@@ -47,9 +47,8 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
     fc_pack_uint(out, (uint64_t)hit->provider_from);
     fc_pack_uint(out, (uint64_t)hit->country_from);
     fc_pack_str(out, hit->member);
-    if (!standing) {
+    if (!standing)
         return;
-    }
     fc_pack_uint(out, hit->partial);
     fc_pack_array(out, hit->other_count);
     for (uint32_t i = 0; i < hit->other_count; i++) {
@@ -58,21 +57,17 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
         fc_message_put_hash(out, &hit->others[i].key_hash);
         fc_pack_str(out, hit->others[i].key);
         fc_pack_str(out, hit->others[i].member);
-        if (hit->others[i].view > 0) {
+        if (hit->others[i].view > 0)
             fc_pack_uint(out, hit->others[i].view);
-        }
     }
     fc_pack_uint(out, hit->valid_until_ms);
     fc_pack_uint(out, (uint64_t)*standing);
-    if (explained) {
+    if (explained)
         fc_reasons_pack(out, hit->reasons, hit->reason_count);
-    }
-    if (judged) {
+    if (judged)
         fc_pack_uint(out, hit->verdict);
-    }
-    if (opened) {
+    if (opened)
         fc_pack_uint(out, hit->view);
-    }
 }
 
 static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet)
@@ -100,17 +95,14 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
     fc_pack_uint(out, result->entries);
     fc_pack_uint(out, result->as_of_ms);
     fc_pack_array(out, result->hit_count);
-    for (uint32_t i = 0; i < result->hit_count; i++) {
+    for (uint32_t i = 0; i < result->hit_count; i++)
         put_hit(out, &result->hits[i], standings ? &standings[i] : NULL, explained);
-    }
     fc_pack_array(out, result->facet_count);
-    for (uint32_t i = 0; i < result->facet_count; i++) {
+    for (uint32_t i = 0; i < result->facet_count; i++)
         put_facet(out, &result->facets[i]);
-    }
     fc_pack_str(out, result->next);
-    if (!standings) {
+    if (!standings)
         return;
-    }
     fc_pack_array(out, result->also_count);
     for (uint32_t i = 0; i < result->also_count; i++) {
         fc_pack_array(out, 3);
@@ -134,9 +126,8 @@ static enum fc_err explain_index(struct fc_call *call)
 {
     struct fc_index_progress at;
     enum fc_err err = fc_replica_index_progress(call->replica, &at);
-    if (err != FC_OK || !call->service->core) {
+    if (err != FC_OK || !call->service->core)
         return err == FC_OK ? FC_E_MISSING : err;
-    }
     snprintf(call->text, sizeof call->text,
              "the search index is being rebuilt, %" PRIu64 " of %" PRIu64
              " entries so far: try again later",
@@ -155,9 +146,8 @@ static void explain(struct fc_call *call, enum fc_err err)
     } else if (err == FC_E_FORMAT) {
         text = "invalid search cursor";
     }
-    if (text) {
+    if (text)
         snprintf(call->text, sizeof call->text, "%s", text);
-    }
 }
 
 static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool whole,
@@ -168,22 +158,18 @@ static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool 
     enum fc_err err = fc_query_has_field(query, FC_QUERY_CONFORMS)
                           ? fc_service_judge_pending(call->service)
                           : FC_OK;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_query_run_with(call->replica, call->views, call->view_count, query, &result);
-    }
-    if (err == FC_E_MISSING) {
+    if (err == FC_E_MISSING)
         err = explain_index(call);
-    }
     if (err != FC_OK) {
         explain(call, err);
         return err;
     }
-    if (whole) {
+    if (whole)
         err = fc_signature_of_hits(call->replica, call->views, result, call->now_ms, standings);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         put_result(&call->body, result, whole ? standings : NULL, explained);
-    }
     fc_query_result_destroy(result);
     return err;
 }
@@ -228,31 +214,25 @@ enum fc_err fc_service_ask(struct fc_call *call)
     struct fc_span language = fc_unpack_str(&call->in, sizeof query.language - 1);
     uint32_t declined = fc_unpack_array(&call->in, 0, FC_QUERY_DECLINED_MAX);
     enum fc_err err = call->in.err;
-    for (uint32_t i = 0; i < declined && err == FC_OK; i++) {
+    for (uint32_t i = 0; i < declined && err == FC_OK; i++)
         err = fc_query_decline(&query, fc_unpack_str(&call->in, FC_QUERY_TEXT_BYTES_MAX));
-    }
     bool explained = call->arguments > 8 && fc_unpack_uint(&call->in, 1) == 1;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = parse(call, &query, text);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
-    if (language.len > 0) {
+    if (language.len > 0)
         memcpy(query.language, language.data, language.len);
-    }
-    if (demanded) {
+    if (demanded)
         fc_query_demand(&query);
-    }
     return run(call, &query, true, explained);
 }
 
 static void show_progress(void *ctx, const struct fc_index_progress *at)
 {
     const struct fc_service *service = ctx;
-    if (service->progress) {
+    if (service->progress)
         service->progress(service->progress_ctx, at->done, at->total);
-    }
 }
 
 /* A running node is told to make it, and does so a part at a time. */
@@ -262,9 +242,8 @@ static enum fc_err make_index(struct fc_call *call)
     bool running = call->service->core != NULL;
     enum fc_err err = running ? fc_replica_index_renew(call->replica)
                               : fc_replica_reindex(call->replica, show_progress, call->service);
-    if (err == FC_OK && views) {
+    if (err == FC_OK && views)
         err = fc_private_views_reindex(views);
-    }
     return err == FC_OK && views && !running ? fc_private_views_catch_up(views) : err;
 }
 
@@ -285,19 +264,15 @@ enum fc_err fc_service_reindex(struct fc_call *call)
     struct fc_digest digest;
     bool only_asks = call->arguments > 0 && fc_unpack_uint(&call->in, 1) == 1;
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
-    if (only_asks) {
+    if (only_asks)
         return tell_renewal(call);
-    }
-    if (fc_replica_writing(call->replica)) {
+    if (fc_replica_writing(call->replica))
         return FC_E_AGAIN;
-    }
     err = make_index(call);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_digest(call->replica, &digest);
-    }
     if (err == FC_OK) {
         fc_pack_array(&call->body, 1);
         fc_pack_uint(&call->body, digest.entries);

@@ -27,9 +27,8 @@ static enum fc_err found(void *ctx, const struct fc_hash *participant, struct fc
 
 static enum fc_err look_up(struct search search, const char *key)
 {
-    if (strlen(key) > FC_KEY_BYTES_MAX) {
+    if (strlen(key) > FC_KEY_BYTES_MAX)
         return FC_OK;
-    }
     return search.store->entries(search.store->ctx, fc_span_str(key), found, &search);
 }
 
@@ -39,9 +38,8 @@ enum fc_err fc_signature_find_did(void *store, const char *did, struct fc_buf *o
     struct fc_did_choice choice;
     fc_did_choice_init(&choice, did);
     enum fc_err err = look_up((struct search){.store = store, .choice = &choice}, did);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_did_choice_take(&choice, out, source);
-    }
     fc_did_choice_finish(&choice);
     return err;
 }
@@ -69,9 +67,8 @@ static enum fc_err read_holder(void *ctx, const struct fc_hash *participant,
         return FC_OK;
     }
     enum fc_err err = fc_replica_content(holders->replica, participant, &entry->key_hash, &content);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = holders->each(holders->to, participant, fc_buf_span(&content));
-    }
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT ? FC_OK : err;
 }
@@ -89,9 +86,8 @@ static enum fc_err add_candidate(void *replica, const struct fc_hash *participan
 {
     struct fc_participant about;
     enum fc_err err = fc_ledger_participant(fc_replica_ledger(replica), participant, &about);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     const struct fc_certificate *certificate = &about.certificate->certificate;
     return fc_did_choice_add(choice, content, certificate->name, certificate->url);
 }
@@ -134,9 +130,8 @@ static enum fc_err judge_hit(struct fc_replica *replica, struct fc_replica *from
     enum fc_err err = fc_standing_judge(lists, hit->facts, hit->fact_count, &credential);
     if (err == FC_OK && credential.standing.gap == FC_STANDING_UNVOUCHED) {
         err = fc_replica_content(from, &hit->participant, &hit->key_hash, &content);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_signature_check_held(replica, fc_buf_span(&content), &setup, &credential);
-        }
     }
     *standing = credential.standing;
     fc_buf_finish(&content);
@@ -146,11 +141,9 @@ static enum fc_err judge_hit(struct fc_replica *replica, struct fc_replica *from
 
 static bool names_list(const struct fc_query_hit *hit)
 {
-    for (uint32_t i = 0; i < hit->fact_count; i++) {
-        if (hit->facts[i].field == FC_FIELD_STATUS) {
+    for (uint32_t i = 0; i < hit->fact_count; i++)
+        if (hit->facts[i].field == FC_FIELD_STATUS)
             return true;
-        }
-    }
     return false;
 }
 
@@ -169,20 +162,17 @@ enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *
         const struct fc_query_hit *hit = &result->hits[i];
         states[i] = FC_STANDING_NONE;
         bool cached = hit->view == 0; /* the cache is shared by all callers */
-        if (!names_list(hit) || (cached && fc_status_cache_find(known, hit, &states[i]))) {
+        if (!names_list(hit) || (cached && fc_status_cache_find(known, hit, &states[i])))
             continue;
-        }
         lists = lists ? lists : fc_standing_create(&source);
-        if (!lists) {
+        if (!lists)
             return FC_E_NOMEM;
-        }
         struct fc_standing standing;
         err = judge_hit(replica, hit->view && views ? views[hit->view - 1] : replica, lists, hit,
                         now_ms, &standing);
         states[i] = standing.state;
-        if (err == FC_OK && cached) {
+        if (err == FC_OK && cached)
             fc_status_cache_put(known, hit, states[i]);
-        }
     }
     fc_standing_destroy(lists);
     return err;

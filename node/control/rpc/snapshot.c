@@ -23,17 +23,14 @@ static enum fc_err ask_core(const struct fc_core *core, struct fc_snapshot *snap
 {
     size_t witnesses = fc_core_witness_count(core), peers = fc_core_peer_count(core);
     enum fc_err err = make_room(snapshot, peers);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     fc_core_get_status(core, &snapshot->core);
     snapshot->peer_count = peers;
-    for (size_t i = 0; i < peers; i++) {
+    for (size_t i = 0; i < peers; i++)
         fc_core_peer_at(core, i, &snapshot->peers[i]);
-    }
-    for (size_t i = 0; i < witnesses && i < FC_MESSAGE_WITNESSES_MAX; i++) {
+    for (size_t i = 0; i < witnesses && i < FC_MESSAGE_WITNESSES_MAX; i++)
         fc_core_witness_at(core, i, &snapshot->witnesses[snapshot->witness_count++]);
-    }
     return FC_OK;
 }
 
@@ -41,9 +38,8 @@ enum fc_err fc_snapshot_make(const struct fc_service *service, struct fc_snapsho
 {
     *snapshot = (struct fc_snapshot){.peers = snapshot->peers, .peer_cap = snapshot->peer_cap};
     enum fc_err err = fc_kv_stat(fc_replica_kv(service->replica), &snapshot->store);
-    if (err == FC_OK && service->core) {
+    if (err == FC_OK && service->core)
         err = ask_core(service->core, snapshot);
-    }
     if (service->transport) {
         fc_transport_get_stats(service->transport, &snapshot->transport);
         snapshot->unanswered =
@@ -74,9 +70,8 @@ enum fc_err fc_snapshots_create(struct fc_snapshots **out)
 
 void fc_snapshots_destroy(struct fc_snapshots *snapshots)
 {
-    if (!snapshots) {
+    if (!snapshots)
         return;
-    }
     fc_snapshot_finish(&snapshots->last);
     fc_snapshot_finish(&snapshots->forming);
     pthread_mutex_destroy(&snapshots->mutex);
@@ -86,9 +81,8 @@ void fc_snapshots_destroy(struct fc_snapshots *snapshots)
 void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service *service,
                         uint64_t now_us)
 {
-    if (fc_snapshot_make(service, &snapshots->forming) != FC_OK) {
+    if (fc_snapshot_make(service, &snapshots->forming) != FC_OK)
         return;
-    }
     pthread_mutex_lock(&snapshots->mutex);
     struct fc_snapshot before = snapshots->last;
     snapshots->last = snapshots->forming;
@@ -118,9 +112,8 @@ static enum fc_err copy(const struct fc_snapshot *from, struct fc_snapshot *to)
     to->peers = NULL;
     to->peer_cap = 0;
     enum fc_err err = make_room(to, from->peer_count);
-    if (err == FC_OK && from->peer_count > 0) {
+    if (err == FC_OK && from->peer_count > 0)
         memcpy(to->peers, from->peers, from->peer_count * sizeof *from->peers);
-    }
     return err;
 }
 

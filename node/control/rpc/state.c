@@ -8,9 +8,8 @@ enum fc_err fc_service_digest(struct fc_call *call)
 {
     struct fc_digest digest;
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_digest(call->replica, &digest);
-    }
     if (err == FC_OK) {
         fc_pack_array(&call->body, 4);
         fc_message_put_hash(&call->body, &digest.hash);
@@ -26,9 +25,8 @@ static enum fc_err put_participant(struct fc_call *call, const struct fc_partici
 {
     struct fc_message_participant message;
     enum fc_err err = fc_message_participant_of(call->replica, participant, &message);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_message_put_participant(out, &message);
-    }
     return err;
 }
 
@@ -42,12 +40,10 @@ enum fc_err fc_service_participants(struct fc_call *call)
     for (size_t i = 0; i < fc_ledger_participant_count(ledger) && err == FC_OK; i++) {
         struct fc_participant participant;
         fc_ledger_participant_at(ledger, i, &participant);
-        if (resumed && fc_hash_cmp(&participant.id, &after) <= 0) {
+        if (resumed && fc_hash_cmp(&participant.id, &after) <= 0)
             continue;
-        }
-        if (!fc_page_room(&page)) {
+        if (!fc_page_room(&page))
             break;
-        }
         err = put_participant(call, &participant, &page.items);
         page.count++;
     }
@@ -59,9 +55,8 @@ enum fc_err fc_service_participant(struct fc_call *call)
     struct fc_hash id = fc_message_get_hash(&call->in);
     struct fc_participant participant;
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_ledger_participant(fc_replica_ledger(call->replica), &id, &participant);
-    }
     return err == FC_OK ? put_participant(call, &participant, &call->body) : err;
 }
 
@@ -71,15 +66,13 @@ enum fc_err fc_service_by_feed_key(struct fc_call *call)
     struct fc_key key;
     fc_unpack_fixed(&call->in, key.b, sizeof key.b);
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant participant;
         fc_ledger_participant_at(ledger, i, &participant);
-        if (fc_key_eq(&participant.certificate->certificate.feed_key, &key)) {
+        if (fc_key_eq(&participant.certificate->certificate.feed_key, &key))
             return put_participant(call, &participant, &call->body);
-        }
     }
     return FC_E_MISSING;
 }
@@ -87,9 +80,8 @@ enum fc_err fc_service_by_feed_key(struct fc_call *call)
 static enum fc_err put_arrival(void *ctx, const struct fc_arrival *arrival)
 {
     struct fc_page *page = ctx;
-    if (!fc_page_room(page)) {
+    if (!fc_page_room(page))
         return FC_E_AGAIN;
-    }
     fc_pack_array(&page->items, 3);
     fc_pack_uint(&page->items, arrival->index);
     fc_pack_uint(&page->items, (uint64_t)arrival->type);
@@ -103,9 +95,8 @@ enum fc_err fc_service_records(struct fc_call *call)
     uint64_t after = fc_unpack_uint(&call->in, UINT64_MAX);
     struct fc_page page = {.call = call, .max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX)};
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_arrivals(call->replica, after, put_arrival, &page);
-    }
     return fc_page_end(&page, err);
 }
 
@@ -113,13 +104,11 @@ enum fc_err fc_service_record(struct fc_call *call)
 {
     struct fc_hash hash = fc_message_get_hash(&call->in);
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     const struct fc_held *held = fc_ledger_find(fc_replica_ledger(call->replica), &hash);
-    if (!held) {
+    if (!held)
         return FC_E_MISSING;
-    }
     fc_pack_array(&call->body, 1);
     fc_pack_bin(&call->body, held->record.bytes);
     return FC_OK;
@@ -131,16 +120,13 @@ enum fc_err fc_service_charter(struct fc_call *call)
     uint64_t version = fc_unpack_uint(&call->in, UINT64_MAX);
     bool disputed = false;
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     const struct fc_held *held = fc_ledger_charter(ledger, &disputed);
-    if (version != 0) {
+    if (version != 0)
         held = fc_ledger_charter_version(ledger, version);
-    }
-    if (!held) {
+    if (!held)
         return FC_E_MISSING;
-    }
     fc_pack_array(&call->body, 2);
     fc_pack_bin(&call->body, held->record.bytes);
     fc_pack_uint(&call->body, disputed);
@@ -153,9 +139,8 @@ static void put_node(struct fc_buf *out, const struct fc_key *key, const struct 
     fc_pack_array(out, 2);
     fc_pack_bin(out, fc_span(key->b, sizeof key->b));
     fc_pack_array(out, count);
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count; i++)
         fc_pack_str(out, endpoints[i]);
-    }
 }
 
 /* This node first, then others that newcomers may well reach, a handful. */
@@ -166,26 +151,20 @@ static enum fc_err put_nodes(const struct fc_service *service, struct fc_buf *ou
     struct fc_span own[FC_ENDPOINTS_MAX];
     struct fc_node others[NODES_MAX], self;
     uint32_t own_count = 0, count = 0;
-    for (; own_count < service->announced_count && own_count < FC_ENDPOINTS_MAX; own_count++) {
+    for (; own_count < service->announced_count && own_count < FC_ENDPOINTS_MAX; own_count++)
         own[own_count] = fc_span_str(service->announced[own_count]);
-    }
-    if (own_count == 0 && fc_ledger_node(ledger, &service->node_key, &self) == FC_OK) {
-        for (; own_count < self.endpoint_count; own_count++) {
+    if (own_count == 0 && fc_ledger_node(ledger, &service->node_key, &self) == FC_OK)
+        for (; own_count < self.endpoint_count; own_count++)
             own[own_count] = self.endpoints[own_count];
-        }
-    }
     enum fc_err err = fc_contacts(service->core, ledger, &service->node_key, others,
                                   NODES_MAX - (own_count > 0), &count);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     fc_pack_array(out, count + (own_count > 0));
-    if (own_count > 0) {
+    if (own_count > 0)
         put_node(out, &service->node_key, own, own_count);
-    }
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count; i++)
         put_node(out, &others[i].key, others[i].endpoints, others[i].endpoint_count);
-    }
     return FC_OK;
 }
 
@@ -194,18 +173,15 @@ enum fc_err fc_service_bootstrap(struct fc_call *call)
     const struct fc_held *charter = fc_ledger_charter_version(fc_replica_ledger(call->replica), 1);
     struct fc_hash federation = fc_replica_federation(call->replica);
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     fc_pack_array(&call->body, 3);
     fc_message_put_hash(&call->body, &federation);
     err = put_nodes(call->service, &call->body);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     fc_pack_array(&call->body, charter ? 1 : 0);
-    if (charter) {
+    if (charter)
         fc_pack_bin(&call->body, charter->record.bytes);
-    }
     return FC_OK;
 }

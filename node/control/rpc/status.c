@@ -57,12 +57,10 @@ static enum fc_err describe_store(struct fc_replica *replica, struct fc_message_
     struct sums sums = {0};
     struct fc_arrival_mark mark = fc_replica_arrival_mark(replica);
     enum fc_err err = fc_replica_digest(replica, &status->digest);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_feeds(replica, add_feed, &sums);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_index_progress(replica, &indexed);
-    }
     status->index_ready = fc_replica_index_state(replica) == FC_INDEX_READY;
     status->indexed = indexed.done;
     status->missing = sums.missing;
@@ -117,15 +115,13 @@ static enum fc_err describe(struct fc_call *call, const struct fc_snapshot *now)
         .used_bytes = now->store.used_bytes,
         .map_bytes = now->store.map_bytes,
     };
-    if (service->store_fault != FC_OK) {
+    if (service->store_fault != FC_OK)
         status.store_fault = fc_span_str(fc_err_text(service->store_fault));
-    }
     describe_federation(service, &status);
     describe_certificates(service, call->now_ms, &status);
     enum fc_err err = describe_store(call->replica, &status);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_held_back(call->replica, call->now_ms, &status.held_back);
-    }
     describe_network(fc_replica_ledger(call->replica), now, &status);
     fc_message_put_status(&call->body, &status);
     return err;
@@ -140,12 +136,10 @@ static enum fc_err answer_from(struct fc_call *call,
     struct fc_snapshot now = {0};
     const struct fc_snapshot *given = call->service->snapshot;
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && !given) {
+    if (err == FC_OK && !given)
         err = fc_snapshot_make(call->service, &now);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = answer(call, given ? given : &now);
-    }
     fc_snapshot_finish(&now);
     return err;
 }
@@ -165,23 +159,20 @@ static enum fc_err list_peers(struct fc_call *call, const struct fc_snapshot *no
 {
     const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
     uint32_t count = 0;
-    for (size_t i = 0; i < now->peer_count; i++) {
+    for (size_t i = 0; i < now->peer_count; i++)
         count += is_listed(ledger, &now->peers[i]);
-    }
     fc_pack_array(&call->body, count);
     for (size_t i = 0; i < now->peer_count; i++) {
-        if (!is_listed(ledger, &now->peers[i])) {
+        if (!is_listed(ledger, &now->peers[i]))
             continue;
-        }
         struct fc_message_peer peer = {.info = now->peers[i]};
         struct fc_node node;
         struct fc_participant owner;
         if (fc_ledger_node(ledger, &peer.info.key, &node) == FC_OK) {
             peer.info.participant = node.participant;
             peer.endpoint = node.endpoint_count ? node.endpoints[0] : fc_span(NULL, 0);
-            if (fc_ledger_participant(ledger, &node.participant, &owner) == FC_OK) {
+            if (fc_ledger_participant(ledger, &node.participant, &owner) == FC_OK)
                 peer.name = owner.certificate->certificate.name;
-            }
         }
         fc_message_put_peer(&call->body, &peer);
     }
@@ -214,9 +205,8 @@ enum fc_err fc_service_bootstrap_report(struct fc_call *call)
     const struct fc_service *service = call->service;
     struct fc_buf text = {0};
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     if (service->bootstrap_report) {
         struct fc_json *json = fc_json_create();
         service->bootstrap_report(service->bootstrap_ctx, json);
@@ -234,9 +224,8 @@ enum fc_err fc_service_hubs(struct fc_call *call)
 {
     struct fc_core *core = call->service->core;
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     size_t count = core ? fc_core_hub_count(core) : 0;
     fc_pack_array(&call->body, (uint32_t)count);
     for (size_t i = 0; i < count; i++) {

@@ -18,14 +18,12 @@ struct fc_status_cache *fc_status_cache_of(struct fc_replica *replica, uint64_t 
 {
     uint64_t commit = fc_replica_commit_number(replica);
     struct fc_status_cache *standings = fc_replica_kept(replica);
-    if (commit == 0) {
+    if (commit == 0)
         return NULL;
-    }
     if (!standings) {
         standings = malloc(sizeof *standings);
-        if (!standings) {
+        if (!standings)
             return NULL;
-        }
         standings->commit = 0;
         fc_replica_keep(replica, standings, free);
     }
@@ -50,9 +48,8 @@ bool fc_status_cache_find(const struct fc_status_cache *standings, const struct 
     bool found = standings && standings->places[at].known &&
                  fc_hash_eq(&standings->places[at].key_hash, &hit->key_hash) &&
                  fc_hash_eq(&standings->places[at].participant, &hit->participant);
-    if (found) {
+    if (found)
         *state = standings->places[at].state;
-    }
     return found;
 }
 

@@ -22,9 +22,8 @@ static void add_damage(void *ctx, const struct fc_damage *damage)
     enum { LISTED_MAX = 1000 };
     struct damages *damages = ctx;
     damages->count++;
-    if (damages->listed == LISTED_MAX) {
+    if (damages->listed == LISTED_MAX)
         return;
-    }
     damages->listed++;
     fc_pack_array(&damages->found, 4);
     fc_pack_str(&damages->found, fc_span_str(damage->text));
@@ -37,9 +36,8 @@ static void tell_progress(void *ctx, const struct fc_verify_progress *at)
 {
     struct damages *damages = ctx;
     const struct fc_service *service = damages->call->service;
-    if (service->progress) {
+    if (service->progress)
         service->progress(service->progress_ctx, at->done, at->total);
-    }
 }
 
 enum fc_err fc_service_verify(struct fc_call *call)
@@ -53,11 +51,10 @@ enum fc_err fc_service_verify(struct fc_call *call)
         participant = fc_message_get_hash(&call->in);
     }
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && part != FC_VERIFY_ALL) {
+    if (err == FC_OK && part != FC_VERIFY_ALL)
         err = fc_replica_repair(call->replica, part, &participant, add_damage, &damages);
-    } else if (err == FC_OK) {
+    else if (err == FC_OK)
         err = fc_replica_verify(call->replica, repair, add_damage, tell_progress, &damages);
-    }
     if (err == FC_OK) {
         call->service->changed = call->service->changed || (repair && damages.count > 0);
         fc_pack_array(&call->body, 2);
@@ -79,12 +76,10 @@ enum fc_err fc_service_backup(struct fc_call *call)
         err = FC_E_ARG;
     }
     char *text = err == FC_OK ? (char *)fc_span_dup(path) : NULL;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = text ? fc_kv_backup(fc_replica_kv(call->replica), text) : FC_E_NOMEM;
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_pack_array(&call->body, 0);
-    }
     free(text);
     return err;
 }

@@ -32,8 +32,7 @@ char *fc_withheld_text(struct fc_replica *replica, const struct fc_hash *partici
     } else {
         snprintf(out, FC_WITHHELD_BYTES, "This content was taken down.");
     }
-    if (record) {
+    if (record)
         *record = withheld.record;
-    }
     return out;
 }

@@ -25,9 +25,8 @@ __attribute__((format(printf, 2, 3))) static void say_also(struct fc_call *call,
 {
     size_t used = strlen(call->text);
     va_list arguments;
-    if (used > 0 && used + 2 < sizeof call->text) {
+    if (used > 0 && used + 2 < sizeof call->text)
         used += (size_t)snprintf(call->text + used, sizeof call->text - used, "; ");
-    }
     va_start(arguments, format);
     vsnprintf(call->text + used, sizeof call->text - used, format, arguments);
     va_end(arguments);
@@ -77,9 +76,8 @@ static enum fc_err apply(struct fc_call *call, const struct fc_delta *delta,
         fc_group_check_unrestricted(call->replica, &delta->head.participant);
     bool holds = fc_group_checks_has(checks, &check);
     struct fc_ops ops = delta->list;
-    for (struct fc_op op; holds && fc_ops_next(&ops, &op);) {
+    for (struct fc_op op; holds && fc_ops_next(&ops, &op);)
         holds = !fc_restricted_is(op.key);
-    }
     enum fc_err err = fc_replica_apply(call->replica, delta, contents, count, call->now_ms, bad);
     if (err == FC_OK && holds) {
         check.version = delta->head.version;
@@ -110,14 +108,12 @@ static enum fc_err submit_head(struct fc_call *call, const struct fc_delta *delt
         call->service->changed = true;
         say(call, "the key has signed another delta with this version: the feed is contested now");
     }
-    if (err == FC_E_KNOWN) {
+    if (err == FC_E_KNOWN)
         return FC_OK; /* handed in before: the answer may have been lost */
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = apply(call, delta, contents, count, &bad);
-    } else if (err == FC_E_GAP) {
+    else if (err == FC_E_GAP)
         err = submit_opening(call, delta, contents, count, &bad);
-    }
     if (err == FC_OK) {
         call->service->changed = true;
         if (bad > 0) {
@@ -135,15 +131,12 @@ enum fc_err fc_service_submit_delta(struct fc_call *call)
     uint32_t count = 0;
     struct fc_span bytes = fc_unpack_bin(&call->in, FC_DELTA_BYTES_MAX);
     enum fc_err err = fc_message_get_contents(&call->in, &contents, &count);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_call_ready(call);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_delta_parse(bytes, &delta);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = submit_head(call, &delta, contents, count);
-    }
     if (err == FC_OK) {
         say_standing(call, &delta.head.participant);
         fc_pack_array(&call->body, 1);
@@ -158,9 +151,8 @@ enum fc_err fc_service_submit_record(struct fc_call *call)
     struct fc_record record = {0};
     struct fc_span bytes = fc_unpack_bin(&call->in, FC_CARRY_BYTES_MAX);
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_record_parse(bytes, &record);
-    }
     if (err == FC_OK && record.type == FC_RECORD_HEAD) {
         say(call, "a head cannot be submitted without its operations: submit the delta");
         err = FC_E_ARG;
@@ -172,9 +164,8 @@ enum fc_err fc_service_submit_record(struct fc_call *call)
         err = fc_replica_add_record(call->replica, bytes);
         call->service->changed = call->service->changed || err == FC_OK;
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_outbox_add(call->service->home, &record);
-    }
     if (err == FC_OK || err == FC_E_KNOWN) {
         fc_pack_array(&call->body, 2);
         fc_message_put_hash(&call->body, &record.hash);
@@ -208,9 +199,8 @@ static enum fc_err check_condition(struct fc_call *call, const struct batch *bat
     const struct fc_message_condition *wanted = &batch->condition;
     struct fc_buf hold = {0};
     struct fc_entry entry;
-    if (!batch->conditional) {
+    if (!batch->conditional)
         return FC_OK;
-    }
     enum fc_err err = fc_replica_entry(call->replica, &batch->author.participant, &wanted->key_hash,
                                        &hold, &entry);
     if (err == FC_E_MISSING) {
@@ -224,9 +214,8 @@ static enum fc_err check_condition(struct fc_call *call, const struct batch *bat
                                 entry.status == wanted->status));
         err = same ? FC_OK : FC_E_STALE;
     }
-    if (err == FC_E_STALE) {
+    if (err == FC_E_STALE)
         say(call, "the entry has changed since the request was made");
-    }
     fc_buf_finish(&hold);
     return err;
 }
@@ -249,9 +238,8 @@ static enum fc_err complete_batch(struct fc_call *call, struct batch *batch)
 {
     struct fc_encrypted_batch *encrypted = &batch->encrypted;
     bool deletes = false;
-    for (uint32_t i = 0; i < batch->ops.count; i++) {
+    for (uint32_t i = 0; i < batch->ops.count; i++)
         deletes = deletes || batch->ops.ops[i].kind == FC_OP_DELETE;
-    }
     batch->author.ops = batch->ops.ops;
     batch->author.op_count = batch->ops.count;
     struct fc_publish_request request = {&batch->author, batch->write.asker, batch->write.audience};
@@ -283,12 +271,10 @@ static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct ba
     batch->author.now_ms = call->now_ms;
     batch->ops.count = fc_unpack_array(&call->in, 0, FC_OPS_MAX);
     batch->ops.ops = calloc(batch->ops.count + 1, sizeof *batch->ops.ops);
-    if (!batch->ops.ops) {
+    if (!batch->ops.ops)
         return FC_E_NOMEM;
-    }
-    for (uint32_t i = 0; i < batch->ops.count && call->in.err == FC_OK; i++) {
+    for (uint32_t i = 0; i < batch->ops.count && call->in.err == FC_OK; i++)
         fc_message_get_op(&call->in, &batch->ops.ops[i]);
-    }
     enum fc_err err =
         fc_message_get_contents(&call->in, &batch->contents, &batch->author.content_count);
     if (err == FC_OK && call->arguments > 3 && !fc_unpack_nil(&call->in)) {
@@ -297,22 +283,19 @@ static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct ba
     }
     fc_write_get_options(err == FC_OK && call->arguments > 4 ? &call->in : NULL, &batch->write);
     batch->author.puts_set_status = batch->write.puts_set_status;
-    if (err == FC_OK && has_audience) {
+    if (err == FC_OK && has_audience)
         fc_audience_get(&call->in, batch->group, &batch->write.audience);
-    }
     batch->author.contents = batch->contents;
     batch->author.heartbeat = batch->ops.count == 0 && !has_audience;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_call_ready(call);
-    }
     return err == FC_OK ? check_condition(call, batch) : err;
 }
 
 static enum fc_err no_key(struct fc_call *call, enum fc_err err)
 {
-    if (err == FC_E_PASSPHRASE) {
+    if (err == FC_E_PASSPHRASE)
         say(call, "the participant's feed key is passphrase-protected");
-    }
     return err == FC_E_MISSING ? FC_E_NO_KEY : err;
 }
 
@@ -322,9 +305,8 @@ static enum fc_err find_key(struct fc_call *call, const struct fc_hash *particip
     struct fc_participant owner;
     struct fc_feed feed;
     enum fc_err err = fc_ledger_participant(fc_replica_ledger(call->replica), participant, &owner);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     bool held = fc_replica_feed_kept(call->replica, participant, &feed) == FC_OK;
     return no_key(call, fc_author_key_find(call->service->home, call->service->key_places,
                                            &owner.certificate->certificate.feed_key,
@@ -347,15 +329,12 @@ static enum fc_err author(struct fc_call *call, bool has_audience)
     fc_version version = 0;
     uint32_t ops = 0;
     enum fc_err err = read_batch(call, has_audience, &batch);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = find_key(call, &batch.author.participant, &key);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = resume_and_complete(call, &batch, &key);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_author_sign(call->replica, &batch.author, &key, &version, &ops);
-    }
     if (err != FC_OK && ops == 0) { /* nothing reached the key */
         fc_encrypted_batch_abandon(&batch.encrypted, call->service->home,
                                    &batch.author.participant);
@@ -410,9 +389,8 @@ static enum fc_err capture(void *ctx, struct fc_span head_body, struct fc_span d
     fc_pack_bin(out, head_body);
     fc_pack_bin(out, delta_ops);
     fc_message_put_contents(out, contents, count);
-    if (capturing->extra_count > 0) {
+    if (capturing->extra_count > 0)
         fc_pack_uint(out, capturing->extra_count);
-    }
     enum fc_err err = fc_buf_check(out);
     return err == FC_OK ? FC_E_CLOSED : err;
 }
@@ -422,12 +400,10 @@ static enum fc_err prepare(struct fc_call *call, bool has_audience)
     struct batch batch;
     fc_version version;
     enum fc_err err = read_batch(call, has_audience, &batch);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = complete_batch(call, &batch);
-    }
-    if (err == FC_OK && batch.encrypted.is_checked && !batch.encrypted.is_rewritten) {
+    if (err == FC_OK && batch.encrypted.is_checked && !batch.encrypted.is_rewritten)
         fc_group_checks_add(call->service->group_checks, &batch.encrypted.check);
-    }
     if (err == FC_OK) {
         struct capturing capturing = {&call->body, batch.encrypted.extra_count};
         batch.author.ctx = &capturing;
@@ -460,9 +436,8 @@ enum fc_err fc_service_takedown_local(struct fc_call *call)
     struct fc_span reason = fc_unpack_str(&call->in, FC_TEXT_BYTES_MAX);
     bool on = fc_unpack_uint(&call->in, 1) == 1;
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_takedown_local(call->replica, &participant, &key_hash, reason, on);
-    }
     if (err == FC_OK) {
         call->service->changed = true;
         fc_pack_array(&call->body, 0);
@@ -474,9 +449,8 @@ enum fc_err fc_service_pin(struct fc_call *call)
 {
     struct fc_hash charter = fc_message_get_hash(&call->in);
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_pin(call->replica, &charter);
-    }
     if (err == FC_OK) {
         call->service->changed = true;
         fc_pack_array(&call->body, 0);

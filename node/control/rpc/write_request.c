@@ -32,21 +32,17 @@ enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *argument
     fc_pack_array(arguments, has_audience ? 6 : is_long ? 5 : 3);
     fc_message_put_hash(arguments, &write->participant);
     fc_pack_array(arguments, write->op_count);
-    for (uint32_t i = 0; i < write->op_count; i++) {
+    for (uint32_t i = 0; i < write->op_count; i++)
         fc_message_put_op(arguments, &write->ops[i]);
-    }
     fc_message_put_contents(arguments, write->contents, write->content_count);
-    if (write->condition) {
+    if (write->condition)
         fc_message_put_condition(arguments, write->condition);
-    } else if (is_long) {
+    else if (is_long)
         fc_pack_nil(arguments);
-    }
-    if (is_long) {
+    if (is_long)
         fc_pack_uint(arguments, options);
-    }
-    if (!has_audience) {
+    if (!has_audience)
         return write->prepares ? FC_VERB_PREPARE : FC_VERB_AUTHOR;
-    }
     fc_audience_put(arguments, &write->audience);
     return write->prepares ? FC_VERB_PREPARE_FOR : FC_VERB_AUTHOR_FOR;
 }
@@ -60,12 +56,10 @@ enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *writ
     fc_service_request(verb, fc_buf_span(&arguments), &request);
     enum fc_err err = arguments.failed ? FC_E_NOMEM : fc_buf_check(&request);
     *code = FC_OK;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_service_run(service, fc_buf_span(&request), now_ms, &response);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_service_read(fc_buf_span(&response), code, &text, &body);
-    }
     fc_buf_finish(&arguments);
     fc_buf_finish(&request);
     fc_buf_finish(&response);

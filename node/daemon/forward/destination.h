@@ -24,7 +24,7 @@ struct fc_destination {
     struct fc_destination_item {
         struct fc_hash version;
         struct fc_retry retry; /* no failures: delivered */
-    } * items;
+    } *items;
     size_t item_count;
     uint64_t recoveries;         /* in the federation when the items were delivered */
     struct fc_delivery delivery; /* in progress unless it is empty */

@@ -53,9 +53,8 @@ static enum fc_err respond(int client, enum fc_err code, struct fc_span part)
     struct fc_buf response = {0};
     fc_service_response(code, "", part, &response);
     enum fc_err err = fc_buf_check(&response);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_socket_send(client, fc_buf_span(&response));
-    }
     fc_buf_finish(&response);
     return err;
 }
@@ -67,11 +66,10 @@ static enum fc_err pass_on(int from_writer, int client)
     ssize_t got = 1;
     while (err == FC_OK && got != 0) {
         got = read(from_writer, part, PART_BYTES);
-        if (got > 0) {
+        if (got > 0)
             err = respond(client, FC_OK, fc_span(part, (size_t)got));
-        } else if (got < 0 && errno != EINTR) {
+        else if (got < 0 && errno != EINTR)
             err = FC_E_IO;
-        }
     }
     free(part);
     return err;
@@ -83,9 +81,8 @@ static enum fc_err send_copy(const struct place *place)
     static const struct fc_call_kind kind = {"store-copy", FC_THREAD_READER};
     struct fc_background_call writer = {&kind, write_copy, &copy};
     int ends[2];
-    if (pipe2(ends, O_CLOEXEC) != 0) {
+    if (pipe2(ends, O_CLOEXEC) != 0)
         return FC_E_IO;
-    }
     copy.to_sender = ends[1];
     if (fc_call_submit(&writer) != FC_OK) {
         close(ends[0]);
@@ -106,16 +103,13 @@ static enum fc_err look(struct place *place)
     struct fc_service service = place->aside->service;
     struct fc_buf response = {0};
     enum fc_err err = place->reader ? fc_reader_begin(place->reader, &service.replica) : FC_OK;
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return respond(place->client, err, fc_span(NULL, 0));
-    }
     err = fc_service_look(&service, fc_buf_span(&place->request), fc_clock_wall_ms(), &response);
-    if (place->reader) {
+    if (place->reader)
         fc_reader_end(place->reader);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_socket_send(place->client, fc_buf_span(&response));
-    }
     fc_buf_finish(&response);
     return err;
 }
@@ -134,9 +128,8 @@ static enum fc_err make_room(const struct fc_background_job *aside)
     uint64_t bytes = path ? fc_file_free_bytes(path) / 8 : 0;
     free(path);
     bytes = bytes < room_bytes_max ? bytes : room_bytes_max;
-    if (bytes > room_bytes_min && fc_kv_reserve(kv, bytes) == FC_OK) {
+    if (bytes > room_bytes_min && fc_kv_reserve(kv, bytes) == FC_OK)
         return FC_OK;
-    }
     return fc_kv_reserve(kv, room_bytes_min);
 }
 
@@ -147,9 +140,8 @@ static void work(void *arg)
     fcntl(place->client, F_SETFL, 0);
     /* A client that stops reading must not pin the map forever. */
     setsockopt(place->client, SOL_SOCKET, SO_SNDTIMEO, &stuck, sizeof stuck);
-    if ((place->verb == FC_VERB_COPY ? send_copy(place) : look(place)) == FC_OK) {
+    if ((place->verb == FC_VERB_COPY ? send_copy(place) : look(place)) == FC_OK)
         shutdown(place->client, SHUT_WR);
-    }
 }
 
 static void leave(struct place *place)
@@ -171,9 +163,8 @@ static bool read_verb(struct fc_span request, enum fc_verb *verb)
 {
     struct fc_span arguments;
     struct fc_unpack in;
-    if (fc_service_parse(request, verb, &arguments) != FC_OK) {
+    if (fc_service_parse(request, verb, &arguments) != FC_OK)
         return false;
-    }
     fc_unpack_init(&in, arguments);
     fc_unpack_array(&in, 0, 1);
     return *verb == FC_VERB_COPY || *verb == FC_VERB_BACKUP ||
@@ -187,9 +178,8 @@ static bool start(struct place *place, struct fc_span request, enum fc_verb verb
     place->call = (struct fc_background_call){&kind, work, place};
     fc_buf_append(&place->request, request.data, request.len);
     enum fc_err err = fc_buf_check(&place->request);
-    if (err == FC_OK && verb == FC_VERB_VERIFY) {
+    if (err == FC_OK && verb == FC_VERB_VERIFY)
         err = fc_reader_open(place->aside->readers, &place->reader);
-    }
     return err == FC_OK && fc_call_submit(&place->call) == FC_OK;
 }
 
@@ -204,25 +194,21 @@ bool fc_background_job_take(struct fc_background_job *aside, struct fc_span requ
 {
     struct place *found = NULL;
     enum fc_verb verb;
-    if (!read_verb(request, &verb)) {
+    if (!read_verb(request, &verb))
         return false;
-    }
     /* Also for a backup that the event loop makes instead. The backup reports a failure. */
     (void)!fc_kv_lmdb_flush(fc_replica_kv(aside->service.replica));
     for (size_t i = 0; i < PLACES; i++) {
         struct place *place = &aside->list[i];
-        if (place->client >= 0 && fc_call_is_done(&place->call)) {
+        if (place->client >= 0 && fc_call_is_done(&place->call))
             reap(place);
-        }
         found = !found && place->client < 0 ? place : found;
     }
-    if (!found || (!fc_background_job_busy(aside) && make_room(aside) != FC_OK)) {
+    if (!found || (!fc_background_job_busy(aside) && make_room(aside) != FC_OK))
         return false;
-    }
     found->client = client;
-    if (start(found, request, verb)) {
+    if (start(found, request, verb))
         return true;
-    }
     leave(found);
     return false;
 }
@@ -230,9 +216,8 @@ bool fc_background_job_take(struct fc_background_job *aside, struct fc_span requ
 bool fc_background_job_busy(const struct fc_background_job *aside)
 {
     bool busy = false;
-    for (size_t i = 0; i < PLACES; i++) {
+    for (size_t i = 0; i < PLACES; i++)
         busy = busy || (aside->list[i].client >= 0 && !fc_call_is_done(&aside->list[i].call));
-    }
     return busy;
 }
 
@@ -241,14 +226,12 @@ enum fc_err fc_background_job_create(const struct fc_service *service, struct fc
 {
     struct fc_background_job *aside = calloc(1, sizeof *aside);
     *out = aside;
-    if (!aside) {
+    if (!aside)
         return FC_E_NOMEM;
-    }
     aside->service = *service;
     aside->readers = readers;
-    for (size_t i = 0; i < PLACES; i++) {
+    for (size_t i = 0; i < PLACES; i++)
         aside->list[i] = (struct place){.aside = aside, .client = -1};
-    }
     return FC_OK;
 }
 
@@ -258,9 +241,8 @@ void fc_background_job_destroy(struct fc_background_job *aside)
         struct place *place = &aside->list[i];
         if (place->client >= 0) {
             shutdown(place->client, SHUT_RDWR);
-            if (place->reader) {
+            if (place->reader)
                 fc_reader_cut(place->reader);
-            }
             reap(place);
         }
     }

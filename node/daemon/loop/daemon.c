@@ -39,9 +39,8 @@ static enum fc_err step_own(struct fc_daemon *d)
         struct fc_event event = {.kind = FC_EVENT_BLOCKED,
                                  .link = d->returned[i].link,
                                  .bytes = fc_buf_span(&d->returned[i].bytes)};
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_daemon_step(d, &event);
-        }
         fc_buf_finish(&d->returned[i].bytes);
     }
     d->returned_count = 0;
@@ -83,29 +82,23 @@ static bool run_batch(struct fc_daemon *d)
     bool full = false;
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
     enum fc_err err = fc_early_send_settle(d);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_kv_reserve(fc_replica_kv(d->replica), FC_DAEMON_WRITE_BYTES);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_begin(d->replica);
-    }
     if (err == FC_OK) {
         err = step_own(d);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = step_network(d, &full);
-        }
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_daemon_step_kind(d, FC_EVENT_TICK);
-        }
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_replica_commit(d->replica);
-        } else {
+        else
             fc_replica_abort(d->replica);
-        }
     }
-    if (err == FC_OK && d->backoff_ms && fc_replica_arrival_mark(d->replica).index > arrivals) {
+    if (err == FC_OK && d->backoff_ms && fc_replica_arrival_mark(d->replica).index > arrivals)
         fc_daemon_note_success(d);
-    }
     fc_transport_release(d->transport);
     if (err == FC_OK) {
         fc_daemon_carry_out(d);
@@ -122,9 +115,8 @@ static bool run_batch(struct fc_daemon *d)
 static int wait_ms(struct fc_daemon *d, bool more)
 {
     uint64_t now_us = fc_clock_mono_us();
-    if (d->asked) {
+    if (d->asked)
         return 0;
-    }
     if (d->backoff_ms && d->resume_us > now_us) {
         uint64_t left_ms = (d->resume_us - now_us) / 1000 + 1;
         return (int)(left_ms < WAIT_MAX_MS ? left_ms : WAIT_MAX_MS);
@@ -136,9 +128,8 @@ static int wait_ms(struct fc_daemon *d, bool more)
     uint64_t deadline_us = fc_core_deadline_us(d->core);
     const uint64_t tasks_us = fc_daemon_tasks_due_us(d);
     deadline_us = tasks_us < deadline_us ? tasks_us : deadline_us;
-    if (deadline_us <= now_us) {
+    if (deadline_us <= now_us)
         return 0;
-    }
     uint64_t left_ms = (deadline_us - now_us) / 1000 + 1;
     return (int)(left_ms < WAIT_MAX_MS ? left_ms : WAIT_MAX_MS);
 }
@@ -147,9 +138,8 @@ static void read_signals(struct fc_daemon *d)
 {
     struct signalfd_siginfo info;
     while (read(d->signal_fd, &info, sizeof info) == (ssize_t)sizeof info) {
-        if (info.ssi_signo == SIGTERM || info.ssi_signo == SIGINT) {
+        if (info.ssi_signo == SIGTERM || info.ssi_signo == SIGINT)
             d->stop = true;
-        }
         d->reread = d->reread || info.ssi_signo == SIGHUP;
     }
 }
@@ -164,18 +154,15 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
 {
     uint64_t begun_us = fc_clock_mono_us();
     bool network = more || fc_transport_pending(d->transport);
-    for (uint32_t i = 0; i < transport_count; i++) {
+    for (uint32_t i = 0; i < transport_count; i++)
         network = network || fds[i].revents;
-    }
     read_signals(d);
     d->service.expects_peers = fc_bootstrapper_expects_peers(&d->boot);
-    if (fc_daemon_see_off(d) && (d->reread || d->next_config)) {
+    if (fc_daemon_see_off(d) && (d->reread || d->next_config))
         fc_daemon_reread(d);
-    }
     d->asked = fc_clients_serve(d->clients);
-    if (d->front.http) {
+    if (d->front.http)
         fc_http_serve(d->front.http, d, fc_daemon_answer);
-    }
     uint64_t now_us = fc_clock_mono_us();
     bool held_back = d->backoff_ms && now_us < d->resume_us;
     bool idle = true;
@@ -184,9 +171,8 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
         more = run_batch(d);
         idle = !network;
     }
-    if (fc_clock_mono_us() - begun_us >= BULK_MS * 1000ull) {
+    if (fc_clock_mono_us() - begun_us >= BULK_MS * 1000ull)
         d->bulk_us = fc_clock_mono_us() + BULK_NEXT_MS * 1000ull;
-    }
     d->idle = idle && !more;
     fc_daemon_tasks_run(d, !held_back);
     return more;
@@ -210,18 +196,15 @@ static enum fc_err loop(struct fc_daemon *d)
         fds[count++] = (struct pollfd){.fd = d->signal_fd, .events = POLLIN};
         fds[count++] =
             (struct pollfd){.fd = held_back ? -1 : fc_judging_fd(d->judging), .events = POLLIN};
-        if (d->front.http) {
+        if (d->front.http)
             fds[count++] = (struct pollfd){.fd = fc_http_fd(d->front.http), .events = POLLIN};
-        }
-        if (d->leaves_us > 0) {
+        if (d->leaves_us > 0)
             fds[count++] = (struct pollfd){.fd = fc_http_fd(d->leaving.http), .events = POLLIN};
-        }
         count += fc_clients_poll(d->clients, fds + count);
-        if (poll(fds, count, wait_ms(d, more)) < 0 && errno != EINTR) {
+        if (poll(fds, count, wait_ms(d, more)) < 0 && errno != EINTR)
             err = FC_E_IO;
-        } else {
+        else
             more = turn(d, fds, transport_count, more);
-        }
     }
     free(fds);
     free(transport_fds);

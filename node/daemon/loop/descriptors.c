@@ -16,22 +16,19 @@ _Static_assert(OTHER_USES + (PER_LINK * FC_LINKS_MAX) <= FC_DESCRIPTORS_ADVISED,
 uint64_t fc_descriptors_raise(void)
 {
     struct rlimit limit;
-    if (getrlimit(RLIMIT_NOFILE, &limit) != 0) {
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0)
         return WANTED;
-    }
     struct rlimit raised = {.rlim_cur = limit.rlim_max < WANTED ? limit.rlim_max : WANTED,
                             .rlim_max = limit.rlim_max};
-    if (raised.rlim_cur > limit.rlim_cur && setrlimit(RLIMIT_NOFILE, &raised) == 0) {
+    if (raised.rlim_cur > limit.rlim_cur && setrlimit(RLIMIT_NOFILE, &raised) == 0)
         return raised.rlim_cur;
-    }
     return limit.rlim_cur;
 }
 
 uint32_t fc_descriptors_links(uint64_t limit)
 {
     uint64_t links = limit > OTHER_USES ? (limit - OTHER_USES) / PER_LINK : 0;
-    if (links < LINKS_LEAST) {
+    if (links < LINKS_LEAST)
         return LINKS_LEAST;
-    }
     return links < FC_LINKS_MAX ? (uint32_t)links : FC_LINKS_MAX;
 }

@@ -34,17 +34,14 @@ static enum fc_err attempt(struct fc_daemon *d, struct fc_span request, struct f
 {
     enum fc_err err =
         fc_kv_reserve(fc_replica_kv(d->replica), ROOM_TIMES * request.len + ROOM_BYTES);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_begin(d->replica);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     /* fc_service_look does not begin a transaction of its own. */
     err = fc_service_look(&d->service, request, fc_clock_wall_ms(), response);
-    if (err == FC_OK && d->service.changed) {
+    if (err == FC_OK && d->service.changed)
         err = lead(d);
-    }
     if (err != FC_OK) {
         fc_replica_abort(d->replica);
         return err;
@@ -61,9 +58,8 @@ enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request, struc
 {
     size_t start = response->len;
     enum fc_err err = attempt(d, request, response);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         return FC_OK;
-    }
     fc_effects_clear(&d->effects);
     d->lost = true; /* the core has seen uncommitted data */
     response->len = start;
@@ -78,19 +74,16 @@ enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request, struc
 
 enum fc_err fc_early_send_settle(struct fc_daemon *d)
 {
-    if (!d->led) {
+    if (!d->led)
         return FC_OK;
-    }
     enum fc_err err = fc_replica_begin(d->replica);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     err = fc_replica_new_epoch(d->replica);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_commit(d->replica);
-    } else {
+    else
         fc_replica_abort(d->replica);
-    }
     d->led = err != FC_OK;
     d->lost = true; /* the core still uses the old epoch */
     return err;

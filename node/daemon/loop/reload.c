@@ -24,9 +24,8 @@ static enum fc_err open_interop(const struct fc_daemon *d, const struct fc_confi
     struct fc_interop_setup setup = {.node_key = d->service.node_key,
                                      .default_policy = fc_buf_span(&policy),
                                      .contexts = config->contexts};
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_interop_create(&setup, interop);
-    }
     fc_buf_finish(&policy);
     return err;
 }
@@ -36,13 +35,11 @@ enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
                           size_t fault_bytes)
 {
     *front = (struct fc_front){0};
-    if (!config->http.listen[0]) {
+    if (!config->http.listen[0])
         return FC_OK;
-    }
     enum fc_err err = open_interop(d, config, &front->interop, fault, fault_bytes);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_roots_load(config->credential_roots, &front->roots, fault, fault_bytes);
-    }
     err = err == FC_OK ? fc_scanner_create(d->readers, &front->scanner) : err;
     const struct fc_http_setup setup = {.config = &config->http,
                                         .home = &d->cli->home,
@@ -56,12 +53,10 @@ enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
                                         .groups = fc_http_groups,
                                         .privacy = &d->privacy.shared,
                                         .before = before};
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_http_create(&setup, &front->http, fault, fault_bytes);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_front_close(front);
-    }
     return err;
 }
 
@@ -84,14 +79,12 @@ static bool is_wildcard(const char *endpoint)
 void fc_daemon_announce(struct fc_daemon *d)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < d->config->announce_count && count < FC_ENDPOINTS_MAX; i++) {
+    for (uint32_t i = 0; i < d->config->announce_count && count < FC_ENDPOINTS_MAX; i++)
         d->announced[count++] = d->config->announce[i];
-    }
     for (uint32_t i = 0; d->config->announce_count == 0 && count < FC_ENDPOINTS_MAX; i++) {
         const char *bound = fc_transport_endpoint(d->transport, i);
-        if (!bound) {
+        if (!bound)
             break;
-        }
         if (!is_wildcard(bound)) {
             d->announced[count++] = bound;
         } else {
@@ -128,9 +121,8 @@ bool fc_daemon_see_off(struct fc_daemon *d)
 
 void fc_daemon_leave(struct fc_daemon *d)
 {
-    if (d->leaves_us > 0) {
+    if (d->leaves_us > 0)
         leave(d);
-    }
     fc_call_wait(&d->closing);
     d->leaves_us = 0;
 }
@@ -140,9 +132,8 @@ static bool needs_restart(const struct fc_config *a, const struct fc_config *b)
 {
     bool differs = a->listen_count != b->listen_count || a->peers_max != b->peers_max ||
                    a->dial_only_max != b->dial_only_max;
-    for (uint32_t i = 0; !differs && i < a->listen_count; i++) {
+    for (uint32_t i = 0; !differs && i < a->listen_count; i++)
         differs = strcmp(a->listen[i], b->listen[i]) != 0;
-    }
     return differs;
 }
 
@@ -162,16 +153,13 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
     fc_bootstrapper_reload(&d->boot, d->config);
     enum fc_err err = fc_core_set_hubs(d->core, (const char *const *)(void *)d->config->hubs,
                                        d->config->hubs_count);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_log_say(&d->log, FC_LOG_ERROR, "hubs: %s; keeping the previous list", fc_err_text(err));
-    }
-    if (!d->log_given) {
+    if (!d->log_given)
         fc_log_change(&d->log, &d->config->log);
-    }
     d->leaves_us = d->leaving.http ? fc_clock_mono_us() + GRACE_MS * 1000 : 0;
-    if (!d->leaving.http) {
+    if (!d->leaving.http)
         fc_front_close(&d->leaving);
-    }
 }
 
 /* The thesauri change first, so that the new front end caches no response made without them. */
@@ -191,9 +179,8 @@ static enum fc_err begin_reload(struct fc_daemon *d, char *fault, size_t fault_b
     d->reread = false;
     fc_notify("RELOADING=1\nMONOTONIC_USEC=%" PRIu64, fc_clock_mono_us());
     enum fc_err err = fc_config_load(&d->cli->home, &d->next_config, fault, fault_bytes);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_thesaurus_loader_start(&d->thesauri, &d->cli->home, d->next_config);
-    }
     return err;
 }
 
@@ -202,14 +189,12 @@ void fc_daemon_reread(struct fc_daemon *d)
     struct fc_front next = {0};
     char fault[1024] = "";
     enum fc_err err = d->next_config ? FC_OK : begin_reload(d, fault, sizeof fault);
-    if (fc_thesaurus_loader_busy(&d->thesauri)) {
+    if (fc_thesaurus_loader_busy(&d->thesauri))
         return;
-    }
     struct fc_config *config = d->next_config;
     d->next_config = NULL;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = open_next(d, config, &next, fault, sizeof fault);
-    }
     if (err == FC_OK) {
         next.config = config;
         take_over(d, &next);

@@ -11,9 +11,8 @@ enum { BACKOFF_FIRST_MS = 1000, BACKOFF_MAX_MS = 60000 };
 
 void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err)
 {
-    if (err == FC_E_MAP_FULL) {
+    if (err == FC_E_MAP_FULL)
         return; /* the map has grown; the batch will be received again */
-    }
     fc_alerts_store(&d->troubles, err);
     fc_scrubbing_fail(&d->scrubbing, err);
     d->backoff_ms = d->backoff_ms ? 2 * d->backoff_ms : BACKOFF_FIRST_MS;
@@ -31,9 +30,8 @@ void fc_daemon_take_time(const struct fc_daemon *d, bool begins)
 {
     enum { HOUR_S = 3600 };
     uint64_t hour_us = HOUR_S * 1000000ull;
-    if (begins) {
+    if (begins)
         fc_notify("EXTEND_TIMEOUT_USEC=%" PRIu64, hour_us);
-    }
     if (d->watchdog_interval_us) {
         fc_notify("WATCHDOG_USEC=%" PRIu64 "\nWATCHDOG=1",
                   begins ? hour_us : d->watchdog_interval_us);
@@ -49,9 +47,8 @@ static const bool writes[] = {
 static enum fc_err answer(struct fc_daemon *d, enum fc_verb verb, struct fc_span request,
                           struct fc_buf *response)
 {
-    if (fc_early_send_is_for(d, verb, request)) {
+    if (fc_early_send_is_for(d, verb, request))
         return fc_early_send_run(d, request, response);
-    }
     enum fc_err err = writes[verb] ? fc_early_send_settle(d) : FC_OK;
     if (err != FC_OK) {
         fc_service_response(err, "", fc_span(NULL, 0), response);
@@ -71,9 +68,8 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     bool signs = known && (verb == FC_VERB_AUTHOR || verb == FC_VERB_PREPARE ||
                            verb == FC_VERB_AUTHOR_FOR || verb == FC_VERB_PREPARE_FOR);
     enum fc_err allowed = signs && !d->settled ? FC_E_AGAIN : FC_OK;
-    if (signs && d->settled) {
+    if (signs && d->settled)
         allowed = fc_timekeeping_allows(&d->service, fc_clock_mono_us(), text);
-    }
     if (fc_background_job_is_for(request)) {
         snprintf(text, sizeof text, "other backups or checks of the store are in progress");
         allowed = FC_E_AGAIN;
@@ -84,13 +80,11 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     }
     /* A repair blocks everything else while it runs, because it may change any row. */
     bool takes_time = known && verb == FC_VERB_VERIFY;
-    if (takes_time) {
+    if (takes_time)
         fc_daemon_take_time(d, true);
-    }
     enum fc_err err = answer(d, known ? verb : FC_VERB_STATUS, request, response);
-    if (takes_time) {
+    if (takes_time)
         fc_daemon_take_time(d, false);
-    }
     if (err != FC_OK && err != FC_E_FORMAT && err != FC_E_VERSION) {
         fc_daemon_note_failure(d, err);
         d->lost = true; /* the replica changed without the core's knowledge */

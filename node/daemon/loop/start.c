@@ -43,9 +43,8 @@ static enum fc_err catch_signals(struct fc_daemon *d)
     sigaddset(&set, SIGHUP);
     signal(SIGPIPE, SIG_IGN);
     /* Before any thread starts: they inherit the mask. */
-    if (sigprocmask(SIG_BLOCK, &set, NULL) != 0) {
+    if (sigprocmask(SIG_BLOCK, &set, NULL) != 0)
         return FC_E_IO;
-    }
     d->signal_fd = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
     return d->signal_fd < 0 ? FC_E_IO : FC_OK;
 }
@@ -53,9 +52,8 @@ static enum fc_err catch_signals(struct fc_daemon *d)
 static enum fc_err read_contexts(struct fc_daemon *d)
 {
     enum fc_err err = fc_contexts_snapshot_take(d->config->contexts);
-    if (err != FC_E_BOUND) {
+    if (err != FC_E_BOUND)
         return err;
-    }
     fc_log_say(&d->log, FC_LOG_WARNING,
                "contexts: %s has more than %d files or %d MiB, so searches do not use it: remove "
                "the files that are not JSON-LD contexts",
@@ -101,12 +99,10 @@ static enum fc_err open_replica(struct fc_daemon *d)
             err = fc_kv_lmdb_open(&kv_config, &config.kv);
         }
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = read_contexts(d);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_open(&config, &d->replica);
-    }
     enum fc_err applied = err == FC_OK ? settle_feeds(d->replica) : FC_OK;
     if (applied != FC_OK) { /* a node with a full disk still answers queries */
         fc_cli_warn(d->cli, "cannot check the store against the governors' records: %s",
@@ -154,9 +150,8 @@ static enum fc_err open_transport(struct fc_daemon *d)
         d->cli->status = err == FC_OK ? d->cli->status : status;
     }
     free(path);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     struct fc_transport_config config = {
         .secret = key.box,
         .bind = (const char *const *)(void *)d->config->listen,
@@ -192,20 +187,17 @@ static enum fc_err open_core(struct fc_daemon *d)
         .links_max = d->links_max,
     };
     struct fc_node self;
-    if (fc_ledger_node(fc_replica_ledger(d->replica), &d->service.node_key, &self) == FC_OK) {
+    if (fc_ledger_node(fc_replica_ledger(d->replica), &d->service.node_key, &self) == FC_OK)
         config.participant = d->service.operator_id = self.participant;
-    }
     enum fc_err err = fc_entropy_fill(config.seed, sizeof config.seed);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_core_create(&config, &d->core);
-    }
     if (err == FC_OK) {
         err = fc_core_set_hubs(d->core, (const char *const *)(void *)d->config->hubs,
                                d->config->hubs_count);
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_cli_fail(d->cli, err, "protocol");
-    }
     return err;
 }
 
@@ -215,9 +207,8 @@ static enum fc_err start_bootstrapper(struct fc_daemon *d)
     d->service.bootstrap_report = fc_bootstrap_report_json;
     d->service.bootstrap_ctx = &d->boot;
     enum fc_err err = fc_bootstrapper_start(&d->boot, d->config);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_cli_fail(d->cli, err, "%s/bootstrap.json", d->cli->home.path);
-    }
     return err;
 }
 
@@ -250,31 +241,24 @@ static enum fc_err open_clients(struct fc_daemon *d)
     struct fc_clients_config config = {
         .path = path, .ctx = d, .answer = fc_daemon_answer, .take = take_aside};
     enum fc_err err = path ? fc_readers_create(d->replica, &d->readers) : FC_E_NOMEM;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_snapshots_create(&d->snapshots);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_background_job_create(&d->service, d->readers, &d->aside);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_judging_create(d->replica, d->readers, &d->log, &d->judging);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_clients_create(&config, &d->clients);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_harvests_create(&d->cli->home, &d->log, &d->harvests);
-    }
     if (err == FC_OK) {
         const struct fc_forwarder_setup setup = {&d->service, &d->log, fc_daemon_answer, d};
         err = fc_forwarder_create(&setup, &d->forwarder);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_sparql_mirror_create(&d->cli->home, &d->log, d->readers, &d->sparql);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_notifier_create(&d->cli->home, d->readers, &d->log, &d->notifier);
-    }
     if (err == FC_E_BOUND) {
         fc_cli_warn(d->cli, "%s: the socket path is too long (limit: 107 bytes)", path);
         d->cli->status = FC_EXIT_USAGE;
@@ -315,27 +299,22 @@ static void plan_links(struct fc_daemon *d)
 static enum fc_err start(struct fc_daemon *d)
 {
     enum fc_err err = catch_signals(d);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_verify_pool_create(0, &d->pool);
-    }
     if (err != FC_OK) {
         fc_cli_fail(d->cli, err, "cannot start");
         return err;
     }
     plan_links(d);
     err = open_replica(d);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = open_thesauri(d);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = open_transport(d);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = open_core(d);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     d->service.replica = d->replica;
     d->service.home = &d->cli->home;
     d->service.key_places = &d->key_places;
@@ -398,14 +377,12 @@ static void finish(struct fc_daemon *d)
     fc_verify_pool_destroy(d->pool);
     fc_effects_finish(&d->effects);
     fc_bootstrapper_finish(&d->boot);
-    for (size_t i = 0; i < d->returned_count; i++) {
+    for (size_t i = 0; i < d->returned_count; i++)
         fc_buf_finish(&d->returned[i].bytes);
-    }
     free(d->returned);
     free(d->failed_dials);
-    if (d->signal_fd >= 0) {
+    if (d->signal_fd >= 0)
         close(d->signal_fd);
-    }
 }
 
 static void check_stemmer(struct fc_daemon *d)
@@ -435,9 +412,8 @@ enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, b
             fc_log_say(&d.log, FC_LOG_INFO, "takes connections at %s",
                        fc_transport_endpoint(d.transport, i));
         }
-        if (d.front.http) {
+        if (d.front.http)
             fc_log_say(&d.log, FC_LOG_INFO, "answers at %s", fc_http_url(d.front.http));
-        }
         fc_alerts_revocation(&d.troubles);
         if (fc_hash_is_zero(&d.service.operator_id) && !d.troubles.revoked) {
             fc_log_say(&d.log, FC_LOG_INFO,

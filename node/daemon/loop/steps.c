@@ -23,11 +23,9 @@ enum fc_err fc_daemon_step_kind(struct fc_daemon *d, enum fc_event_kind kind)
 
 static bool was_returned(const struct fc_daemon *d, fc_link link)
 {
-    for (size_t i = 0; i < d->returned_count; i++) {
-        if (d->returned[i].link == link) {
+    for (size_t i = 0; i < d->returned_count; i++)
+        if (d->returned[i].link == link)
             return true;
-        }
-    }
     return false;
 }
 
@@ -60,12 +58,10 @@ static void carry_send(struct fc_daemon *d, const struct fc_effect *effect)
 
 static void carry_dial(struct fc_daemon *d, const struct fc_effect *effect)
 {
-    if (fc_transport_dial(d->transport, &effect->key, effect->bytes) == FC_OK) {
+    if (fc_transport_dial(d->transport, &effect->key, effect->bytes) == FC_OK)
         return;
-    }
-    if (!fc_list_room(d->failed_dials, d->failed_count, d->failed_cap)) {
+    if (!fc_list_room(d->failed_dials, d->failed_count, d->failed_cap))
         return;
-    }
     d->failed_dials[d->failed_count++] = effect->key;
 }
 

@@ -22,18 +22,15 @@ static enum fc_err tidy(struct fc_daemon *d)
 {
     bool more = false;
     enum fc_err err = fc_kv_reserve(fc_replica_kv(d->replica), FC_DAEMON_WRITE_BYTES);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_begin(d->replica);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     err = fc_replica_tidy(d->replica, TIDY_ROWS, &more);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_commit(d->replica);
-    } else {
+    else
         fc_replica_abort(d->replica);
-    }
     d->untidy = err == FC_OK && more;
     return err;
 }
@@ -55,12 +52,10 @@ static void plan_tidying(struct fc_daemon *d)
 /* What can wait makes way for what others wait for. */
 static enum fc_changelog_writer_beside what_else(const struct fc_daemon *d, uint64_t now_us)
 {
-    if (fc_background_job_busy(d->aside)) {
+    if (fc_background_job_busy(d->aside))
         return FC_CHANGELOG_WRITER_BESIDE_READ;
-    }
-    if (now_us < d->bulk_us) {
+    if (now_us < d->bulk_us)
         return FC_CHANGELOG_WRITER_BESIDE_BULK;
-    }
     return now_us < d->news_us + NEWS_MS * 1000ull ? FC_CHANGELOG_WRITER_BESIDE_NEWS
                                                    : FC_CHANGELOG_WRITER_ALONE;
 }
@@ -70,21 +65,18 @@ static enum fc_changelog_writer_beside what_else(const struct fc_daemon *d, uint
 static enum fc_err settle(struct fc_daemon *d, uint64_t now_us)
 {
     struct fc_core_status status = {0};
-    if (!d->settled) { /* it looks at every link */
+    if (!d->settled) /* it looks at every link */
         fc_core_get_status(d->core, &status);
-    }
     bool alone = fc_bootstrapper_is_empty(&d->boot) &&
                  fc_ledger_node_count(fc_replica_ledger(d->replica)) <= 1;
     bool before = d->settled;
     d->settled = d->settled || alone || status.in_sync_with > 0 ||
                  now_us - d->started_us > SETTLE_MS * 1000ull;
-    if (d->settled && !before) {
+    if (d->settled && !before)
         d->timekeeping.next_us = 0; /* before anything is signed */
-    }
     fc_timekeeping_run(&d->timekeeping, now_us);
-    if (fc_alerts_run(&d->troubles, now_us)) {
+    if (fc_alerts_run(&d->troubles, now_us))
         fc_daemon_note_success(d);
-    }
     return FC_OK;
 }
 
@@ -92,15 +84,13 @@ static enum fc_err recheck_members(struct fc_daemon *d, uint64_t now_us)
 {
     struct fc_node node;
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
-    if (now_us < d->recheck_us || arrivals == d->seen_arrivals) {
+    if (now_us < d->recheck_us || arrivals == d->seen_arrivals)
         return FC_OK;
-    }
     d->recheck_us = now_us + RECHECK_MS * 1000;
     d->seen_arrivals = arrivals;
     fc_transport_recheck(d->transport);
-    if (fc_ledger_node(fc_replica_ledger(d->replica), &d->service.node_key, &node) == FC_OK) {
+    if (fc_ledger_node(fc_replica_ledger(d->replica), &d->service.node_key, &node) == FC_OK)
         d->service.operator_id = node.participant;
-    }
     return FC_OK;
 }
 

@@ -24,15 +24,13 @@ static size_t distinct_keys(const struct fc_curve_subscriber *list, size_t count
                             struct fc_curve_key *keys)
 {
     size_t readable = 0, distinct = 0;
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         if (list[i].err == FC_OK)
             keys[readable++] = list[i].key;
-    }
     qsort(keys, readable, sizeof *keys, compare_keys);
-    for (size_t i = 0; i < readable; i++) {
+    for (size_t i = 0; i < readable; i++)
         if (distinct == 0 || compare_keys(&keys[i], &keys[distinct - 1]) != 0)
             keys[distinct++] = keys[i];
-    }
     return distinct;
 }
 
@@ -42,13 +40,12 @@ static void report_unreadable(struct fc_pub_listener *listener,
     size_t unreadable = 0;
     for (size_t i = 0; i < count; i++)
         unreadable += list[i].err != FC_OK;
-    for (size_t i = 0; i < count && unreadable > listener->unreadable_count; i++) {
+    for (size_t i = 0; i < count && unreadable > listener->unreadable_count; i++)
         if (list[i].err != FC_OK)
             fc_log_say(listener->log, FC_LOG_WARNING,
                        "notify: " FC_CURVE_SUBSCRIBERS "/%s.key is not a readable CURVE "
                        "certificate, so it is ignored: replace it with fedcat notify allow",
                        list[i].name);
-    }
     listener->unreadable_count = unreadable;
 }
 

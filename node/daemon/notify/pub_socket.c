@@ -48,10 +48,9 @@ bool fc_curve_key_parse(struct fc_span text, struct fc_curve_key *key)
     uint8_t bytes[32];
     if (text.len != FC_CURVE_KEY_CHARS)
         return false;
-    for (size_t i = 0; i < text.len; i++) {
+    for (size_t i = 0; i < text.len; i++)
         if (text.data[i] <= ' ' || text.data[i] > '~') /* libzmq would read outside its table */
             return false;
-    }
     memcpy(key->text, text.data, text.len);
     key->text[text.len] = 0;
     const bool valid = zmq_z85_decode(bytes, key->text) != NULL;

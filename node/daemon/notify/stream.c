@@ -171,10 +171,9 @@ enum fc_err fc_change_stream_read(struct fc_change_stream *stream, struct fc_rep
     }
     if (!*more && !end.scanning)
         stream->next_index = end.arrival.index;
-    for (size_t i = 0; i < stream->batch_count; i++) {
+    for (size_t i = 0; i < stream->batch_count; i++)
         if (stream->batch[i].activity.kind == FC_ACTIVITY_DELETE)
             stream->batch[i].reason = deletion_reason(replica, &stream->batch[i].activity);
-    }
     return FC_OK;
 }
 

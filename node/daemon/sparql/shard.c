@@ -148,12 +148,11 @@ static enum fc_err flush(struct fc_sparql_shard_job *job, struct batch *batch)
     enum fc_err err = fc_sparql_write(job->endpoint, batch->graphs, batch->count);
     bool refused = err == FC_E_FORMAT;
     err = refused ? FC_OK : err;
-    for (size_t i = 0; i < batch->count && err == FC_OK; i++) {
+    for (size_t i = 0; i < batch->count && err == FC_OK; i++)
         if (refused)
             err = send_alone(job, batch, i);
         else
             note_written(job, batch, i);
-    }
     clear(batch);
     return err;
 }

@@ -152,10 +152,9 @@ static enum fc_err hint_ops(void *ctx, struct fc_span head, struct fc_span packe
     struct fc_ops ops;
     struct fc_op op;
     (void)head;
-    if (fc_ops_init(&ops, packed) == FC_OK) {
+    if (fc_ops_init(&ops, packed) == FC_OK)
         while (fc_ops_next(&ops, &op))
             hinting->w->shards[op.key_hash.b[0]].hinted = true;
-    }
     return --hinting->heads > 0 ? FC_OK : FC_E_AGAIN;
 }
 
@@ -305,10 +304,9 @@ static enum fc_err reconcile(struct worker *w, struct fc_span wanted)
                                       .refused = note_refusal};
     w->before = w->status;
     w->status.listed = 0;
-    for (unsigned i = 0; i < w->before.listed; i++) {
+    for (unsigned i = 0; i < w->before.listed; i++)
         if (w->before.refusals[i].shard != w->at)
             w->status.refusals[w->status.listed++] = w->before.refusals[i];
-    }
     shard->refused = 0;
     enum fc_err err = fc_sparql_reconcile(&job);
     w->changed = w->changed || job.written > 0 || job.unfinished;

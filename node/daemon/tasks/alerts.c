@@ -33,9 +33,8 @@ void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err)
 
 void fc_alerts_store_over(struct fc_alerts *alerts)
 {
-    if (alerts->service->store_fault != FC_OK) {
+    if (alerts->service->store_fault != FC_OK)
         fc_log_say(alerts->log, FC_LOG_INFO, "the store is writable again");
-    }
     alerts->service->store_fault = FC_OK;
 }
 
@@ -73,14 +72,12 @@ static void check_own_feeds(struct fc_alerts *alerts, uint64_t now_us)
 {
     const struct fc_service *service = alerts->service;
     bool was_behind = alerts->behind;
-    if (now_us < alerts->behind_next_us) {
+    if (now_us < alerts->behind_next_us)
         return;
-    }
     alerts->behind = false;
     enum fc_err err = fc_author_each_behind(service->home, service->replica, warn_behind, alerts);
-    if (err == FC_OK && was_behind && !alerts->behind) {
+    if (err == FC_OK && was_behind && !alerts->behind)
         fc_log_say(alerts->log, FC_LOG_INFO, "all feeds of this node can be signed again");
-    }
     alerts->behind_next_us =
         err == FC_OK && !alerts->behind ? UINT64_MAX : now_us + BEHIND_AGAIN_US;
 }
@@ -113,11 +110,10 @@ void fc_alerts_revocation(struct fc_alerts *alerts)
     const struct fc_service *service = alerts->service;
     bool revoked =
         fc_revocation_of_node(fc_replica_ledger(service->replica), &service->node_key) != NULL;
-    if (revoked && !alerts->revoked) {
+    if (revoked && !alerts->revoked)
         fc_log_say(alerts->log, FC_LOG_WARNING, FC_REVOKED_TEXT ": " FC_REVOKED_REMEDY);
-    } else if (!revoked && alerts->revoked) {
+    else if (!revoked && alerts->revoked)
         fc_log_say(alerts->log, FC_LOG_INFO, "this node's operator is no longer revoked");
-    }
     alerts->revoked = revoked;
 }
 
@@ -200,9 +196,8 @@ void fc_alerts_finish(struct fc_alerts *alerts)
 
 bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us)
 {
-    if (now_us < alerts->next_us) {
+    if (now_us < alerts->next_us)
         return false;
-    }
     alerts->next_us = now_us + RUN_US;
     fc_alerts_revocation(alerts);
     check_named_hubs(alerts);

@@ -116,9 +116,8 @@ static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
     if (err == FC_OK && code == FC_OK) {
         fc_log_say(keeper->log, FC_LOG_INFO, "made a reading key for participant %.12s", id);
     } else if (err == FC_OK) {
-        if (is_saved) {
+        if (is_saved)
             (void)!fc_reading_key_remove(home, participant, &audience.reading_key);
-        }
         fc_log_say(keeper->log, FC_LOG_DEBUG, "no reading key for participant %.12s: %s", id,
                    fc_err_text(code));
     }
@@ -130,9 +129,8 @@ static enum fc_err equip_readers(const struct fc_group_keeper *keeper, uint64_t 
     struct fc_grant *grants = NULL;
     size_t count = 0;
     enum fc_err err = FC_OK;
-    if (fc_grant_list(keeper->service->home, &grants, &count) != FC_OK) {
+    if (fc_grant_list(keeper->service->home, &grants, &count) != FC_OK)
         return FC_OK;
-    }
     for (size_t i = 0, made = 0; i < count && made < DELTAS_PER_RUN && err == FC_OK; i++) {
         if (grants[i].role == FC_GRANT_READER &&
             needs_reading_key(keeper->service, &grants[i].participant, now_ms)) {
@@ -180,9 +178,8 @@ enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t now_ms)
         keeper->granted_ms = now_ms;
         err = equip_readers(keeper, now_ms);
     }
-    if (err == FC_OK && keeper->has_providers) {
+    if (err == FC_OK && keeper->has_providers)
         err = fc_roster_fingerprint(replica, now_ms, &check.roster);
-    }
     /* A delta is an arrival, so the next run continues where this one stops. */
     unsigned deltas = 0;
     for (size_t at = 0; at < providers.len && deltas < DELTAS_PER_RUN && err == FC_OK;

@@ -48,9 +48,8 @@ static bool is_due(struct fc_replica *replica, const struct fc_participant *owne
 {
     uint64_t heartbeat_ms = owner->certificate->certificate.heartbeat_ms;
     struct fc_feed feed;
-    if (owner->revocation || owner->contested || heartbeat_ms == 0) {
+    if (owner->revocation || owner->contested || heartbeat_ms == 0)
         return false;
-    }
     enum fc_err err = fc_replica_feed_kept(replica, &owner->id, &feed);
     return err == FC_E_MISSING ||
            (err == FC_OK && (is_outdated(fc_replica_ledger(replica), owner->certificate, &feed) ||
@@ -106,10 +105,8 @@ enum fc_err fc_heartbeats_run(struct fc_heartbeats *beating, uint64_t now_ms)
     }
     size_t count = read_keys(beating, keys);
     find_due(beating->service->replica, keys, count, now_ms);
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        if (keys[i].due) {
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        if (keys[i].due)
             err = beat(beating, &keys[i].participant, keys[i].name, now_ms);
-        }
-    }
     return err;
 }

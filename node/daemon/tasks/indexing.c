@@ -51,9 +51,8 @@ static void tell(struct fc_indexing *indexing, uint64_t now_us, const char *befo
 /* Logs once per rebuild, and again if searches start to wait for it. */
 static void tell_begin(struct fc_indexing *indexing, uint64_t now_us)
 {
-    if (!is_made(indexing) || (indexing->told_us > 0 && indexing->waited != is_asked(indexing))) {
+    if (!is_made(indexing) || (indexing->told_us > 0 && indexing->waited != is_asked(indexing)))
         return;
-    }
     indexing->waited = !is_asked(indexing);
     tell(indexing, now_us,
          !indexing->waited ? "building a new search index while the old one serves searches; "
@@ -91,9 +90,8 @@ static bool is_quiet(struct fc_indexing *indexing, uint64_t now_us)
 
 enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits)
 {
-    if (now_us < fc_indexing_due_us(indexing)) {
+    if (now_us < fc_indexing_due_us(indexing))
         return FC_OK;
-    }
     if (waits) {
         indexing->next_us = now_us + WAIT_US;
         return FC_OK;
@@ -106,9 +104,8 @@ enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool 
     uint64_t until_us = now_us + batch_us(!is_asked(indexing), is_quiet(indexing, now_us));
     enum fc_err err = fc_replica_index_build_while(indexing->replica, has_time, &until_us);
     uint64_t end_us = fc_clock_mono_us();
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     /* Pause, because a command sends several requests in a row. */
     indexing->next_us = end_us + PAUSE_US;
     tell_part(indexing, end_us);

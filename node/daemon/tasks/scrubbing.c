@@ -18,9 +18,8 @@ static void check_pages(void *arg)
     struct fc_kv_reader *reader = NULL;
     struct fc_txn *txn;
     enum fc_err err = fc_kv_reader_open(kv, &reader);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_kv_reader_begin(reader, &txn);
-    }
     if (err == FC_OK) {
         err = fc_kv_check(kv);
         fc_kv_reader_end(reader);
@@ -58,12 +57,10 @@ static void end_pass(struct fc_scrubbing *scrubbing, enum fc_err err)
 static enum fc_err start_pass(struct fc_scrubbing *scrubbing)
 {
     enum fc_err err = fc_kv_reserve(fc_replica_kv(scrubbing->replica), CHECK_ROOM_BYTES);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_scrub_create(scrubbing->replica, &scrubbing->pass);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     static const struct fc_call_kind kind = {"page-check", FC_THREAD_READER};
     scrubbing->checking = true;
     fc_call_start(&scrubbing->check, &kind, check_pages, scrubbing);
@@ -101,9 +98,8 @@ uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing)
 
 enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket)
 {
-    if (ticket > scrubbing->wanted) { /* from before a restart */
+    if (ticket > scrubbing->wanted) /* from before a restart */
         return FC_E_MISSING;
-    }
     return ticket <= scrubbing->succeeded  ? FC_OK
            : ticket <= scrubbing->finished ? scrubbing->failure
                                            : FC_E_AGAIN;
@@ -126,9 +122,8 @@ void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long
 {
     uint64_t pause_us = PAUSE_US;
     enum fc_err err = FC_OK;
-    if (now_us < fc_scrubbing_due_us(scrubbing)) {
+    if (now_us < fc_scrubbing_due_us(scrubbing))
         return;
-    }
     if (scrubbing->pass) {
         err = step(scrubbing, long_reader, &pause_us);
     } else if (!fc_scrub_needed(scrubbing->replica)) {
@@ -141,16 +136,14 @@ void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long
         scrubbing->started_us = now_us;
         err = start_pass(scrubbing);
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         end_pass(scrubbing, err);
-    }
     scrubbing->next_us = fc_clock_mono_us() + pause_us;
 }
 
 enum fc_err fc_scrubbing_answer(void *scrubbing, uint64_t *ticket)
 {
-    if (*ticket == 0) {
+    if (*ticket == 0)
         *ticket = fc_scrubbing_request(scrubbing);
-    }
     return fc_scrubbing_result(scrubbing, *ticket);
 }

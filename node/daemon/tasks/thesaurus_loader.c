@@ -31,9 +31,8 @@ void fc_thesaurus_loader_start(struct fc_thesaurus_loader *loader, const struct 
 {
     static const struct fc_call_kind kind = {"thesaurus", FC_THREAD_COMPUTE};
     loader->err = fc_thesaurus_files_list(&loader->next, home, config);
-    if (loader->err != FC_OK || !has_changed(loader) || loader->next.count == 0) {
+    if (loader->err != FC_OK || !has_changed(loader) || loader->next.count == 0)
         return;
-    }
     fc_call_start(&loader->loading, &kind, load, loader);
 }
 
@@ -67,9 +66,8 @@ void fc_thesaurus_loader_end(struct fc_thesaurus_loader *loader, bool keep,
     if (has_changed(loader) && !keep) {
         swap(loader);
     } else if (has_changed(loader)) {
-        if (next->warning[0]) {
+        if (next->warning[0])
             fc_log_say(log, FC_LOG_WARNING, "%s", next->warning);
-        }
         fc_log_say(log, FC_LOG_INFO, "%s", next->count ? next->summary : "thesauri: none in use");
         loader->stamp = next->stamp;
     }

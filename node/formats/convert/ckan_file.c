@@ -24,10 +24,8 @@ static bool is(struct fc_span text)
 {
     struct fc_json_skim skim;
     struct fc_span first = packages_in(text);
-    if (fc_json_skim_open(&skim, first) && !skim.object &&
-        !fc_json_skim_next(&skim, NULL, &first)) {
+    if (fc_json_skim_open(&skim, first) && !skim.object && !fc_json_skim_next(&skim, NULL, &first))
         return has(text, "success") && has(text, "help");
-    }
     return has(first, "name") && !has(first, "@context") &&
            (has(first, "metadata_modified") || has(first, "num_resources") ||
             (has(first, "owner_org") && has(first, "resources")));
@@ -37,13 +35,11 @@ static bool is(struct fc_span text)
 static struct fc_span site_of(const char *base, const char *help)
 {
     const char *host = base ? strstr(base, "://") : NULL;
-    if (host && fc_ckan_site(base).len > 0) {
+    if (host && fc_ckan_site(base).len > 0)
         return fc_ckan_site(base);
-    }
     const char *last = host ? strrchr(host + 3, '/') : NULL;
-    if (host && !strpbrk(base, "?#") && (!last || !strchr(last, '.'))) {
+    if (host && !strpbrk(base, "?#") && (!last || !strchr(last, '.')))
         return fc_span(base, strlen(base) - (last && !last[1]));
-    }
     return fc_iri_is_absolute(fc_span_str(help)) && fc_rdf_iri_ok(fc_span_str(help))
                ? fc_ckan_site(help)
                : fc_span(NULL, 0);
@@ -61,12 +57,10 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
     bool list = fc_json_skim_open(&skim, packages) && !skim.object;
     for (text = packages; !list || fc_json_skim_next(&skim, NULL, &text);) {
         const struct fc_json_view *package = fc_json_sequence_load(sequence, map, text);
-        if (package) {
+        if (package)
             fc_ckan_package_add(map, site, package);
-        }
-        if (!list) {
+        if (!list)
             break;
-        }
     }
     sequence->broken = list && skim.broken ? skim.at : NULL;
     if (fc_json_skim_count(fc_json_skim_member(fc_json_skim_member(value, "result"), "count"),

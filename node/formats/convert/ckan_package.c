@@ -26,9 +26,8 @@ static const struct fc_json_view *find_extra(const struct fc_json_view *object, 
 {
     const struct fc_json_view *extras = fc_json_view_get(object, "extras");
     bool listed = fc_json_view_is_array(extras); /* in the oldest API they are an object */
-    if (!listed && !fc_json_view_is_object(extras)) {
+    if (!listed && !fc_json_view_is_object(extras))
         return NULL;
-    }
     for (const struct fc_json_view *extra = extras->first; extra; extra = extra->next) {
         const char *key = listed ? fc_json_view_text(fc_json_view_get(extra, "key"))
                                  : (const char *)extra->name.data;
@@ -59,15 +58,13 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
 {
     static const char *const paths[] = {"license_url", "license_id", "license_title", "license"};
     const char *text = fc_json_map_text(map, value, "license_url|license_title|license_id|license");
-    if (!text || strcmp(text, "License not specified") == 0 || strcmp(text, "notspecified") == 0) {
+    if (!text || strcmp(text, "License not specified") == 0 || strcmp(text, "notspecified") == 0)
         return;
-    }
     /* "cc-by" has no version and thus no IRI, but a name that the licence filter knows. */
     const char *id = fc_json_map_text(map, value, "license_id");
     const struct fc_code *known = id ? fc_code_find(FC_CODES_LICENSE, fc_span_str(id)) : NULL;
-    if (known && strncmp(id, "other", 5) != 0 && !fc_json_map_text(map, value, "license_url")) {
+    if (known && strncmp(id, "other", 5) != 0 && !fc_json_map_text(map, value, "license_url"))
         text = known->name;
-    }
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
         const char *name = fc_json_map_text(map, value, paths[i]);
         const struct fc_code *code =
@@ -130,14 +127,12 @@ static void add_resource(struct fc_json_map *map, fc_rdf_id subject, const char 
         fc_json_view_is(fc_json_view_get(resource, "state"), "deleted")) {
         return;
     }
-    if (id && package->site) {
+    if (id && package->site)
         page = fc_json_map_format(map, "%s/resource/%s", package->key, fc_json_map_escape(map, id));
-    }
     fc_rdf_id node = fc_json_map_node(map, page);
     fc_json_map_describe(map, node, &resource_shape, resource);
-    if (!fc_json_map_find(map, resource, "access_url|url")) {
+    if (!fc_json_map_find(map, resource, "access_url|url"))
         fc_json_map_add(map, node, FC_DCAT "accessURL", FC_JSON_AS_IRI, page);
-    }
     if (fc_json_view_is(fc_json_view_get(resource, "url_type"), "upload") &&
         !fc_json_map_find(map, resource, "download_url")) {
         fc_json_map_add(map, node, FC_DCAT "downloadURL", FC_JSON_AS_IRI,
@@ -215,11 +210,10 @@ static void add_source(struct fc_json_map *map, fc_rdf_id subject, const char *p
                        const struct fc_json_view *value)
 {
     const char *text = fc_json_map_text(map, value, "");
-    if (text && (strstr(text, "://") || fc_ascii_begins(fc_span_str(text), "www."))) {
+    if (text && (strstr(text, "://") || fc_ascii_begins(fc_span_str(text), "www.")))
         fc_json_map_add(map, subject, property, FC_JSON_AS_IRI, text);
-    } else {
+    else
         fc_json_map_add(map, subject, FC_DCT "source", FC_JSON_AS_RESOURCE, text);
-    }
 }
 
 /* DCAT-AP allows one publisher: a stated one wins over the package's organisation. */
@@ -228,9 +222,8 @@ static void add_publisher(struct fc_json_map *map, fc_rdf_id subject, const char
 {
     uint64_t before = map->statements;
     fc_json_map_nest(map, subject, property, &agent, fc_json_map_find(map, package, "publisher"));
-    if (map->statements == before) {
+    if (map->statements == before)
         fc_json_map_nest(map, subject, property, &flat_publisher, package);
-    }
     if (map->statements == before) {
         fc_json_map_nest(map, subject, property, &agent,
                          fc_json_map_find(map, package, "organization"));
@@ -331,9 +324,8 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
         bool uuid = strlen(id) == 36 && strspn(id, "0123456789abcdef-") == 36;
         package.key = fc_json_map_format(map, "urn:%s:%s", uuid ? "uuid" : "ckan", escaped);
     }
-    if (map->err != FC_OK || is_added(map, original ? original : package.key)) {
+    if (map->err != FC_OK || is_added(map, original ? original : package.key))
         return;
-    }
     map->record = name;
     map->base = package.site ? package.key : NULL;
     map->ctx = &package;

@@ -31,12 +31,10 @@ static bool has_records(struct fc_span array)
     struct fc_span item;
     bool open = fc_json_skim_open(&skim, array) && !skim.object;
     for (size_t i = 0; open && i < SAMPLE && fc_json_skim_next(&skim, NULL, &item); i++) {
-        if (has(item, "@context")) {
+        if (has(item, "@context"))
             return false;
-        }
-        if (has(item, "title") && (has(item, "accessLevel") || has(item, "identifier"))) {
+        if (has(item, "title") && (has(item, "accessLevel") || has(item, "identifier")))
             return true;
-        }
     }
     return false;
 }
@@ -44,9 +42,8 @@ static bool has_records(struct fc_span array)
 static bool is(struct fc_span text)
 {
     struct fc_span context = fc_json_skim_member(text, "@context");
-    if (context.len > 0) {
+    if (context.len > 0)
         return names_standard(context) && has(text, "dataset");
-    }
     struct fc_span datasets = fc_json_skim_member(text, "dataset");
     return has_records(datasets.len > 0 ? datasets : text) ||
            (datasets.len > 0 && names_standard(fc_json_skim_member(text, "conformsTo")));
@@ -67,13 +64,11 @@ static void copy_string(struct fc_span value, char *out, size_t size)
 {
     size_t len = 0;
     bool plain = value.len >= 2 && value.len < size && value.data[0] == '"';
-    for (size_t i = 1; plain && i + 1 < value.len; i++) {
-        if (value.data[i] != '\\') {
+    for (size_t i = 1; plain && i + 1 < value.len; i++)
+        if (value.data[i] != '\\')
             out[len++] = (char)value.data[i];
-        } else {
+        else
             plain = value.data[i + 1] == '/';
-        }
-    }
     out[plain ? len : 0] = 0;
 }
 
@@ -81,9 +76,8 @@ static bool is_uuid(const char *text)
 {
     static const char form[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
     size_t i = 0;
-    while (form[i] && (form[i] == '-' ? text[i] == '-' : fc_ascii_hex((uint8_t)text[i]) >= 0)) {
+    while (form[i] && (form[i] == '-' ? text[i] == '-' : fc_ascii_hex((uint8_t)text[i]) >= 0))
         i++;
-    }
     return !form[i] && !text[i];
 }
 
@@ -95,9 +89,8 @@ static const char *key_of(struct converting *all, const char *id)
         (strstr(id, "://") || fc_ascii_begins(span, "urn:"))) {
         return id;
     }
-    if (is_uuid(id)) {
+    if (is_uuid(id))
         return fc_json_map_format(&all->map, "urn:uuid:%s", id);
-    }
     return fc_json_map_format(&all->map, "urn:fedcat:data-json:%.*s:%s", (int)all->host.len,
                               (const char *)all->host.data, fc_json_map_escape(&all->map, id));
 }
@@ -110,9 +103,8 @@ static bool claim(struct converting *all, fc_rdf_id node)
         fc_buf_append(described, "", 1);
         all->map.err = fc_buf_check(described);
     }
-    if (all->map.err != FC_OK || described->data[node]) {
+    if (all->map.err != FC_OK || described->data[node])
         return false;
-    }
     described->data[node] = 1;
     return true;
 }
@@ -164,9 +156,8 @@ static void add_record(struct converting *all, struct fc_span text, size_t numbe
 static void find_url(struct converting *all, const struct fc_catalogue_file *file)
 {
     copy_string(fc_json_skim_member(file->bytes, "@id"), all->url, sizeof all->url);
-    if (!strstr(all->url, "://")) {
+    if (!strstr(all->url, "://"))
         fc_rdf_format(all->url, sizeof all->url, "%s", file->base ? file->base : "");
-    }
     const char *host = strstr(all->url, "://");
     host = host ? host + 3 : "";
     all->host = fc_span(host, strcspn(host, ":/?#"));

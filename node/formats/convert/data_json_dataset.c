@@ -16,9 +16,8 @@
  * unknown extent as a pair of quotation marks. */
 static bool is_placeholder(struct fc_span text)
 {
-    if (fc_ascii_begins(text, "mailto:")) {
+    if (fc_ascii_begins(text, "mailto:"))
         text = fc_span(text.data + strlen("mailto:"), text.len - strlen("mailto:"));
-    }
     bool template = fc_ascii_begins(text, "{{") && text.len >= 4 &&
                     memmem(text.data, text.len, "}}", 2) == text.data + text.len - 2;
     return template || fc_ascii_eq(text, "\"\"") || fc_ascii_eq(text, "<Nobody>"); /* Socrata */
@@ -26,13 +25,11 @@ static bool is_placeholder(struct fc_span text)
 
 void fc_data_json_clear_placeholders(const struct fc_json_view *record)
 {
-    if (fc_json_view_is_array(record) || fc_json_view_is_object(record)) {
-        for (const struct fc_json_view *item = record->first; item; item = item->next) {
+    if (fc_json_view_is_array(record) || fc_json_view_is_object(record))
+        for (const struct fc_json_view *item = record->first; item; item = item->next)
             fc_data_json_clear_placeholders(item);
-        }
-    } else if (fc_json_view_text(record) && is_placeholder(record->text)) {
+    else if (fc_json_view_text(record) && is_placeholder(record->text))
         ((struct fc_json_view *)(uintptr_t)record)->kind = FC_JSON_NULL; /* it is the map's copy */
-    }
 }
 
 /* The value's text; a value of another kind is reported. */
@@ -51,9 +48,8 @@ static const char *without_html(struct fc_json_map *map, const char *text)
 {
     size_t len = strlen(text);
     char *copy = fc_html_may_be(fc_span(text, len)) ? fc_arena_take(&map->arena, len + 1) : NULL;
-    if (!copy) {
+    if (!copy)
         return text;
-    }
     memcpy(copy, text, len + 1);
     copy[fc_html_read(copy, len)] = 0;
     return copy;
@@ -75,11 +71,10 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
     text = text ? text : text_of(map, value);
     bool url = fc_ascii_begins(fc_span_str(text), "http") && !strchr(text, ' ');
     text = url ? text : without_html(map, text);
-    if (url || strlen(text) <= NAME_BYTES) {
+    if (url || strlen(text) <= NAME_BYTES)
         fc_json_map_add(map, subject, property, FC_JSON_AS_LICENSE, text);
-    } else {
+    else
         fc_json_map_add(map, subject, FC_DCT "rights", FC_JSON_AS_RESOURCE, text);
-    }
 }
 
 /* A dataset that changes continually has its frequency here, such as "R/P1D". */
@@ -88,11 +83,10 @@ static void add_modified(struct fc_json_map *map, fc_rdf_id subject, const char 
 {
     const char *text = text_of(map, value), *last = strrchr(text, '/');
     last = last ? last + 1 : text;
-    if (last[0] != 'P') {
+    if (last[0] != 'P')
         fc_json_map_add(map, subject, property, FC_JSON_AS_DATE, text);
-    } else if (!fc_json_map_find(map, map->ctx, "accrualPeriodicity")) {
+    else if (!fc_json_map_find(map, map->ctx, "accrualPeriodicity"))
         fc_json_map_add(map, subject, FC_DCT "accrualPeriodicity", FC_JSON_AS_FREQUENCY, last);
-    }
 }
 
 /* An ISO 8601 repeating duration, "R/P1Y", or a word. */
@@ -118,13 +112,11 @@ static bool read_box(const char *text, struct fc_bbox *box)
     size_t count = 0;
     for (char *end; count < 4 && *text; text = end + strspn(end, ", ")) {
         numbers[count++] = strtod(text, &end);
-        if (end == text) {
+        if (end == text)
             return false;
-        }
     }
-    if (*text || (count != 2 && count != 4)) {
+    if (*text || (count != 2 && count != 4))
         return false;
-    }
     *box = (struct fc_bbox){numbers[0], numbers[1], numbers[count - 2], numbers[count - 1]};
     if (box->south > box->north) {
         box->south = box->north;
@@ -140,17 +132,14 @@ static const char *spatial_text(struct fc_json_map *map, const struct fc_json_vi
     struct fc_buf json = {0};
     const char *type = fc_json_map_text(map, value, "type");
     bool envelope = type && fc_ascii_eq(fc_span_str(type), "envelope");
-    if (!fc_json_view_is_object(value)) {
+    if (!fc_json_view_is_object(value))
         return text_of(map, value);
-    }
     const struct fc_json_view *corners = envelope ? value->first : NULL;
-    while (corners && !fc_ascii_eq(corners->name, "coordinates")) {
+    while (corners && !fc_ascii_eq(corners->name, "coordinates"))
         corners = corners->next;
-    }
     fc_json_view_write(corners ? corners : value, &json);
-    for (size_t i = 0; corners && i < json.len; i++) {
+    for (size_t i = 0; corners && i < json.len; i++)
         json.data[i] = json.data[i] == '[' || json.data[i] == ']' ? ' ' : json.data[i];
-    }
     const char *text =
         json.failed ? "" : fc_json_map_format(map, "%.*s", (int)json.len, (const char *)json.data);
     map->err = json.failed ? FC_E_NOMEM : map->err;
@@ -170,13 +159,12 @@ static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *
     fc_rdf_id location = fc_json_map_node(map, NULL);
     fc_json_map_link(map, subject, property, location);
     fc_json_map_add(map, location, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "Location");
-    if (read_box(text, &box)) {
+    if (read_box(text, &box))
         fc_coverage_box(map, location, &box);
-    } else if (strchr("{<", text[0]) || fc_bbox_parse(fc_span_str(text), &box)) {
+    else if (strchr("{<", text[0]) || fc_bbox_parse(fc_span_str(text), &box))
         fc_json_map_add(map, location, GEOMETRY, FC_JSON_AS_GEOMETRY, text);
-    } else {
+    else
         fc_json_map_add(map, location, PLACE, FC_JSON_AS_TEXT, text);
-    }
 }
 
 /* In version 1.0 a publisher is a string. */
@@ -268,7 +256,6 @@ void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id dataset,
 {
     map->ctx = (void *)(uintptr_t)record;
     fc_json_map_describe(map, dataset, &dataset_shape, record);
-    if (!fc_json_map_find(map, record, "distribution")) {
+    if (!fc_json_map_find(map, record, "distribution"))
         fc_json_map_describe(map, dataset, &undistributed, record);
-    }
 }

@@ -24,9 +24,8 @@ static const char *resolve(struct fc_xml_map *map, const struct fc_xml_node *nod
                                                {"arXiv", "arxiv:", "https://arxiv.org/abs/"}};
     const char *type = fc_xml_text(node, "@identifierType,@relatedIdentifierType");
     const char *text = node ? node->text : "";
-    if (fc_xml_is_url(text) || fc_ascii_begins(fc_span_str(text), "urn:")) {
+    if (fc_xml_is_url(text) || fc_ascii_begins(fc_span_str(text), "urn:"))
         return fc_xml_escape(map, text, false);
-    }
     for (size_t i = 0; text[0] && i < sizeof resolvers / sizeof resolvers[0]; i++) {
         if (strcasecmp(type, resolvers[i][0]) == 0) {
             text +=
@@ -49,11 +48,10 @@ static void add_code(struct fc_xml_map *map, struct fc_xml_subject *subject,
     bool language = strcmp(rule->property, FC_DCT "language") == 0;
     const struct fc_code *code =
         fc_code_find(language ? FC_CODES_LANGUAGE : FC_CODES_FORMAT, fc_span_str(node->text));
-    if (code && code->iri) {
+    if (code && code->iri)
         fc_xml_add_iri(map, subject, rule->property, code->iri);
-    } else {
+    else
         fc_xml_add_text(map, subject, rule->property, node->text, NULL);
-    }
 }
 
 /* An element holds a licence, an access level or another statement. */
@@ -67,9 +65,8 @@ static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
     struct fc_xml_subject statement = {
         .type = FC_DCT "RightsStatement", .parent = subject, .property = rule->property};
     if (access) {
-        if (!fc_xml_has(subject, FC_DCT "accessRights")) {
+        if (!fc_xml_has(subject, FC_DCT "accessRights"))
             fc_xml_add_iri(map, subject, FC_DCT "accessRights", access->iri);
-        }
     } else if (fc_xml_is_url(url)) {
         bool is_license =
             license || fc_oai_is_license_url(url) || !strcmp(node->name, "licenseCondition");
@@ -139,16 +136,13 @@ static void add_distribution(struct fc_xml_map *map, struct fc_xml_subject *subj
     struct fc_xml_subject distribution = {
         .type = FC_DCAT "Distribution", .parent = subject, .property = FC_DCAT "distribution"};
     const struct fc_xml_node *earlier = node->parent->children;
-    while (earlier != node && strcmp(earlier->text, node->text) != 0) {
+    while (earlier != node && strcmp(earlier->text, node->text) != 0)
         earlier = earlier->next;
-    }
-    if (earlier != node || !node->text[0]) {
+    if (earlier != node || !node->text[0])
         return; /* Dataverse lists the format of each file */
-    }
     bool own = page && !fc_xml_first(record, "file");
-    if (own) {
+    if (own)
         fc_xml_add_iri(map, &distribution, FC_DCAT "accessURL", page);
-    }
     add_code(map, own ? &distribution : subject, node, rule);
 }
 
@@ -250,9 +244,8 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
     struct fc_xml_subject subject = {
         .iri = reading->key ? reading->key : resolve(&map, fc_xml_first(record, "identifier")),
         .type = is_dataset(record) ? FC_DCAT "Dataset" : FC_DCAT "Resource"};
-    if (subject.iri && !fc_iri_ok(subject.iri)) {
+    if (subject.iri && !fc_iri_ok(subject.iri))
         subject.iri = NULL;
-    }
     fc_xml_map(&map, &subject, record, resource);
     reading->records += subject.added;
     return fc_xml_map_finish(&map);

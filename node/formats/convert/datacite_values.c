@@ -12,11 +12,9 @@ bool fc_oai_is_dataset_type(const char *type)
         "c_ddb1",    "c_cb28",    "ACF7-8YT9",     "FXF3-D3G7",    "AM6W-6QAW",
         "63NG-B465", "A8F1-NPV9", "2H0M-X761",     "H41Y-FW7B",    "DD58-GFSX",
         "FF4C-28RK", "CQMR-7K63", "W2XT-7017",     "NHD0-W6SY"};
-    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
-        if (strcasestr(type, marks[i])) {
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
+        if (strcasestr(type, marks[i]))
             return true;
-        }
-    }
     const char *kind = fc_kind_named(fc_span_str(type));
     return kind && strcmp(kind, "dataset") == 0;
 }
@@ -38,7 +36,7 @@ const char *fc_oai_date_property(const char **date)
             return qualifiers[i][1];
         }
     }
-    return fc_ascii_digit((uint8_t) * *date) ? NULL : FC_DCT "date";
+    return fc_ascii_digit((uint8_t)**date) ? NULL : FC_DCT "date";
 }
 
 bool fc_oai_is_license_url(const char *url)

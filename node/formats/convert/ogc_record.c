@@ -36,9 +36,8 @@ static bool has_role(const struct fc_json_view *party, const char *role)
     const struct fc_json_view *roles = fc_json_view_get(party, "roles");
     for (const struct fc_json_view *item = fc_json_view_first(roles); item;
          item = fc_json_view_after(roles, item)) {
-        if (fc_json_view_text(item) && fc_ascii_eq(item->text, role)) {
+        if (fc_json_view_text(item) && fc_ascii_eq(item->text, role))
             return true;
-        }
     }
     return false;
 }
@@ -54,11 +53,9 @@ static void add_party(struct fc_json_map *map, fc_rdf_id subject, const char *pr
         {"originator", GEODCAT "originator"},   {"custodian", GEODCAT "custodian"},
         {"distributor", GEODCAT "distributor"}, {"processor", GEODCAT "processor"}};
     fc_json_map_nest(map, subject, property, &contact, party);
-    for (size_t i = 0; i < sizeof roles / sizeof roles[0]; i++) {
-        if (has_role(party, roles[i][0])) {
+    for (size_t i = 0; i < sizeof roles / sizeof roles[0]; i++)
+        if (has_role(party, roles[i][0]))
             fc_json_map_nest(map, subject, roles[i][1], &agent, party);
-        }
-    }
 }
 
 /* DCAT-AP allows one publisher: the first party with the closest role. */
@@ -71,9 +68,8 @@ static void add_publisher(struct fc_json_map *map, fc_rdf_id subject, const char
     for (size_t i = 0; i < sizeof roles / sizeof roles[0]; i++) {
         for (const struct fc_json_view *party = fc_json_view_first(parties);
              party && map->statements == before; party = fc_json_view_after(parties, party)) {
-            if (has_role(party, roles[i])) {
+            if (has_role(party, roles[i]))
                 fc_json_map_nest(map, subject, property, &agent, party);
-            }
         }
     }
 }
@@ -104,9 +100,8 @@ static const char *license_of(struct fc_json_map *map, const struct fc_json_view
 {
     const char *name = fc_json_map_text(map, record, "properties.license");
     const char *link = fc_json_map_text(map, record, "links[rel=license].href");
-    if (name && (strcmp(name, "other") == 0 || strcmp(name, "various") == 0)) {
+    if (name && (strcmp(name, "other") == 0 || strcmp(name, "various") == 0))
         name = NULL;
-    }
     return link && !(name && fc_code_find(FC_CODES_LICENSE, fc_span_str(name))) ? link : name;
 }
 
@@ -154,9 +149,8 @@ static void add_link(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     }
     fc_rdf_id node = fc_json_map_node(map, NULL);
     fc_json_map_describe(map, node, &distribution, link);
-    if (rel && (strcmp(rel, "enclosure") == 0 || strcmp(rel, "download") == 0)) {
+    if (rel && (strcmp(rel, "enclosure") == 0 || strcmp(rel, "download") == 0))
         fc_json_map_add(map, node, FC_DCAT "downloadURL", FC_JSON_AS_IRI, href);
-    }
     const char *format = protocol ? protocol : fc_json_map_text(map, link, "type");
     const struct fc_code *code = format ? fc_code_find(FC_CODES_FORMAT, fc_span_str(format)) : NULL;
     fc_json_map_add(map, node, FC_DCT "format", FC_JSON_AS_FORMAT, code ? format : NULL);
@@ -197,11 +191,9 @@ static const char *class_of(const char *type)
                                              {"service", FC_DCAT "DataService"},
                                              {"dataset", FC_DCAT "Dataset"},
                                              {"collection", FC_DCAT "Dataset"}};
-    for (size_t i = 0; type && i < sizeof classes / sizeof classes[0]; i++) {
-        if (strcasestr(type, classes[i][0])) {
+    for (size_t i = 0; type && i < sizeof classes / sizeof classes[0]; i++)
+        if (strcasestr(type, classes[i][0]))
             return classes[i][1];
-        }
-    }
     return type ? FC_DCAT "Resource" : FC_DCAT "Dataset";
 }
 
@@ -209,16 +201,14 @@ static const char *key_of(struct fc_json_map *map, struct fc_span items, const c
                           const char *self)
 {
     const char *below = self ? strstr(self, "/items/") : NULL;
-    if (items.len == 0 && below) {
+    if (items.len == 0 && below)
         items = fc_span(self, (size_t)(below - self) + strlen("/items"));
-    }
     if (fc_iri_is_absolute(items) && fc_rdf_iri_ok(items)) {
         return fc_json_map_format(map, "%.*s/%s", (int)items.len, (const char *)items.data,
                                   fc_json_map_escape(map, id));
     }
-    if (fc_iri_is_absolute(fc_span_str(id)) && fc_rdf_iri_ok(fc_span_str(id))) {
+    if (fc_iri_is_absolute(fc_span_str(id)) && fc_rdf_iri_ok(fc_span_str(id)))
         return id;
-    }
     bool uuid = strlen(id) == 36 && strspn(id, "0123456789abcdefABCDEF-") == 36;
     return fc_json_map_format(map, "urn:%s:%s", uuid ? "uuid" : "ogc-record",
                               fc_json_map_escape(map, id));
@@ -271,9 +261,8 @@ static bool is_record(struct fc_span feature)
 {
     const struct fc_span properties = fc_json_skim_member(feature, "properties");
     const struct fc_span conforms = fc_json_skim_member(feature, "conformsTo");
-    if (conforms.len > 0 && memmem(conforms.data, conforms.len, "ogcapi-records", 14)) {
+    if (conforms.len > 0 && memmem(conforms.data, conforms.len, "ogcapi-records", 14))
         return properties.len > 0;
-    }
     return has(feature, "id") && has(feature, "links") && has(properties, "title") &&
            has(properties, "type") &&
            (has(feature, "time") || has(properties, "keywords") || has(properties, "themes") ||
@@ -285,14 +274,11 @@ static bool is(struct fc_span text)
     enum { SAMPLE = 20 };
     struct fc_json_skim skim;
     struct fc_span feature;
-    if (!fc_json_skim_open(&skim, fc_json_skim_member(text, "features"))) {
+    if (!fc_json_skim_open(&skim, fc_json_skim_member(text, "features")))
         return is_record(text);
-    }
-    for (int i = 0; i < SAMPLE && fc_json_skim_next(&skim, NULL, &feature); i++) {
-        if (is_record(feature)) {
+    for (int i = 0; i < SAMPLE && fc_json_skim_next(&skim, NULL, &feature); i++)
+        if (is_record(feature))
             return true;
-        }
-    }
     return false;
 }
 
@@ -305,17 +291,14 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
     (void)file;
     for (struct fc_span text = value; !list || fc_json_skim_next(&skim, NULL, &text);) {
         const struct fc_json_view *record = fc_json_sequence_load(sequence, map, text);
-        if (record) {
+        if (record)
             fc_ogc_record_add(map, fc_span(NULL, 0), record);
-        }
-        if (!list) {
+        if (!list)
             break;
-        }
     }
     sequence->broken = list && skim.broken ? skim.at : NULL;
-    if (fc_json_skim_count(fc_json_skim_member(value, "numberMatched"), &total)) {
+    if (fc_json_skim_count(fc_json_skim_member(value, "numberMatched"), &total))
         fc_json_sequence_total(map, total);
-    }
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,

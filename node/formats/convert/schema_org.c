@@ -40,11 +40,9 @@ static const char *const namespaces[] = {"http://schema.org/", "https://schema.o
 const char *fc_schema_org_name(const struct fc_rdf *rdf, fc_rdf_id id)
 {
     const struct fc_rdf_term term = fc_rdf_term(rdf, id);
-    for (size_t i = 0; term.kind == FC_RDF_IRI && i < sizeof namespaces / sizeof *namespaces; i++) {
-        if (fc_span_begins(term.text, fc_span_str(namespaces[i]))) {
+    for (size_t i = 0; term.kind == FC_RDF_IRI && i < sizeof namespaces / sizeof *namespaces; i++)
+        if (fc_span_begins(term.text, fc_span_str(namespaces[i])))
             return (const char *)term.text.data + strlen(namespaces[i]);
-        }
-    }
     return NULL;
 }
 
@@ -61,15 +59,13 @@ static struct run statements_of(const struct converting *c, fc_rdf_id node)
     size_t low = 0, high = c->count;
     while (low < high) {
         size_t middle = low + ((high - low) / 2);
-        if (c->all[middle].triple.s < node) {
+        if (c->all[middle].triple.s < node)
             low = middle + 1;
-        } else {
+        else
             high = middle;
-        }
     }
-    for (high = low; high < c->count && c->all[high].triple.s == node;) {
+    for (high = low; high < c->count && c->all[high].triple.s == node;)
         high++;
-    }
     return (struct run){c->all + low, c->all + high};
 }
 
@@ -77,11 +73,9 @@ static struct run statements_of(const struct converting *c, fc_rdf_id node)
 static struct statement *best(struct run run, enum fc_property meaning)
 {
     struct statement *found = NULL;
-    for (struct statement *at = run.at; at < run.end; at++) {
-        if (at->meaning == meaning && (!found || at->rank < found->rank)) {
+    for (struct statement *at = run.at; at < run.end; at++)
+        if (at->meaning == meaning && (!found || at->rank < found->rank))
             found = at;
-        }
-    }
     return found;
 }
 
@@ -100,9 +94,8 @@ static const char *value_of(const struct converting *c, struct run run, enum fc_
 static const char *simple_text(const struct converting *c, fc_rdf_id value, enum fc_json_form form)
 {
     enum fc_rdf_kind kind = fc_rdf_kind(c->rdf, value);
-    if (kind == FC_RDF_LITERAL || (kind == FC_RDF_IRI && form != FC_JSON_AS_TEXT)) {
+    if (kind == FC_RDF_LITERAL || (kind == FC_RDF_IRI && form != FC_JSON_AS_TEXT))
         return text_of(c->rdf, value);
-    }
     const struct run run = statements_of(c, value);
     const char *text =
         form == FC_JSON_AS_TEXT ? value_of(c, run, FC_PROP_TITLE) : value_of(c, run, FC_PROP_URL);
@@ -120,12 +113,10 @@ static bool add_geometry(struct converting *c, fc_rdf_id location, fc_rdf_id val
     const char *longitude = value_of(c, run, FC_PROP_LONGITUDE);
     const char *text =
         run.at < run.end ? value_of(c, run, FC_PROP_GEOMETRY) : text_of(c->rdf, value);
-    if (latitude && longitude) {
+    if (latitude && longitude)
         text = fc_json_map_format(&c->map, "POINT(%s %s)", longitude, latitude);
-    }
-    if (!text || !fc_bbox_parse(fc_span_str(text), &box)) {
+    if (!text || !fc_bbox_parse(fc_span_str(text), &box))
         return false;
-    }
     fc_coverage_box(&c->map, location, &box);
     return true;
 }
@@ -151,9 +142,8 @@ static bool add_text(struct converting *c, fc_rdf_id subject, const struct fc_sc
         add_keywords(map, subject, row->property, text);
     } else if (row->meaning == FC_PROP_SIZE) {
         size_t digits = strspn(text, "0123456789");
-        if (digits == 0 || (text[digits] && strcmp(text + digits, " B") != 0)) {
+        if (digits == 0 || (text[digits] && strcmp(text + digits, " B") != 0))
             return false; /* "1.5 MB" is not exact */
-        }
         fc_json_map_add(map, subject, row->property, FC_JSON_AS_COUNT,
                         fc_json_map_format(map, "%.*s", (int)digits, text));
     } else if (row->form == FC_JSON_AS_IRI && !fc_iri_is_absolute(fc_span_str(text))) {
@@ -224,18 +214,16 @@ static void add_access_url(struct converting *c, fc_rdf_id node, struct run run)
 
 static void describe(struct converting *c, fc_rdf_id node, const struct fc_schema_shape *shape)
 {
-    if (c->marks[node] & shape->bit) {
+    if (c->marks[node] & shape->bit)
         return;
-    }
     const struct run run = statements_of(c, node);
     const char *given = NULL; /* the last property that got a value */
     c->marks[node] |= shape->bit;
     fc_json_map_add(&c->map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, shape->type);
     for (const struct fc_schema_row *row = shape->rows; row->property; row++) {
         const struct statement *first = best(run, row->meaning);
-        if (!first || (row->one && given && strcmp(given, row->property) == 0)) {
+        if (!first || (row->one && given && strcmp(given, row->property) == 0))
             continue;
-        }
         /* A second title or description, such as a headline, would compete with the first. */
         bool preferred = row->meaning == FC_PROP_TITLE || row->meaning == FC_PROP_DESCRIPTION;
         for (struct statement *at = run.at; at < run.end; at++) {
@@ -245,9 +233,8 @@ static void describe(struct converting *c, fc_rdf_id node, const struct fc_schem
             given = wanted && add_value(c, row, at) ? row->property : given;
         }
     }
-    if (shape == &fc_schema_distribution) {
+    if (shape == &fc_schema_distribution)
         add_access_url(c, node, run);
-    }
 }
 
 /* -- the graph --------------------------------------------------------------------------------- */
@@ -257,11 +244,9 @@ static bool is_listing(const struct fc_rdf *rdf, fc_rdf_id property)
     static const char *const names[] = {"dataset",    "itemListElement", "item",
                                         "mainEntity", "hasPart",         "dataFeedElement"};
     const char *name = fc_schema_org_name(rdf, property);
-    for (size_t i = 0; name && i < sizeof names / sizeof names[0]; i++) {
-        if (strcmp(name, names[i]) == 0) {
+    for (size_t i = 0; name && i < sizeof names / sizeof names[0]; i++)
+        if (strcmp(name, names[i]) == 0)
             return true;
-        }
-    }
     return fc_rdf_is(rdf, property, FC_DCAT "dataset");
 }
 
@@ -277,9 +262,8 @@ static void read_statements(struct converting *c)
         }
         c->all[i] = (struct statement){all[i], meaning.rank, (uint8_t)meaning.property, false};
         c->marks[all[i].s] |= fc_schema_org_is_dataset(c->rdf, &all[i]) ? CANDIDATE : 0;
-        if (all[i].o != all[i].s) {
+        if (all[i].o != all[i].s)
             c->marks[all[i].o] |= is_listing(c->rdf, all[i].p) ? LISTED : CITED;
-        }
     }
 }
 
@@ -293,9 +277,8 @@ static bool is_entry(const struct converting *c, fc_rdf_id node, struct run run)
         }
     }
     bool described = best(run, FC_PROP_DESCRIPTION) || best(run, FC_PROP_DISTRIBUTION);
-    if (c->marks[node] & LISTED || !(c->marks[node] & CITED)) {
+    if (c->marks[node] & LISTED || !(c->marks[node] & CITED))
         return described || best(run, FC_PROP_TITLE);
-    }
     return described && fc_rdf_kind(c->rdf, node) == FC_RDF_IRI;
 }
 
@@ -335,9 +318,8 @@ static void convert_all(struct converting *c)
     read_statements(c);
     for (size_t i = 0; i < c->count && c->map.err == FC_OK; i++) {
         fc_rdf_id node = c->all[i].triple.s;
-        if ((i > 0 && node == c->all[i - 1].triple.s) || !(c->marks[node] & CANDIDATE)) {
+        if ((i > 0 && node == c->all[i - 1].triple.s) || !(c->marks[node] & CANDIDATE))
             continue;
-        }
         const struct run run = statements_of(c, node);
         if (is_entry(c, node, run)) {
             const char *title = value_of(c, run, FC_PROP_TITLE),
@@ -352,11 +334,9 @@ static void convert_all(struct converting *c)
     /* A DCAT catalogue that also has a schema.org list stays as it is. */
     listed = listed || fc_rdf_find_iri(c->rdf, FC_DCAT "Dataset") == FC_RDF_NONE;
     c->map.record = "the catalogue";
-    for (size_t i = 0; i < c->count && listed; i++) {
-        if (is_listing(c->rdf, c->all[i].triple.p)) {
+    for (size_t i = 0; i < c->count && listed; i++)
+        if (is_listing(c->rdf, c->all[i].triple.p))
             convert_listing(c, &c->all[i]);
-        }
-    }
     fc_rdf_filter(c->rdf, is_kept, c);
     fc_rdf_sort(c->rdf);
 }
@@ -368,9 +348,8 @@ static bool has_any(const struct fc_rdf *rdf)
     for (size_t i = 0; i < sizeof namespaces / sizeof namespaces[0]; i++) {
         for (size_t k = 0; k < sizeof names / sizeof names[0]; k++) {
             fc_rdf_format(iri, sizeof iri, "%s%s", namespaces[i], names[k]);
-            if (fc_rdf_find_iri(rdf, iri) != FC_RDF_NONE) {
+            if (fc_rdf_find_iri(rdf, iri) != FC_RDF_NONE)
                 return true;
-            }
         }
     }
     return false;
@@ -383,36 +362,31 @@ static bool has_dcat_entries(const struct fc_rdf *rdf)
         FC_DCAT "Dataset",  FC_DCAT "DataService", FC_DCAT "DatasetSeries",
         FC_DCAT "Resource", FC_DCAT "dataset",     FC_DCAT "service",
         FC_DCAT "resource", FC_DCAT "catalog",     FC_DCAT "inCatalog"};
-    for (size_t i = 0; i < sizeof terms / sizeof terms[0]; i++) {
-        if (fc_rdf_find_iri(rdf, terms[i]) != FC_RDF_NONE) {
+    for (size_t i = 0; i < sizeof terms / sizeof terms[0]; i++)
+        if (fc_rdf_find_iri(rdf, terms[i]) != FC_RDF_NONE)
             return true;
-        }
-    }
     return false;
 }
 
 enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue)
 {
     struct converting c = {.map = {.catalogue = catalogue}, .rdf = catalogue->rdf};
-    if (!c.rdf || !has_any(c.rdf)) {
+    if (!c.rdf || !has_any(c.rdf))
         return FC_OK;
-    }
     catalogue->converted = catalogue->converted || !has_dcat_entries(c.rdf);
     enum fc_err err = fc_rdf_join_graphs(c.rdf);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     fc_rdf_sort(c.rdf);
     (void)fc_rdf_all(c.rdf, &c.count);
     size_t all_bytes = (c.count + 1) * sizeof *c.all, terms = fc_rdf_term_count(c.rdf);
     c.all = fc_spill_alloc(all_bytes);
     c.marks = fc_spill_alloc(terms);
     catalogue->odds.file = NULL; /* the statements no longer know theirs */
-    if (c.all && c.marks) {
+    if (c.all && c.marks)
         convert_all(&c);
-    } else {
+    else
         c.map.err = FC_E_NOMEM;
-    }
     fc_spill_free(c.all, all_bytes);
     fc_spill_free(c.marks, terms);
     return fc_json_map_finish(&c.map);

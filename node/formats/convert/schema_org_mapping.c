@@ -2,18 +2,10 @@
 
 #include "store/rdf/graph/names.h"
 
-#define ALL(meaning, property, form)                                                               \
-    {                                                                                              \
-        FC_PROP_##meaning, property, FC_JSON_AS_##form, false, NULL                                \
-    }
-#define ONE(meaning, property, form)                                                               \
-    {                                                                                              \
-        FC_PROP_##meaning, property, FC_JSON_AS_##form, true, NULL                                 \
-    }
+#define ALL(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, false, NULL}
+#define ONE(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, true, NULL}
 #define NODE(meaning, property, one, shape)                                                        \
-    {                                                                                              \
-        FC_PROP_##meaning, property, FC_JSON_AS_NODE, one, shape                                   \
-    }
+    {FC_PROP_##meaning, property, FC_JSON_AS_NODE, one, shape}
 
 static const struct fc_schema_row agent_rows[] = {
     ALL(TITLE, FC_FOAF "name", TEXT),

@@ -38,9 +38,8 @@ static bool next_script(struct fc_span *rest, struct fc_span *script)
             *rest = fc_span(rest->data + tag.len, rest->len - tag.len);
             *script = until_word(*rest, "</script");
             *rest = fc_span(rest->data + script->len, rest->len - script->len);
-            if (from_word(tag, "application/ld").len > 0) { /* "+" may be a character reference */
+            if (from_word(tag, "application/ld").len > 0) /* "+" may be a character reference */
                 return true;
-            }
         }
     }
     return false;
@@ -56,18 +55,15 @@ static bool is(struct fc_span text)
 {
     enum { HEAD_BYTES = 4096 };
     struct fc_span head = fc_span(text.data, text.len < HEAD_BYTES ? text.len : HEAD_BYTES), script;
-    while (head.len > 0 && fc_ascii_space(head.data[0])) {
+    while (head.len > 0 && fc_ascii_space(head.data[0]))
         head = fc_span(head.data + 1, head.len - 1);
-    }
     bool html = fc_ascii_begins(head, "<!doctype html") || fc_ascii_begins(head, "<html") ||
                 fc_ascii_begins(head, "<head>") || fc_ascii_begins(head, "<script") ||
                 ((fc_ascii_begins(head, "<!--") || fc_ascii_begins(head, "<?xml")) &&
                  from_word(head, "<html").len > 0 && !contains(head, ":RDF"));
-    while (html && next_script(&text, &script)) {
-        if (has_datasets(script)) {
+    while (html && next_script(&text, &script))
+        if (has_datasets(script))
             return true;
-        }
-    }
     return false;
 }
 
@@ -79,9 +75,8 @@ static void repair(struct fc_span script, struct fc_buf *out)
     size_t at = cdata.len > 0 ? (size_t)(cdata.data - script.data) + strlen("<![CDATA[") : 0;
     size_t depth = 0;
     bool string = false;
-    while (at < script.len && script.data[at] != '{' && script.data[at] != '[') {
+    while (at < script.len && script.data[at] != '{' && script.data[at] != '[')
         at++;
-    }
     for (; at < script.len && (depth > 0 || out->len == 0) && !out->failed; at++) {
         uint8_t c = script.data[at];
         size_t len = string && c == '\\' && at + 1 < script.len ? 2 : 1;
@@ -148,9 +143,8 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
         enum fc_err err = wanted || contains(script, "schema.org")
                               ? add_script(catalogue, file, script, &found)
                               : FC_OK;
-        if (err != FC_OK && err != FC_E_FORMAT) {
+        if (err != FC_OK && err != FC_E_FORMAT)
             return err;
-        }
         good += wanted && err == FC_OK;
         if (wanted && err != FC_OK) {
             fc_rdf_format(place, sizeof place, "JSON-LD script %u is skipped", number);

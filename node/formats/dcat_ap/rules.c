@@ -5,9 +5,7 @@
 /* What the shapes that are published with DCAT-AP 3.0.1 ask for as violations (SEMICeu/DCAT-AP,
  * CC-BY 4.0), in order of class. */
 #define RULE(type, property, min, max, value)                                                      \
-    {                                                                                              \
-        {type, sizeof(type) - 1}, {property, sizeof(property) - 1}, min, max, value                \
-    }
+    {{type, sizeof(type) - 1}, {property, sizeof(property) - 1}, min, max, value}
 static const struct fc_dcat_rule rules[] = {
     RULE("adms:Identifier", "skos:notation", 0, 1, FC_DCAT_ANY),
     RULE("dcat:Catalog", "dcat:catalog", 0, 0, FC_DCAT_NODE),

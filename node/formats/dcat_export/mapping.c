@@ -36,9 +36,8 @@ static const struct range license = {FC_DCT "license", FC_DCT "LicenseDocument",
 
 static void add_node(struct mapping *m, const char *s, const char *p, const char *o)
 {
-    if (m->err == FC_OK) {
+    if (m->err == FC_OK)
         m->err = fc_dcat_say_iri(m->rdf, s, p, o);
-    }
 }
 
 static bool is_iri(const char *text)
@@ -56,16 +55,14 @@ static bool is_link(const char *text)
 static void add_link(struct mapping *m, const char *s, const char *p, const char *url)
 {
     struct fc_buf iri = {0};
-    if (!is_link(url) || m->err != FC_OK) {
+    if (!is_link(url) || m->err != FC_OK)
         return;
-    }
     for (const char *at = url; *at;) {
         size_t plain = strcspn(at, " \"<>\\^`{|}");
         fc_buf_append(&iri, at, plain);
         at += plain;
-        if (*at) {
+        if (*at)
             fc_percent_encode(fc_span(at++, 1), &iri);
-        }
     }
     fc_buf_append(&iri, "", 1);
     m->err = fc_buf_check(&iri);
@@ -75,17 +72,15 @@ static void add_link(struct mapping *m, const char *s, const char *p, const char
 
 static void add_links(struct mapping *m, const char *s, const char *p, struct fc_desc_strings urls)
 {
-    for (uint32_t i = 0; i < urls.count; i++) {
+    for (uint32_t i = 0; i < urls.count; i++)
         add_link(m, s, p, urls.items[i]);
-    }
 }
 
 static void add_literal(struct mapping *m, const char *s, const char *p, const char *text,
                         const char *datatype)
 {
-    if (m->err == FC_OK && text) {
+    if (m->err == FC_OK && text)
         m->err = fc_dcat_say_text(m->rdf, s, p, fc_span_str(text), datatype, NULL);
-    }
 }
 
 /* `language` is that of untagged texts; it may be NULL. */
@@ -129,27 +124,24 @@ static void add_value(struct mapping *m, const char *s, const struct range *rang
 {
     const char *iri = value->code ? value->code->iri : NULL;
     struct blank blank;
-    if (is_iri(value->iri) && (!iri || range == &license)) {
+    if (is_iri(value->iri) && (!iri || range == &license))
         iri = value->iri;
-    }
     if (iri) {
         add_node(m, s, range->property, iri);
     } else if (range->type) {
         const char *node = add_child(m, s, range->property, range->type, NULL, &blank);
-        if (value->code || value->labels.count == 0) {
+        if (value->code || value->labels.count == 0)
             add_literal(m, node, range->label, fc_desc_value_name(value, NULL, NULL), NULL);
-        } else {
+        else
             add_texts(m, node, range->label, value->labels, NULL);
-        }
     }
 }
 
 static void add_values(struct mapping *m, const char *s, const struct range *range,
                        struct fc_desc_values values)
 {
-    for (uint32_t i = 0; i < values.count; i++) {
+    for (uint32_t i = 0; i < values.count; i++)
         add_value(m, s, range, &values.items[i]);
-    }
 }
 
 static void add_addresses(struct mapping *m, const char *s, const struct fc_desc_agent *agent,
@@ -162,9 +154,8 @@ static void add_addresses(struct mapping *m, const char *s, const struct fc_desc
     }
     if (agent->phone) {
         (void)snprintf(uri, sizeof uri, "tel:%s", agent->phone);
-        for (char *space = uri; (space = strchr(space, ' '));) {
+        for (char *space = uri; (space = strchr(space, ' '));)
             *space = '-';
-        }
         add_node(m, s, properties[1], uri);
     }
     add_link(m, s, properties[2], agent->url);
@@ -196,9 +187,8 @@ static void add_agents(struct mapping *m)
     const struct fc_description *about = m->about;
     bool published = about->publisher.iri || about->publisher.names.count > 0;
     add_agent(m, FC_DCT "publisher", published ? &about->publisher : &about->provider);
-    for (uint32_t i = 0; i < about->creators.count; i++) {
+    for (uint32_t i = 0; i < about->creators.count; i++)
         add_agent(m, FC_DCT "creator", &about->creators.items[i]);
-    }
     for (uint32_t i = 0; i < about->contacts.count; i++) {
         const struct fc_desc_agent *contact = &about->contacts.items[i];
         struct blank blank;
@@ -242,11 +232,10 @@ static void add_themes(struct mapping *m)
 {
     for (uint32_t i = 0; i < m->about->themes.count; i++) {
         const struct fc_desc_value *theme = &m->about->themes.items[i];
-        if (is_iri(theme->iri)) {
+        if (is_iri(theme->iri))
             add_node(m, m->key, FC_DCAT "theme", theme->iri);
-        } else {
+        else
             add_texts(m, m->key, FC_DCAT "keyword", theme->labels, NULL);
-        }
     }
 }
 
@@ -265,9 +254,8 @@ static void add_classification(struct mapping *m)
         {{DCAT_AP "hvdCategory", NULL, NULL}, about->hvd_categories},
         {rights, about->rights},
     };
-    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         add_values(m, m->key, &lists[i].range, lists[i].values);
-    }
     for (uint32_t i = 0; i < about->terms.count; i++) {
         const struct fc_desc_value terms = {.iri = about->terms.items[i]};
         add_value(m, m->key, &rights, &terms);
@@ -277,9 +265,8 @@ static void add_classification(struct mapping *m)
 static bool has_link(struct fc_desc_strings iris)
 {
     uint32_t i = 0;
-    while (i < iris.count && !is_link(iris.items[i])) {
+    while (i < iris.count && !is_link(iris.items[i]))
         i++;
-    }
     return i < iris.count;
 }
 
@@ -287,13 +274,12 @@ static bool has_link(struct fc_desc_strings iris)
 static void add_access(struct mapping *m, const char *node, const struct fc_desc_distribution *file)
 {
     const char *url = fc_desc_distribution_url(file);
-    if (has_link(file->access_urls)) {
+    if (has_link(file->access_urls))
         add_links(m, node, FC_DCAT "accessURL", file->access_urls);
-    } else if (is_link(url)) {
+    else if (is_link(url))
         add_link(m, node, FC_DCAT "accessURL", url);
-    } else {
+    else
         add_links(m, node, FC_DCAT "accessURL", m->about->homepages);
-    }
     add_links(m, node, FC_DCAT "downloadURL", file->download_urls);
     if (file->service && file->titles.count > 0 && has_link(file->access_urls)) {
         struct blank blank;
@@ -325,9 +311,8 @@ static void add_distribution(struct mapping *m, const struct fc_desc_distributio
 static void add_distributions(struct mapping *m)
 {
     const struct fc_description *about = m->about;
-    for (uint32_t i = 0; i < about->distribution_count; i++) {
+    for (uint32_t i = 0; i < about->distribution_count; i++)
         add_distribution(m, &about->distributions[i]);
-    }
     if (about->distribution_count == 0 && has_link(about->endpoints)) {
         const struct fc_desc_distribution only = {.access_urls = about->endpoints,
                                                   .formats = about->formats};
@@ -353,9 +338,8 @@ static void add_resource(struct mapping *m)
     add_texts(m, key, FC_DCT "alternative", about->alternative_titles, about->language);
     add_texts(m, key, FC_DCT "description", about->descriptions, about->language);
     add_texts(m, key, FC_DCAT "keyword", about->keywords, about->language);
-    for (uint32_t i = 0; i < about->identifiers.count; i++) {
+    for (uint32_t i = 0; i < about->identifiers.count; i++)
         add_literal(m, key, FC_DCT "identifier", about->identifiers.items[i], NULL);
-    }
     add_date(m, key, FC_DCT "issued", about->issued);
     add_date(m, key, FC_DCT "modified", about->modified);
     add_literal(m, key, FC_DCAT "version", about->version, NULL);
@@ -372,9 +356,8 @@ static void add_resource(struct mapping *m)
         return;
     }
     add_values(m, key, &format, about->formats);
-    if (service) {
+    if (service)
         add_links(m, key, FC_DCAT "endpointURL", about->endpoints);
-    }
 }
 
 static void add_participant(struct mapping *m, const char *iri)
@@ -383,9 +366,8 @@ static void add_participant(struct mapping *m, const char *iri)
     add_node(m, iri, FC_RDF_TYPE, FC_FOAF "Agent");
     add_texts(m, iri, FC_FOAF "name", about->titles, NULL);
     add_links(m, iri, FC_FOAF "homepage", about->homepages);
-    for (uint32_t i = 0; i < about->contacts.count; i++) {
+    for (uint32_t i = 0; i < about->contacts.count; i++)
         add_foaf_addresses(m, iri, &about->contacts.items[i]);
-    }
 }
 
 enum fc_err fc_dcat_map(struct fc_rdf *rdf, const char *key, const struct fc_description *about)
@@ -397,9 +379,8 @@ enum fc_err fc_dcat_map(struct fc_rdf *rdf, const char *key, const struct fc_des
     }
     add_participant(&m, key);
     /* Other entries refer to it by the subject of its credential. */
-    if (about->node && is_iri(about->node->id)) {
+    if (about->node && is_iri(about->node->id))
         add_participant(&m, about->node->id);
-    }
     return m.err;
 }
 
@@ -410,14 +391,11 @@ enum fc_err fc_dcat_map_missing(struct fc_rdf *rdf, const char *key,
     fc_rdf_id entry = fc_rdf_find_iri(own, key);
     bool agent = fc_dcat_is_agent(own, entry);
     const char *name = agent ? FC_FOAF "name" : FC_DCT "title";
-    if (agent && about->titles.count > 0) {
+    if (agent && about->titles.count > 0)
         add_node(&m, key, FC_RDF_TYPE, FC_FOAF "Agent");
-    }
-    if (fc_rdf_object(own, entry, name) == FC_RDF_NONE) {
+    if (fc_rdf_object(own, entry, name) == FC_RDF_NONE)
         add_texts(&m, key, name, about->titles, about->language);
-    }
-    if (fc_rdf_object(own, entry, FC_DCT "description") == FC_RDF_NONE) {
+    if (fc_rdf_object(own, entry, FC_DCT "description") == FC_RDF_NONE)
         add_texts(&m, key, FC_DCT "description", about->descriptions, about->language);
-    }
     return m.err;
 }

@@ -175,12 +175,11 @@ static void look_around(struct naming *naming)
     size_t count;
     const struct fc_dcat_lists lists = fc_dcat_lists_in(naming->rdf);
     const struct fc_rdf_triple *all = fc_rdf_all(naming->rdf, &count);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         if (fc_dcat_lists(&lists, &all[i]))
             naming->catalogues[all[i].o] = all[i].s;
         else
             naming->owned[all[i].o] = 1;
-    }
 }
 
 enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf, struct fc_dcat_generated *generated)

@@ -23,11 +23,9 @@ void fc_dsp_context(struct fc_json *json)
 static bool is_offered(const char *kind)
 {
     static const char *const kinds[] = {"service", "dataset", "data service", "resource"};
-    for (size_t i = 0; kind && i < sizeof kinds / sizeof kinds[0]; i++) {
-        if (strcmp(kind, kinds[i]) == 0) {
+    for (size_t i = 0; kind && i < sizeof kinds / sizeof kinds[0]; i++)
+        if (strcmp(kind, kinds[i]) == 0)
             return true;
-        }
-    }
     return false;
 }
 
@@ -38,9 +36,8 @@ enum fc_err fc_dsp_offer_read(struct fc_span key, const struct fc_hash *particip
     *out = (struct fc_dsp_offer){.key = key, .participant = *participant};
     enum fc_err err = fc_document_read(content, &out->document, NULL);
     *outcome = err == FC_OK && is_offered(out->document.kind) ? FC_DSP_DATASET : FC_DSP_OTHER;
-    if (*outcome == FC_DSP_DATASET) {
+    if (*outcome == FC_DSP_DATASET)
         out->id = fc_dsp_upstream_id(out->document.about.node, key);
-    }
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
@@ -60,20 +57,17 @@ struct known {
 
 static bool write_own(struct fc_dsp_writing *w, const struct known *known)
 {
-    for (const struct fc_dsp_property *p = w->node->properties; p; p = p->next) {
-        if (p->name && p->values && strcmp(p->name, known->iri) == 0) {
+    for (const struct fc_dsp_property *p = w->node->properties; p; p = p->next)
+        if (p->name && p->values && strcmp(p->name, known->iri) == 0)
             return fc_dsp_write_property(w, known->key, p);
-        }
-    }
     return false;
 }
 
 /* True when the document says it. */
 static bool write_known(struct fc_dsp_writing *w, const struct known *known)
 {
-    if (write_own(w, known)) {
+    if (write_own(w, known))
         return true;
-    }
     if (known->text && known->text[0]) {
         fc_json_text(w->json, known->key, known->text);
     } else if (known->thing && fc_iri_ok(known->thing) && fc_dsp_form_id_ok(known->thing)) {
@@ -111,9 +105,8 @@ static void write_keywords(struct fc_dsp_writing *w)
     const struct known keyword = {.iri = FC_DCAT "keyword", .key = "dcat:keyword"};
     if (!write_own(w, &keyword) && document->keyword_count > 0) {
         fc_json_array(w->json, keyword.key);
-        for (uint32_t i = 0; i < document->keyword_count; i++) {
+        for (uint32_t i = 0; i < document->keyword_count; i++)
             fc_json_text(w->json, NULL, document->keywords[i]);
-        }
         fc_json_end(w->json);
     }
 }
@@ -126,9 +119,8 @@ static void write_provenance(struct fc_dsp_writing *w)
     const struct fc_dsp_property *own = w->node->properties;
     struct fc_dsp_value from = {.kind = FC_DSP_NODE, .id = urn};
     fc_hex(w->offer->participant.b, 32, urn + strlen(urn));
-    while (own && !(own->name && strcmp(own->name, name) == 0)) {
+    while (own && !(own->name && strcmp(own->name, name) == 0))
         own = own->next;
-    }
     from.next = own ? own->values : NULL;
     struct fc_dsp_property all = {.name = name, .local = "provenance", .values = &from};
     const struct fc_dsp_value whole = {.kind = FC_DSP_NODE, .properties = &all};
@@ -146,15 +138,13 @@ static void write_about(struct fc_dsp_writing *w)
                            {FC_DCT "publisher", "dct:publisher", .thing = document->provider},
                        };
     bool said = write_known(w, &title);
-    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
         write_known(w, &others[i]);
-    }
     write_licenses(w);
-    if (!said) { /* which language a plain title is in; texts of the document say it themselves */
+    if (!said) /* which language a plain title is in; texts of the document say it themselves */
         write_known(w, &language);
-    } else {
+    else
         write_own(w, &language);
-    }
     write_keywords(w);
     write_provenance(w);
     fc_dsp_write_types(w, w->node, FC_DCAT "Dataset");
@@ -182,9 +172,8 @@ static void write_rest(struct fc_dsp_writing *w)
 
 static void give_reason(const struct fc_dsp_offer *offer, const char *text)
 {
-    if (offer->reason && text) {
+    if (offer->reason && text)
         snprintf(offer->reason, FC_DSP_REASON_BYTES, "%s", text);
-    }
 }
 
 static enum fc_dsp_outcome write_policies(struct fc_dsp_writing *w, struct fc_span default_policy)
@@ -200,9 +189,8 @@ static enum fc_dsp_outcome write_policies(struct fc_dsp_writing *w, struct fc_sp
         outcome = policies.count == 0 ? FC_DSP_NO_POLICY : FC_DSP_FOREIGN;
         give_reason(w->offer, policies.why);
     }
-    if (outcome == FC_DSP_DATASET && policies.left_out.len > 0) {
+    if (outcome == FC_DSP_DATASET && policies.left_out.len > 0)
         fc_json_made(w->json, "urn:fedcat:policyLeftOut", fc_buf_span(&policies.left_out));
-    }
     fc_dsp_policies_finish(&policies);
     return outcome;
 }
@@ -215,19 +203,16 @@ static enum fc_dsp_outcome write_dataset(struct fc_dsp_writing *w, struct fc_spa
         return FC_DSP_FOREIGN;
     }
     fc_json_object(w->json, NULL);
-    if (root) {
+    if (root)
         fc_dsp_context(w->json);
-    }
     fc_json_text(w->json, "@id", w->key);
     fc_json_text(w->json, "@type", "Dataset");
     write_about(w);
     enum fc_dsp_outcome outcome = write_policies(w, default_policy);
-    if (outcome == FC_DSP_DATASET && w->err == FC_OK) {
+    if (outcome == FC_DSP_DATASET && w->err == FC_OK)
         outcome = fc_dsp_write_distributions(w) ? FC_DSP_DATASET : FC_DSP_NO_ENDPOINT;
-    }
-    if (outcome == FC_DSP_DATASET) {
+    if (outcome == FC_DSP_DATASET)
         write_rest(w);
-    }
     return outcome;
 }
 
@@ -264,9 +249,8 @@ static struct fc_dsp_own own_of(const struct fc_dsp_writing *w,
     struct fc_dsp_own own = {.ids = ids};
     ids[own.count++] = document->key ? document->key : "";
     ids[own.count++] = w->node->id ? w->node->id : "";
-    for (uint32_t i = 0; i < document->subject_count; i++) {
+    for (uint32_t i = 0; i < document->subject_count; i++)
         ids[own.count++] = document->subjects[i];
-    }
     return own;
 }
 
@@ -274,16 +258,14 @@ static enum fc_err finish(struct fc_dsp_writing *w, enum fc_dsp_outcome outcome,
 {
     struct fc_buf made = {0};
     enum fc_err err = w->scratch.failed ? FC_E_NOMEM : w->err;
-    if (err == FC_OK && outcome == FC_DSP_DATASET) {
+    if (err == FC_OK && outcome == FC_DSP_DATASET)
         err = fc_json_write(w->json, &made);
-    }
     if (err == FC_OK && outcome == FC_DSP_DATASET) {
         fc_buf_append(out, made.data, made.len);
         err = fc_buf_check(out);
     }
-    if (err == FC_OK && outcome == FC_DSP_DATASET && w->offer->services) {
+    if (err == FC_OK && outcome == FC_DSP_DATASET && w->offer->services)
         err = fc_dsp_services_add(w->offer->services, w->services);
-    }
     fc_buf_finish(&made);
     return err;
 }

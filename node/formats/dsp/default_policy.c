@@ -55,9 +55,8 @@ enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, char 
         return err;
     }
     err = fc_json_dump(fc_json_count(value) == 1 ? fc_json_at(value, 0) : value, &compact);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = read_default(fc_buf_span(&compact), out, fault, fault_bytes);
-    }
     fc_json_free(value);
     fc_buf_finish(&compact);
     return err;
@@ -69,9 +68,8 @@ enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, char *fault
     struct fc_buf file = {0};
     char why[256] = "";
     enum fc_err err = fc_file_read(path, FILE_BYTES_MAX, &file);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_dsp_policy_default(fc_buf_span(&file), out, why, sizeof why);
-    }
     if (err != FC_OK) {
         snprintf(fault, fault_bytes, "dsp_default_policy: %s: %s", path,
                  why[0] ? why : fc_file_err_text(err));
@@ -91,9 +89,8 @@ enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span pol
     enum fc_err err = fc_dsp_offer_id(key, policy, NULL, &own);
     fc_buf_append(&own, end, rest.len - (size_t)(end - rest.data));
     err = err == FC_OK ? fc_buf_check(&own) : err;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_json_made(json, "hasPolicy", fc_buf_span(&own));
-    }
     fc_buf_finish(&own);
     return err;
 }

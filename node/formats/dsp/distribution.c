@@ -34,9 +34,8 @@ static void end(struct fc_dsp_writing *w, struct fc_json *around, const char *ke
     fc_json_destroy(w->json);
     w->json = around;
     w->err = w->err == FC_OK ? err : w->err;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_json_made(w->json, key, fc_buf_span(&text));
-    }
     fc_buf_finish(&text);
 }
 
@@ -54,18 +53,16 @@ static void write_scheme(struct fc_dsp_writing *w, const char *address)
     char scheme[32];
     size_t len = strcspn(address, ":");
     len = len < sizeof scheme ? len : sizeof scheme - 1;
-    for (size_t i = 0; i < len; i++) {
+    for (size_t i = 0; i < len; i++)
         scheme[i] = (char)tolower((unsigned char)address[i]);
-    }
     fc_json_span(w->json, "format", fc_span(scheme, len));
 }
 
 static bool write_format_name(struct fc_dsp_writing *w, const char *text)
 {
     bool fine = text && strlen(text) <= FORMAT_BYTES_MAX && !fc_dsp_form_is_taken(text);
-    if (fine) {
+    if (fine)
         fc_json_text(w->json, "format", text);
-    }
     return fine;
 }
 
@@ -75,11 +72,9 @@ static void write_format(struct fc_dsp_writing *w, const struct fc_dsp_value *di
                          const struct fc_desc_distribution *about, const char *address)
 {
     static const char *const names[] = {"format", "mediaType", "encodingFormat"};
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (write_format_name(w, fc_dsp_name(fc_dsp_values(distribution, names[i])))) {
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        if (write_format_name(w, fc_dsp_name(fc_dsp_values(distribution, names[i]))))
             return;
-        }
-    }
     for (uint32_t i = 0; about && i < about->formats.count; i++) {
         const struct fc_desc_value *format = &about->formats.items[i];
         if (write_format_name(w, format->code ? format->code->code
@@ -130,9 +125,8 @@ static void write_service(struct fc_dsp_writing *w, const struct fc_dsp_value *s
     struct fc_json *around = begin(w);
     fc_json_text(w->json, "@id", id);
     fc_json_text(w->json, "@type", "DataService");
-    if (text) {
+    if (text)
         fc_json_text(w->json, "endpointDescription", about->text);
-    }
     fc_json_text(w->json, "endpointURL", endpoint);
     if (service) {
         fc_dsp_write_types(w, service, FC_DCAT "DataService");
@@ -148,14 +142,12 @@ static const char *ask_elsewhere(struct fc_dsp_writing *w, const struct fc_dsp_v
     const struct fc_dsp_entries *entries = w->offer->entries;
     struct fc_buf found = {0};
     const char *endpoint = NULL;
-    if (!entries || !service || !service->id) {
+    if (!entries || !service || !service->id)
         return NULL;
-    }
     enum fc_err err = entries->endpoint(entries->ctx, service->id, &found);
     fc_buf_append(&found, "", 1);
-    if (err == FC_OK && !found.failed) {
+    if (err == FC_OK && !found.failed)
         endpoint = fc_dsp_scratch_join(&w->scratch, (const char *)found.data, "");
-    }
     w->err = err == FC_E_MISSING ? w->err : err;
     fc_buf_finish(&found);
     return url_of(endpoint);
@@ -170,12 +162,10 @@ static void write_policies(struct fc_dsp_writing *w, const struct fc_dsp_value *
     enum fc_err err =
         fc_dsp_policies_write(&w->scratch, distribution, &w->own, w->offer->key, &policies);
     w->err = w->err == FC_OK ? err : w->err;
-    if (policies.written > 0) {
+    if (policies.written > 0)
         fc_json_made(w->json, "hasPolicy", fc_buf_span(&policies.offers));
-    }
-    if (policies.left_out.len > 0) {
+    if (policies.left_out.len > 0)
         fc_json_made(w->json, "urn:fedcat:policyLeftOut", fc_buf_span(&policies.left_out));
-    }
     fc_dsp_policies_finish(&policies);
 }
 
@@ -212,25 +202,21 @@ static bool write_distribution(struct fc_dsp_writing *w, const struct fc_dsp_val
     endpoint = endpoint ? endpoint : ask_elsewhere(w, service);
     const char *file = url_of(fc_dsp_name(fc_dsp_values(distribution, "accessURL")));
     file = file ? file : url_of(fc_dsp_name(fc_dsp_values(distribution, "downloadURL")));
-    if (!file && !endpoint && about && about->download_urls.count + about->access_urls.count > 0) {
+    if (!file && !endpoint && about && about->download_urls.count + about->access_urls.count > 0)
         file = url_of(fc_desc_distribution_url(about));
-    }
     memcpy(elsewhere, whole, sizeof whole);
     elsewhere[4] = is_word(fc_dsp_values(distribution, "format")) ? FC_DCT "format" : NULL;
     struct fc_json *around = begin(w);
-    if (distribution->id && fc_dsp_form_id_ok(distribution->id)) {
+    if (distribution->id && fc_dsp_form_id_ok(distribution->id))
         fc_json_text(w->json, "@id", distribution->id);
-    }
     fc_json_text(w->json, "@type", "Distribution");
     write_format(w, distribution, about, endpoint ? endpoint : file);
-    if (endpoint) {
+    if (endpoint)
         write_service(w, service, service->id ? service->id : endpoint, endpoint);
-    } else {
+    else
         fc_json_text(w->json, "accessService", service_id(w, service ? service->id : NULL));
-    }
-    if (file) {
+    if (file)
         write_file(w, distribution, file);
-    }
     write_policies(w, distribution);
     fc_dsp_write_types(w, distribution, FC_DCAT "Distribution");
     fc_dsp_write_rest(w, distribution, elsewhere);
@@ -271,11 +257,9 @@ static void write_address(struct fc_dsp_writing *w, const char *address)
 static const struct fc_desc_distribution *description_of(const struct fc_description *about,
                                                          const struct fc_stmt_node *node)
 {
-    for (uint32_t i = 0; i < about->distribution_count; i++) {
-        if (about->distributions[i].node == node) {
+    for (uint32_t i = 0; i < about->distribution_count; i++)
+        if (about->distributions[i].node == node)
             return &about->distributions[i];
-        }
-    }
     return NULL;
 }
 
@@ -322,16 +306,13 @@ bool fc_dsp_write_distributions(struct fc_dsp_writing *w)
     size_t count = 0;
     bool had = false;
     fc_json_array(w->json, "distribution");
-    for (; one; one = one->next) {
-        if (one->unknown == fc_dsp_too_large) { /* its policy may be among what is missing */
+    for (; one; one = one->next)
+        if (one->unknown == fc_dsp_too_large) /* its policy may be among what is missing */
             fc_dsp_leave_out(w, FC_DCAT "distribution", one->unknown);
-        } else if (one->source && !fc_dsp_is_reference(one) && count_distribution(w, &count)) {
+        else if (one->source && !fc_dsp_is_reference(one) && count_distribution(w, &count))
             had = write_distribution(w, one, description_of(&document->about, one->source)) || had;
-        }
-    }
-    if (count == 0) {
+    if (count == 0)
         had = write_described(w, &count);
-    }
     if (!had && url_of(document->endpoint)) {
         write_address(w, document->endpoint);
         had = true;

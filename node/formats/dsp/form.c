@@ -44,9 +44,8 @@ const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri)
     } short_names[] = {{"dct:", FC_DCT}, {"dcat:", FC_DCAT}};
     for (size_t i = 0; i < sizeof short_names / sizeof short_names[0]; i++) {
         size_t len = strlen(short_names[i].ns);
-        if (strncmp(iri, short_names[i].ns, len) == 0 && iri[len] != '/') {
+        if (strncmp(iri, short_names[i].ns, len) == 0 && iri[len] != '/')
             return fc_dsp_scratch_join(scratch, short_names[i].prefix, iri + len);
-        }
     }
     return iri;
 }
@@ -69,14 +68,11 @@ bool fc_dsp_form_is_taken(const char *text)
 /* Whether java.net.URI accepts the datatype: connectors reject a whole page over an invalid one. */
 static bool is_datatype(const char *type)
 {
-    if (!fc_iri_ok(type) || !fc_dsp_vocabulary_is_iri(type) || strpbrk(type, "[]")) {
+    if (!fc_iri_ok(type) || !fc_dsp_vocabulary_is_iri(type) || strpbrk(type, "[]"))
         return false;
-    }
-    for (const char *c = type; (c = strchr(c, '%')); c++) {
-        if (strspn(c + 1, "0123456789abcdefABCDEF") < 2) {
+    for (const char *c = type; (c = strchr(c, '%')); c++)
+        if (strspn(c + 1, "0123456789abcdefABCDEF") < 2)
             return false;
-        }
-    }
     const char *mark = strchr(type, '#');
     return !mark || !strchr(mark + 1, '#');
 }
@@ -92,24 +88,21 @@ static const char *fault_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_
 static const char *fault_of_all(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *values)
 {
     const char *fault = NULL;
-    for (; values && !fault; values = values->next) {
+    for (; values && !fault; values = values->next)
         fault = fault_of(scratch, values);
-    }
     return fault;
 }
 
 static const char *fault_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
 {
-    if (value->unknown) {
+    if (value->unknown)
         return value->unknown;
-    }
     if (value->type && value->type[0] != '@' && !is_datatype(value->type)) {
         return FC_DSP_SAY(scratch, "a value has the type \"", value->type,
                           "\", which is not an IRI");
     }
-    if (value->language && !is_language(value->language)) {
+    if (value->language && !is_language(value->language))
         return "a literal has an invalid language tag";
-    }
     if (value->id && !fc_dsp_form_id_ok(value->id)) {
         return FC_DSP_SAY(scratch, "\"", value->id,
                           "\" begins with a prefix that the document does not define");
@@ -136,24 +129,21 @@ const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_ds
 
 static void write_literal(struct fc_json *json, const struct fc_dsp_value *value)
 {
-    if (value->text) {
+    if (value->text)
         fc_json_text(json, "@value", value->text);
-    } else {
+    else
         fc_json_made(json, "@value", fc_span_str(value->raw));
-    }
-    if (value->type) {
+    if (value->type)
         fc_json_text(json, "@type", value->type);
-    } else if (value->language) {
+    else if (value->language)
         fc_json_text(json, "@language", value->language);
-    }
 }
 
 static void write_node(struct fc_json *json, const struct fc_dsp_value *node)
 {
     bool typed = false;
-    if (node->id) {
+    if (node->id)
         fc_json_text(json, "@id", node->id);
-    }
     for (const struct fc_dsp_value *type = node->types; type; type = type->next) {
         if (type->id && fc_dsp_vocabulary_is_iri(type->id)) {
             if (!typed) {
@@ -163,12 +153,10 @@ static void write_node(struct fc_json *json, const struct fc_dsp_value *node)
             fc_json_text(json, NULL, type->id);
         }
     }
-    if (typed) {
+    if (typed)
         fc_json_end(json);
-    }
-    for (const struct fc_dsp_property *p = node->properties; p; p = p->next) {
+    for (const struct fc_dsp_property *p = node->properties; p; p = p->next)
         fc_dsp_form_write(json, p->name, p->values, false);
-    }
 }
 
 void fc_dsp_form_object(struct fc_json *json, const char *key, const struct fc_dsp_value *value)
@@ -191,13 +179,12 @@ void fc_dsp_form_object(struct fc_json *json, const char *key, const struct fc_d
 static void write_one(struct fc_json *json, const char *key, const struct fc_dsp_value *value)
 {
     bool bare = value->kind == FC_DSP_LITERAL && !value->type && !value->language;
-    if (bare && value->text) {
+    if (bare && value->text)
         fc_json_text(json, key, value->text);
-    } else if (bare) {
+    else if (bare)
         fc_json_made(json, key, fc_span_str(value->raw));
-    } else {
+    else
         fc_dsp_form_object(json, key, value);
-    }
 }
 
 void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
@@ -208,8 +195,7 @@ void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_ds
         return;
     }
     fc_json_array(json, key);
-    for (; values; values = values->next) {
+    for (; values; values = values->next)
         write_one(json, NULL, values);
-    }
     fc_json_end(json);
 }

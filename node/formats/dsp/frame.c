@@ -70,9 +70,8 @@ static const char *expand_remote_prefix(struct framer *f, const char *text)
         bool same = strncmp(text, known[i].prefix, len) == 0;
         for (uint32_t k = 0; same && k < f->statements->context_url_count; k++) {
             const char *url = f->statements->context_urls[k];
-            if (strstr(url, known[i].context) && (known[i].ns || url[strlen(url) - 1] == '#')) {
+            if (strstr(url, known[i].context) && (known[i].ns || url[strlen(url) - 1] == '#'))
                 return fc_dsp_scratch_join(f->scratch, known[i].ns ? known[i].ns : url, text + len);
-            }
         }
     }
     return NULL;
@@ -81,13 +80,11 @@ static const char *expand_remote_prefix(struct framer *f, const char *text)
 /* Expands a string that stands for a node. */
 static const char *expand_string(struct framer *f, const char *text)
 {
-    if (!strchr(text, ':') || fc_dsp_vocabulary_is_iri(text)) {
+    if (!strchr(text, ':') || fc_dsp_vocabulary_is_iri(text))
         return text;
-    }
     const char *full = fc_statements_iri(f->statements, &f->scratch->arena, text);
-    if (!full || strcmp(full, text) == 0) {
+    if (!full || strcmp(full, text) == 0)
         full = expand_remote_prefix(f, text);
-    }
     return expand_prefix(f, full ? full : text);
 }
 
@@ -102,9 +99,8 @@ static const char *odrl_iri(struct framer *f, const char *word)
 static const char *iri_of(struct framer *f, const struct fc_stmt_name *name)
 {
     static const char gaia_x[] = "https://w3id.org/gaia-x/";
-    if (!f->policy || (name->iri && strncmp(name->iri, gaia_x, sizeof gaia_x - 1) != 0)) {
+    if (!f->policy || (name->iri && strncmp(name->iri, gaia_x, sizeof gaia_x - 1) != 0))
         return name->iri;
-    }
     const char *iri = odrl_iri(f, name->local);
     return iri || unknown_context(f) ? iri : name->iri;
 }
@@ -116,11 +112,10 @@ static void resolve_term(struct framer *f, struct fc_dsp_value *term)
                       : strcmp(term->id, FC_ODRL "industry:") == 0 ? FC_ODRL "industry"
                       : fc_dsp_vocabulary_is_iri(term->id)         ? term->id
                                                                    : odrl_iri(f, term->id);
-    if (iri) {
+    if (iri)
         term->id = iri;
-    } else if (unknown_context(f)) {
+    else if (unknown_context(f))
         term->unknown = undefined_term(f, term->id);
-    }
 }
 
 static bool is_part(const char *local)
@@ -188,9 +183,8 @@ static struct fc_dsp_value *embed(struct framer *f, const struct fc_stmt_node *n
 static struct fc_dsp_value *embed_aside(struct framer *f, const struct fc_stmt_node *node)
 {
     bool repeated = f->framing != FC_DSP_FRAME_ALWAYS && (f->marks[node->number] & EMBEDDED);
-    if (repeated || f->framing == FC_DSP_FRAME_PART || f->depth > ASIDE_DEPTH_MAX) {
+    if (repeated || f->framing == FC_DSP_FRAME_PART || f->depth > ASIDE_DEPTH_MAX)
         return NULL;
-    }
     bool aside = f->aside, policy = f->policy;
     f->aside = true;
     f->policy = false;
@@ -213,17 +207,15 @@ static struct fc_dsp_value *frame_node(struct framer *f, const struct fc_stmt_no
     struct fc_dsp_value *made = NULL;
     bool open = node && (f->marks[node->number] & OPEN);
     if (node && !open && (!id || node->properties || node->type_count > 0)) {
-        if (!id || role.part || (f->policy && is_refined(node))) {
+        if (!id || role.part || (f->policy && is_refined(node)))
             return embed(f, node);
-        }
         made = role.bare ? NULL : embed_aside(f, node);
     }
     if (!made && (made = make(f, FC_DSP_NODE))) {
         made->id = expand_prefix(f, id);
         made->unknown = !id && f->policy ? "it contains itself" : NULL;
-        if (id && role.term) {
+        if (id && role.term)
             resolve_term(f, made);
-        }
     }
     return made;
 }
@@ -254,9 +246,8 @@ static void note_unknown(struct fc_dsp_value *whole, const char *unknown)
 static void frame_values(struct framer *f, const struct fc_stmt_value *values, struct role role,
                          struct fc_dsp_value *whole, struct fc_dsp_value **end)
 {
-    while (*end) {
+    while (*end)
         end = &(*end)->next;
-    }
     for (const struct fc_stmt_value *value = values; value; value = value->next) {
         struct fc_dsp_value *made = value->kind == FC_STMT_LIST ? make(f, FC_DSP_LIST)
                                     : value->kind == FC_STMT_NODE
@@ -270,9 +261,8 @@ static void frame_values(struct framer *f, const struct fc_stmt_value *values, s
             }
             return;
         }
-        if (value->kind == FC_STMT_LIST) {
+        if (value->kind == FC_STMT_LIST)
             frame_values(f, value->items, role, made, &made->items);
-        }
         note_unknown(whole, made->unknown);
         *end = made;
         end = &made->next;
@@ -287,9 +277,8 @@ static void frame_types(struct framer *f, struct fc_dsp_value *node)
     for (uint32_t i = 0; i < node->source->type_count; i++) {
         const struct fc_stmt_name *name = &node->source->types[i];
         const char *iri = iri_of(f, name);
-        if (!iri && unknown_context(f)) {
+        if (!iri && unknown_context(f))
             note_unknown(node, undefined_term(f, name->local));
-        }
         if (!(*end = make(f, FC_DSP_NODE))) {
             note_unknown(node, fc_dsp_too_large);
             return;
@@ -305,16 +294,13 @@ static struct fc_dsp_property *add_property(struct framer *f, struct fc_dsp_valu
 {
     struct fc_dsp_property **at = &node->properties;
     size_t count = 0;
-    for (; *at; at = &(*at)->next, count++) {
-        if (f->policy && iri && (*at)->name && strcmp((*at)->name, iri) == 0) {
+    for (; *at; at = &(*at)->next, count++)
+        if (f->policy && iri && (*at)->name && strcmp((*at)->name, iri) == 0)
             return *at;
-        }
-    }
-    if (count >= FC_DSP_PROPERTIES_MAX && !is_part(local)) {
+    if (count >= FC_DSP_PROPERTIES_MAX && !is_part(local))
         node->unknown = "it has more than 512 properties";
-    } else if ((*at = fc_dsp_scratch_take(f->scratch, sizeof **at))) {
+    else if ((*at = fc_dsp_scratch_take(f->scratch, sizeof **at)))
         **at = (struct fc_dsp_property){.name = iri, .local = local};
-    }
     return *at;
 }
 
@@ -342,13 +328,11 @@ static void frame_property(struct framer *f, struct fc_dsp_value *node,
 {
     const char *local = p->name.local;
     const char *iri = iri_of(f, &p->name);
-    if (take_uid(f, node, p)) {
+    if (take_uid(f, node, p))
         return;
-    }
     if (!iri && (f->policy || !is_protocols(local))) {
-        if (!node->unknown && !is_ignorable(f, local)) {
+        if (!node->unknown && !is_ignorable(f, local))
             node->unknown = undefined_term(f, local);
-        }
         return;
     }
     struct fc_dsp_property *property = add_property(f, node, iri, local);
@@ -375,20 +359,17 @@ static void frame_subject(struct framer *f, struct fc_dsp_value *node)
 {
     for (int pass = PUBLISHER; pass <= POLICIES; pass++) {
         f->values = pass == POLICIES ? 0 : f->values;
-        for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
-            if ((int)pass_of(&p->name) == pass) {
+        for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next)
+            if ((int)pass_of(&p->name) == pass)
                 frame_property(f, node, p);
-            }
-        }
     }
 }
 
 static struct fc_dsp_value *embed(struct framer *f, const struct fc_stmt_node *node)
 {
     struct fc_dsp_value *made = make(f, FC_DSP_NODE);
-    if (!made) {
+    if (!made)
         return NULL;
-    }
     made->id = node->id;
     made->source = node;
     if (f->depth == FC_DSP_NESTING_MAX) {

@@ -8,14 +8,11 @@ const struct fc_json_value *fc_dsp_member(const struct fc_json_value *object, co
 {
     const struct fc_json_value *value = fc_json_get(object, name);
     void *cursor = NULL;
-    if (value || fc_json_kind(object) != FC_JSON_OBJECT) {
+    if (value || fc_json_kind(object) != FC_JSON_OBJECT)
         return value;
-    }
-    for (const char *key; (key = fc_json_next(object, &cursor, &value));) {
-        if (key[0] != '@' && strcmp(fc_iri_local(key), name) == 0) {
+    for (const char *key; (key = fc_json_next(object, &cursor, &value));)
+        if (key[0] != '@' && strcmp(fc_iri_local(key), name) == 0)
             return value;
-        }
-    }
     return NULL;
 }
 
@@ -35,9 +32,8 @@ bool fc_dsp_has_type(const struct fc_json_value *object, const char *type)
     types = types ? types : fc_json_get(object, "type");
     for (size_t i = 0; i < fc_dsp_item_count(types); i++) {
         const char *text = fc_json_as_text(fc_dsp_item(types, i));
-        if (text && strcmp(fc_iri_local(text), type) == 0) {
+        if (text && strcmp(fc_iri_local(text), type) == 0)
             return true;
-        }
     }
     return false;
 }

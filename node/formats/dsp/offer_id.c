@@ -19,9 +19,8 @@ static size_t connectors_part(const char *id)
         bool fine = len > 0 && len % 4 == 0 && id[at + len] == (part < 2 ? ':' : 0) &&
                     fc_base64_decode(fc_span(id + at, len), &text) == FC_OK;
         fc_buf_finish(&text);
-        if (!fine) {
+        if (!fine)
             return 0;
-        }
         last = at;
         at += len + 1;
     }
@@ -35,9 +34,8 @@ static void append_uuid(const char digits[DIGITS + 1], struct fc_buf *out)
     char text[UUID_BYTES];
     size_t len = 0;
     for (size_t i = 0; i < sizeof groups; i++) {
-        if (i > 0) {
+        if (i > 0)
             text[len++] = '-';
-        }
         memcpy(text + len, digits, groups[i]);
         digits += groups[i];
         len += groups[i];

@@ -23,9 +23,8 @@ static void refuse(struct writing *w, const char *fault)
 /* With a word of the document's in it. */
 static void refuse_word(struct writing *w, const char *before, const char *word, const char *after)
 {
-    if (!w->fault) {
+    if (!w->fault)
         w->fault = FC_DSP_SAY(w->scratch, before, word, after);
-    }
 }
 
 /* A property of ODRL's by its word; any other is none. */
@@ -38,11 +37,9 @@ static const char *word_of(const struct fc_dsp_property *property)
 
 static const struct fc_dsp_value *values_of(const struct fc_dsp_value *node, const char *word)
 {
-    for (const struct fc_dsp_property *p = node->properties; p; p = p->next) {
-        if (strcmp(word_of(p), word) == 0) {
+    for (const struct fc_dsp_property *p = node->properties; p; p = p->next)
+        if (strcmp(word_of(p), word) == 0)
             return p->values;
-        }
-    }
     return NULL;
 }
 
@@ -58,11 +55,10 @@ static void write_term(struct writing *w, const struct fc_dsp_property *property
         return;
     }
     const char *word = fc_dsp_form_word(text);
-    if (strchr(text, ':') && !fc_dsp_vocabulary_is_iri(text)) {
+    if (strchr(text, ':') && !fc_dsp_vocabulary_is_iri(text))
         refuse_word(w, "\"", text, "\" begins with a prefix that the document does not define");
-    } else if (word == text && fc_dsp_form_is_taken(text)) {
+    else if (word == text && fc_dsp_form_is_taken(text))
         refuse_word(w, "\"", text, "\" would be read as a different term in this protocol");
-    }
     fc_json_text(w->json, fc_dsp_form_word(property->name), word);
 }
 
@@ -76,19 +72,15 @@ static void write_things(struct writing *w, const struct fc_dsp_property *proper
         key = NULL;
     }
     for (const struct fc_dsp_value *v = property->values; v; v = v->next) {
-        if (fc_dsp_is_reference(v)) {
+        if (fc_dsp_is_reference(v))
             fc_json_text(w->json, key, v->id);
-        } else {
+        else
             fc_dsp_form_object(w->json, key, v);
-        }
-        if (!fc_dsp_name(v) ||
-            (strcmp(property->local, "profile") == 0 && !fc_dsp_is_reference(v))) {
+        if (!fc_dsp_name(v) || (strcmp(property->local, "profile") == 0 && !fc_dsp_is_reference(v)))
             refuse_word(w, "its ", property->local, " has no identifier");
-        }
     }
-    if (many) {
+    if (many)
         fc_json_end(w->json);
-    }
 }
 
 /* A rule is about the dataset it stands in, and says so or not. */
@@ -97,12 +89,10 @@ static void check_target(struct writing *w, const struct fc_dsp_value *target)
     for (; target; target = target->next) {
         const char *id = fc_dsp_is_reference(target) ? target->id : NULL;
         bool own = false;
-        for (size_t i = 0; id && i < w->own->count; i++) {
+        for (size_t i = 0; id && i < w->own->count; i++)
             own = own || strcmp(w->own->ids[i], id) == 0;
-        }
-        if (!own) {
+        if (!own)
             refuse_word(w, "it targets ", id ? id : "parts", ", not just this entry");
-        }
     }
 }
 
@@ -110,28 +100,22 @@ static void check_target(struct writing *w, const struct fc_dsp_value *target)
 static void write_types(struct writing *w, const struct fc_dsp_value *node)
 {
     size_t count = 0;
-    for (const struct fc_dsp_value *type = node->types; type; type = type->next) {
+    for (const struct fc_dsp_value *type = node->types; type; type = type->next)
         count += type->id && fc_dsp_vocabulary_is_iri(type->id);
-    }
-    if (count > 1) {
+    if (count > 1)
         fc_json_array(w->json, "@type");
-    }
-    for (const struct fc_dsp_value *type = node->types; type; type = type->next) {
-        if (type->id && fc_dsp_vocabulary_is_iri(type->id)) {
+    for (const struct fc_dsp_value *type = node->types; type; type = type->next)
+        if (type->id && fc_dsp_vocabulary_is_iri(type->id))
             fc_json_text(w->json, count > 1 ? NULL : "@type", fc_dsp_form_word(type->id));
-        }
-    }
-    if (count > 1) {
+    if (count > 1)
         fc_json_end(w->json);
-    }
 }
 
 /* What stands for itself wherever the schema has no say. */
 static void write_other(struct writing *w, const struct fc_dsp_property *property)
 {
-    if (property->values) {
+    if (property->values)
         fc_dsp_form_write(w->json, property->name, property->values, false);
-    }
 }
 
 /* -- constraints ------------------------------------------------------------------------------- */
@@ -148,11 +132,10 @@ static void write_right_operand(struct writing *w, const struct fc_dsp_value *co
     const struct fc_dsp_value *value = fc_dsp_only(property->values);
     const char *op = fc_dsp_name(values_of(constraint, "operator"));
     bool set = op && fc_dsp_is_any(op, of_sets) && property->values->kind != FC_DSP_LIST;
-    if (value && !set && value->raw) {
+    if (value && !set && value->raw)
         fc_dsp_form_object(w->json, "rightOperand", value);
-    } else {
+    else
         fc_dsp_form_write(w->json, "rightOperand", property->values, set);
-    }
 }
 
 static void write_operator(struct writing *w, const struct fc_dsp_property *property)
@@ -162,9 +145,8 @@ static void write_operator(struct writing *w, const struct fc_dsp_property *prop
                                             "isPartOf", "neq",     NULL};
     const struct fc_dsp_value *value = fc_dsp_only(property->values);
     const char *word = value && value->id ? fc_dsp_form_word(value->id) : "";
-    if (!fc_dsp_is_any(word, operators)) {
+    if (!fc_dsp_is_any(word, operators))
         refuse_word(w, "\"", word, "\" is not an operator in this protocol");
-    }
     write_term(w, property);
 }
 
@@ -174,9 +156,8 @@ static void write_constraint(struct writing *w, const struct fc_dsp_value *const
     static const char *const logical[] = {"and", "or", "xone", NULL};
     unsigned atomic = 0, joined = 0;
     fc_json_object(w->json, NULL);
-    if (constraint->id) {
+    if (constraint->id)
         fc_json_text(w->json, "@id", constraint->id);
-    }
     write_types(w, constraint);
     for (const struct fc_dsp_property *p = constraint->properties; p && !w->fault; p = p->next) {
         const char *word = word_of(p);
@@ -215,9 +196,8 @@ static void write_constraints(struct writing *w, const struct fc_dsp_property *p
         return;
     }
     fc_json_array(w->json, fc_dsp_form_word(property->name));
-    for (; list && !w->fault; list = list->next) {
+    for (; list && !w->fault; list = list->next)
         write_constraint(w, list, depth);
-    }
     fc_json_end(w->json);
 }
 
@@ -259,24 +239,20 @@ static void write_rule(struct writing *w, const struct fc_dsp_value *node, enum 
     }
     check_target(w, values_of(node, "target"));
     fc_json_object(w->json, NULL);
-    if (node->id) {
+    if (node->id)
         fc_json_text(w->json, "@id", node->id);
-    }
     write_types(w, node);
-    for (const struct fc_dsp_property *p = node->properties; p && !w->fault; p = p->next) {
+    for (const struct fc_dsp_property *p = node->properties; p && !w->fault; p = p->next)
         write_part(w, p, rule);
-    }
     fc_json_end(w->json);
 }
 
 static void write_rules(struct writing *w, const struct fc_dsp_value *list, enum rule rule)
 {
-    if (fc_dsp_count(list) > FC_DSP_RULES_MAX) {
+    if (fc_dsp_count(list) > FC_DSP_RULES_MAX)
         refuse(w, "it has more than 64 rules of one kind");
-    }
-    for (; list && !w->fault; list = list->next) {
+    for (; list && !w->fault; list = list->next)
         write_rule(w, list, rule);
-    }
 }
 
 /* -- policies ---------------------------------------------------------------------------------- */
@@ -323,9 +299,8 @@ static bool is_free(const struct fc_dsp_value *policy)
 {
     static const char *const known[] = {"assigner", "assignee", "target", "obligation", NULL};
     bool free = policy->id && policy->types;
-    for (const struct fc_dsp_property *p = policy->properties; p && free; p = p->next) {
+    for (const struct fc_dsp_property *p = policy->properties; p && free; p = p->next)
         free = !p->values || fc_dsp_is_any(word_of(p), known);
-    }
     return free;
 }
 
@@ -334,15 +309,12 @@ static const char *no_offer(struct fc_dsp_scratch *scratch, const struct fc_dsp_
 {
     static const char *const types[] = {"Offer", "Set", "Policy", NULL};
     bool offer = !policy->types;
-    if (policy->kind != FC_DSP_NODE) {
+    if (policy->kind != FC_DSP_NODE)
         return "it is a string, not an ODRL policy";
-    }
-    if (fc_dsp_is_reference(policy)) {
+    if (fc_dsp_is_reference(policy))
         return "the document contains only its IRI, not the policy itself";
-    }
-    for (const struct fc_dsp_value *type = policy->types; type; type = type->next) {
+    for (const struct fc_dsp_value *type = policy->types; type; type = type->next)
         offer = offer || (type->id && fc_dsp_is_any(fc_iri_local(type->id), types));
-    }
     return !offer            ? "it is not an ODRL Offer, Set or Policy"
            : policy->unknown ? policy->unknown
            : !allows_or_forbids(policy) && !is_free(policy)
@@ -357,9 +329,8 @@ static bool is_offers_own(const struct writing *w, const struct fc_dsp_value *po
 {
     const struct fc_dsp_own *own = w->own;
     bool kept = policy->uid;
-    if (w->shared) {
+    if (w->shared)
         return false;
-    }
     return !(own->shares && own->shares(own->ctx, id, kept)) || kept;
 }
 
@@ -379,9 +350,8 @@ static void write_id(struct writing *w, const struct fc_dsp_value *policy, struc
     }
     const struct fc_hash digest = fc_dsp_digest(policy);
     struct fc_span seed = w->own->seed.len > 0 ? w->own->seed : fc_span(digest.b, sizeof digest.b);
-    if (fc_dsp_offer_id(key, seed, w->own->shared ? NULL : id, &made) != FC_OK) {
+    if (fc_dsp_offer_id(key, seed, w->own->shared ? NULL : id, &made) != FC_OK)
         w->scratch->failed = true;
-    }
     fc_json_span(w->json, "@id", fc_buf_span(&made));
     fc_buf_finish(&made);
 }
@@ -389,9 +359,8 @@ static void write_id(struct writing *w, const struct fc_dsp_value *policy, struc
 static void write_policy(struct writing *w, const struct fc_dsp_value *policy, struct fc_span key)
 {
     refuse(w, no_offer(w->scratch, policy));
-    if (w->fault) {
+    if (w->fault)
         return;
-    }
     check_target(w, values_of(policy, "target"));
     fc_json_object(w->json, NULL);
     write_id(w, policy, key);
@@ -400,11 +369,9 @@ static void write_policy(struct writing *w, const struct fc_dsp_value *policy, s
         fc_json_array(w->json, "permission");
         fc_json_end(w->json);
     }
-    for (const struct fc_dsp_property *p = policy->properties; p && !w->fault; p = p->next) {
-        if (p->values) {
+    for (const struct fc_dsp_property *p = policy->properties; p && !w->fault; p = p->next)
+        if (p->values)
             write_member(w, p);
-        }
-    }
     write_obligations(w, policy);
     fc_json_end(w->json);
 }
@@ -427,9 +394,8 @@ static enum fc_err add_policy(struct fc_dsp_scratch *scratch, const struct fc_ds
         policy = found ? found : policy;
         w.shared = true;
     }
-    if (out->count++ == FC_DSP_POLICIES_MAX) {
+    if (out->count++ == FC_DSP_POLICIES_MAX)
         refuse(&w, "the entry has more than 16 policies");
-    }
     write_policy(&w, policy, key);
     if (w.fault) {
         fc_json_destroy(w.json);
@@ -466,17 +432,14 @@ enum fc_err fc_dsp_policies_write(struct fc_dsp_scratch *scratch, const struct f
     *out = (struct fc_dsp_policies){.count = 0};
     for (const struct fc_dsp_property *p = node->properties; p; p = p->next) {
         const struct fc_dsp_value *policy = fc_dsp_is_policy(p->local) ? p->values : NULL;
-        for (; policy && err == FC_OK && out->count <= FC_DSP_POLICIES_MAX; policy = policy->next) {
-            if (!is_blank(policy)) {
+        for (; policy && err == FC_OK && out->count <= FC_DSP_POLICIES_MAX; policy = policy->next)
+            if (!is_blank(policy))
                 err = add_policy(scratch, policy, own, key, out);
-            }
-        }
     }
     struct fc_buf *lists[] = {&out->offers, &out->left_out};
     for (size_t i = 0; i < 2 && err == FC_OK; i++) {
-        if (lists[i]->len > 0) {
+        if (lists[i]->len > 0)
             fc_buf_append(lists[i], "]", 1);
-        }
         err = fc_buf_check(lists[i]);
     }
     return err;

@@ -13,11 +13,9 @@ enum { LEFT_OUT_MAX = 16 }; /* omitted properties that are reported */
 /* Matches by local name or full IRI. */
 static bool is_any(const struct fc_dsp_property *property, const char *const *names)
 {
-    for (; *names; names++) {
-        if (strcmp(*names, strchr(*names, ':') ? property->name : property->local) == 0) {
+    for (; *names; names++)
+        if (strcmp(*names, strchr(*names, ':') ? property->name : property->local) == 0)
             return true;
-        }
-    }
     return false;
 }
 
@@ -29,9 +27,8 @@ void fc_dsp_leave_out(struct fc_dsp_writing *w, const char *name, const char *wh
         w->scratch.failed = w->scratch.failed || !w->left_out;
         fc_json_array(w->left_out, NULL);
     }
-    if (text && w->left_out_count++ < LEFT_OUT_MAX) {
+    if (text && w->left_out_count++ < LEFT_OUT_MAX)
         fc_json_text(w->left_out, NULL, text);
-    }
 }
 
 void fc_dsp_end_left_out(struct fc_dsp_writing *w)
@@ -59,9 +56,8 @@ bool fc_dsp_write_property(struct fc_dsp_writing *w, const char *key,
         return false;
     }
     key = key ? key : fc_dsp_form_name(&w->scratch, property->name);
-    if (!key) {
+    if (!key)
         return false;
-    }
     fc_dsp_form_write(w->json, key, property->values,
                       strcmp(property->name, FC_DCAT "keyword") == 0);
     w->room -= weight;
@@ -71,11 +67,9 @@ bool fc_dsp_write_property(struct fc_dsp_writing *w, const char *key,
 void fc_dsp_write_rest(struct fc_dsp_writing *w, const struct fc_dsp_value *node,
                        const char *const *elsewhere)
 {
-    for (const struct fc_dsp_property *p = node->properties; p; p = p->next) {
-        if (p->name && p->values && !is_any(p, elsewhere)) {
+    for (const struct fc_dsp_property *p = node->properties; p; p = p->next)
+        if (p->name && p->values && !is_any(p, elsewhere))
             (void)fc_dsp_write_property(w, NULL, p);
-        }
-    }
 }
 
 void fc_dsp_write_types(struct fc_dsp_writing *w, const struct fc_dsp_value *node, const char *but)
@@ -93,7 +87,6 @@ void fc_dsp_write_types(struct fc_dsp_writing *w, const struct fc_dsp_value *nod
             fc_json_end(w->json);
         }
     }
-    if (any) {
+    if (any)
         fc_json_end(w->json);
-    }
 }

@@ -21,9 +21,8 @@ const char *fc_dsp_scratch_join(struct fc_dsp_scratch *scratch, const char *a, c
 {
     size_t head = strlen(a), tail = strlen(b);
     char *made = fc_dsp_scratch_take(scratch, head + tail + 1);
-    if (made) {
+    if (made)
         memcpy(mempcpy(made, a, head), b, tail + 1);
-    }
     return made;
 }
 
@@ -33,18 +32,16 @@ const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span s
     char *made = span.len == 0 || !memchr(text, 0, span.len)
                      ? fc_dsp_scratch_take(scratch, span.len + 1)
                      : NULL;
-    if (made && span.len > 0) {
+    if (made && span.len > 0)
         memcpy(made, text, span.len);
-    }
     return made;
 }
 
 const char *fc_dsp_scratch_say(struct fc_dsp_scratch *scratch, const char *const *parts)
 {
     size_t count = 0;
-    while (parts[count]) {
+    while (parts[count])
         count++;
-    }
     char *made = fc_dsp_scratch_take(scratch, count * (PART_BYTES_MAX + 3) + 1), *end = made;
     for (size_t i = 0; made && i < count; i++) {
         size_t len = strnlen(parts[i], PART_BYTES_MAX + 1);

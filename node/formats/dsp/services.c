@@ -7,11 +7,9 @@
 
 static bool is_listed(const struct fc_dsp_services *services, const struct fc_hash *hash)
 {
-    for (size_t i = 0; i < services->count; i++) {
-        if (fc_hash_eq(&services->seen[i], hash)) {
+    for (size_t i = 0; i < services->count; i++)
+        if (fc_hash_eq(&services->seen[i], hash))
             return true;
-        }
-    }
     return false;
 }
 
@@ -22,12 +20,10 @@ static enum fc_err add(struct fc_dsp_services *services, const struct fc_dsp_ser
     fc_hasher_add(&hasher, fc_span(service->id, strlen(service->id) + 1));
     fc_hasher_add(&hasher, fc_span_str(service->endpoint));
     struct fc_hash hash = fc_hasher_end(&hasher);
-    if (services->count == FC_DSP_SERVICES_MAX || is_listed(services, &hash)) {
+    if (services->count == FC_DSP_SERVICES_MAX || is_listed(services, &hash))
         return FC_OK;
-    }
-    if (!fc_list_room(services->seen, services->count, services->cap)) {
+    if (!fc_list_room(services->seen, services->count, services->cap))
         return FC_E_NOMEM;
-    }
     services->seen[services->count++] = hash;
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
@@ -35,9 +31,8 @@ static enum fc_err add(struct fc_dsp_services *services, const struct fc_dsp_ser
     fc_json_text(json, "@type", "DataService");
     fc_json_text(json, "endpointURL", service->endpoint);
     fc_json_end(json);
-    if (services->list.len > 0) {
+    if (services->list.len > 0)
         fc_buf_append(&services->list, ",", 1);
-    }
     enum fc_err err = fc_json_write(json, &services->list);
     fc_json_destroy(json);
     return err;
@@ -46,9 +41,8 @@ static enum fc_err add(struct fc_dsp_services *services, const struct fc_dsp_ser
 enum fc_err fc_dsp_services_add(struct fc_dsp_services *services, const struct fc_dsp_service *list)
 {
     enum fc_err err = FC_OK;
-    for (; list && err == FC_OK; list = list->next) {
+    for (; list && err == FC_OK; list = list->next)
         err = add(services, list);
-    }
     return err;
 }
 

@@ -4,11 +4,9 @@
 
 bool fc_dsp_is_any(const char *word, const char *const *list)
 {
-    for (; *list; list++) {
-        if (word[0] == (*list)[0] && strcmp(word, *list) == 0) {
+    for (; *list; list++)
+        if (word[0] == (*list)[0] && strcmp(word, *list) == 0)
             return true;
-        }
-    }
     return false;
 }
 
@@ -20,11 +18,9 @@ bool fc_dsp_is_policy(const char *local)
 
 const struct fc_dsp_value *fc_dsp_values(const struct fc_dsp_value *node, const char *local)
 {
-    for (const struct fc_dsp_property *p = node ? node->properties : NULL; p; p = p->next) {
-        if (p->values && strcmp(p->local, local) == 0) {
+    for (const struct fc_dsp_property *p = node ? node->properties : NULL; p; p = p->next)
+        if (p->values && strcmp(p->local, local) == 0)
             return p->values;
-        }
-    }
     return NULL;
 }
 
@@ -36,9 +32,8 @@ const struct fc_dsp_value *fc_dsp_only(const struct fc_dsp_value *values)
 size_t fc_dsp_count(const struct fc_dsp_value *values)
 {
     size_t count = 0;
-    for (; values; values = values->next) {
+    for (; values; values = values->next)
         count++;
-    }
     return count;
 }
 
@@ -59,9 +54,8 @@ size_t fc_dsp_weight(const struct fc_dsp_value *values)
     for (const struct fc_dsp_value *v = values; v; v = v->next) {
         const char *text = v->id ? v->id : v->text ? v->text : v->raw ? v->raw : "";
         weight += 1 + strlen(text) + fc_dsp_weight(v->items);
-        for (const struct fc_dsp_property *p = v->properties; p; p = p->next) {
+        for (const struct fc_dsp_property *p = v->properties; p; p = p->next)
             weight += strlen(p->name ? p->name : "") + fc_dsp_weight(p->values);
-        }
     }
     return weight;
 }
@@ -98,17 +92,15 @@ static struct fc_hash digest(const char *name, const struct fc_dsp_value *value)
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.value.1");
     add_text(&hasher, value->kind == FC_DSP_LIST ? "@list" : NULL);
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         add_text(&hasher, texts[i]);
-    }
     for (const struct fc_dsp_value *item = value->items; item; item = item->next) {
         struct fc_hash hash = digest(NULL, item);
         fc_hasher_add(&hasher, fc_span(hash.b, sizeof hash.b));
     }
     add_values(&sum, "@type", value->types);
-    for (const struct fc_dsp_property *p = value->properties; p; p = p->next) {
+    for (const struct fc_dsp_property *p = value->properties; p; p = p->next)
         add_values(&sum, p->name, p->values);
-    }
     fc_hasher_add(&hasher, fc_span(sum.b, sizeof sum.b));
     return fc_hasher_end(&hasher);
 }
@@ -117,9 +109,8 @@ static void add_values(struct fc_hash *sum, const char *name, const struct fc_ds
 {
     for (; values; values = values->next) {
         struct fc_hash hash = digest(name, values);
-        for (size_t i = 0; i < sizeof hash.b; i++) {
+        for (size_t i = 0; i < sizeof hash.b; i++)
             sum->b[i] = (uint8_t)(sum->b[i] + hash.b[i]);
-        }
     }
 }
 

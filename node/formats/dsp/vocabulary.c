@@ -30,11 +30,9 @@ static const char odrl_others[] =
 bool fc_dsp_vocabulary_lists(const char *list, const char *word, size_t len)
 {
     bool one = len > 0 && !memchr(word, ' ', len);
-    for (const char *at = list; one && (at = strchr(at, word[0])); at++) {
-        if (at[-1] == ' ' && strncmp(at, word, len) == 0 && at[len] == ' ') {
+    for (const char *at = list; one && (at = strchr(at, word[0])); at++)
+        if (at[-1] == ' ' && strncmp(at, word, len) == 0 && at[len] == ' ')
             return true;
-        }
-    }
     return false;
 }
 
@@ -57,11 +55,9 @@ const char *fc_dsp_vocabulary_prefix(const char *prefix, size_t len)
         {"tx", "https://w3id.org/tractusx/v0.0.1/ns/"},
         {"tx-auth", "https://w3id.org/tractusx/auth/"},
     };
-    for (size_t i = 0; i < sizeof connectors / sizeof connectors[0]; i++) {
-        if (fc_span_eq(fc_span_str(connectors[i].prefix), fc_span(prefix, len))) {
+    for (size_t i = 0; i < sizeof connectors / sizeof connectors[0]; i++)
+        if (fc_span_eq(fc_span_str(connectors[i].prefix), fc_span(prefix, len)))
             return connectors[i].ns;
-        }
-    }
     return fc_rdf_namespace(prefix, len);
 }
 

@@ -8,13 +8,10 @@
 #include "store/util/ascii.h"
 #include "store/util/pack.h"
 
-#define GET_DCAT  "use the portal's DCAT export, or give its address to fedcat source add"
-#define UNPACK    ": unpack it first (gzip, zip and tar are read directly)"
-#define MAKE_DCAT "use the headings of fedcat import --template, or the portal's DCAT export"
-#define BYTES(text)                                                                                \
-    {                                                                                              \
-        (const uint8_t *)(text), sizeof(text) - 1                                                  \
-    }
+#define GET_DCAT    "use the portal's DCAT export, or give its address to fedcat source add"
+#define UNPACK      ": unpack it first (gzip, zip and tar are read directly)"
+#define MAKE_DCAT   "use the headings of fedcat import --template, or the portal's DCAT export"
+#define BYTES(text) {(const uint8_t *)(text), sizeof(text) - 1}
 
 enum { HEAD_BYTES = 64 * 1024, ERROR_BYTES = 8 * 1024, QUOTE_BYTES = 80 };
 

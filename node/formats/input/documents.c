@@ -19,9 +19,8 @@ static bool ends_with(const char *name, const char *const *endings, size_t count
     size_t len = strlen(name);
     for (size_t i = 0; i < count; i++) {
         size_t ending = strlen(endings[i]);
-        if (len > ending && strcasecmp(name + len - ending, endings[i]) == 0) {
+        if (len > ending && strcasecmp(name + len - ending, endings[i]) == 0)
             return true;
-        }
     }
     return false;
 }
@@ -75,11 +74,10 @@ static enum fc_err give(void *ctx, unsigned line, unsigned column, struct fc_spa
     const struct fc_documents *documents = giving->documents;
     char *place = place_of(giving, line, column);
     enum fc_err err = place ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && document.len > FC_CONTENT_BYTES_MAX) {
+    if (err == FC_OK && document.len > FC_CONTENT_BYTES_MAX)
         too_large(documents, place);
-    } else if (err == FC_OK) {
+    else if (err == FC_OK)
         err = documents->each(documents->ctx, place, document);
-    }
     free(place);
     return err;
 }
@@ -131,9 +129,8 @@ static enum fc_err begin_lines(struct lines *lines)
     (void)has_more(lines);
     lines->encoding = fc_encoding_of(fc_span(lines->block, lines->count), &lines->at);
     lines->bytes_max = (size_t)FC_CONTENT_BYTES_MAX + 2; /* and its end */
-    if (lines->encoding != FC_ENCODING_UTF8) {
+    if (lines->encoding != FC_ENCODING_UTF8)
         lines->bytes_max *= 2;
-    }
     lines->line = malloc(lines->bytes_max);
     return lines->line ? FC_OK : FC_E_NOMEM;
 }
@@ -147,11 +144,9 @@ static size_t line_end(enum fc_encoding encoding, struct fc_span bytes)
         return end ? (size_t)(end - bytes.data) + 1 : 0;
     }
     const uint8_t *end = (const uint8_t *)(encoding == FC_ENCODING_UTF16_LE ? "\n\0" : "\0\n");
-    for (size_t i = 0; i + 2 <= bytes.len; i += 2) {
-        if (memcmp(bytes.data + i, end, 2) == 0) {
+    for (size_t i = 0; i + 2 <= bytes.len; i += 2)
+        if (memcmp(bytes.data + i, end, 2) == 0)
             return i + 2;
-        }
-    }
     return 0;
 }
 
@@ -181,9 +176,8 @@ static bool is_end(uint8_t c)
 static bool is_blank(struct fc_span text)
 {
     size_t i = 0;
-    while (i < text.len && (text.data[i] == ' ' || text.data[i] == '\t')) {
+    while (i < text.len && (text.data[i] == ' ' || text.data[i] == '\t'))
         i++;
-    }
     return i == text.len;
 }
 
@@ -197,15 +191,12 @@ static enum fc_err give_line(const struct fc_documents *documents, const char *p
         text = fc_buf_span(&lines->text);
     }
     size_t mark; /* before any line, where files were put together */
-    if (fc_encoding_of(text, &mark) == FC_ENCODING_UTF8 && mark > 0) {
+    if (fc_encoding_of(text, &mark) == FC_ENCODING_UTF8 && mark > 0)
         text = fc_span(text.data + mark, text.len - mark);
-    }
-    while (text.len > 0 && is_end(text.data[text.len - 1])) {
+    while (text.len > 0 && is_end(text.data[text.len - 1]))
         text.len--;
-    }
-    if (lines->text.failed || is_blank(text)) {
+    if (lines->text.failed || is_blank(text))
         return fc_buf_check(&lines->text);
-    }
     return give_text(documents, path, number, text);
 }
 
@@ -214,9 +205,8 @@ static bool is_spread(const struct lines *lines)
 {
     bool any = false;
     for (size_t i = 0; i < lines->len; i++) {
-        if (!memchr("[{ \t\r\n", lines->line[i], 7)) {
+        if (!memchr("[{ \t\r\n", lines->line[i], 7))
             return false;
-        }
         any = any || lines->line[i] == '[' || lines->line[i] == '{';
     }
     return any;
@@ -260,14 +250,12 @@ static enum fc_err read_lines(const struct fc_documents *documents, const char *
         err = number == 1 && is_spread(&lines) ? give_rest(documents, path, &lines)
                                                : give_line(documents, path, number, &lines);
     }
-    if (ferror(lines.file)) {
+    if (ferror(lines.file))
         documents->fault(documents->ctx, path, "cannot be read to the end");
-    }
     free(lines.line);
     fc_buf_finish(&lines.text);
-    if (lines.file != stdin) {
+    if (lines.file != stdin)
         fclose(lines.file);
-    }
     return err;
 }
 
@@ -312,9 +300,8 @@ static enum fc_err read_path(const struct fc_documents *documents, const char *p
         documents->fault(documents->ctx, path, strerror(errno));
         return FC_OK;
     }
-    if (S_ISDIR(about.st_mode)) {
+    if (S_ISDIR(about.st_mode))
         return read_directory(documents, path, skipped, depth);
-    }
     if (!named && !is_document(path)) {
         ++*skipped;
         return FC_OK;
@@ -356,9 +343,8 @@ static enum fc_err read_directory(const struct fc_documents *documents, const ch
             err = FC_E_NOMEM;
             below = NULL;
         }
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = read_path(documents, below, false, skipped, depth + 1);
-        }
         free(below);
         free(list[i]);
     }
@@ -410,12 +396,10 @@ enum fc_err fc_documents_single(struct fc_span bytes, struct fc_buf *hold, struc
     *fault = (struct fc_document_fault){0};
     *document = (struct fc_span){0};
     enum fc_err err = fc_decode(bytes, hold, &text);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_split_text(&split, text);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     if (fault->text[0] == '\0' && single.count != 1) {
         snprintf(fault->text, sizeof fault->text,
                  "the input contains %zu documents: send each separately, or use fedcat publish, "

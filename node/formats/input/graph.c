@@ -50,12 +50,10 @@ static bool read_nodes(struct graph *graph, struct fc_span array, const struct f
          v = fc_json_view_after(root, v), node++) {
         node->tree = v;
         node->id = fc_member_id(node->tree);
-        if (!is_expanded(node->tree) || !fc_elements_next(&elements, &node->text)) {
+        if (!is_expanded(node->tree) || !fc_elements_next(&elements, &node->text))
             return false;
-        }
-        if (node->id) {
+        if (node->id)
             graph->by_id[graph->id_count++] = node;
-        }
     }
     qsort(graph->by_id, graph->id_count, sizeof(struct node *), by_id);
     return true;
@@ -68,9 +66,8 @@ typedef void step(struct graph *graph, const struct node *from, struct node *to)
 static void refer(struct graph *graph, const struct node *from, const char *id, step *each)
 {
     size_t low = fc_lower_bound(i, graph->id_count, strcmp(graph->by_id[i]->id, id) < 0);
-    for (; low < graph->id_count && strcmp(graph->by_id[low]->id, id) == 0; low++) {
+    for (; low < graph->id_count && strcmp(graph->by_id[low]->id, id) == 0; low++)
         each(graph, from, graph->by_id[low]);
-    }
 }
 
 static void walk(struct graph *graph, const struct node *from, const struct fc_json_view *value,
@@ -78,12 +75,10 @@ static void walk(struct graph *graph, const struct node *from, const struct fc_j
 {
     const bool nested = fc_json_view_is_object(value) || fc_json_view_is_array(value);
     const char *id = fc_json_view_is_object(value) ? fc_member_id(value) : NULL;
-    if (id) {
+    if (id)
         refer(graph, from, id, each);
-    }
-    for (const struct fc_json_view *part = nested ? value->first : NULL; part; part = part->next) {
+    for (const struct fc_json_view *part = nested ? value->first : NULL; part; part = part->next)
         walk(graph, from, part, each);
-    }
 }
 
 static void note(struct graph *graph, const struct node *from, struct node *to)
@@ -132,17 +127,14 @@ static enum fc_err give_subject(struct graph *graph, struct node *subject, struc
     graph->subject++;
     graph->found_count = 0;
     gather(graph, subject, subject);
-    for (size_t i = 0; i < graph->found_count && graph->steps < STEPS_MAX; i++) {
+    for (size_t i = 0; i < graph->found_count && graph->steps < STEPS_MAX; i++)
         walk(graph, graph->found[i], graph->found[i]->tree, gather);
-    }
-    if (graph->steps >= STEPS_MAX) {
+    if (graph->steps >= STEPS_MAX)
         return FC_E_BOUND;
-    }
     bool whole = graph->found_count == graph->count;
     enum fc_err err = join(graph, &joined);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = each(ctx, subject->text.data, whole ? array : fc_buf_span(&joined));
-    }
     fc_buf_finish(&joined);
     return err;
 }
@@ -151,16 +143,14 @@ static enum fc_err give_subjects(struct graph *graph, struct fc_span array, void
                                  fc_split_each *each)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < graph->count; i++) {
+    for (size_t i = 0; i < graph->count; i++)
         walk(graph, &graph->nodes[i], graph->nodes[i].tree, note);
-    }
     /* In a reference cycle, the first node becomes the subject. */
     for (unsigned circles = 0; circles < 2; circles++) {
         for (size_t i = 0; i < graph->count && err == FC_OK; i++) {
             struct node *node = &graph->nodes[i];
-            if (!node->given && (circles || !node->referred)) {
+            if (!node->given && (circles || !node->referred))
                 err = give_subject(graph, node, array, ctx, each);
-            }
         }
     }
     return err;
@@ -172,9 +162,8 @@ enum fc_err fc_split_graph(struct fc_span array, void *ctx, fc_split_each *each,
     struct fc_arena arena = {0};
     const struct fc_json_view *root = NULL;
     *taken = false;
-    if (array.len > FC_CONTENT_BYTES_MAX) {
+    if (array.len > FC_CONTENT_BYTES_MAX)
         return FC_OK;
-    }
     enum fc_err err = fc_json_view_load(&arena, array, true, &root, &fault);
     if (err != FC_OK || fc_json_view_count(root) == 0) { /* the caller splits the array instead */
         fc_arena_finish(&arena);

@@ -42,14 +42,12 @@ static void tell(struct splitting *s, const uint8_t *at, const char *text)
 static struct fc_span unquoted(struct fc_span document)
 {
     struct fc_jwt jwt;
-    if (document.len == 0) {
+    if (document.len == 0)
         return document;
-    }
     size_t start = fc_elements_skip_blanks(document, 0);
     struct fc_span text = fc_elements_trim(fc_span(document.data + start, document.len - start));
-    if (text.len < 2 || text.data[0] != '"' || text.data[text.len - 1] != '"') {
+    if (text.len < 2 || text.data[0] != '"' || text.data[text.len - 1] != '"')
         return document;
-    }
     struct fc_span inside = fc_span(text.data + 1, text.len - 2);
     return fc_jwt_split(inside, &jwt) ? inside : document;
 }
@@ -57,9 +55,8 @@ static struct fc_span unquoted(struct fc_span document)
 static enum fc_err give(void *ctx, const uint8_t *begins, struct fc_span document)
 {
     struct splitting *s = ctx;
-    if (document.data == s->text.data && document.len == s->text.len) {
+    if (document.data == s->text.data && document.len == s->text.len)
         return s->split->each(s->split->ctx, 0, 0, unquoted(document));
-    }
     count_to(s, begins);
     return s->split->each(s->split->ctx, s->line, s->column, unquoted(document));
 }
@@ -76,22 +73,18 @@ static enum fc_err split_array(struct splitting *s, struct fc_span array)
              "followed): see fedcat import");
         return FC_OK;
     }
-    if (err != FC_OK || graph) {
+    if (err != FC_OK || graph)
         return err;
-    }
-    while (err == FC_OK && fc_elements_next(&elements, &element)) {
-        if (element.len > 0) {
+    while (err == FC_OK && fc_elements_next(&elements, &element))
+        if (element.len > 0)
             err = give(s, element.data, element);
-        } else {
+        else
             tell(s, element.data, "extra comma or missing document");
-        }
-    }
     size_t behind = fc_elements_skip_blanks(array, elements.pos + 1);
-    if (err == FC_OK && !elements.ended) {
+    if (err == FC_OK && !elements.ended)
         tell(s, array.data + array.len, "the array is not closed: the file may be truncated");
-    } else if (err == FC_OK && behind < array.len) {
+    else if (err == FC_OK && behind < array.len)
         tell(s, array.data + behind, "unexpected data after the end of the array");
-    }
     return err;
 }
 

@@ -123,13 +123,12 @@ static bool read_parts(const char *text, const char *language, struct parts *par
 {
     char folded[FC_LOCAL_BYTES];
     folded[fc_fold(fc_span_str(text), folded, sizeof folded - 1)] = '\0';
-    for (const char *at = folded; *at;) {
+    for (const char *at = folded; *at;)
         if (strchr(" ./-,'", *at))
             at++;
         else if (!(fc_ascii_digit((uint8_t)*at) ? read_number(&at, parts)
                                                 : read_word(&at, language, parts)))
             return false;
-    }
     return true;
 }
 

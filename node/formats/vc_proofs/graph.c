@@ -23,9 +23,8 @@ static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
     const struct reading *r = ctx;
     bool approximate = false;
     enum fc_err err = fc_contexts_find_for_proof(address, text, &approximate);
-    if (err == FC_E_MISSING || err == FC_E_CORRUPT) {
+    if (err == FC_E_MISSING || err == FC_E_CORRUPT)
         return tell_gap(r, address, err == FC_E_MISSING ? FC_E_UNKNOWN : err);
-    }
     if (approximate && r->approximation && r->approximation->len == 0) {
         fc_buf_append(r->approximation, address.data, address.len);
         return fc_buf_check(r->approximation);

@@ -80,11 +80,10 @@ static void get_start(struct fc_http_call *call)
 {
     if (!is_available(call))
         return;
-    if (fc_oidc_is_due(call->server->oidc)) {
+    if (fc_oidc_is_due(call->server->oidc))
         fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, send_to_provider);
-    } else {
+    else
         send_to_provider(call);
-    }
 }
 
 static void redeem(void *kept)

@@ -105,11 +105,10 @@ static const struct fc_json_view *find_claim(const struct fc_json_view *object, 
     const struct fc_json_view *found = fc_json_view_get(object, path);
     if (found || object->kind != FC_JSON_OBJECT)
         return found;
-    for (const struct fc_json_view *at = object->first; at && !found; at = at->next) {
+    for (const struct fc_json_view *at = object->first; at && !found; at = at->next)
         if (at->name.len < strlen(path) && path[at->name.len] == '.' &&
             fc_span_begins(fc_span_str(path), at->name))
             found = find_claim(at, path + at->name.len + 1);
-    }
     return found;
 }
 
@@ -205,10 +204,9 @@ enum fc_err fc_claims_apply(const struct fc_config_oidc *config, const struct fc
 
 bool fc_claims_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims)
 {
-    for (uint32_t i = 0; i < config->role_count; i++) {
+    for (uint32_t i = 0; i < config->role_count; i++)
         if (!find_claim(claims, config->roles[i].claim))
             return false;
-    }
     return fc_json_view_get(claims, "name") && fc_json_view_get(claims, "email_verified") &&
            (!config->participants_claim || find_claim(claims, config->participants_claim));
 }

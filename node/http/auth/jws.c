@@ -85,11 +85,10 @@ static bool has_known_type(const struct fc_json_view *header)
 {
     static const char *const types[] = {"", "jwt", "at+jwt", "application/at+jwt"};
     struct fc_span type = fc_jws_text(header, "typ");
-    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
         if (type.len == strlen(types[i]) &&
             strncasecmp((const char *)type.data, types[i], type.len) == 0)
             return true;
-    }
     return false;
 }
 

@@ -173,10 +173,9 @@ static bool needs_secret_in_body(const struct fc_json_view *metadata)
         fc_json_view_get(metadata, "token_endpoint_auth_methods_supported");
     if (!methods || methods->kind != FC_JSON_ARRAY)
         return false;
-    for (const struct fc_json_view *at = methods->first; at; at = at->next) {
+    for (const struct fc_json_view *at = methods->first; at; at = at->next)
         if (fc_json_view_is(at, "client_secret_basic"))
             return false;
-    }
     return true;
 }
 

@@ -9,9 +9,8 @@ static enum fc_err add_choice(struct fc_query *query, enum fc_query_field field,
                               const char *const values[])
 {
     enum fc_err err = fc_query_clause(query, false);
-    for (size_t i = 0; values[i] && err == FC_OK; i++) {
+    for (size_t i = 0; values[i] && err == FC_OK; i++)
         err = fc_query_term(query, field, FC_QUERY_EQUAL, fc_span_str(values[i]));
-    }
     return err;
 }
 
@@ -47,9 +46,8 @@ enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request, const struct f
                              "Too many packages have the words of a phrase to check them all. "
                              "Remove the quotation marks, or put a filter before the phrase.");
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_docs_and(docs, found);
-    }
     fc_docs_destroy(found);
     fc_query_result_destroy(result);
     return err;
@@ -77,18 +75,16 @@ bool fc_ckan_organization_find(const struct fc_ledger *ledger, const char *text,
         struct fc_participant who;
         fc_ledger_participant_at(ledger, i, &who);
         fc_ckan_organization(ledger, &who.id, out);
-        if (strcmp(text, out->id) == 0 || strcmp(text, out->name) == 0) {
+        if (strcmp(text, out->id) == 0 || strcmp(text, out->name) == 0)
             return true;
-        }
     }
     return false;
 }
 
 static enum fc_err keep_all_if(bool condition, struct fc_docs *docs)
 {
-    if (!condition) {
+    if (!condition)
         fc_docs_and(docs, NULL);
-    }
     return FC_OK;
 }
 
@@ -118,12 +114,10 @@ static enum fc_err refuse_form(struct fc_ckan_request *request, const struct fc_
 static enum fc_err keep_words(struct fc_ckan_request *request, const struct fc_solr_node *node,
                               enum fc_query_field field, struct fc_docs *docs)
 {
-    if (is_any(node) && field == FC_QUERY_ANY) {
+    if (is_any(node) && field == FC_QUERY_ANY)
         return FC_OK;
-    }
-    if (node->kind == FC_SOLR_RANGE || !fc_query_has_word(fc_span_str(node->value))) {
+    if (node->kind == FC_SOLR_RANGE || !fc_query_has_word(fc_span_str(node->value)))
         return refuse_form(request, node, "a word, a phrase or a prefix");
-    }
     enum fc_query_match match = node->kind == FC_SOLR_PREFIX   ? FC_QUERY_PREFIX
                                 : node->kind == FC_SOLR_QUOTED ? FC_QUERY_PHRASE
                                                                : FC_QUERY_WORD;
@@ -135,15 +129,12 @@ static enum fc_err keep_organization(struct fc_ckan_request *request,
 {
     struct fc_ckan_organization owner;
     char id[2 * sizeof owner.participant + 1];
-    if (is_any(node)) {
+    if (is_any(node))
         return FC_OK;
-    }
-    if (node->kind == FC_SOLR_RANGE || node->kind == FC_SOLR_PREFIX) {
+    if (node->kind == FC_SOLR_RANGE || node->kind == FC_SOLR_PREFIX)
         return refuse_form(request, node, "a whole name or id from organization_list");
-    }
-    if (!fc_ckan_organization_find(fc_replica_ledger(request->replica), node->value, &owner)) {
+    if (!fc_ckan_organization_find(fc_replica_ledger(request->replica), node->value, &owner))
         return keep_all_if(false, docs);
-    }
     fc_hex(owner.participant.b, sizeof owner.participant, id);
     return fc_ckan_filter_term(request, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL, fc_span_str(id),
                                docs);
@@ -161,9 +152,8 @@ static enum fc_err find_group(void *ctx, struct fc_span value, uint64_t count)
     (void)count;
     (void)snprintf(theme, sizeof theme, "%.*s", (int)value.len, (const char *)value.data);
     fc_ckan_group_name(theme, name);
-    if (strcmp(name, group->name) == 0) {
+    if (strcmp(name, group->name) == 0)
         memcpy(group->theme, theme, sizeof theme);
-    }
     return FC_OK;
 }
 
@@ -171,9 +161,8 @@ static enum fc_err keep_group(struct fc_ckan_request *request, const struct fc_s
                               struct fc_docs *docs)
 {
     struct group group = {node->value, ""};
-    if (node->kind == FC_SOLR_PREFIX) {
+    if (node->kind == FC_SOLR_PREFIX)
         return refuse_form(request, node, "a whole name from group_list");
-    }
     enum fc_err err = fc_subset_count(request->replica, FC_FACET_THEME, docs, find_group, &group);
     return err == FC_OK ? fc_subset_keep_value(request->replica, FC_FACET_THEME,
                                                fc_span_str(group.theme), false, docs)
@@ -184,9 +173,8 @@ static enum fc_err keep_value(struct fc_ckan_request *request, const struct fc_s
                               struct fc_docs *docs)
 {
     bool any = is_any(node);
-    if (node->kind == FC_SOLR_RANGE && !any) {
+    if (node->kind == FC_SOLR_RANGE && !any)
         return refuse_form(request, node, "a value or a prefix, not a range");
-    }
     enum fc_ckan_facet facet = fc_ckan_facet_find(node->field);
     const char *value = any ? "" : node->value;
     bool prefix = any || node->kind == FC_SOLR_PREFIX;
@@ -226,9 +214,8 @@ enum fc_err fc_ckan_filter_id(struct fc_ckan_request *request, const char *id, s
 static enum fc_err drop_bound(struct fc_ckan_request *request, struct fc_solr_bound bound,
                               struct fc_docs *docs)
 {
-    if (!bound.value || bound.included) {
+    if (!bound.value || bound.included)
         return FC_OK;
-    }
     struct fc_docs *one = fc_docs_copy(docs);
     enum fc_err err = one ? fc_ckan_filter_id(request, bound.value, one) : FC_E_NOMEM;
     fc_docs_minus(docs, one);
@@ -241,12 +228,10 @@ static enum fc_err keep_ids(struct fc_ckan_request *request, const struct fc_sol
 {
     struct fc_short_key low = {0}, high;
     memset(&high, 0xff, sizeof high);
-    if (is_any(node)) {
+    if (is_any(node))
         return FC_OK;
-    }
-    if (node->kind != FC_SOLR_RANGE && node->kind != FC_SOLR_PREFIX) {
+    if (node->kind != FC_SOLR_RANGE && node->kind != FC_SOLR_PREFIX)
         return fc_ckan_filter_id(request, node->value, docs);
-    }
     if (node->kind == FC_SOLR_PREFIX ||
         (node->low.value && !fc_ckan_package_key(node->low.value, &low)) ||
         (node->high.value && !fc_ckan_package_key(node->high.value, &high))) {
@@ -266,9 +251,8 @@ static enum fc_err keep_times(struct fc_ckan_request *request, const struct fc_s
     int64_t now_ms = (int64_t)fc_http_now_ms(request->call);
     int64_t low_ms = -1, high_ms = INT64_MAX;
     struct fc_ckan_index index;
-    if (is_any(node)) {
+    if (is_any(node))
         return FC_OK;
-    }
     if (node->kind == FC_SOLR_PREFIX || (low.value && !fc_solr_time(low.value, now_ms, &low_ms)) ||
         (high.value && !fc_solr_time(high.value, now_ms, &high_ms))) {
         return refuse_form(request, node, "times such as 2026-03-31T10:00:00Z or NOW-7DAYS");
@@ -293,36 +277,29 @@ static enum fc_err keep_term(struct fc_ckan_request *request, const struct fc_so
     static const char *const constants[][2] = {{"dataset_type", "dataset"}, {"type", "dataset"},
                                                {"entity_type", "package"},  {"state", "active"},
                                                {"capacity", "public"},      {"private", "false"}};
-    for (size_t i = 0; i < sizeof constants / sizeof constants[0]; i++) {
-        if (is_field(node, constants[i][0])) {
+    for (size_t i = 0; i < sizeof constants / sizeof constants[0]; i++)
+        if (is_field(node, constants[i][0]))
             return keep_all_if(text_matches(node, constants[i][1]), docs);
-        }
-    }
-    if (is_field(node, "text") || is_field(node, "*")) {
+    if (is_field(node, "text") || is_field(node, "*"))
         return keep_words(request, node, FC_QUERY_ANY, docs);
-    }
     if (is_field(node, "title") || is_field(node, "notes")) {
         return keep_words(request, node,
                           is_field(node, "title") ? FC_QUERY_NAME : FC_QUERY_DESCRIPTION, docs);
     }
-    if (is_field(node, "organization") || is_field(node, "owner_org")) {
+    if (is_field(node, "organization") || is_field(node, "owner_org"))
         return keep_organization(request, node, docs);
-    }
     if (is_field(node, "publisher")) {
         return node->kind == FC_SOLR_RANGE || node->kind == FC_SOLR_PREFIX
                    ? refuse_form(request, node, "a whole name or IRI")
                    : fc_ckan_filter_term(request, FC_QUERY_PROVIDER, FC_QUERY_EQUAL,
                                          fc_span_str(node->value), docs);
     }
-    if (is_field(node, "id") || is_field(node, "name")) {
+    if (is_field(node, "id") || is_field(node, "name"))
         return keep_ids(request, node, docs);
-    }
-    if (is_field(node, "metadata_modified")) {
+    if (is_field(node, "metadata_modified"))
         return keep_times(request, node, docs);
-    }
-    if (fc_ckan_facet_find(node->field) < FC_CKAN_FACETS) {
+    if (fc_ckan_facet_find(node->field) < FC_CKAN_FACETS)
         return keep_value(request, node, docs);
-    }
     return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                           "The field \"%.60s\" is not supported. Use text, title, notes, "
                           "organization, owner_org, tags, groups, res_format, license_id, id, "
@@ -355,9 +332,8 @@ static enum fc_err keep_node(struct fc_ckan_request *request, const struct fc_so
     struct fc_docs *matches = node->negated ? fc_docs_copy(docs) : docs;
     enum fc_err err = matches ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK && node->kind == FC_SOLR_AND) {
-        for (const struct fc_solr_node *at = node->first; at && err == FC_OK; at = at->next) {
+        for (const struct fc_solr_node *at = node->first; at && err == FC_OK; at = at->next)
             err = keep_node(request, at, matches);
-        }
     } else if (err == FC_OK) {
         err = node->kind == FC_SOLR_OR ? keep_any(request, node->first, matches)
                                        : keep_term(request, node, matches);
@@ -382,9 +358,8 @@ enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *paramete
         err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                              "All filters together may have at most %d terms.", FC_SOLR_TERMS_MAX);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = keep_node(request, solr->root, docs);
-    }
     free(solr);
     return err;
 }

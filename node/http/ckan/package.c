@@ -16,9 +16,8 @@ struct fc_ckan_id fc_ckan_id(const struct fc_hash *scope, struct fc_span name)
 {
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.ckan.1");
-    if (scope) {
+    if (scope)
         fc_hasher_add(&hasher, fc_span(scope->b, sizeof scope->b));
-    }
     fc_hasher_add(&hasher, name);
     struct fc_hash hash = fc_hasher_end(&hasher);
     hash.b[6] = (hash.b[6] & 0x0f) | 0x40; /* CKAN accepts only version 4 */
@@ -30,9 +29,8 @@ char *fc_ckan_id_text(struct fc_ckan_id id, char out[FC_CKAN_ID_BYTES])
 {
     char *at = out;
     for (unsigned i = 0; i < 32; i++) {
-        if (i == 8 || i == 12 || i == 16 || i == 20) {
+        if (i == 8 || i == 12 || i == 16 || i == 20)
             *at++ = '-';
-        }
         *at++ = "0123456789abcdef"[(i < 16 ? id.high : id.low) >> (60 - 4 * (i % 16)) & 15];
     }
     *at = '\0';
@@ -83,9 +81,8 @@ static void make_name(struct fc_span title, struct fc_ckan_id id, bool always,
     size_t len = 0;
     while (fc_word_next(&reader, &word)) {
         bool fits = len + word.len < ROOM;
-        for (size_t i = 0; fits && i < word.len; i++) {
+        for (size_t i = 0; fits && i < word.len; i++)
             fits = fc_ascii_letter((uint8_t)word.text[i]) || fc_ascii_digit((uint8_t)word.text[i]);
-        }
         if (fits) {
             memcpy(out + len, word.text, word.len);
             len += word.len;
@@ -93,11 +90,10 @@ static void make_name(struct fc_span title, struct fc_ckan_id id, bool always,
         }
         always |= !fits;
     }
-    if (always || len < 3) {
+    if (always || len < 3)
         (void)snprintf(out + len, FC_CKAN_NAME_BYTES - len, "%08" PRIx64, id.high >> 32);
-    } else {
+    else
         out[len - 1] = '\0';
-    }
 }
 
 void fc_ckan_organization(const struct fc_ledger *ledger, const struct fc_hash *participant,
@@ -149,9 +145,8 @@ enum fc_ckan_facet fc_ckan_facet_find(const char *field)
     static const char *const names[FC_CKAN_FACETS] = {"organization", "tags", "groups",
                                                       "res_format", "license_id"};
     enum fc_ckan_facet facet = FC_CKAN_ORGANIZATION;
-    while (facet < FC_CKAN_FACETS && strcmp(names[facet], field) != 0) {
+    while (facet < FC_CKAN_FACETS && strcmp(names[facet], field) != 0)
         facet++;
-    }
     return facet;
 }
 
@@ -185,9 +180,8 @@ static uint64_t issued_time(const struct fc_description *about)
         date.year < 1970) {
         return 0;
     }
-    if (fc_time_read(about->issued, &time_ms)) {
+    if (fc_time_read(about->issued, &time_ms))
         return time_ms;
-    }
     int32_t days =
         fc_date_days((int32_t)date.year, date.precision >= FC_DATE_MONTH ? (int32_t)date.month : 1,
                      date.precision >= FC_DATE_DAY ? (int32_t)date.day : 1);
@@ -237,11 +231,9 @@ enum { FIELDS = sizeof field_names / sizeof field_names[0] };
 
 unsigned fc_ckan_field_bit(struct fc_span name)
 {
-    for (unsigned i = 0; i < FIELDS; i++) {
-        if (fc_span_eq(name, fc_span_str(field_names[i]))) {
+    for (unsigned i = 0; i < FIELDS; i++)
+        if (fc_span_eq(name, fc_span_str(field_names[i])))
             return 1u << i;
-        }
-    }
     return 0;
 }
 
@@ -265,11 +257,9 @@ static void write_fields(struct writer *writer, const char *owner, unsigned fiel
                                         about->version,
                                         license ? code_or_name(license, about->language) : NULL,
                                         owner};
-    for (unsigned i = 0; i < FIELDS; i++) {
-        if (fields == FC_CKAN_WHOLE || fields & 1u << i) {
+    for (unsigned i = 0; i < FIELDS; i++)
+        if (fields == FC_CKAN_WHOLE || fields & 1u << i)
             fc_json_text(writer->json, field_names[i], values[i]);
-        }
-    }
 }
 
 static const char *iri_of(const struct fc_desc_value *value)
@@ -281,20 +271,17 @@ static void write_license(struct writer *writer, const struct fc_desc_value *lic
 {
     fc_json_text(writer->json, "license_title",
                  license ? fc_desc_value_name(license, NULL, writer->about->language) : NULL);
-    if (license && iri_of(license)) {
+    if (license && iri_of(license))
         fc_json_text(writer->json, "license_url", iri_of(license));
-    }
 }
 
 static bool is_new(struct writer *writer, const char *name)
 {
     uint32_t hash = (uint32_t)fc_quick_hash(0, fc_span_str(name)), at = (uint32_t)writer->names.len;
     struct fc_hash_probe probe = fc_hash_table_probe(&writer->listed, hash);
-    while (fc_hash_probe_next(&probe)) {
-        if (strcmp((const char *)writer->names.data + probe.value, name) == 0) {
+    while (fc_hash_probe_next(&probe))
+        if (strcmp((const char *)writer->names.data + probe.value, name) == 0)
             return false;
-        }
-    }
     fc_buf_append(&writer->names, name, strlen(name) + 1);
     if (writer->names.failed || fc_hash_table_reserve(&writer->listed, 1) != FC_OK) {
         writer->err = FC_E_NOMEM;
@@ -367,26 +354,22 @@ static void write_resource(struct writer *writer, uint32_t position)
                  file->formats.count ? code_or_name(file->formats.items, language) : "");
     fc_json_text(json, "resource_type", file->service ? "api" : NULL);
     fc_json_null(json, "url_type");
-    if (file->bytes > 0) {
+    if (file->bytes > 0)
         fc_json_uint(json, "size", file->bytes);
-    } else {
+    else
         fc_json_null(json, "size");
-    }
     const char *license = file->licenses.count ? iri_of(file->licenses.items) : NULL;
-    if (!license && file->licenses.count) {
+    if (!license && file->licenses.count)
         license = code_or_name(file->licenses.items, language);
-    }
     const char *const optional[][2] = {
         {"access_url", file->access_urls.count ? file->access_urls.items[0] : NULL},
         {"download_url", file->download_urls.count ? file->download_urls.items[0] : NULL},
         {"license", license},
         {"modified", file->modified},
         {"uri", file->iri}};
-    for (size_t i = 0; i < sizeof optional / sizeof optional[0]; i++) {
-        if (optional[i][1]) {
+    for (size_t i = 0; i < sizeof optional / sizeof optional[0]; i++)
+        if (optional[i][1])
             fc_json_text(json, optional[i][0], optional[i][1]);
-        }
-    }
     fc_json_end(json);
 }
 
@@ -403,9 +386,8 @@ void fc_ckan_extra_write(struct fc_json *json, const char *key, struct fc_span v
 /* Extras are text, so CKAN's DCAT extension writes a list as JSON inside it. */
 static void write_list_extra(struct writer *writer, const char *key, struct fc_desc_values values)
 {
-    if (values.count == 0) {
+    if (values.count == 0)
         return;
-    }
     struct fc_json *list = fc_json_create();
     fc_json_array(list, NULL);
     for (uint32_t i = 0; i < values.count; i++) {
@@ -414,9 +396,8 @@ static void write_list_extra(struct writer *writer, const char *key, struct fc_d
     }
     fc_json_end(list);
     fc_buf_clear(&writer->text);
-    if (fc_json_write(list, &writer->text) != FC_OK) {
+    if (fc_json_write(list, &writer->text) != FC_OK)
         writer->err = FC_E_NOMEM;
-    }
     fc_json_destroy(list);
     fc_ckan_extra_write(writer->json, key, fc_buf_span(&writer->text));
 }
@@ -452,9 +433,8 @@ static void write_extras(struct writer *writer, const char *base)
         {"fedcat_status", fc_status_name(writer->entry.status)}};
     fc_json_array(writer->json, "extras");
     fc_ckan_extra_write(writer->json, "uri", writer->entry.key);
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         fc_ckan_extra_write(writer->json, texts[i][0], fc_span_str(texts[i][1] ? texts[i][1] : ""));
-    }
     write_list_extra(writer, "language", about->languages);
     write_list_extra(writer, "theme", about->themes);
     write_list_extra(writer, "applicable_legislation", about->legislation);
@@ -463,9 +443,8 @@ static void write_extras(struct writer *writer, const char *base)
     fc_hex(writer->package->key_hash.b, sizeof(struct fc_hash), key_hash);
     const char *const path[] = {base, "/v1/participants/", participant, "/entries/", key_hash};
     fc_buf_clear(&writer->text);
-    for (size_t i = 0; i < sizeof path / sizeof path[0]; i++) {
+    for (size_t i = 0; i < sizeof path / sizeof path[0]; i++)
         fc_buf_append(&writer->text, path[i], strlen(path[i]));
-    }
     writer->err = writer->text.failed ? FC_E_NOMEM : writer->err;
     fc_ckan_extra_write(writer->json, "fedcat_document", fc_buf_span(&writer->text));
     fc_json_end(writer->json);
@@ -475,19 +454,15 @@ static void write_extras(struct writer *writer, const char *base)
 static void write_translations(struct writer *writer, const char *key, struct fc_desc_texts texts)
 {
     bool tagged = texts.count > 0;
-    for (uint32_t i = 0; i < texts.count; i++) {
+    for (uint32_t i = 0; i < texts.count; i++)
         tagged &= texts.items[i].language != NULL;
-    }
-    if (!tagged) {
+    if (!tagged)
         return;
-    }
     fc_hash_table_clear(&writer->listed);
     fc_json_object(writer->json, key);
-    for (uint32_t i = 0; i < texts.count; i++) {
-        if (is_new(writer, texts.items[i].language)) {
+    for (uint32_t i = 0; i < texts.count; i++)
+        if (is_new(writer, texts.items[i].language))
             fc_json_text(writer->json, texts.items[i].language, texts.items[i].text);
-        }
-    }
     fc_json_end(writer->json);
 }
 
@@ -500,9 +475,8 @@ static void write_rest(struct writer *writer, const struct fc_ckan_organization 
     struct fc_json *json = writer->json;
     write_translations(writer, "title_translated", writer->about->titles);
     write_translations(writer, "notes_translated", writer->about->descriptions);
-    for (size_t i = 0; i < sizeof unknown / sizeof unknown[0]; i++) {
+    for (size_t i = 0; i < sizeof unknown / sizeof unknown[0]; i++)
         fc_json_null(json, unknown[i]);
-    }
     fc_json_bool(json, "private", false);
     fc_json_bool(json, "isopen", license && license->code && license->code->open);
     write_license(writer, license);
@@ -514,9 +488,8 @@ static void write_rest(struct writer *writer, const struct fc_ckan_organization 
     fc_json_uint(json, "num_tags", writer->listed.count);
     fc_json_uint(json, "num_resources", writer->about->distribution_count);
     fc_json_array(json, "resources");
-    for (uint32_t i = 0; i < writer->about->distribution_count; i++) {
+    for (uint32_t i = 0; i < writer->about->distribution_count; i++)
         write_resource(writer, i);
-    }
     fc_json_end(json);
     write_extras(writer, base);
 }
@@ -534,9 +507,8 @@ enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key, struct 
         fc_replica_content(replica, &package->participant, &package->key_hash, content);
     err =
         err == FC_OK ? fc_document_index(fc_buf_span(content), &document, ignore_text, NULL) : err;
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     writer.err =
         fc_replica_entry(replica, &package->participant, &package->key_hash, &hold, &writer.entry);
     if (writer.err == FC_OK) {
@@ -547,9 +519,8 @@ enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key, struct 
     fc_ckan_organization(fc_replica_ledger(replica), &package->participant, &owner);
     fc_json_object(json, key);
     write_fields(&writer, owner.id, fields);
-    if (writer.err == FC_OK && fields == FC_CKAN_WHOLE) {
+    if (writer.err == FC_OK && fields == FC_CKAN_WHOLE)
         write_rest(&writer, &owner, base);
-    }
     fc_json_end(json);
     fc_hash_table_finish(&writer.listed);
     fc_buf_finish(&writer.names);

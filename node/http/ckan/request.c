@@ -17,9 +17,8 @@ enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error e
     va_start(args, format);
     (void)vsnprintf(request->message, sizeof request->message, format, args);
     va_end(args);
-    for (size_t len = strlen(request->message); !fc_utf8_valid(fc_span(request->message, len));) {
+    for (size_t len = strlen(request->message); !fc_utf8_valid(fc_span(request->message, len));)
         request->message[--len] = '\0'; /* it was cut inside a character */
-    }
     request->refused = true;
     request->error = error;
     request->culprit = culprit;
@@ -42,9 +41,8 @@ static char mark_of(const struct fc_ckan_request *request, const char *name)
     const char *at = request->action->parameters;
     for (at += strspn(at, " "); *at; at += strspn(at, " ?!*")) {
         size_t len = strcspn(at, " ?!*");
-        if (fc_span_eq(fc_span(at, len), fc_span_str(name))) {
+        if (fc_span_eq(fc_span(at, len), fc_span_str(name)))
             return *(at[len] ? at + len : " ");
-        }
         at += len;
     }
     return 0;
@@ -54,39 +52,32 @@ static enum fc_err add(struct fc_ckan_request *request, const char *name, struct
 {
     char mark = mark_of(request, name);
     bool flag = false;
-    if (strcmp(name, "_") == 0) {
+    if (strcmp(name, "_") == 0)
         return FC_OK; /* jQuery's cache buster */
-    }
     if (!mark) {
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
                               "%s does not support the parameter \"%.100s\" on this node.",
                               request->action->name, name);
     }
-    if (value.len == 0) {
+    if (value.len == 0)
         return FC_OK;
-    }
-    if (!fc_utf8_valid(value) || memchr(value.data, 0, value.len)) {
+    if (!fc_utf8_valid(value) || memchr(value.data, 0, value.len))
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must be UTF-8 text.");
-    }
     if (request->parameter_count == FC_CKAN_PARAMETERS_MAX) {
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
                               "A request may have at most %d values.", FC_CKAN_PARAMETERS_MAX);
     }
-    if (mark != '*' && fc_ckan_text(request, name, 0)) {
+    if (mark != '*' && fc_ckan_text(request, name, 0))
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must have only one value.");
-    }
     const char *kept = keep(request, value);
-    if (!kept) {
+    if (!kept)
         return FC_E_NOMEM;
-    }
     request->parameters[request->parameter_count].name = name;
     request->parameters[request->parameter_count++].value = kept;
-    if ((mark == '?' || mark == '!') && !fc_ckan_flag(request, name, &flag)) {
+    if ((mark == '?' || mark == '!') && !fc_ckan_flag(request, name, &flag))
         return FC_E_ARG;
-    }
-    if (mark != '!' || !flag) {
+    if (mark != '!' || !flag)
         return FC_OK;
-    }
     return fc_ckan_refuse(
         request, FC_CKAN_VALIDATION, name, "This node supports only the value false.%s",
         strcmp(name, "include_datasets") == 0 ? " List them with package_search and fq." : "");
@@ -134,9 +125,8 @@ static enum fc_err add_named(struct fc_ckan_request *request, struct fc_span nam
                              const struct fc_json_view *value)
 {
     const char *kept = keep(request, name);
-    if (!kept) {
+    if (!kept)
         return FC_E_NOMEM;
-    }
     if (strlen(kept) != name.len || !fc_utf8_valid(name)) {
         return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
                               "A parameter's name must be UTF-8 text.");
@@ -178,25 +168,20 @@ enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
     const struct fc_json_view *object = NULL;
     struct fc_span body = fc_http_body(request->call);
     enum fc_err err = read_form(request, fc_http_query_string(request->call));
-    if (fc_ascii_begins(body, "\xef\xbb\xbf")) {
+    if (fc_ascii_begins(body, "\xef\xbb\xbf"))
         body = fc_span(body.data + 3, body.len - 3);
-    }
-    while (body.len > 0 && fc_ascii_space(body.data[0])) {
+    while (body.len > 0 && fc_ascii_space(body.data[0]))
         body = fc_span(body.data + 1, body.len - 1);
-    }
-    while (body.len > 0 && fc_ascii_space(body.data[body.len - 1])) {
+    while (body.len > 0 && fc_ascii_space(body.data[body.len - 1]))
         body.len--;
-    }
-    if (err != FC_OK || body.len == 0) {
+    if (err != FC_OK || body.len == 0)
         return err;
-    }
     if (body.data[0] == '[' || fc_is_form(fc_http_header(request->call, "Content-Type"))) {
         return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
                               "The body must be a JSON object or a URL-encoded form.");
     }
-    if (body.data[0] != '{') { /* not by Content-Type: curl -d sends JSON as a form */
+    if (body.data[0] != '{') /* not by Content-Type: curl -d sends JSON as a form */
         return read_form(request, body);
-    }
     err = parse_json(request, body, &object);
     for (const struct fc_json_view *member = err == FC_OK ? object->first : NULL;
          member && err == FC_OK; member = member->next) {
@@ -207,11 +192,9 @@ enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
 
 const char *fc_ckan_text(const struct fc_ckan_request *request, const char *name, size_t index)
 {
-    for (size_t i = 0; i < request->parameter_count; i++) {
-        if (strcmp(request->parameters[i].name, name) == 0 && index-- == 0) {
+    for (size_t i = 0; i < request->parameter_count; i++)
+        if (strcmp(request->parameters[i].name, name) == 0 && index-- == 0)
             return request->parameters[i].value;
-        }
-    }
     return NULL;
 }
 

@@ -138,9 +138,8 @@ static void proceed(struct fc_http_call *call)
     struct fc_ckan_request *request = fc_http_kept(call);
     bool needs_index = request->action->needs_index;
     request->replica = fc_http_replica(call);
-    if (!request->replica) {
+    if (!request->replica)
         return;
-    }
     if (needs_index && fc_replica_index_state(request->replica) != FC_INDEX_READY) {
         fc_http_fail_index(call, request->replica);
         return;
@@ -152,15 +151,14 @@ static void proceed(struct fc_http_call *call)
     fc_json_bool(request->json, "success", true);
     enum fc_err err = needs_index ? fc_ckan_packages(request->replica, &request->packages) : FC_OK;
     err = err == FC_OK ? request->action->run(request) : err;
-    if (err == FC_E_AGAIN && request->ids) {
+    if (err == FC_E_AGAIN && request->ids)
         fc_http_pause(call, proceed);
-    } else if (err != FC_OK) {
+    else if (err != FC_OK)
         reply_failure(request, err);
-    } else if (request->ids) {
+    else if (request->ids)
         fc_http_work(call, fc_ckan_long_list, reply_result);
-    } else {
+    else
         reply_result(call);
-    }
 }
 
 static void request_destroy(void *kept)
@@ -182,21 +180,18 @@ static void call_action(struct fc_http_call *call)
     }
     fc_http_keep(call, request, request_destroy);
     request->call = call;
-    for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++) {
-        if (fc_span_eq(fc_http_param(call, "action"), fc_span_str(actions[i].name))) {
+    for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++)
+        if (fc_span_eq(fc_http_param(call, "action"), fc_span_str(actions[i].name)))
             request->action = &actions[i];
-        }
-    }
     enum fc_err err = request->action
                           ? fc_ckan_request_read(request)
                           : fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
                                            "Action name not known. This node has only the read "
                                            "actions that /api/3 lists.");
-    if (err == FC_OK) {
+    if (err == FC_OK)
         proceed(call);
-    } else {
+    else
         reply_failure(request, err);
-    }
 }
 
 static void get_version(struct fc_http_call *call)
@@ -205,9 +200,8 @@ static void get_version(struct fc_http_call *call)
     fc_json_object(json, NULL);
     fc_json_uint(json, "version", 3);
     fc_json_array(json, "actions");
-    for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++) {
+    for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++)
         fc_json_text(json, NULL, actions[i].name);
-    }
     fc_json_end(json);
     fc_json_end(json);
     fc_http_reply_json(call, 200, json);

@@ -48,9 +48,8 @@ static enum fc_err read_fields(struct fc_ckan_request *request, struct page *pag
 static bool add_sort_key(struct page *page, unsigned position, struct fc_span field, bool down)
 {
     bool modified = fc_ascii_eq(field, "metadata_modified");
-    if (position > 0) { /* equal scores are in order of arrival */
+    if (position > 0) /* equal scores are in order of arrival */
         return page->source == BY_SCORE && modified && down;
-    }
     page->order.descending = down;
     if (modified || fc_ascii_eq(field, "id") || fc_ascii_eq(field, "name")) {
         page->order.by_time = modified;
@@ -70,9 +69,8 @@ static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
     for (struct fc_span field = next_word(&at); field.len > 0; field = next_word(&at)) {
         const struct fc_span direction = next_word(&at);
         bool down = fc_ascii_eq(direction, "desc"), good = down || fc_ascii_eq(direction, "asc");
-        if (good && fc_ascii_eq(field, "score") && page->words.clause_count == 0) {
+        if (good && fc_ascii_eq(field, "score") && page->words.clause_count == 0)
             continue; /* all scores are equal */
-        }
         if (!good || !add_sort_key(page, position++, field, down)) {
             return fc_ckan_refuse(
                 request, FC_CKAN_SEARCH, NULL,
@@ -80,9 +78,8 @@ static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
                 "title_string, name or id with asc or desc. "
                 "Only score may be followed by another key: metadata_modified desc.");
         }
-        if (fc_ascii_eq(field, "id") || fc_ascii_eq(field, "name")) {
+        if (fc_ascii_eq(field, "id") || fc_ascii_eq(field, "name"))
             break; /* there are no ties left */
-        }
     }
     return FC_OK;
 }
@@ -92,15 +89,12 @@ static enum fc_err apply_q(struct fc_ckan_request *request, struct page *page, s
 {
     const char *text = fc_ckan_text(request, "q", 0);
     struct fc_query_fault fault = {0};
-    if (!text || strcmp(text, "\"\"") == 0 || strcmp(text, "''") == 0) {
+    if (!text || strcmp(text, "\"\"") == 0 || strcmp(text, "''") == 0)
         return FC_OK;
-    }
-    if (strpbrk(text, ":()[]{}^~&|\\") || !fc_query_has_word(fc_span_str(text))) {
+    if (strpbrk(text, ":()[]{}^~&|\\") || !fc_query_has_word(fc_span_str(text)))
         return fc_ckan_filter(request, "q", text, docs);
-    }
-    if (fc_query_parse(&page->words, fc_span_str(text), &fault) != FC_OK || fault.text[0]) {
+    if (fc_query_parse(&page->words, fc_span_str(text), &fault) != FC_OK || fault.text[0])
         return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "q cannot be read. %s", fault.text);
-    }
     return fc_ckan_filter_query(request, &page->words, docs);
 }
 
@@ -114,14 +108,11 @@ static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "ext_bbox",
                               "Must be west,south,east,north in degrees.");
     }
-    if (box) {
+    if (box)
         err = fc_ckan_filter_term(request, FC_QUERY_BBOX, FC_QUERY_EQUAL, known, docs);
-    }
-    for (size_t k = 0; k < sizeof names / sizeof names[0]; k++) {
-        for (size_t i = 0; err == FC_OK && (text = fc_ckan_text(request, names[k], i)); i++) {
+    for (size_t k = 0; k < sizeof names / sizeof names[0]; k++)
+        for (size_t i = 0; err == FC_OK && (text = fc_ckan_text(request, names[k], i)); i++)
             err = fc_ckan_filter(request, names[k], text, docs);
-        }
-    }
     return err;
 }
 
@@ -173,12 +164,10 @@ static enum fc_err select_page(struct fc_ckan_request *request, const struct fc_
     uint64_t total = fc_docs_count(docs), left = total > page->start ? total - page->start : 0;
     struct fc_ckan_index index;
     page->count = (size_t)(left < page->rows ? left : page->rows);
-    if (page->count == 0) {
+    if (page->count == 0)
         return FC_OK;
-    }
-    if (page->source != BY_KEY) {
+    if (page->source != BY_KEY)
         return search_page(request, docs, page);
-    }
     page->order.few = FC_KEY_ORDER_FEW;
     enum fc_err err = fc_ckan_index_open(request->replica, &index);
     if (err == FC_OK) {
@@ -245,9 +234,8 @@ static enum fc_err show(struct fc_ckan_request *request, struct page *page)
 {
     const char *text = fc_ckan_text(request, "id", 0);
     text = text ? text : fc_ckan_text(request, "name_or_id", 0);
-    if (!text) {
+    if (!text)
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
-    }
     page->rows = 1;
     enum fc_err err = fc_ckan_filter_id(request, text, request->packages);
     err = err == FC_OK ? select_page(request, request->packages, page) : err;
@@ -343,9 +331,8 @@ static enum fc_err collect_ids(struct fc_ckan_request *request)
 
 enum fc_err fc_ckan_package_list(struct fc_ckan_request *request)
 {
-    if (request->ids) {
+    if (request->ids)
         return collect_ids(request);
-    }
     uint64_t total = fc_docs_count(request->packages);
     if (!fc_ckan_number(request, "limit", INT64_MAX, &request->limit) ||
         !fc_ckan_number(request, "offset", UINT32_MAX, &request->offset)) {
@@ -373,12 +360,10 @@ void fc_ckan_long_list(void *kept)
     fc_json_array(request->json, "result");
     uint64_t rank = 0;
     for (size_t i = 0; i < request->id_count; i++) {
-        if (i > 0 && compare_ids(&request->ids[i - 1], &request->ids[i]) == 0) {
+        if (i > 0 && compare_ids(&request->ids[i - 1], &request->ids[i]) == 0)
             continue;
-        }
-        if (rank >= request->offset && rank - request->offset < request->limit) {
+        if (rank >= request->offset && rank - request->offset < request->limit)
             fc_json_text(request->json, NULL, fc_ckan_id_text(request->ids[i], name));
-        }
         rank++;
     }
     fc_json_end(request->json);

@@ -70,14 +70,12 @@ static const char *read_quoted(struct parser *parser)
 
 static bool read_bound(struct parser *parser, struct fc_solr_bound *bound)
 {
-    if (take(parser, "*")) {
+    if (take(parser, "*"))
         return true;
-    }
-    if (take(parser, "\"")) {
+    if (take(parser, "\""))
         bound->value = read_quoted(parser);
-    } else if (!strchr("]}", *parser->at)) {
+    else if (!strchr("]}", *parser->at))
         bound->value = copy_until(parser, BLANKS "]}");
-    }
     return bound->value != NULL;
 }
 
@@ -96,13 +94,11 @@ static struct fc_solr_node *read_range(struct parser *parser, struct fc_solr_nod
 static struct fc_solr_node *read_value(struct parser *parser, const char *field)
 {
     struct fc_solr_node *node = new_node(parser, FC_SOLR_WORD);
-    if (!node) {
+    if (!node)
         return NULL;
-    }
     node->field = field;
-    if (take(parser, "{!")) {
+    if (take(parser, "{!"))
         return fail(parser, "Local parameters are not supported");
-    }
     if (take(parser, "AND") || take(parser, "OR") || take(parser, "NOT") ||
         strchr(")+-!&|", *parser->at)) {
         return fail(parser, "A value is missing");
@@ -146,13 +142,11 @@ static struct fc_solr_node *read_clause(struct parser *parser, const char *field
     } else {
         node = read_list(parser, field);
         parser->depth--;
-        if (node && (!node->first || !take(parser, ")"))) {
+        if (node && (!node->first || !take(parser, ")")))
             return fail(parser, "Parentheses must be closed and must not be empty");
-        }
     }
-    if (node) {
+    if (node)
         node->negated = negated;
-    }
     return node;
 }
 
@@ -166,16 +160,13 @@ static struct fc_solr_node *read_alternatives(struct parser *parser, const char 
         last->next = next;
         last = next;
     }
-    if (!last || last == first) {
+    if (!last || last == first)
         return last;
-    }
-    if (marked) {
+    if (marked)
         return fail(parser, "An operand of OR with +, - or NOT is ambiguous; write (*:* -x)");
-    }
     struct fc_solr_node *node = new_node(parser, FC_SOLR_OR);
-    if (node) {
+    if (node)
         node->first = first;
-    }
     return node;
 }
 
@@ -186,16 +177,13 @@ static struct fc_solr_node *read_list(struct parser *parser, const char *field)
     while (list) {
         bool joined = last && (take(parser, "AND") || take(parser, "&&"));
         parser->at += strspn(parser->at, BLANKS);
-        if (!joined && strchr(")", *parser->at)) {
+        if (!joined && strchr(")", *parser->at))
             break;
-        }
         struct fc_solr_node *next = read_alternatives(parser, field);
-        if (!next) {
+        if (!next)
             return NULL;
-        }
-        if (joined && (last->kind == FC_SOLR_OR || next->kind == FC_SOLR_OR)) {
+        if (joined && (last->kind == FC_SOLR_OR || next->kind == FC_SOLR_OR))
             return fail(parser, "AND next to OR is ambiguous; add parentheses");
-        }
         *(last ? &last->next : &list->first) = next;
         last = next;
     }
@@ -212,9 +200,8 @@ bool fc_solr_parse(struct fc_solr *solr, const char *text)
         return false;
     }
     solr->root = read_list(&parser, "text");
-    if (solr->root && *parser.at) {
+    if (solr->root && *parser.at)
         solr->root = fail(&parser, "A closing parenthesis has no opening one");
-    }
     return solr->root != NULL;
 }
 
@@ -245,19 +232,16 @@ static bool move_months(int64_t *time_ms, enum unit unit, int64_t count, bool ro
     struct tm date;
     int64_t midnight_ms = round_down(*time_ms, unit_ms[DAY]);
     const time_t seconds = (time_t)(midnight_ms / 1000);
-    if (!gmtime_r(&seconds, &date)) {
+    if (!gmtime_r(&seconds, &date))
         return false;
-    }
     int64_t months = 12 * (date.tm_year + INT64_C(1900)) +
                      (rounds && unit == YEAR ? 0 : date.tm_mon) + count * (unit == YEAR ? 12 : 1);
-    if (months < 12 || months / 12 > 9999) {
+    if (months < 12 || months / 12 > 9999)
         return false;
-    }
     int32_t year = (int32_t)(months / 12), month = (int32_t)(months % 12) + 1;
     int32_t day = rounds ? 1 : date.tm_mday;
-    while (!fc_date_valid((unsigned)year, (unsigned)month, (unsigned)day)) {
+    while (!fc_date_valid((unsigned)year, (unsigned)month, (unsigned)day))
         day--;
-    }
     *time_ms =
         fc_date_days(year, month, day) * unit_ms[DAY] + (rounds ? 0 : *time_ms - midnight_ms);
     return true;
@@ -266,17 +250,15 @@ static bool move_months(int64_t *time_ms, enum unit unit, int64_t count, bool ro
 static bool read_instant(struct fc_span text, int64_t *time_ms)
 {
     struct fc_date date;
-    if (!fc_date_parse(text, FC_DATE_RFC3339, &date) || date.precision != FC_DATE_TIME) {
+    if (!fc_date_parse(text, FC_DATE_RFC3339, &date) || date.precision != FC_DATE_TIME)
         return false;
-    }
     int64_t zone = 60 * (int64_t)date.zone_hours + date.zone_minutes;
     *time_ms =
         fc_date_days((int32_t)date.year, (int32_t)date.month, (int32_t)date.day) * unit_ms[DAY] +
         date.hour * unit_ms[HOUR] + date.second * unit_ms[SECOND] +
         (date.minute + (date.zone == '+' ? -zone : zone)) * unit_ms[MINUTE];
-    for (size_t i = 1, weight = 100; i < date.fraction.len && weight > 0; i++, weight /= 10) {
+    for (size_t i = 1, weight = 100; i < date.fraction.len && weight > 0; i++, weight /= 10)
         *time_ms += (date.fraction.data[i] - '0') * (int64_t)weight;
-    }
     return true;
 }
 
@@ -286,21 +268,18 @@ bool fc_solr_time(const char *text, int64_t now_ms, int64_t *time_ms)
     const char *at = text + (now ? 3 : strcspn(text, "Z"));
     at += !now && *at;
     *time_ms = now_ms;
-    if (!now && !read_instant(fc_span(text, (size_t)(at - text)), time_ms)) {
+    if (!now && !read_instant(fc_span(text, (size_t)(at - text)), time_ms))
         return false;
-    }
     while (*at) {
         char sign = *at++;
         size_t digits = strspn(at, "0123456789");
-        if (sign == '/' ? digits > 0 : !strchr("+-", sign) || digits == 0 || digits > 6) {
+        if (sign == '/' ? digits > 0 : !strchr("+-", sign) || digits == 0 || digits > 6)
             return false;
-        }
         int64_t count = sign == '/' ? 0 : strtol(at, NULL, 10) * (sign == '-' ? -1 : 1);
         at += digits;
         enum unit unit = read_unit(&at);
-        if (unit == UNITS || (unit < DAY && !move_months(time_ms, unit, count, sign == '/'))) {
+        if (unit == UNITS || (unit < DAY && !move_months(time_ms, unit, count, sign == '/')))
             return false;
-        }
         if (unit >= DAY) {
             *time_ms = sign == '/' ? round_down(*time_ms, unit_ms[unit])
                                    : *time_ms + count * unit_ms[unit];

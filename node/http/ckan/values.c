@@ -61,9 +61,8 @@ static enum fc_err add_value(void *ctx, struct fc_span key, uint64_t count)
     }
     const char *kept = keep_text(tally, key);
     struct fc_ckan_value value = {tally->facet, kept, kept, kept, count};
-    if (!kept || !fc_reserve(tally->values, tally->cap, tally->count + 1, 64)) {
+    if (!kept || !fc_reserve(tally->values, tally->cap, tally->count + 1, 64))
         return FC_E_NOMEM;
-    }
     if (tally->facet == FC_CKAN_ORGANIZATION) {
         organization_of(tally->request, kept, &owner);
         value.name = keep_text(tally, fc_span_str(owner.name));
@@ -86,9 +85,8 @@ static enum fc_err tally_count(struct fc_ckan_request *request, const struct fc_
     enum fc_err err = FC_OK;
     for (*tally = (struct tally){.request = request}; err == FC_OK && tally->facet < FC_CKAN_FACETS;
          tally->facet++) {
-        if (facets & 1u << tally->facet) {
+        if (facets & 1u << tally->facet)
             err = fc_subset_count(request->replica, indexed[tally->facet], docs, add_value, tally);
-        }
     }
     tally->count = err == FC_OK ? tally->count : 0;
     return err;
@@ -134,9 +132,8 @@ static size_t choose(struct tally *tally, enum fc_ckan_facet facet, uint64_t lea
             tally->values[chosen++] = value;
         }
     }
-    if (chosen > 0) {
+    if (chosen > 0)
         qsort(tally->values, chosen, sizeof *tally->values, by_count);
-    }
     return chosen < limit ? chosen : (size_t)limit;
 }
 
@@ -159,9 +156,8 @@ static void write_facet(struct fc_json *json, const char *field, const struct fc
             fc_json_uint(json, values[i].name, values[i].count);
         }
     }
-    if (detailed) {
+    if (detailed)
         fc_json_end(json);
-    }
     fc_json_end(json);
 }
 
@@ -272,11 +268,10 @@ static enum fc_err list(struct fc_ckan_request *request, enum fc_ckan_facet face
     fc_json_array(request->json, "result");
     for (size_t i = offset; err == FC_OK && i < kept && (limit == 0 || i - offset < limit); i++) {
         const struct fc_ckan_value *value = &tally.values[reversed ? kept - 1 - i : i];
-        if (whole) {
+        if (whole)
             write_value(request, NULL, value);
-        } else {
+        else
             fc_json_text(request->json, NULL, value->name);
-        }
     }
     fc_json_end(request->json);
     tally_finish(&tally);
@@ -303,12 +298,10 @@ enum fc_err fc_ckan_organization_show(struct fc_ckan_request *request)
     const char *text = fc_ckan_text(request, "id", 0);
     struct fc_ckan_organization owner;
     char id[2 * sizeof owner.participant + 1];
-    if (!text) {
+    if (!text)
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
-    }
-    if (!fc_ckan_organization_find(fc_replica_ledger(request->replica), text, &owner)) {
+    if (!fc_ckan_organization_find(fc_replica_ledger(request->replica), text, &owner))
         return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
-    }
     fc_hex(owner.participant.b, sizeof owner.participant, id);
     enum fc_err err = fc_ckan_filter_term(request, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
                                           fc_span_str(id), request->packages);
@@ -325,9 +318,8 @@ static enum fc_err show(struct fc_ckan_request *request, enum fc_ckan_facet face
     const struct fc_ckan_value *found = NULL;
     char id[FC_CKAN_ID_BYTES];
     struct tally tally;
-    if (!text) {
+    if (!text)
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
-    }
     enum fc_err err = tally_count(request, request->packages, 1u << facet, &tally);
     for (size_t i = 0; i < tally.count && !found; i++) {
         const char *name = tally.values[i].name;
@@ -337,9 +329,8 @@ static enum fc_err show(struct fc_ckan_request *request, enum fc_ckan_facet face
             write_value(request, "result", found);
         }
     }
-    if (err == FC_OK && !found) {
+    if (err == FC_OK && !found)
         err = fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
-    }
     tally_finish(&tally);
     return err;
 }

@@ -18,9 +18,8 @@ static enum fc_err locate(struct fc_scanner_task *task, struct fc_replica *repli
                           struct fc_scanner_cache *cache, uint64_t until_us)
 {
     struct fc_dsp_scan *scan = &((struct locating *)task)->scan;
-    if (!cache->data) {
+    if (!cache->data)
         *cache = (struct fc_scanner_cache){fc_dsp_tallies_create(), destroy_tallies};
-    }
     scan->tallies = cache->data;
     enum fc_err err = scan->tallies ? fc_dsp_scan_run(scan, replica, until_us) : FC_E_NOMEM;
     return err == FC_OK && !scan->done && !scan->spent ? FC_E_AGAIN : err;
@@ -37,9 +36,8 @@ enum fc_err fc_dsp_locate_start(struct fc_scanner *scanner, const struct fc_dsp_
 {
     struct locating *locating = calloc(1, sizeof *locating);
     *task = NULL;
-    if (!locating) {
+    if (!locating)
         return FC_E_NOMEM;
-    }
     locating->task = (struct fc_scanner_task){.step = locate, .destroy = destroy_locating};
     enum fc_err err = fc_dsp_scan_fork(scan, &locating->scan);
     if (err != FC_OK) {
@@ -82,9 +80,8 @@ enum fc_err fc_dsp_indexing_start(struct fc_scanner *scanner, struct fc_name_ind
 {
     struct indexing *indexing = malloc(sizeof *indexing);
     *task = NULL;
-    if (!indexing) {
+    if (!indexing)
         return FC_E_NOMEM;
-    }
     *indexing = (struct indexing){{.step = index_policies, .destroy = destroy_indexing}, index};
     enum fc_err err = fc_scanner_add(scanner, &indexing->task);
     *task = err == FC_OK ? &indexing->task : NULL;

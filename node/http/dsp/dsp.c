@@ -72,9 +72,8 @@ static void pause_for_policies(struct fc_http_call *call, struct fc_dsp_sharing 
     if (sharing->err == FC_E_AGAIN && !sharing->read && !is_running(*indexing)) {
         struct fc_scanner *scanner = fc_http_scanner(call);
         fc_scanner_release(*indexing);
-        if (fc_dsp_indexing_start(scanner, sharing->index, indexing) != FC_OK) {
+        if (fc_dsp_indexing_start(scanner, sharing->index, indexing) != FC_OK)
             *indexing = NULL; /* the next slice tries again */
-        }
     }
     fc_http_pause(call, then);
 }
@@ -125,9 +124,8 @@ static void set_links(struct fc_http_call *call, const struct asking *asking)
     fc_http_base(call, base);
     token.hashed = token.filter.len > FC_DSP_TOKEN_FILTER_BYTES_MAX;
     if (token.hashed) {
-        if (!asking->by_reader) {
+        if (!asking->by_reader)
             fc_interop_keep_filter(fc_http_interop(call), &scan->query.hash, token.filter);
-        }
         token.filter = fc_span(scan->query.hash.b, sizeof scan->query.hash.b);
     }
     if (scan->more || !scan->done) {
@@ -143,9 +141,8 @@ static void set_links(struct fc_http_call *call, const struct asking *asking)
         add_link(&links, base, &token, "previous");
     }
     fc_buf_append(&links, "", 1);
-    if (!links.failed && links.len > 1) {
+    if (!links.failed && links.len > 1)
         fc_http_set(call, "Link", (const char *)links.data);
-    }
     fc_buf_finish(&links);
 }
 
@@ -157,11 +154,9 @@ static void write_left_out(struct fc_json *json, const struct fc_dsp_scan *scan)
         [FC_DSP_NO_ENDPOINT] = "urn:fedcat:withoutEndpoint",
     };
     fc_json_object(json, "urn:fedcat:leftOut");
-    for (size_t i = 0; i < FC_DSP_OUTCOMES; i++) {
-        if (names[i]) {
+    for (size_t i = 0; i < FC_DSP_OUTCOMES; i++)
+        if (names[i])
             fc_json_uint(json, names[i], scan->left_out[i]);
-        }
-    }
     fc_json_end(json);
 }
 
@@ -204,9 +199,8 @@ static enum fc_err write_services(struct fc_json *json, struct fc_http_call *cal
     fc_buf_append(&list, others->list.data, others->list.len);
     fc_buf_append(&list, "]", 1);
     err = err == FC_OK ? fc_buf_check(&list) : err;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_json_made(json, "service", fc_buf_span(&list));
-    }
     fc_buf_finish(&list);
     fc_dsp_services_finish(&services);
     return err;
@@ -225,9 +219,8 @@ static void reply_catalog(struct fc_http_call *call, struct fc_replica *replica,
                             fc_clock_mono_us() / 1000);
     }
     set_links(call, asking);
-    if (scan->as_of_ms > 0) {
+    if (scan->as_of_ms > 0)
         fc_http_set(call, "Fedcat-As-Of", fc_date_text(scan->as_of_ms, as_of));
-    }
     fc_json_object(json, NULL);
     fc_dsp_context(json);
     write_identity(json, call, replica, interop);
@@ -276,9 +269,8 @@ static void await_page(struct fc_http_call *call)
 {
     struct asking *asking = fc_http_kept(call);
     struct fc_replica *replica = fc_http_replica(call);
-    if (!replica) {
+    if (!replica)
         return;
-    }
     enum fc_err err = fc_scanner_result(asking->locating);
     if (err == FC_OK) {
         asking->scan.located = fc_dsp_located(asking->locating);
@@ -297,20 +289,18 @@ static void hand_over(struct fc_http_call *call)
 {
     struct asking *asking = fc_http_kept(call);
     struct fc_replica *replica = fc_http_replica(call);
-    if (!replica) {
+    if (!replica)
         return;
-    }
     fc_scanner_release(asking->locating);
     enum fc_err err = fc_dsp_locate_start(fc_http_scanner(call), &asking->scan, &asking->locating);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         await_page(call);
-    } else if (err != FC_E_AGAIN) {
+    else if (err != FC_E_AGAIN)
         fc_dsp_refuse_err(call, err);
-    } else if (is_late(call, asking)) {
+    else if (is_late(call, asking))
         refuse_short_page(call);
-    } else {
+    else
         wait_for_scanner(call, replica, hand_over);
-    }
 }
 
 /* One slice; then the answer, or a moment for others. */
@@ -319,9 +309,8 @@ static void go_on(struct fc_http_call *call)
     struct asking *asking = fc_http_kept(call);
     struct fc_dsp_scan *scan = &asking->scan;
     struct fc_readable readable;
-    if (!fc_http_readable(call, &readable)) {
+    if (!fc_http_readable(call, &readable))
         return;
-    }
     struct fc_replica *replica = readable.replica;
     fc_dsp_sharing_use(&scan->sharing, &readable);
     scan->sharing.waits = is_patient(call);
@@ -332,17 +321,16 @@ static void go_on(struct fc_http_call *call)
     enum fc_err err = fc_dsp_scan_run(scan, replica, fc_clock_mono_us() + FC_HTTP_SLICE_US);
     bool late = is_late(call, asking) && !scan->located;
     bool is_short = !scan->done && scan->fills && scan->count < scan->limit;
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_dsp_refuse_err(call, err);
-    } else if (is_short && late) {
+    else if (is_short && late)
         refuse_short_page(call);
-    } else if (is_short && scan->spent) {
+    else if (is_short && scan->spent)
         hand_over(call);
-    } else if (scan->done || scan->spent || late) {
+    else if (scan->done || scan->spent || late)
         reply_catalog(call, replica, asking);
-    } else {
+    else
         pause_for_policies(call, &scan->sharing, &asking->indexing, go_on);
-    }
 }
 
 /* The filter that a token names by its hash: kept from an earlier page, or else sent again in the
@@ -354,9 +342,8 @@ static enum fc_err find_filter(struct fc_http_call *call, struct fc_span named,
     char fault[300];
     memcpy(hash.b, named.data, sizeof hash.b);
     enum fc_err err = fc_interop_filter(fc_http_interop(call), &hash, filter);
-    if (err != FC_E_MISSING) {
+    if (err != FC_E_MISSING)
         return err;
-    }
     if (fc_dsp_message_read(fc_http_body(call), query, fault, sizeof fault) == FC_OK &&
         fc_hash_eq(&query->hash, &hash)) {
         fc_buf_append(filter, query->filter.data, query->filter.len);
@@ -378,9 +365,8 @@ static bool take_token(struct fc_http_call *call, struct fc_span text, struct as
         err = find_filter(call, token.filter, &asking->scan.query, &found);
         token.filter = fc_buf_span(&found);
     }
-    if (err == FC_OK && token.filter.len > 0) {
+    if (err == FC_OK && token.filter.len > 0)
         err = fc_json_parse(token.filter, &filter, NULL);
-    }
     if (err == FC_OK) {
         err = fc_dsp_query_read(filter, &asking->scan.query, fault, fault_bytes);
         asking->offset = token.offset;
@@ -427,9 +413,8 @@ static bool take_body(struct fc_http_call *call, struct asking *asking)
                                         &scan->at, fc_clock_mono_us() / 1000);
     }
     scan->hands_over = scan->fills && !asking->by_reader;
-    if (scan->hands_over) { /* the other half is for the datasets that the scanner locates */
+    if (scan->hands_over) /* the other half is for the datasets that the scanner locates */
         scan->work_max /= 2;
-    }
     return true;
 }
 
@@ -465,11 +450,10 @@ static void post_request(struct fc_http_call *call)
     bool good = fc_http_query(call, "continuationToken", &token)
                     ? take_token(call, token, asking, fault, sizeof fault)
                     : take_body(call, asking);
-    if (good && asking->scan.hands_over && asking->scan.skip > NEAR_SKIP) {
+    if (good && asking->scan.hands_over && asking->scan.skip > NEAR_SKIP)
         hand_over(call);
-    } else if (good) {
+    else if (good)
         go_on(call);
-    }
 }
 
 /* -- a dataset --------------------------------------------------------------------------------- */
@@ -506,9 +490,8 @@ static void find_dataset(struct fc_http_call *call)
     struct fc_feed feed = {.version = 0};
     enum fc_dsp_outcome outcome;
     char as_of[FC_DATE_TEXT_BYTES], lack[FC_WITHHELD_BYTES];
-    if (!fc_http_readable(call, &readable)) {
+    if (!fc_http_readable(call, &readable))
         return;
-    }
     struct fc_interop *interop = fc_http_interop(call);
     fc_dsp_sharing_use(sharing, &readable);
     sharing->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;

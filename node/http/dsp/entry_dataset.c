@@ -31,9 +31,8 @@ static enum fc_err find_content(void *ctx, const char *id, struct fc_buf *conten
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(id));
     struct fc_buf hold = {0};
     struct fc_entry entry;
-    if (around->look->refers) {
+    if (around->look->refers)
         around->look->refers(around->look->refers_ctx, around->entry, &key_hash);
-    }
     enum fc_err err =
         fc_readable_entry(readable, around->participant, &key_hash, &hold, &entry, &replica);
     if (err == FC_OK) {
@@ -41,9 +40,8 @@ static enum fc_err find_content(void *ctx, const char *id, struct fc_buf *conten
                   ? fc_replica_content(replica, around->participant, &key_hash, content)
                   : FC_E_MISSING;
     }
-    if (around->look->parsed && err == FC_OK) {
+    if (around->look->parsed && err == FC_OK)
         *around->look->parsed += content->len;
-    }
     fc_buf_finish(&hold);
     return err == FC_OK || err == FC_E_NOMEM || err == FC_E_IO ? err : FC_E_MISSING;
 }
@@ -57,9 +55,8 @@ static enum fc_err find_endpoint(void *ctx, const char *id, struct fc_buf *endpo
         err = fc_document_read(fc_buf_span(&content), &document, NULL);
         err = err == FC_E_NOMEM ? err : document.endpoint ? FC_OK : FC_E_MISSING;
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_buf_append(endpoint, document.endpoint, strlen(document.endpoint));
-    }
     fc_document_finish(&document);
     fc_buf_finish(&content);
     return err;
@@ -82,22 +79,19 @@ enum fc_err fc_dsp_look_into(const struct fc_dsp_look *look, const struct fc_has
     const struct fc_dsp_entries entries = {find_endpoint, find_content, shares_policy, &around};
     struct fc_dsp_offer offer;
     *outcome = FC_DSP_OTHER;
-    if (look->query && !fc_dsp_query_may_match_bytes(look->query, content)) {
+    if (look->query && !fc_dsp_query_may_match_bytes(look->query, content))
         return FC_OK;
-    }
-    if (look->parsed) {
+    if (look->parsed)
         *look->parsed += content.len;
-    }
     enum fc_err err = fc_dsp_offer_read(entry->key, participant, content, &offer, outcome);
     offer.entries = &entries;
     offer.services = look->services;
     offer.reason = look->reason;
     if (err == FC_OK && *outcome == FC_DSP_DATASET) {
-        if (look->query && !fc_dsp_query_matches(look->query, &offer)) {
+        if (look->query && !fc_dsp_query_matches(look->query, &offer))
             *outcome = FC_DSP_OTHER;
-        } else {
+        else
             err = fc_dsp_dataset_write(&offer, look->default_policy, look->root, out, outcome);
-        }
     }
     fc_dsp_offer_finish(&offer);
     return err;
@@ -109,13 +103,11 @@ enum fc_err fc_dsp_look_at(const struct fc_dsp_look *look, const struct fc_hash 
 {
     *outcome = FC_DSP_OTHER;
     fc_buf_clear(content);
-    if (!is_on_offer(look->replica, participant, entry)) {
+    if (!is_on_offer(look->replica, participant, entry))
         return FC_OK;
-    }
     enum fc_err err = fc_replica_content(look->replica, participant, &entry->key_hash, content);
-    if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT) {
+    if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT)
         return FC_OK; /* one damaged entry must not fail the rest */
-    }
     return err == FC_OK
                ? fc_dsp_look_into(look, participant, entry, fc_buf_span(content), out, outcome)
                : err;

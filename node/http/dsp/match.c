@@ -23,9 +23,8 @@ static bool is_like(const char *text, const char *pattern, bool fold)
         } else if (*pattern && (same || *pattern == '_')) {
             bool any = *pattern++ == '_' && *text != '_';
             text++;
-            while (any && ((unsigned char)*text & 0xc0) == 0x80) {
+            while (any && ((unsigned char)*text & 0xc0) == 0x80)
                 text++;
-            }
         } else if (star) {
             pattern = star;
             text = ++resume;
@@ -33,9 +32,8 @@ static bool is_like(const char *text, const char *pattern, bool fold)
             return false;
         }
     }
-    while (*pattern == '%') {
+    while (*pattern == '%')
         pattern++;
-    }
     return *pattern == 0;
 }
 
@@ -50,9 +48,8 @@ static bool is_number(const char *text, double *out)
 static int compare(const char *a, const char *b)
 {
     double x, y;
-    if (is_number(a, &x) && is_number(b, &y)) {
+    if (is_number(a, &x) && is_number(b, &y))
         return x < y ? -1 : x > y;
-    }
     return strcmp(a, b);
 }
 
@@ -61,9 +58,8 @@ static bool is_in(const struct fc_dsp_criterion *criterion, const char *value, b
 {
     for (size_t i = 0; i < criterion->right_count; i++) {
         const char *right = criterion->rights[i];
-        if ((number ? compare(right, value) : strcmp(right, value)) == 0) {
+        if ((number ? compare(right, value) : strcmp(right, value)) == 0)
             return true;
-        }
     }
     return false;
 }
@@ -96,11 +92,9 @@ static bool holds(const struct fc_dsp_criterion *criterion, const char *value, b
 
 static bool any_holds(const struct fc_dsp_criterion *criterion, char *const *values, size_t count)
 {
-    for (size_t i = 0; i < count; i++) {
-        if (values[i] && holds(criterion, values[i], false)) {
+    for (size_t i = 0; i < count; i++)
+        if (values[i] && holds(criterion, values[i], false))
             return true;
-        }
-    }
     return false;
 }
 
@@ -118,11 +112,9 @@ static bool value_holds(const struct fc_dsp_criterion *criterion, const struct f
 static bool any_value_holds(const struct fc_dsp_criterion *criterion,
                             const struct fc_dsp_value *values, const char *way)
 {
-    for (; values; values = values->next) {
-        if (value_holds(criterion, values, way)) {
+    for (; values; values = values->next)
+        if (value_holds(criterion, values, way))
             return true;
-        }
-    }
     return false;
 }
 
@@ -131,24 +123,19 @@ static bool any_value_holds(const struct fc_dsp_criterion *criterion,
 static bool value_holds(const struct fc_dsp_criterion *criterion, const struct fc_dsp_value *value,
                         const char *way)
 {
-    if (value->kind == FC_DSP_LIST) {
+    if (value->kind == FC_DSP_LIST)
         return any_value_holds(criterion, value->items, way);
-    }
-    if (is_step(way, "@type")) {
+    if (is_step(way, "@type"))
         return any_value_holds(criterion, value->types, "");
-    }
     if (!*way || way[0] == '@') {
         const char *name = fc_dsp_name(value);
         return name ? holds(criterion, name, false)
                     : value->raw && holds(criterion, value->raw, true);
     }
     const char *rest = way + strcspn(way, "\n");
-    for (const struct fc_dsp_property *p = value->properties; p; p = p->next) {
-        if (is_step(way, p->name) &&
-            any_value_holds(criterion, p->values, rest + (*rest == '\n'))) {
+    for (const struct fc_dsp_property *p = value->properties; p; p = p->next)
+        if (is_step(way, p->name) && any_value_holds(criterion, p->values, rest + (*rest == '\n')))
             return true;
-        }
-    }
     return false;
 }
 
@@ -175,9 +162,8 @@ static bool license_holds(const struct fc_dsp_criterion *criterion,
 {
     for (uint32_t i = 0; i < document->about.licenses.count; i++) {
         const char *iri = document->about.licenses.items[i].iri;
-        if (iri && holds(criterion, iri, false)) {
+        if (iri && holds(criterion, iri, false))
             return true;
-        }
     }
     return any_holds(criterion, &document->license, 1);
 }
@@ -284,9 +270,8 @@ static bool has(struct fc_span content, const char *text, size_t len)
 static const char *tail_of(const char *text, size_t len)
 {
     const char *end = text + len;
-    while (end > text && !strchr("#/:", end[-1])) {
+    while (end > text && !strchr("#/:", end[-1]))
         end--;
-    }
     return end;
 }
 
@@ -297,9 +282,8 @@ static bool may_have_value(const struct fc_dsp_criterion *criterion, struct fc_s
     double number;
     bool equal = criterion->op == FC_DSP_EQUAL || criterion->op == FC_DSP_CONTAINS ||
                  criterion->op == FC_DSP_IN;
-    if (criterion->right_count > FC_DSP_SOUGHT_VALUES) {
+    if (criterion->right_count > FC_DSP_SOUGHT_VALUES)
         return true;
-    }
     for (size_t i = 0; equal && i < criterion->right_count; i++) {
         const char *value = criterion->rights[i], *tail = tail_of(value, strlen(value));
         equal = *tail && !is_number(value, &number) && !strpbrk(tail, "\"\\\n\r\t\b\f") &&
@@ -314,9 +298,8 @@ static bool may_have_way(const struct fc_dsp_criterion *criterion, struct fc_spa
     for (const char *step = criterion->way; *step; step += *step == '\n') {
         size_t len = strcspn(step, "\n");
         const char *tail = tail_of(step, len);
-        if (*step != '@' && !has(content, tail, len - (size_t)(tail - step))) {
+        if (*step != '@' && !has(content, tail, len - (size_t)(tail - step)))
             return false;
-        }
         step += len;
     }
     return true;
@@ -327,9 +310,8 @@ static bool is_only_said(const struct fc_dsp_criterion *criterion)
 {
     bool said = criterion->way && !is_turned(criterion) &&
                 (criterion->field == FC_DSP_NO_FIELD || criterion->field == FC_DSP_TYPE);
-    for (size_t i = 0; said && criterion->field == FC_DSP_TYPE && i < criterion->right_count; i++) {
+    for (size_t i = 0; said && criterion->field == FC_DSP_TYPE && i < criterion->right_count; i++)
         said = strchr(criterion->rights[i], ':');
-    }
     return said;
 }
 
@@ -356,9 +338,8 @@ static bool may_have_pattern(const struct fc_dsp_criterion *criterion, struct fc
     }
     for (const char *at = criterion->rights[0]; *(at += strcspn(at, letters));) {
         size_t len = strspn(at, letters);
-        if (!(fold ? has_folded(content, at, len) : has(content, at, len))) {
+        if (!(fold ? has_folded(content, at, len) : has(content, at, len)))
             return has(content, "<", 1) || has(content, "&", 1); /* HTML can split a word */
-        }
         at += len;
     }
     return true;

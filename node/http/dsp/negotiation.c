@@ -42,12 +42,10 @@ static struct fc_span participant_of(const struct fc_json_value *dataset,
     const char *said = stated_participant(document);
     const char *names[] = {text_of(fc_json_get(offer, "assigner")), document->provider,
                            document->issuer};
-    for (size_t i = 0; i < 3 && !said; i++) {
+    for (size_t i = 0; i < 3 && !said; i++)
         said = names[i] && strncmp(names[i], "did:", 4) == 0 ? names[i] : NULL;
-    }
-    for (size_t i = 0; i < 3 && !said && publisher.len == 0; i++) {
+    for (size_t i = 0; i < 3 && !said && publisher.len == 0; i++)
         said = names[i];
-    }
     return said ? fc_span_str(said) : publisher;
 }
 
@@ -81,9 +79,8 @@ static bool is_connectors(const struct fc_json_value *dataset, const struct fc_d
 {
     const char *offers[] = {text_of(fc_json_get(dataset, "hasPolicy")), document->about.offer_id};
     bool is = stated_participant(document) != NULL;
-    for (size_t i = 0; i < 2; i++) {
+    for (size_t i = 0; i < 2; i++)
         is = is || (offers[i] && !fc_dsp_upstream_is_key(offers[i]));
-    }
     return is;
 }
 
@@ -103,22 +100,19 @@ static enum fc_err write(const struct fc_json_value *dataset, const struct fc_do
     const struct fc_json_value *offers = fc_json_get(dataset, "hasPolicy");
     const char *connector = connector_of(dataset, document);
     const struct fc_span participant = participant_of(dataset, document, publisher);
-    if (!connector) {
+    if (!connector)
         return FC_OK;
-    }
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "connector", connector);
-    if (participant.len > 0) {
+    if (participant.len > 0)
         fc_json_span(json, "participant_id", participant);
-    } else {
+    else
         fc_json_null(json, "participant_id");
-    }
     fc_json_text(json, "asset_id", asset_of(dataset, document));
     fc_json_array(json, "offer_ids");
-    for (size_t i = 0; i < fc_json_count(offers); i++) {
+    for (size_t i = 0; i < fc_json_count(offers); i++)
         fc_json_text(json, NULL, fc_json_get_text(fc_json_at(offers, i), "@id"));
-    }
     fc_json_end(json);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, out);
@@ -138,15 +132,12 @@ enum fc_err fc_dsp_negotiation(struct fc_interop *interop, const struct fc_reada
     fc_dsp_sharing_use(&sharing, readable);
     enum fc_err err = fc_dsp_dataset_of(&sharing, from, participant, entry, &content, &text);
     fc_dsp_sharing_finish(&sharing);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_json_parse(fc_buf_span(&text), &dataset, NULL);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_document_describe(fc_buf_span(&content), &document, NULL);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = write(dataset, &document, publisher_of(readable->replica, participant), out);
-    }
     fc_document_finish(&document);
     fc_json_free(dataset);
     fc_buf_finish(&content);

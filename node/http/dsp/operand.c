@@ -61,9 +61,8 @@ static bool next_step(const char **at, struct fc_span *step)
 {
     bool quoted = **at == '\'';
     const char *text = *at + quoted, *end = strstr(text, quoted ? "'" : ".'");
-    if (!end && quoted) {
+    if (!end && quoted)
         return false;
-    }
     *step = fc_span(text, end ? (size_t)(end - text) : strlen(text));
     *at = text + step->len + quoted;
     bool more = **at == '.' && (*at)[1];
@@ -83,9 +82,8 @@ static bool add_property(struct fc_span name, struct fc_buf *way)
     const uint8_t *colon = memchr(name.data, ':', name.len);
     size_t len = colon ? (size_t)(colon - name.data) : 0, start = way->len;
     const char *ns = colon ? NULL : FC_EDC;
-    if (len > 0 && !fc_span_begins(fc_span(colon, name.len - len), fc_span_str("://"))) {
+    if (len > 0 && !fc_span_begins(fc_span(colon, name.len - len), fc_span_str("://")))
         ns = fc_dsp_vocabulary_prefix((const char *)name.data, len);
-    }
     fc_buf_put(way, fc_span_str(ns ? ns : ""));
     fc_buf_put(way, ns && colon ? fc_span(colon + 1, name.len - len - 1) : name);
     fc_buf_append(way, "", 1);
@@ -109,9 +107,8 @@ static bool find_field(bool in_full, bool of_things, enum fc_dsp_field *field, s
             continue;
         }
         *field = !of_things || has_things(fields[i].field) ? fields[i].field : FC_DSP_NO_FIELD;
-        if (*field && (fields[i].said == NEVER || (fields[i].said == IN_FULL && !in_full))) {
+        if (*field && (fields[i].said == NEVER || (fields[i].said == IN_FULL && !in_full)))
             fc_buf_clear(way);
-        }
         return true;
     }
     return in_full;
@@ -136,18 +133,16 @@ const char *fc_dsp_operand_read(const char *text, enum fc_dsp_field *field, stru
     for (size_t i = 0; i < properties; i++) {
         fc_buf_put(way, fc_span_str(i ? "\n" : ""));
         bool in_full = memchr(steps[i].data, ':', steps[i].len);
-        if (!add_property(steps[i], way) || (properties > 1 && !in_full)) {
+        if (!add_property(steps[i], way) || (properties > 1 && !in_full))
             return unknown;
-        }
     }
     if (properties == 0 && fc_span_eq(steps[0], fc_span_str("@id"))) {
         *field = FC_DSP_ID;
         return NULL;
     }
     bool in_full = properties > 0 && memchr(steps[0].data, ':', steps[0].len);
-    if (properties == 1 && !find_field(in_full, count > 1, field, way)) {
+    if (properties == 1 && !find_field(in_full, count > 1, field, way))
         return unknown;
-    }
     if (properties < count && (properties == 0 || way->len > 0)) {
         fc_buf_put(way, fc_span_str(properties ? "\n" : ""));
         fc_buf_put(way, steps[count - 1]);

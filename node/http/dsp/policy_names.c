@@ -23,9 +23,8 @@ static uint64_t whole(struct fc_span id)
 static uint64_t ending(struct fc_span id)
 {
     size_t at = id.len;
-    while (at > 0 && !memchr("#/:", id.data[at - 1], 3)) {
+    while (at > 0 && !memchr("#/:", id.data[at - 1], 3))
         at--;
-    }
     return hash_of("fedcat.policy.2", fc_span(id.data + at, id.len - at));
 }
 
@@ -48,9 +47,8 @@ struct reading {
 
 static uint8_t next_byte(struct reading *r)
 {
-    while (r->at < r->text.len && memchr(" \t\r\n", r->text.data[r->at], 4)) {
+    while (r->at < r->text.len && memchr(" \t\r\n", r->text.data[r->at], 4))
         r->at++;
-    }
     return r->at < r->text.len ? r->text.data[r->at] : 0;
 }
 
@@ -58,9 +56,8 @@ static uint8_t next_byte(struct reading *r)
 static struct fc_span read_text(struct reading *r)
 {
     size_t start = ++r->at;
-    while (r->at < r->text.len && r->text.data[r->at] != '"') {
+    while (r->at < r->text.len && r->text.data[r->at] != '"')
         r->at += 1 + (r->text.data[r->at] == '\\');
-    }
     size_t end = r->at < r->text.len ? r->at : r->text.len;
     r->at = end + (end < r->text.len);
     return fc_span(r->text.data + start, end - start);
@@ -75,12 +72,10 @@ static void hand_on(struct reading *r, struct fc_span id)
         r->blank = true;
         return;
     }
-    if (memchr(id.data, ':', id.len)) {
+    if (memchr(id.data, ':', id.len))
         r->each(r->ctx, whole(id));
-    }
-    if (!iri) {
+    if (!iri)
         r->each(r->ctx, ending(id));
-    }
 }
 
 static bool is_name(struct fc_span key)
@@ -89,9 +84,8 @@ static bool is_name(struct fc_span key)
     const uint8_t *colon = memrchr(key.data, ':', key.len);
     size_t start = colon ? (size_t)(colon + 1 - key.data) : 0;
     bool is = false;
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         is = is || fc_span_eq(fc_span(key.data + start, key.len - start), fc_span_str(names[i]));
-    }
     return is;
 }
 
@@ -105,9 +99,8 @@ static void read_policies(struct reading *r)
             struct fc_span text = read_text(r);
             if (objects > 0 && objects <= DEPTH_MAX && is_name(text) && next_byte(r) == ':') {
                 r->at++;
-                if (next_byte(r) == '"') {
+                if (next_byte(r) == '"')
                     hand_on(r, read_text(r));
-                }
             } else if (objects == 0 && !memchr(text.data, ' ', text.len)) { /* a reference */
                 hand_on(r, text);
             }
@@ -138,9 +131,8 @@ static bool is_wrapped(struct fc_span document)
     while (!wrapped) {
         const uint8_t *found =
             memmem(document.data + r.at, document.len - r.at, start, sizeof start - 1);
-        if (!found) {
+        if (!found)
             break;
-        }
         r.at = (size_t)(found - document.data);
         wrapped = !has(read_text(&r), "..");
     }
@@ -169,11 +161,9 @@ static bool is_familiar(struct fc_span url)
         "://www.w3.org/",        "://w3id.org/catenax/", "://w3id.org/dspace/",
         "://w3id.org/edc/",      "://w3id.org/gaia-x/",  "://w3id.org/security/",
         "://w3id.org/tractusx/", ".gaia-x.eu/",          "://schema.org"};
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        if (has(url, parts[i])) {
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        if (has(url, parts[i]))
             return true;
-        }
-    }
     return false;
 }
 
@@ -185,9 +175,8 @@ static bool names_foreign_context(struct reading *r)
         uint8_t byte = next_byte(r);
         if (byte == '"') {
             struct fc_span text = read_text(r);
-            if (objects == 0 && !is_familiar(text)) {
+            if (objects == 0 && !is_familiar(text))
                 return true;
-            }
             continue;
         }
         objects += (byte == '{') - (byte == '}');
@@ -201,9 +190,8 @@ bool fc_dsp_has_foreign_context(struct fc_span document)
 {
     struct reading r = {.text = document};
     bool foreign = false;
-    while (!foreign && find_member(&r, "\"@context\"")) {
+    while (!foreign && find_member(&r, "\"@context\""))
         foreign = names_foreign_context(&r);
-    }
     return foreign || has(document, "\"@import\"");
 }
 
@@ -216,9 +204,8 @@ static bool has_value(struct fc_span document, const char *end, bool (*excused)(
     while ((found = memmem(document.data + r.at, document.len - r.at, end, len))) {
         size_t start = (size_t)(found - document.data);
         r.at = start + len;
-        if (next_byte(&r) != ':' && !excused(fc_span(document.data, start))) {
+        if (next_byte(&r) != ':' && !excused(fc_span(document.data, start)))
             return true;
-        }
     }
     return false;
 }
@@ -238,9 +225,8 @@ static bool is_no_property(struct fc_span before)
 /* `before` precedes the value "@id": type coercion and the usual aliases are harmless. */
 static bool is_usual_id(struct fc_span before)
 {
-    while (before.len > 0 && memchr(": \t\r\n", before.data[before.len - 1], 5)) {
+    while (before.len > 0 && memchr(": \t\r\n", before.data[before.len - 1], 5))
         before.len--;
-    }
     return ends_with(before, "\"@type\"") || ends_with(before, "\"id\"") ||
            ends_with(before, "\"uid\"");
 }
@@ -256,16 +242,12 @@ static bool has_aliases(struct fc_span document)
 bool fc_policy_names(struct fc_span document, void (*each)(void *ctx, uint64_t form), void *ctx)
 {
     struct reading r = {.text = document, .each = each, .ctx = ctx};
-    if (is_wrapped(document) || has_aliases(document)) {
+    if (is_wrapped(document) || has_aliases(document))
         return false;
-    }
-    while (!r.hidden && find_member(&r, "olicy\"")) { /* hasPolicy, servicePolicy, policy */
+    while (!r.hidden && find_member(&r, "olicy\"")) /* hasPolicy, servicePolicy, policy */
         read_policies(&r);
-    }
-    for (r.at = 0; r.blank && !r.hidden && find_member(&r, "uid\"");) {
-        if (next_byte(&r) == '"') {
+    for (r.at = 0; r.blank && !r.hidden && find_member(&r, "uid\"");)
+        if (next_byte(&r) == '"')
             hand_on(&r, read_text(&r));
-        }
-    }
     return !r.hidden;
 }

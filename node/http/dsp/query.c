@@ -52,9 +52,8 @@ static const struct {
 /* A value, out of the lists and objects of expanded JSON-LD. */
 static const struct fc_json_value *plain(const struct fc_json_value *value)
 {
-    while (fc_json_kind(value) == FC_JSON_ARRAY && fc_json_count(value) == 1) {
+    while (fc_json_kind(value) == FC_JSON_ARRAY && fc_json_count(value) == 1)
         value = fc_json_at(value, 0);
-    }
     const struct fc_json_value *inner = fc_json_get(value, "@value");
     inner = inner ? inner : fc_json_get(value, "@id");
     return inner ? inner : value;
@@ -62,13 +61,11 @@ static const struct fc_json_value *plain(const struct fc_json_value *value)
 
 static const char *keep(struct fc_dsp_query *query, const char *text)
 {
-    if (!fc_list_room(query->owned, query->owned_count, query->owned_cap)) {
+    if (!fc_list_room(query->owned, query->owned_count, query->owned_cap))
         return NULL;
-    }
     char *copy = strdup(text);
-    if (copy) {
+    if (copy)
         query->owned[query->owned_count++] = copy;
-    }
     return copy;
 }
 
@@ -82,12 +79,10 @@ static enum fc_err add_right(struct reading *r, struct fc_dsp_criterion *criteri
         kind == FC_JSON_OBJECT) {
         return refuse(r, "operandRight accepts only strings, numbers and booleans");
     }
-    if (criterion->right_count == FC_DSP_RIGHT_MAX) {
+    if (criterion->right_count == FC_DSP_RIGHT_MAX)
         return refuse(r, "operandRight must have at most %d values", FC_DSP_RIGHT_MAX);
-    }
-    if (r->rights++ == FC_DSP_RIGHTS_MAX) {
+    if (r->rights++ == FC_DSP_RIGHTS_MAX)
         return refuse(r, "the criteria must have at most %d values in total", FC_DSP_RIGHTS_MAX);
-    }
     enum fc_err err = FC_OK;
     const char *kept = fc_json_as_text(value);
     if (!kept) {
@@ -110,21 +105,18 @@ static enum fc_err read_right(struct reading *r, struct fc_dsp_criterion *criter
     const struct fc_json_value *list = fc_json_get(alone ? fc_dsp_item(right, 0) : NULL, "@list");
     bool many = criterion->op == FC_DSP_IN || criterion->op == FC_DSP_NOT_IN;
     right = list ? list : right;
-    if (!right) {
+    if (!right)
         return refuse(r, "a criterion must have operandLeft, operator and operandRight");
-    }
     if (!many) {
         enum fc_err err = add_right(r, criterion, right);
         bool pattern = criterion->op == FC_DSP_LIKE || criterion->op == FC_DSP_ILIKE;
-        if (err == FC_OK && pattern && strlen(criterion->rights[0]) > FC_DSP_PATTERN_BYTES_MAX) {
+        if (err == FC_OK && pattern && strlen(criterion->rights[0]) > FC_DSP_PATTERN_BYTES_MAX)
             err = refuse(r, "a pattern must be at most %d bytes long", FC_DSP_PATTERN_BYTES_MAX);
-        }
         return err;
     }
     enum fc_err err = FC_OK;
-    for (size_t i = 0; err == FC_OK && i < fc_dsp_item_count(right); i++) { /* one stands alone */
+    for (size_t i = 0; err == FC_OK && i < fc_dsp_item_count(right); i++) /* one stands alone */
         err = add_right(r, criterion, fc_dsp_item(right, i));
-    }
     return err;
 }
 
@@ -133,18 +125,15 @@ static enum fc_err check_members(struct reading *r, const struct fc_json_value *
 {
     const struct fc_json_value *value;
     void *cursor = NULL;
-    if (fc_json_kind(object) != FC_JSON_OBJECT) {
+    if (fc_json_kind(object) != FC_JSON_OBJECT)
         return refuse(r, "%s must be an object", what);
-    }
     for (const char *key; (key = fc_json_next(object, &cursor, &value));) {
         const char *local = key[0] == '@' ? key : fc_iri_local(key);
         bool found = false;
-        for (size_t i = 0; known[i] && !found; i++) {
+        for (size_t i = 0; known[i] && !found; i++)
             found = strcmp(known[i], local) == 0;
-        }
-        if (!found) {
+        if (!found)
             return refuse(r, "%s has an unsupported member \"%.80s\"", what, key);
-        }
     }
     return FC_OK;
 }
@@ -152,9 +141,8 @@ static enum fc_err check_members(struct reading *r, const struct fc_json_value *
 static enum fc_err check_type(struct reading *r, const struct fc_json_value *object,
                               const char *type)
 {
-    if (fc_json_get(object, "@type") && !fc_dsp_has_type(object, type)) {
+    if (fc_json_get(object, "@type") && !fc_dsp_has_type(object, type))
         return refuse(r, "@type must be %s", type);
-    }
     return FC_OK;
 }
 
@@ -181,34 +169,28 @@ static enum fc_err read_criterion(struct reading *r, const struct fc_json_value 
     static const char *const known[] = {"@type", "operandLeft", "operator", "operandRight", NULL};
     struct fc_dsp_query *query = r->out;
     enum fc_err err = check_members(r, object, known, "a Criterion");
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = check_type(r, object, "Criterion");
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
-    if (query->count == FC_DSP_CRITERIA_MAX) {
+    if (query->count == FC_DSP_CRITERIA_MAX)
         return refuse(r, "filterExpression must have at most %d criteria", FC_DSP_CRITERIA_MAX);
-    }
     struct fc_dsp_criterion *criterion = &query->criteria[query->count++];
     *criterion = (struct fc_dsp_criterion){.op = FC_DSP_EQUAL};
     const char *left = fc_json_as_text(plain(fc_dsp_member(object, "operandLeft")));
     const char *text = fc_json_as_text(plain(fc_dsp_member(object, "operator")));
-    if (!left || !text) {
+    if (!left || !text)
         return refuse(r, "a criterion must have operandLeft, operator and operandRight");
-    }
     err = read_left(r, criterion, left);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     bool found = false;
     for (size_t i = 0; !found && i < sizeof operators / sizeof operators[0]; i++) {
         found = strcasecmp(operators[i].text, text) == 0;
         criterion->op = operators[i].op;
     }
-    if (!found) {
+    if (!found)
         return refuse(r, "operator \"%.40s\" is not supported", text);
-    }
     return read_right(r, criterion, fc_dsp_member(object, "operandRight"));
 }
 
@@ -217,9 +199,8 @@ static enum fc_err read_number(struct reading *r, const struct fc_json_value *sp
 {
     const struct fc_json_value *value = plain(fc_dsp_member(spec, name));
     enum fc_json_kind kind = fc_json_kind(value);
-    if (kind == FC_JSON_NONE || kind == FC_JSON_NULL) {
+    if (kind == FC_JSON_NONE || kind == FC_JSON_NULL)
         return FC_OK;
-    }
     int64_t number = kind == FC_JSON_INT ? fc_json_as_int(value) : -1;
     if (number < 0 || (uint64_t)number < min || (uint64_t)number > max) {
         return refuse(r, "%s must be an integer from %llu to %llu", name, (unsigned long long)min,
@@ -252,24 +233,20 @@ static enum fc_err read_spec(struct reading *r, const struct fc_json_value *spec
     static const char *const known[] = {"@context",  "@type",     "offset",           "limit",
                                         "sortField", "sortOrder", "filterExpression", NULL};
     enum fc_err err = check_members(r, spec, known, "a QuerySpec");
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = check_type(r, spec, "QuerySpec");
-    }
     if (err == FC_OK) {
         r->out->has_offset = fc_dsp_member(spec, "offset") != NULL;
         err = read_number(r, spec, "offset", 0, FC_DSP_OFFSET_MAX, &r->out->offset);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = read_number(r, spec, "limit", 1, INT32_MAX, &r->out->limit);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = read_order(r, spec);
-    }
     const struct fc_json_value *list = fc_dsp_member(spec, "filterExpression");
     list = fc_json_kind(list) == FC_JSON_NULL ? NULL : list;
-    for (size_t i = 0; err == FC_OK && i < fc_dsp_item_count(list); i++) {
+    for (size_t i = 0; err == FC_OK && i < fc_dsp_item_count(list); i++)
         err = read_criterion(r, fc_dsp_item(list, i));
-    }
     return err;
 }
 
@@ -284,9 +261,8 @@ static struct fc_hash hash_of(const struct fc_dsp_query *query)
         const char *way = criterion->way ? criterion->way : "";
         fc_hasher_add(&hasher, fc_span(head, sizeof head));
         fc_hasher_add(&hasher, fc_span(way, strlen(way) + 1));
-        for (size_t k = 0; k < criterion->right_count; k++) {
+        for (size_t k = 0; k < criterion->right_count; k++)
             fc_hasher_add(&hasher, fc_span(criterion->rights[k], strlen(criterion->rights[k]) + 1));
-        }
     }
     return fc_hasher_end(&hasher);
 }
@@ -303,9 +279,8 @@ enum fc_err fc_dsp_query_read(const struct fc_json_value *filter, struct fc_dsp_
         kind != FC_JSON_OBJECT) {
         return refuse(&r, "filter must be a QuerySpec, alone or in an array");
     }
-    if (fc_dsp_item_count(filter) > 1) {
+    if (fc_dsp_item_count(filter) > 1)
         return refuse(&r, "filter must contain only one QuerySpec");
-    }
     const struct fc_json_value *spec = fc_dsp_item(filter, 0);
     if (spec && kind != FC_JSON_NULL) {
         err = fc_json_dump(spec, &out->filter);
@@ -313,9 +288,8 @@ enum fc_err fc_dsp_query_read(const struct fc_json_value *filter, struct fc_dsp_
             err = refuse(&r, "filter has %zu bytes; the limit is %d", out->filter.len,
                          FC_DSP_FILTER_BYTES_MAX);
         }
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = read_spec(&r, spec);
-        }
     }
     out->limit = out->limit > FC_DSP_PAGE_MAX ? FC_DSP_PAGE_MAX : out->limit;
     out->hash = hash_of(out);
@@ -328,9 +302,8 @@ static bool has_context(const struct fc_json_value *message)
     const struct fc_json_value *context = fc_json_get(message, "@context");
     for (size_t i = 0; i < fc_dsp_item_count(context); i++) {
         const char *text = fc_json_as_text(fc_dsp_item(context, i));
-        if (text && strcmp(text, "https://w3id.org/dspace/2025/1/context.jsonld") == 0) {
+        if (text && strcmp(text, "https://w3id.org/dspace/2025/1/context.jsonld") == 0)
             return true;
-        }
     }
     return false;
 }
@@ -349,22 +322,20 @@ enum fc_err fc_dsp_message_read(struct fc_span body, struct fc_dsp_query *out, c
         return err;
     }
     const char *type = fc_json_get_text(message, "@type");
-    if (!type || strcmp(fc_iri_local(type), "CatalogRequestMessage") != 0) {
+    if (!type || strcmp(fc_iri_local(type), "CatalogRequestMessage") != 0)
         err = refuse(&r, "the body's @type must be CatalogRequestMessage");
-    } else if (!has_context(message)) {
+    else if (!has_context(message))
         err = refuse(&r, "@context must include https://w3id.org/dspace/2025/1/context.jsonld");
-    } else {
+    else
         err = fc_dsp_query_read(fc_dsp_member(message, "filter"), out, fault, fault_bytes);
-    }
     fc_json_free(message);
     return err;
 }
 
 void fc_dsp_query_finish(struct fc_dsp_query *query)
 {
-    for (size_t i = 0; i < query->owned_count; i++) {
+    for (size_t i = 0; i < query->owned_count; i++)
         free(query->owned[i]);
-    }
     free(query->owned);
     fc_buf_finish(&query->filter);
     query->owned = NULL;

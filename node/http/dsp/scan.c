@@ -82,12 +82,10 @@ static void leave_bucket(struct fc_dsp_scan *scan, uint32_t next)
 {
     static const uint64_t none[FC_DSP_OUTCOMES];
     struct fc_dsp_tally *tally = scan->bucket.tally;
-    if (scan->bucket.whole) {
+    if (scan->bucket.whole)
         fc_dsp_tally_set(tally, scan->bucket.number, scan->bucket.counts);
-    }
-    for (uint32_t empty = scan->bucket.number + 1; empty < next; empty++) {
+    for (uint32_t empty = scan->bucket.number + 1; empty < next; empty++)
         fc_dsp_tally_set(tally, empty, none);
-    }
     scan->at = (struct fc_interop_place){true, scan->feed->participant,
                                          fc_dsp_tally_last_key(tally, next - 1)};
     scan->bucket = (struct fc_dsp_bucket){.tally = tally, .number = next, .whole = true};
@@ -98,13 +96,11 @@ static void leave_bucket(struct fc_dsp_scan *scan, uint32_t next)
 static enum fc_err enter_bucket(struct fc_dsp_scan *scan, const struct fc_hash *key_hash)
 {
     const struct fc_dsp_tally *tally = scan->bucket.tally;
-    if (!tally || fc_dsp_tally_bucket(tally, key_hash) == scan->bucket.number) {
+    if (!tally || fc_dsp_tally_bucket(tally, key_hash) == scan->bucket.number)
         return FC_OK;
-    }
     leave_bucket(scan, fc_dsp_tally_bucket(tally, key_hash));
-    if (fc_clock_mono_us() >= scan->until_us) {
+    if (fc_clock_mono_us() >= scan->until_us)
         return FC_E_AGAIN;
-    }
     return fc_dsp_tally_has(tally, scan->bucket.number) ? FC_E_KNOWN : FC_OK;
 }
 
@@ -118,9 +114,8 @@ static enum fc_err step(struct fc_dsp_scan *scan, struct fc_replica *from,
     uint64_t parsed = 0;
     bool emits = scan->passed == scan->skip && scan->count < scan->limit;
     bool writes = emits && !scan->tallies;
-    if (writes && scan->count > 0) {
+    if (writes && scan->count > 0)
         fc_buf_append(items, ",", 1);
-    }
     struct fc_dsp_look look = look_from(&scan->readable, from, &scan->sharing);
     look.query = &scan->query;
     look.parsed = &parsed;
@@ -132,12 +127,10 @@ static enum fc_err step(struct fc_dsp_scan *scan, struct fc_replica *from,
     enum fc_err err =
         fc_dsp_look_at(&look, &scan->feed->participant, entry, &scan->content, items, &outcome);
     err = err == FC_OK ? scan->sharing.err : err;
-    if (err != FC_OK || outcome != FC_DSP_DATASET || !writes) {
+    if (err != FC_OK || outcome != FC_DSP_DATASET || !writes)
         items->len = start;
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     bool full = outcome == FC_DSP_DATASET && scan->count == scan->limit;
     if (full) {
         scan->more = true;
@@ -155,9 +148,8 @@ static enum fc_err step(struct fc_dsp_scan *scan, struct fc_replica *from,
         scan->count++;
         fc_buf_append(&scan->places, &scan->at, sizeof scan->at);
         note_page(scan);
-        if (scan->as_of_ms == 0 || scan->feed->time_ms < scan->as_of_ms) {
+        if (scan->as_of_ms == 0 || scan->feed->time_ms < scan->as_of_ms)
             scan->as_of_ms = scan->feed->time_ms;
-        }
     }
     return spend(scan, scan->content.len, parsed);
 }
@@ -180,15 +172,13 @@ static enum fc_err step_key(struct fc_dsp_scan *scan, const struct fc_hash *key_
 {
     struct fc_buf hold = {0};
     struct fc_entry entry;
-    if (after && fc_hash_cmp(key_hash, after) <= 0) {
+    if (after && fc_hash_cmp(key_hash, after) <= 0)
         return FC_OK;
-    }
     struct fc_replica *from;
     enum fc_err err = fc_readable_entry(&scan->readable, &scan->feed->participant, key_hash, &hold,
                                         &entry, &from);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = step(scan, from, &entry);
-    }
     fc_buf_finish(&hold);
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -223,9 +213,8 @@ static enum fc_err step_restricted(struct fc_dsp_scan *scan, const struct fc_has
     while (err == FC_OK && scan->has_restricted) {
         const struct fc_hash key_hash = scan->next_restricted;
         int order = before ? fc_hash_cmp(&key_hash, before) : -1;
-        if (order > 0) {
+        if (order > 0)
             break;
-        }
         err = order < 0 ? step_key(scan, &key_hash, NULL) : FC_OK;
         err = err == FC_OK ? seek_restricted(scan, &key_hash) : err;
     }
@@ -245,12 +234,10 @@ static enum fc_err step_public(void *ctx, const struct fc_entry *entry)
     const struct fc_hash *participant = &scan->feed->participant;
     bool may_match = true;
     err = err == FC_OK ? enter_bucket(scan, &entry->key_hash) : err;
-    if (err == FC_OK && scan->matches.run && trusts_index(scan)) {
+    if (err == FC_OK && scan->matches.run && trusts_index(scan))
         err = fc_query_matches_has(&scan->matches, participant, &entry->key_hash, &may_match);
-    }
-    if (err != FC_OK || may_match) {
+    if (err != FC_OK || may_match)
         return err == FC_OK ? step(scan, scan->readable.replica, entry) : err;
-    }
     scan->at = (struct fc_interop_place){true, *participant, entry->key_hash};
     return spend(scan, 0, 0);
 }
@@ -285,9 +272,8 @@ static void pass_buckets(struct fc_dsp_scan *scan)
                                       fc_dsp_tally_last_key(bucket->tally, bucket->number - 1)};
     }
     scan->passed += counts[FC_DSP_DATASET];
-    for (size_t i = 0; i < FC_DSP_OUTCOMES && skip == 0; i++) {
+    for (size_t i = 0; i < FC_DSP_OUTCOMES && skip == 0; i++)
         scan->pending[i] += counts[i];
-    }
 }
 
 /* Reads only the buckets that are not counted yet, or that the page needs. */
@@ -297,9 +283,8 @@ static enum fc_err step_buckets(struct fc_dsp_scan *scan, const struct fc_hash *
     struct fc_dsp_bucket *bucket = &scan->bucket;
     enum fc_err err =
         fc_dsp_tallies_open(scan->tallies, scan->readable.replica, scan->feed, &tally);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     *bucket = (struct fc_dsp_bucket){.tally = tally, .whole = true};
     if (after) {
         const struct fc_hash last = fc_dsp_tally_last_key(tally, fc_dsp_tally_bucket(tally, after));
@@ -307,15 +292,13 @@ static enum fc_err step_buckets(struct fc_dsp_scan *scan, const struct fc_hash *
         bucket->number = fc_dsp_tally_bucket(tally, after) + bucket->whole;
     }
     for (err = FC_E_KNOWN; err == FC_E_KNOWN;) {
-        if (bucket->whole) {
+        if (bucket->whole)
             pass_buckets(scan);
-        }
         const struct fc_hash place = scan->at.key_hash;
         err = step_after(scan, bucket->whole && bucket->number == 0 ? NULL : &place);
     }
-    if (err == FC_OK && bucket->number < fc_dsp_tally_size(tally)) {
+    if (err == FC_OK && bucket->number < fc_dsp_tally_size(tally))
         leave_bucket(scan, fc_dsp_tally_size(tally));
-    }
     bucket->tally = NULL;
     return err;
 }
@@ -386,14 +369,12 @@ static enum fc_err join(struct fc_dsp_scan *scan, struct fc_replica *replica)
         err = err == FC_E_MISSING ? FC_OK : err;
         scan->feed = NULL;
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     copy_progress(scan, fork);
     scan->located = NULL;
-    if (scan->count < fork->count) {
+    if (scan->count < fork->count)
         return FC_OK;
-    }
     scan->done = fork->done;
     scan->more = fork->more;
     scan->spent = fork->spent;
@@ -408,17 +389,14 @@ static enum fc_err step_feeds(struct fc_dsp_scan *scan, struct fc_replica *repli
         scan->asked = false;
         err = fc_dsp_tallies_use(scan->tallies, replica, &scan->query.hash);
     }
-    if (err == FC_OK && !scan->asked && !scan->every_entry && !only_id(&scan->query)) {
+    if (err == FC_OK && !scan->asked && !scan->every_entry && !only_id(&scan->query))
         err = fc_dsp_candidates_find(&scan->readable, &scan->query, &scan->candidates);
-    }
     scan->asked = true;
     struct fc_query *ask = NULL;
-    if (err == FC_OK && scan->candidates.too_many && scan->readable.view_count == 0) {
+    if (err == FC_OK && scan->candidates.too_many && scan->readable.view_count == 0)
         err = fc_dsp_candidates_open(replica, &scan->query, &ask, &scan->matches);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_feeds(replica, step_feed, scan);
-    }
     fc_query_matches_close(&scan->matches);
     scan->matches = (struct fc_query_matches){0};
     free(ask);
@@ -434,9 +412,8 @@ enum fc_err fc_dsp_scan_run(struct fc_dsp_scan *scan, struct fc_replica *replica
     scan->spent = false;
     enum fc_err err = scan->located ? join(scan, replica) : FC_OK;
     err = err == FC_OK ? step_feeds(scan, replica) : err;
-    if (scan->spent && !scan->fills) {
+    if (scan->spent && !scan->fills)
         note_page(scan);
-    }
     if (err == FC_OK) {
         scan->done = true;
         note_page(scan);
@@ -475,9 +452,8 @@ struct finding {
 static void add_choice(struct finding *finding, struct fc_span key)
 {
     struct fc_buf *choices = &finding->choices;
-    if (choices->len > 0) {
+    if (choices->len > 0)
         fc_buf_append(choices, ", ", 2);
-    }
     for (size_t i = 0; i < key.len; i++) {
         char code[4];
         bool as_is = !memchr("#%?", key.data[i], 3);
@@ -494,9 +470,8 @@ static void note_lack(struct finding *finding, const struct fc_hash *participant
                        : entry->status == FC_STATUS_ENDED   ? "has ended"
                        : entry->status == FC_STATUS_REVOKED ? "is revoked"
                                                             : NULL;
-    if (fc_replica_hidden(finding->readable.replica, participant, entry->version)) {
+    if (fc_replica_hidden(finding->readable.replica, participant, entry->version))
         return;
-    }
     if (entry->state == FC_CONTENT_REFUSED) {
         fc_withheld_text(finding->readable.replica, participant, entry, finding->lack, NULL);
         finding->withheld = true;
@@ -551,14 +526,12 @@ static enum fc_err look_by_id(struct finding *finding, const char *id)
                  "More than %d entries mention that id: request the dataset by its entry's key",
                  FC_DSP_CANDIDATES_MAX);
     }
-    if (found.count > 1) {
+    if (found.count > 1)
         qsort(found.list, found.count, sizeof *found.list, by_key);
-    }
     finding->query = &query;
     for (size_t i = 0; i < found.count && err == FC_OK; i++) {
-        if (i > 0 && by_key(&found.list[i - 1], &found.list[i]) == 0) {
+        if (i > 0 && by_key(&found.list[i - 1], &found.list[i]) == 0)
             continue;
-        }
         err = fc_readable_holders(&finding->readable, &found.list[i].key_hash, look_in, finding);
         if (err == FC_E_KNOWN) {
             end = datasets++ == 0 ? finding->out->len : start;
@@ -587,9 +560,8 @@ enum fc_err fc_dsp_find(struct fc_dsp_sharing *sharing, struct fc_span key,
     char *id = (char *)fc_span_dup(key);
     enum fc_err err =
         id ? fc_readable_holders(&finding.readable, &key_hash, look_in, &finding) : FC_E_NOMEM;
-    if (err == FC_OK && !fc_dsp_upstream_is_key(id)) {
+    if (err == FC_OK && !fc_dsp_upstream_is_key(id))
         err = look_by_id(&finding, id);
-    }
     free(id);
     fc_buf_finish(&finding.content);
     *outcome = finding.outcome;

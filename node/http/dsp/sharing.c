@@ -51,9 +51,8 @@ static enum fc_err note_policies(void *ctx, struct fc_name_index *index,
     struct fc_buf dataset = {0};
     enum fc_dsp_outcome outcome;
     enum fc_err err = FC_OK;
-    if (!fc_policy_names(content, note, &noting)) {
+    if (!fc_policy_names(content, note, &noting))
         err = fc_dsp_look_into(&look, participant, entry, content, &dataset, &outcome);
-    }
     fc_buf_finish(&dataset);
     return err == FC_OK ? noting.err : err;
 }
@@ -113,9 +112,8 @@ static unsigned look_for(struct seeking *seeking, struct fc_dsp_sharing *sharing
             looks++;
         }
     }
-    if (seeking->found) {
+    if (seeking->found)
         sharing->elsewhere = seen;
-    }
     return looks;
 }
 
@@ -127,25 +125,21 @@ static bool is_shared(struct fc_dsp_sharing *sharing, const struct fc_entry *ent
     struct seeking seeking = {.sharing = sharing, .policy = policy};
     uint64_t own = fc_get_be64(entry->key_hash.b), forms[FC_POLICY_FORMS];
     fc_policy_forms(fc_span_str(policy), forms);
-    if (sharing->policy == forms[0] && sharing->elsewhere != own) {
+    if (sharing->policy == forms[0] && sharing->elsewhere != own)
         return true;
-    }
     bool many = look_for(&seeking, sharing, own, forms[0]) == LOOKS_MAX;
-    if (!seeking.found && !many) {
+    if (!seeking.found && !many)
         look_for(&seeking, sharing, own, forms[1]);
-    }
-    if (seeking.found) {
+    if (seeking.found)
         sharing->policy = forms[0];
-    }
     return seeking.found || many;
 }
 
 bool fc_dsp_shares(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)
 {
     struct fc_dsp_sharing *sharing = ctx;
-    if (kept || !sharing->index || sharing->err != FC_OK || is_named_after(policy, entry->key)) {
+    if (kept || !sharing->index || sharing->err != FC_OK || is_named_after(policy, entry->key))
         return false;
-    }
     if (!sharing->read) {
         enum fc_err err = fc_dsp_sharing_update(sharing);
         sharing->read = err == FC_OK || (err == FC_E_AGAIN && !sharing->waits);
@@ -159,9 +153,8 @@ bool fc_dsp_shares(void *ctx, const struct fc_entry *entry, const char *policy, 
 static bool is_shared_in_view(struct fc_dsp_sharing *sharing, size_t view,
                               const struct fc_entry *entry, const char *policy)
 {
-    if (!sharing->of_views[view].index) {
+    if (!sharing->of_views[view].index)
         sharing->err = fc_name_index_create(&sharing->of_views[view].index);
-    }
     struct fc_dsp_sharing inner = {.index = sharing->of_views[view].index,
                                    .replica = sharing->views[view],
                                    .until_us = sharing->until_us,
@@ -178,13 +171,11 @@ bool fc_dsp_restricted_shares(void *ctx, const struct fc_entry *entry, const cha
                               bool kept)
 {
     struct fc_dsp_sharing *sharing = ctx;
-    if (kept || !sharing->index || is_named_after(policy, entry->key)) {
+    if (kept || !sharing->index || is_named_after(policy, entry->key))
         return false;
-    }
     bool shared = fc_dsp_shares(sharing, entry, policy, kept);
-    for (size_t i = 0; i < sharing->view_count && !shared && sharing->err == FC_OK; i++) {
+    for (size_t i = 0; i < sharing->view_count && !shared && sharing->err == FC_OK; i++)
         shared = is_shared_in_view(sharing, i, entry, policy);
-    }
     return shared;
 }
 
@@ -202,8 +193,7 @@ struct fc_readable fc_dsp_sharing_readable(const struct fc_dsp_sharing *sharing)
 
 void fc_dsp_sharing_finish(struct fc_dsp_sharing *sharing)
 {
-    for (size_t i = 0; i < FC_QUERY_VIEWS_MAX; i++) {
+    for (size_t i = 0; i < FC_QUERY_VIEWS_MAX; i++)
         fc_name_index_destroy(sharing->of_views[i].index);
-    }
     memset(sharing->of_views, 0, sizeof sharing->of_views);
 }

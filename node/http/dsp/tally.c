@@ -66,9 +66,8 @@ uint32_t fc_dsp_tally_pass(const struct fc_dsp_tally *tally, uint32_t bucket, ui
     uint64_t passed = 0, no_policy = 0, foreign = 0, no_endpoint = 0;
     for (uint32_t size = fc_dsp_tally_size(tally); bucket < size; bucket++) {
         const struct bucket one = tally->buckets[bucket];
-        if (!one.counted || passed + one.datasets >= datasets) {
+        if (!one.counted || passed + one.datasets >= datasets)
             break;
-        }
         passed += one.datasets;
         no_policy += one.no_policy;
         foreign += one.foreign;
@@ -111,9 +110,8 @@ static enum fc_err start_tally(struct fc_dsp_tally *tally, uint64_t entries)
 {
     free(tally->buckets);
     tally->bits = 0;
-    while (tally->bits < BITS && (uint64_t)BUCKET_ENTRIES << tally->bits < entries) {
+    while (tally->bits < BITS && (uint64_t)BUCKET_ENTRIES << tally->bits < entries)
         tally->bits++;
-    }
     tally->buckets = calloc(fc_dsp_tally_size(tally), sizeof *tally->buckets);
     return tally->buckets ? FC_OK : FC_E_NOMEM;
 }
@@ -144,9 +142,8 @@ static enum fc_err reset_changed(struct fc_dsp_tally *tally, struct fc_replica *
     uint64_t rows = 0;
     while (rows <= fc_dsp_tally_size(tally)) {
         enum fc_err err = fc_change_scan_next(replica, &scan, &at, &rows);
-        if (err != FC_OK && err != FC_E_AGAIN) {
+        if (err != FC_OK && err != FC_E_AGAIN)
             return err == FC_E_MISSING ? FC_OK : err;
-        }
         struct bucket *one = &tally->buckets[fc_dsp_tally_bucket(tally, &at.key_hash)];
         one->counted = 0;
         *referred = *referred || one->referred;
@@ -176,12 +173,10 @@ static enum fc_err follow(struct fc_dsp_tally *tally, struct fc_replica *replica
     }
     enum fc_err err = reset_changed(tally, replica, false, &referred);
     err = err == FC_OK ? reset_changed(tally, replica, true, &referred) : err;
-    if (err == FC_OK && now->missing > 0) {
+    if (err == FC_OK && now->missing > 0)
         err = fc_derived_source_missing(replica, (uint32_t)now->generation, reset_missing, tally);
-    }
-    if (referred) {
+    if (referred)
         reset_referring(tally);
-    }
     return err;
 }
 
@@ -189,9 +184,8 @@ static enum fc_err follow(struct fc_dsp_tally *tally, struct fc_replica *replica
 
 static void clear_filter(struct filter *filter)
 {
-    for (size_t i = 0; i < filter->count; i++) {
+    for (size_t i = 0; i < filter->count; i++)
         free(filter->feeds[i].buckets);
-    }
     free(filter->feeds);
     *filter = (struct filter){0};
 }
@@ -204,9 +198,8 @@ struct fc_dsp_tallies *fc_dsp_tallies_create(void)
 void fc_dsp_tallies_destroy(struct fc_dsp_tallies *tallies)
 {
     if (tallies) {
-        for (size_t i = 0; i < FC_DSP_TALLIES_KEPT; i++) {
+        for (size_t i = 0; i < FC_DSP_TALLIES_KEPT; i++)
             clear_filter(&tallies->filters[i]);
-        }
         fc_buf_finish(&tallies->takedowns);
         free(tallies);
     }
@@ -239,12 +232,10 @@ static struct fc_dsp_tally *find_feed(struct filter *filter, const struct fc_has
 {
     size_t at = fc_lower_bound(i, filter->count,
                                fc_hash_cmp(&filter->feeds[i].participant, participant) < 0);
-    if (at < filter->count && fc_hash_eq(&filter->feeds[at].participant, participant)) {
+    if (at < filter->count && fc_hash_eq(&filter->feeds[at].participant, participant))
         return &filter->feeds[at];
-    }
-    if (!fc_list_room(filter->feeds, filter->count, filter->cap)) {
+    if (!fc_list_room(filter->feeds, filter->count, filter->cap))
         return NULL;
-    }
     struct fc_dsp_tally *tally = &filter->feeds[at];
     memmove(tally + 1, tally, (filter->count++ - at) * sizeof *tally);
     *tally = (struct fc_dsp_tally){.participant = *participant};
@@ -259,9 +250,8 @@ enum fc_err fc_dsp_tallies_open(struct fc_dsp_tallies *tallies, struct fc_replic
     enum fc_err err = tally ? fc_feed_stamp_read(replica, fc_buf_span(&tallies->takedowns),
                                                  &feed->participant, &now)
                             : FC_E_NOMEM;
-    if (err != FC_OK || (tally->buckets && fc_feed_stamp_eq(&tally->stamp, &now))) {
+    if (err != FC_OK || (tally->buckets && fc_feed_stamp_eq(&tally->stamp, &now)))
         return err;
-    }
     bool fits = tally->buckets &&
                 feed->entries <= (uint64_t)GROWTH * BUCKET_ENTRIES * fc_dsp_tally_size(tally);
     err = fits ? follow(tally, replica, &now) : FC_E_BOUND;

@@ -45,9 +45,8 @@ static bool read_hash(struct fc_http_call *call, const char *name, struct fc_has
 {
     struct fc_span text = fc_http_param(call, name);
     char digits[65] = "";
-    if (text.len == 64) {
+    if (text.len == 64)
         memcpy(digits, text.data, 64);
-    }
     return fc_unhex(digits, hash->b, 32) == FC_OK;
 }
 
@@ -70,16 +69,12 @@ static bool redirect_to_offer(struct fc_http_call *call, struct shown *shown)
 {
     struct fc_hash key_hash;
     char path[FC_API_PAGE_PATH_BYTES];
-    if (fc_restricted_kind(shown->entry.key) != FC_RESTRICTED_OFFER) {
+    if (fc_restricted_kind(shown->entry.key) != FC_RESTRICTED_OFFER)
         return false;
-    }
-    if (!fc_http_readable(call, &shown->readable)) {
+    if (!fc_http_readable(call, &shown->readable))
         return true;
-    }
-    if (!fc_readable_decrypted(&shown->readable, &shown->participant, &shown->key_hash,
-                               &key_hash)) {
+    if (!fc_readable_decrypted(&shown->readable, &shown->participant, &shown->key_hash, &key_hash))
         return false;
-    }
     fc_http_set(call, "Location", fc_api_page_path(&shown->participant, &key_hash, path));
     fc_http_reply_empty(call, 303);
     return true;
@@ -89,9 +84,8 @@ static void read_about(struct shown *shown)
 {
     if (fc_replica_content(shown->from, &shown->participant, &shown->key_hash, &shown->content) ==
         FC_OK) {
-        if (fc_document_describe(fc_buf_span(&shown->content), &shown->document, NULL) != FC_OK) {
+        if (fc_document_describe(fc_buf_span(&shown->content), &shown->document, NULL) != FC_OK)
             shown->document = (struct fc_document){0};
-        }
     }
 }
 
@@ -103,17 +97,14 @@ static struct fc_span provider_of(struct shown *shown)
     fc_query_init(&query);
     fc_hex(shown->key_hash.b, 32, digits);
     enum fc_err err = fc_query_clause(&query, false);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL, fc_span_str(digits));
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_readable_search(&shown->readable, &query, &shown->result);
-    }
     for (uint32_t i = 0; err == FC_OK && i < shown->result->hit_count; i++) {
         const struct fc_query_hit *hit = &shown->result->hits[i];
-        if (fc_hash_eq(&hit->participant, &shown->participant)) {
+        if (fc_hash_eq(&hit->participant, &shown->participant))
             return hit->provider;
-        }
     }
     return fc_span(NULL, 0);
 }
@@ -213,21 +204,18 @@ static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_sp
     struct fc_files_feed feed = {shown->from, &shown->participant};
     bool dataset = about->kind && strcmp(about->kind, "dataset") == 0;
     fc_markup(&page->main, NULL, "<div class=\"split\"><div class=\"stack loose\">\n");
-    if (text.text) {
+    if (text.text)
         put_paragraphs(&page->main, text.text, text.language);
-    }
-    if (!dataset) {
+    if (!dataset)
         fc_page_key_facts(page, about);
-    }
     fc_page_file_list(page, (struct fc_files){.key = shown->entry.key,
                                               .content = fc_buf_span(&shown->content),
                                               .about = about,
                                               .read = fc_files_read_stored,
                                               .ctx = &feed});
     fc_markup(&page->main, NULL, "</div><div class=\"beside stack loose\">\n");
-    if (dataset) {
+    if (dataset)
         fc_page_key_facts(page, about);
-    }
     put_negotiation(shown);
     fc_markup(&page->main, NULL, "</div><div class=\"stack loose\">\n");
     fc_page_facts(page, about, provider);
@@ -260,15 +248,13 @@ static void put_entry(struct shown *shown, bool hidden)
               TEXT(page->title), page->root, id, TEXT(shown->member),
               TEXT(fc_name_of_country(page->words, shown->country)));
     put_state(shown, hidden);
-    if (shown->from == shown->readable.replica) {
+    if (shown->from == shown->readable.replica)
         fc_page_entry_verdict(page, shown->from, &shown->participant, &shown->key_hash);
-    } else {
+    else
         put_restricted(shown);
-    }
     fc_buf_append(&page->path, path, strlen(path));
-    if (text.text) {
+    if (text.text)
         fc_buf_append(&page->about, text.text, strlen(text.text));
-    }
     if (about->kind) {
         snprintf(address, sizeof address, "%s%s", page->catalogue, path);
         const struct fc_schema_org linked = {
@@ -294,10 +280,8 @@ void fc_page_entry(struct fc_http_call *call)
     struct shown shown = {0};
     bool named = read_hash(call, "participant", &shown.participant) &&
                  read_hash(call, "key", &shown.key_hash);
-    if (named &&
-        !fc_http_readable_for(call, &shown.participant, &shown.key_hash, &shown.readable)) {
+    if (named && !fc_http_readable_for(call, &shown.participant, &shown.key_hash, &shown.readable))
         return;
-    }
     if (!named || !find(&shown)) {
         finish(&shown);
         fc_page_nowhere(call);
@@ -310,11 +294,10 @@ void fc_page_entry(struct fc_http_call *call)
     bool hidden =
         fc_replica_hidden(shown.readable.replica, &shown.participant, shown.entry.version);
     fc_page_begin(call, &shown.page);
-    if (fc_restricted_is(shown.entry.key)) {
+    if (fc_restricted_is(shown.entry.key))
         shown.page.unlisted = true;
-    } else if (!hidden) {
+    else if (!hidden)
         read_about(&shown);
-    }
     put_entry(&shown, hidden);
     fc_page_reply(&shown.page, 200);
     finish(&shown);

@@ -41,9 +41,8 @@ void fc_page_federation(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_page page;
-    if (!replica) {
+    if (!replica)
         return;
-    }
     fc_page_begin(call, &page);
     fc_page_view(&page, "/federation", "federation.title", "federation.lead");
     put_facts(&page, replica);

@@ -39,9 +39,8 @@ struct feed {
 static void finish(struct feed *feed)
 {
     struct fc_buf *texts[] = {&feed->query, &feed->title, &feed->self, &feed->next};
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         fc_buf_finish(texts[i]);
-    }
     fc_query_result_destroy(feed->result);
     free(feed->changed_ms);
 }
@@ -145,12 +144,10 @@ static void put_atom_entry(const struct feed *feed, uint32_t i, struct fc_buf *o
               "<author><name>%.*s</name></author>\n",
               id, TEXT(title_of(hit)), fc_date_text(feed->changed_ms[i], time),
               entry_url(feed, hit, url), TEXT(author_of(hit)));
-    if (hit->kind.len > 0) {
+    if (hit->kind.len > 0)
         fc_markup(out, NULL, "<category term=\"%.*s\"/>\n", TEXT(hit->kind));
-    }
-    if (hit->snippet.text.len > 0) {
+    if (hit->snippet.text.len > 0)
         fc_markup(out, NULL, "<summary>%.*s</summary>\n", TEXT(hit->snippet.text));
-    }
     fc_markup(out, NULL, "</entry>\n");
 }
 
@@ -158,9 +155,8 @@ static void put_atom(const struct feed *feed, struct fc_buf *out)
 {
     uint64_t newest_ms = 0;
     char time[FC_DATE_TEXT_BYTES];
-    for (uint32_t i = 0; i < feed->count; i++) {
+    for (uint32_t i = 0; i < feed->count; i++)
         newest_ms = feed->changed_ms[i] > newest_ms ? feed->changed_ms[i] : newest_ms;
-    }
     fc_markup(out, NULL,
               "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n"
               "<feed xmlns=\"http://www.w3.org/2005/Atom\">\n<id>%s</id>\n<title>%.*s</title>\n"
@@ -174,9 +170,8 @@ static void put_atom(const struct feed *feed, struct fc_buf *out)
         fc_markup(out, NULL, "<link rel=\"next\" type=\"application/atom+xml\" href=\"%.*s\"/>\n",
                   TEXT(feed->next));
     }
-    for (uint32_t i = 0; i < feed->count; i++) {
+    for (uint32_t i = 0; i < feed->count; i++)
         put_atom_entry(feed, i, out);
-    }
     fc_markup(out, NULL, "</feed>\n");
 }
 
@@ -218,18 +213,15 @@ static void put_json(const struct feed *feed, struct fc_buf *out)
     fc_json_span(json, "title", fc_buf_span(&feed->title));
     fc_json_span(json, "home_page_url", fc_buf_span(&page));
     fc_json_span(json, "feed_url", fc_buf_span(&feed->self));
-    if (feed->next.len > 0) {
+    if (feed->next.len > 0)
         fc_json_span(json, "next_url", fc_buf_span(&feed->next));
-    }
     fc_json_array(json, "items");
-    for (uint32_t i = 0; i < feed->count; i++) {
+    for (uint32_t i = 0; i < feed->count; i++)
         item_json(json, feed, i);
-    }
     fc_json_end(json);
     fc_json_end(json);
-    if (fc_json_write(json, out) != FC_OK) {
+    if (fc_json_write(json, out) != FC_OK)
         out->failed = true;
-    }
     fc_json_destroy(json);
     fc_buf_finish(&page);
 }
@@ -261,11 +253,10 @@ static void note_state(const struct feed *feed, struct fc_span body)
     char tag[33], date[FC_DATE_TEXT_BYTES];
     const char *since = fc_http_header(call, "If-Modified-Since");
     fc_hex(fc_hash("fedcat.asset.1", body).b, 16, tag);
-    if (arrived > 0 && arrived + SETTLED_MS < fc_http_now_ms(call)) {
+    if (arrived > 0 && arrived + SETTLED_MS < fc_http_now_ms(call))
         fc_http_set(call, "Last-Modified", fc_http_date(arrived, date));
-    } else {
+    else
         arrived = 0;
-    }
     fc_http_etag(call, tag);
     if (!fc_http_header(call, "If-None-Match") && since && arrived > 0 &&
         fc_http_date_read(since, &since_ms) && arrived / 1000 <= since_ms / 1000) {
@@ -322,12 +313,10 @@ static void answer(struct feed *feed, const char *media_type,
         fc_http_fail_err(feed->call, FC_E_NOMEM, NULL);
         return;
     }
-    for (uint32_t i = 0; i < feed->count; i++) {
+    for (uint32_t i = 0; i < feed->count; i++)
         feed->changed_ms[i] = changed_ms(feed, &times, &feed->result->hits[i]);
-    }
-    if (feed->result->next.len > 0) {
+    if (feed->result->next.len > 0)
         put_address(feed, &feed->next, feed->result->next);
-    }
     name_feed(feed);
     put(feed, &body);
     fc_http_set(feed->call, "Cache-Control", "no-cache");
@@ -341,9 +330,8 @@ static void give(struct fc_http_call *call, const char *path, const char *media_
     struct feed feed = {.call = call, .path = path, .limit = ITEMS_DEFAULT};
     feed.replica = fc_http_replica(call);
     fc_http_base(call, feed.base);
-    if (feed.replica && run(&feed)) {
+    if (feed.replica && run(&feed))
         answer(&feed, media_type, put);
-    }
     finish(&feed);
 }
 

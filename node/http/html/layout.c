@@ -49,9 +49,8 @@ void fc_page_finish(struct fc_page *page)
 {
     struct fc_buf *texts[] = {&page->title, &page->about, &page->path,
                               &page->feed,  &page->head,  &page->main};
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         fc_buf_finish(texts[i]);
-    }
 }
 
 /* -- the head ---------------------------------------------------------------------------------- */
@@ -129,15 +128,12 @@ static void put_head(struct fc_buf *out, const struct fc_page *page)
                   "<meta property=\"og:description\" content=\"%.*s%s\" data-here>\n",
                   TEXT(about), more, TEXT(about), more);
     }
-    if (page->unlisted) {
+    if (page->unlisted)
         fc_markup(out, NULL, "<meta name=\"robots\" content=\"noindex\" data-here>\n");
-    }
-    if (page->path.len > 0) {
+    if (page->path.len > 0)
         put_canonical(out, page);
-    }
-    if (page->path.len > 0 && page->own_words) {
+    if (page->path.len > 0 && page->own_words)
         put_languages(out, page);
-    }
     put_feeds(out, page);
     fc_buf_append(out, page->head.data, page->head.len);
 }
@@ -148,9 +144,8 @@ static void put_account_link(struct fc_buf *out, const struct fc_page *page)
 {
     const struct fc_caller *caller = fc_http_caller(page->call);
     fc_markup(out, page->words, "<li><a href=\"%s/account\">{nav.account}", page->root);
-    if (caller->session) {
+    if (caller->session)
         fc_markup(out, NULL, " <bdi class=\"user\">%s</bdi>", caller->name);
-    }
     fc_markup(out, NULL, "</a></li>\n");
 }
 
@@ -172,9 +167,8 @@ static void put_part(struct fc_buf *out, const struct fc_page *page, struct fc_s
     } else if (strcmp(name, "site_links") == 0) {
         fc_page_site_links(out, page);
     } else if (strcmp(name, "account_link") == 0) {
-        if (fc_http_offers_sign_in(page->call)) {
+        if (fc_http_offers_sign_in(page->call))
             put_account_link(out, page);
-        }
     } else if (strcmp(name, "skip_link") == 0) {
         fc_markup(out, NULL, "<a class=\"skip\" href=\"#%s\">%s</a>",
                   page->has_results ? "results" : "main",
@@ -216,8 +210,7 @@ void fc_page_reply(struct fc_page *page, unsigned status)
     fc_http_set(call, "Cache-Control", "no-cache");
     fc_http_set(call, "Vary", "Accept-Language");
     fc_hex(fc_hash("fedcat.asset.1", fc_buf_span(&body)).b, 16, tag);
-    if (status == 200) {
+    if (status == 200)
         fc_http_etag(call, tag);
-    }
     fc_http_reply(call, status, "text/html; charset=utf-8", &body);
 }

@@ -17,9 +17,8 @@ static bool read_after(const struct fc_http_call *call, struct fc_hash *after)
 {
     struct fc_span text;
     char digits[65] = "";
-    if (!fc_http_query(call, "after", &text) || text.len != 64) {
+    if (!fc_http_query(call, "after", &text) || text.len != 64)
         return false;
-    }
     memcpy(digits, text.data, 64);
     return fc_unhex(digits, after->b, 32) == FC_OK;
 }
@@ -40,9 +39,8 @@ void fc_page_participants(struct fc_http_call *call)
     struct fc_hash after;
     struct fc_participant it;
     size_t left = PAGE_PARTICIPANTS;
-    if (!replica) {
+    if (!replica)
         return;
-    }
     fc_page_begin(call, &page);
     bool resumed = read_after(call, &after);
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
@@ -57,9 +55,8 @@ void fc_page_participants(struct fc_http_call *call)
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         char id[65];
         fc_ledger_participant_at(ledger, i, &it);
-        if (resumed && fc_hash_cmp(&it.id, &after) <= 0) {
+        if (resumed && fc_hash_cmp(&it.id, &after) <= 0)
             continue;
-        }
         if (left-- == 0) {
             fc_markup(&page.main, NULL, "</ul>\n");
             put_next(&page, &after);
@@ -93,12 +90,10 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
     struct fc_document document = {0};
     struct fc_buf content = {0};
     char path[FC_API_PAGE_PATH_BYTES];
-    if (fc_replica_hidden(list->replica, list->participant, entry->version)) {
+    if (fc_replica_hidden(list->replica, list->participant, entry->version))
         return FC_OK;
-    }
-    if (list->left == 0) {
+    if (list->left == 0)
         return FC_E_AGAIN;
-    }
     list->left--;
     list->last = entry->key_hash;
     const char *label = fc_title_restricted(list->page->words, entry->key);
@@ -134,9 +129,8 @@ void fc_page_participant(struct fc_http_call *call)
     struct fc_page page;
     struct fc_hash after;
     char id[65];
-    if (!replica) {
+    if (!replica)
         return;
-    }
     if (!find(call, fc_replica_ledger(replica), &it)) {
         fc_page_nowhere(call);
         return;
@@ -152,9 +146,8 @@ void fc_page_participant(struct fc_http_call *call)
               "<h1><bdi>%.*s</bdi></h1>\n<p class=\"lead\">%.*s · %.*s</p>\n",
               TEXT(certificate->name), TEXT(fc_name_of_country(page.words, certificate->country)),
               TEXT(certificate->url));
-    if (!resumed) {
+    if (!resumed)
         fc_page_participant_violations(&page, replica, &it.id);
-    }
     fc_markup(&page.main, page.words, "<h2>{participant.entries}</h2>\n<ul class=\"lines\">\n");
     fc_markup(&page.feed, NULL, "participant=%s", id);
     page.has_feed = true;
@@ -162,12 +155,10 @@ void fc_page_participant(struct fc_http_call *call)
     size_t before = page.main.len;
     enum fc_err err =
         fc_replica_entries_listed(replica, &it.id, resumed ? &after : NULL, put_entry, &list);
-    if (page.main.len == before) {
+    if (page.main.len == before)
         fc_markup(&page.main, page.words, "<li>{participant.no_entries}</li>\n");
-    }
     fc_markup(&page.main, NULL, "</ul>\n");
-    if (err == FC_E_AGAIN) {
+    if (err == FC_E_AGAIN)
         put_next(&page, &list.last);
-    }
     fc_page_reply(&page, 200);
 }

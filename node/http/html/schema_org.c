@@ -13,42 +13,36 @@ static bool is_link(const char *text)
 
 static void put_text(struct fc_json *json, const char *name, const char *text)
 {
-    if (text && text[0]) {
+    if (text && text[0])
         fc_json_text(json, name, text);
-    }
 }
 
 static void put_link(struct fc_json *json, const char *name, const char *text)
 {
-    if (is_link(text)) {
+    if (is_link(text))
         fc_json_text(json, name, text);
-    }
 }
 
 static const char *first_link(struct fc_desc_strings texts)
 {
-    for (uint32_t i = 0; i < texts.count; i++) {
-        if (is_link(texts.items[i])) {
+    for (uint32_t i = 0; i < texts.count; i++)
+        if (is_link(texts.items[i]))
             return texts.items[i];
-        }
-    }
     return NULL;
 }
 
 /* Several values of a property are an array; one stands alone. */
 static const char *begin_values(struct fc_json *json, const char *name, size_t count)
 {
-    if (count > 1) {
+    if (count > 1)
         fc_json_array(json, name);
-    }
     return count > 1 ? NULL : name;
 }
 
 static void end_values(struct fc_json *json, size_t count)
 {
-    if (count > 1) {
+    if (count > 1)
         fc_json_end(json);
-    }
 }
 
 static void begin_thing(struct fc_json *json, const char *as, const char *type)
@@ -77,22 +71,19 @@ static void put_texts(struct fc_json *json, const char *name, struct fc_desc_tex
 
 static void put_keywords(struct fc_json *json, const char *name, struct fc_desc_texts keywords)
 {
-    if (keywords.count == 0) {
+    if (keywords.count == 0)
         return;
-    }
     fc_json_array(json, name);
-    for (uint32_t i = 0; i < keywords.count; i++) {
+    for (uint32_t i = 0; i < keywords.count; i++)
         fc_json_text(json, NULL, keywords.items[i].text);
-    }
     fc_json_end(json);
 }
 
 static void put_names(struct fc_json *json, const char *name, struct fc_desc_values values)
 {
     const char *as = begin_values(json, name, values.count);
-    for (uint32_t i = 0; i < values.count; i++) {
+    for (uint32_t i = 0; i < values.count; i++)
         fc_json_text(json, as, fc_desc_value_name(&values.items[i], NULL, NULL));
-    }
     end_values(json, values.count);
 }
 
@@ -132,9 +123,8 @@ static void put_agents(struct fc_json *json, const char *name, const char *type,
 
 static void put_provider(struct fc_json *json, const struct fc_schema_org *linked)
 {
-    if (linked->provider.len == 0) {
+    if (linked->provider.len == 0)
         return;
-    }
     begin_thing(json, "provider", "Organization");
     fc_json_span(json, "name", linked->provider);
     put_link(json, "url", linked->about->provider.iri);
@@ -210,9 +200,8 @@ static void put_download(struct fc_json *json, const char *as,
 static void put_distributions(struct fc_json *json, const struct fc_description *about)
 {
     const char *as = begin_values(json, "distribution", about->distribution_count);
-    for (uint32_t i = 0; i < about->distribution_count; i++) {
+    for (uint32_t i = 0; i < about->distribution_count; i++)
         put_download(json, as, &about->distributions[i]);
-    }
     end_values(json, about->distribution_count);
     if (about->distribution_count == 0 && first_link(about->endpoints)) {
         put_download(json, as,
@@ -225,9 +214,8 @@ static void put_distributions(struct fc_json *json, const struct fc_description 
 static struct fc_desc_values dataset_licenses(const struct fc_description *about)
 {
     bool shared = about->licenses.count == 1;
-    for (uint32_t i = 0; shared && i < about->distribution_count; i++) {
+    for (uint32_t i = 0; shared && i < about->distribution_count; i++)
         shared = about->distributions[i].licenses.count > 0;
-    }
     return shared ? about->licenses : about->own_licenses;
 }
 
@@ -244,12 +232,10 @@ static void put_dataset(struct fc_json *json, const struct fc_schema_org *linked
     put_text(json, "version", about->version);
     put_text(json, "datePublished", about->issued);
     put_text(json, "dateModified", about->modified);
-    if (!about->modified && linked->changed_ms > 0) {
+    if (!about->modified && linked->changed_ms > 0)
         fc_json_time(json, "dateModified", linked->changed_ms);
-    }
-    if (about->free != FC_DESC_UNKNOWN) {
+    if (about->free != FC_DESC_UNKNOWN)
         fc_json_bool(json, "isAccessibleForFree", about->free == FC_DESC_YES);
-    }
     put_places(json, "spatialCoverage", about);
     put_periods(json, about);
     put_distributions(json, about);
@@ -329,12 +315,10 @@ void fc_schema_org_put(const struct fc_schema_org *linked, struct fc_buf *out)
     const char *kind = linked->about->kind;
     struct fc_buf text = {0};
     size_t i = 0;
-    while (i < sizeof kinds / sizeof kinds[0] && (!kind || strcmp(kinds[i].kind, kind) != 0)) {
+    while (i < sizeof kinds / sizeof kinds[0] && (!kind || strcmp(kinds[i].kind, kind) != 0))
         i++;
-    }
-    if (i == sizeof kinds / sizeof kinds[0] || linked->about->titles.count == 0) {
+    if (i == sizeof kinds / sizeof kinds[0] || linked->about->titles.count == 0)
         return;
-    }
     struct fc_json *json = fc_json_create();
     put_entry(json, linked, i);
     if (fc_json_write(json, &text) == FC_OK) {

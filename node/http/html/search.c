@@ -24,9 +24,8 @@
 /* Lists the other publishers of the same offer, each with a link to its entry. */
 static void put_others(struct fc_page *page, const struct fc_query_hit *hit)
 {
-    if (hit->other_count == 0) {
+    if (hit->other_count == 0)
         return;
-    }
     fc_markup(&page->main, page->words, "<p class=\"small muted others\">{hit.others}: ");
     for (uint32_t i = 0; i < hit->other_count; i++) {
         const struct fc_query_origin *other = &hit->others[i];
@@ -43,25 +42,21 @@ static void put_names(struct fc_page *page, struct fc_span card, enum fc_card_fi
                       unsigned shown)
 {
     unsigned count = 0;
-    for (const char *name; count <= shown && (name = fc_card_next(&card, field));) {
-        if (!fc_files_is_link(name)) {
+    for (const char *name; count <= shown && (name = fc_card_next(&card, field));)
+        if (!fc_files_is_link(name))
             fc_markup(&page->main, NULL, "<span>%s</span> ", count++ < shown ? name : "…");
-        }
-    }
 }
 
 static void put_card_facts(struct fc_page *page, struct fc_span card)
 {
-    if (card.len == 0) {
+    if (card.len == 0)
         return;
-    }
     fc_markup(&page->main, NULL, "<p class=\"file-facts\">");
     put_names(page, card, FC_CARD_FORMAT, 5);
     put_names(page, card, FC_CARD_LICENSE, 2);
     const char *modified = fc_card_next(&card, FC_CARD_MODIFIED);
-    if (modified) {
+    if (modified)
         fc_html_updated(&(struct fc_value_writer){&page->main, page->words, NULL}, modified);
-    }
     fc_markup(&page->main, NULL, "</p>");
 }
 
@@ -128,9 +123,8 @@ static void put_themes(struct fc_page *page, const struct fc_query_facet *themes
     for (uint32_t i = 0; i < themes->value_count; i++) {
         struct fc_buf value = {0};
         snprintf(key, sizeof key, "theme.%.*s", TEXT(themes->values[i].value));
-        for (char *at = key + strlen("theme."); *at; at++) {
+        for (char *at = key + strlen("theme."); *at; at++)
             *at = (char)toupper((unsigned char)*at);
-        }
         const char *name = fc_word(page->words, key);
         fc_percent_encode(themes->values[i].value, &value);
         if (name) {
@@ -159,19 +153,16 @@ static void put_result(struct fc_page *page, const struct fc_query_result *resul
     fc_markup(
         &page->main, page->words,
         "<ol id=\"results\" tabindex=\"-1\" class=\"results\" aria-label=\"{search.results}\">\n");
-    for (uint32_t i = 0; i < result->hit_count; i++) {
+    for (uint32_t i = 0; i < result->hit_count; i++)
         put_hit(page, &result->hits[i]);
-    }
     fc_markup(&page->main, NULL, "</ol>\n");
-    if (result->hit_count == 0) {
+    if (result->hit_count == 0)
         fc_markup(&page->main, page->words, "<p>{search.none}</p>\n");
-    }
     if (result->next.len > 0) {
         struct fc_buf cursor = {0};
         struct fc_span sort;
-        if (fc_http_query(page->call, "sort", &sort) && sort.len > 0) {
+        if (fc_http_query(page->call, "sort", &sort) && sort.len > 0)
             fc_search_address_add(&cursor, "sort", sort);
-        }
         fc_search_address_add(&cursor, "cursor", result->next);
         fc_markup(&page->main, page->words,
                   "<p><a class=\"button\" rel=\"next\" href=\"%s/search?%.*s%s%.*s\">"
@@ -199,18 +190,16 @@ static void run(struct fc_page *page, const struct fc_readable *readable, struct
         query->sort = FC_QUERY_NEWEST;
         query->facets |= 1u << FC_FACET_THEME;
     }
-    if (fc_http_query(page->call, "sort", &sort)) {
+    if (fc_http_query(page->call, "sort", &sort))
         (void)fc_query_sort_find(sort, &query->sort); /* the form sends none for the default */
-    }
     enum fc_err err = fc_readable_search(readable, query, &result);
     if (err != FC_OK && !first) { /* the index was rebuilt: restart at the first page */
         query->cursor = fc_span(NULL, 0);
         err = fc_readable_search(readable, query, &result);
     }
     end_form(page, result);
-    if (err == FC_OK && page->feed.len == 0) {
+    if (err == FC_OK && page->feed.len == 0)
         put_themes(page, &result->facets[0]);
-    }
     if (err == FC_OK) {
         fc_page_verdict_note(page, result);
         put_result(page, result);
@@ -219,9 +208,8 @@ static void run(struct fc_page *page, const struct fc_readable *readable, struct
         fc_markup(&page->main, page->words,
                   "<h2>{fault.INDEX.title}</h2>\n<p>{fault.INDEX.text}</p>\n");
     }
-    if (err == FC_OK && page->feed.len > 0) {
+    if (err == FC_OK && page->feed.len > 0)
         tell_names(page, result);
-    }
     fc_query_result_destroy(result);
 }
 
@@ -231,9 +219,8 @@ void fc_page_search(struct fc_http_call *call)
     struct fc_query query;
     struct fc_span text = fc_span(NULL, 0), cursor;
     struct fc_readable readable;
-    if (!fc_http_readable(call, &readable)) {
+    if (!fc_http_readable(call, &readable))
         return;
-    }
     fc_page_begin(call, &page);
     fc_query_init(&query);
     struct fc_search_filters filters = {.from_form = true, .address = &page.feed};
@@ -241,11 +228,10 @@ void fc_page_search(struct fc_http_call *call)
     (void)fc_http_query(call, "q", &text);
     fc_buf_text(&page.path, any ? "/search?" : "/");
     fc_buf_append(&page.path, page.feed.data, page.feed.len);
-    if (text.len > 0) {
+    if (text.len > 0)
         fc_buf_append(&page.title, text.data, text.len);
-    } else {
+    else
         fc_buf_text(&page.title, fc_word(page.words, "search.title"));
-    }
     page.has_feed = good;
     page.unlisted = any || fc_http_query(call, "cursor", &cursor);
     page.own_words = !any;
@@ -257,9 +243,8 @@ void fc_page_search(struct fc_http_call *call)
         fc_markup(&page.main, page.words, "<h2>{search.unclear}</h2>\n<p lang=\"en\">%s</p>\n",
                   filters.fault);
     }
-    if (page.about.len == 0) {
+    if (page.about.len == 0)
         fc_buf_text(&page.about, fc_word(page.words, "search.lead"));
-    }
     fc_page_reply(&page, 200);
 }
 
@@ -271,9 +256,8 @@ void fc_page_provider(struct fc_http_call *call)
     struct fc_query_result *result = NULL;
     struct fc_span id = fc_span(NULL, 0);
     struct fc_readable readable;
-    if (!fc_http_readable(call, &readable)) {
+    if (!fc_http_readable(call, &readable))
         return;
-    }
     fc_page_begin(call, &page);
     fc_query_init(&query);
     speak(&query, &page);

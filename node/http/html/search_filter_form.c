@@ -27,9 +27,8 @@ static struct fc_span label_of(const struct fc_page *page, enum fc_facet facet,
              TEXT(value->value));
     const char *word =
         facet == FC_FACET_OPEN || facet == FC_FACET_CONFORMS ? fc_word(page->words, key) : NULL;
-    if (word) {
+    if (word)
         return fc_span_str(word);
-    }
     return facet == FC_FACET_PLACE ? fc_name_of_country(page->words, value->name) : value->name;
 }
 
@@ -37,9 +36,8 @@ static void put_box(struct fc_page *page, enum fc_facet facet, const struct fc_q
                     bool ticked)
 {
     char count[24] = "";
-    if (value->count > 0) {
+    if (value->count > 0)
         snprintf(count, sizeof count, "%" PRIu64, value->count);
-    }
     fc_markup(&page->main, NULL,
               "<li><label><input type=\"checkbox\" name=\"%s\" value=\"%.*s\"%s> <bdi "
               "class=\"name\">%.*s</bdi> <span class=\"number muted\">%s</span></label></li>\n",
@@ -50,21 +48,17 @@ static void put_box(struct fc_page *page, enum fc_facet facet, const struct fc_q
 static bool is_ticked(const struct fc_page *page, enum fc_facet facet, struct fc_span value)
 {
     struct fc_span other;
-    for (size_t i = 0; fc_http_query_at(page->call, fc_facet_name(facet), i, &other); i++) {
-        if (fc_span_eq(value, other)) {
+    for (size_t i = 0; fc_http_query_at(page->call, fc_facet_name(facet), i, &other); i++)
+        if (fc_span_eq(value, other))
             return true;
-        }
-    }
     return false;
 }
 
 static bool is_listed(const struct fc_query_facet *counts, struct fc_span value)
 {
-    for (uint32_t i = 0; i < counts->value_count; i++) {
-        if (fc_span_eq(counts->values[i].value, value)) {
+    for (uint32_t i = 0; i < counts->value_count; i++)
+        if (fc_span_eq(counts->values[i].value, value))
             return true;
-        }
-    }
     return false;
 }
 
@@ -72,9 +66,8 @@ static bool is_listed(const struct fc_query_facet *counts, struct fc_span value)
 static bool is_numbered(struct fc_span place)
 {
     size_t len = place.len;
-    while (len > 0 && place.data[len - 1] >= '0' && place.data[len - 1] <= '9') {
+    while (len > 0 && place.data[len - 1] >= '0' && place.data[len - 1] <= '9')
         len--;
-    }
     return len > 0 && len < place.len && place.data[len - 1] == '/';
 }
 
@@ -83,18 +76,15 @@ static void put_boxes(struct fc_page *page, const struct fc_query_facet *counts)
 {
     struct fc_span value;
     fc_markup(&page->main, NULL, "<ul>\n");
-    for (size_t i = 0; fc_http_query_at(page->call, fc_facet_name(counts->facet), i, &value); i++) {
-        if (value.len > 0 && !is_listed(counts, value)) {
+    for (size_t i = 0; fc_http_query_at(page->call, fc_facet_name(counts->facet), i, &value); i++)
+        if (value.len > 0 && !is_listed(counts, value))
             put_box(page, counts->facet, &(struct fc_query_value){value, value, 0}, true);
-        }
-    }
     for (uint32_t i = 0; i < counts->value_count; i++) {
         const struct fc_query_value *counted = &counts->values[i];
         bool ticked = is_ticked(page, counts->facet, counted->value);
         bool is_number = counts->facet == FC_FACET_PLACE && is_numbered(counted->value);
-        if (ticked || !is_number) {
+        if (ticked || !is_number)
             put_box(page, counts->facet, counted, ticked);
-        }
     }
     fc_markup(&page->main, NULL, "</ul>");
 }
@@ -104,18 +94,15 @@ static void put_facet(struct fc_page *page, const struct fc_query_result *result
 {
     struct fc_query_facet counts = {.facet = facet};
     char key[32];
-    for (uint32_t i = 0; result && i < result->facet_count; i++) {
+    for (uint32_t i = 0; result && i < result->facet_count; i++)
         counts = result->facets[i].facet == facet ? result->facets[i] : counts;
-    }
     bool any = counts.value_count > 0 || given(page, fc_facet_name(facet)).len > 0;
-    if (!any && facet != FC_FACET_PLACE) {
+    if (!any && facet != FC_FACET_PLACE)
         return;
-    }
     snprintf(key, sizeof key, "facet.name.%s", fc_facet_name(facet));
     fc_markup(&page->main, NULL, "<fieldset><legend>%s</legend>", fc_word(page->words, key));
-    if (any) {
+    if (any)
         put_boxes(page, &counts);
-    }
     if (facet == FC_FACET_PLACE) {
         fc_markup(&page->main, page->words,
                   "<div class=\"typed\"><input class=\"field\" name=\"place_name\" value=\"%.*s\" "

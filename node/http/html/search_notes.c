@@ -27,13 +27,11 @@ static void put_blocking(struct fc_page *page, const struct fc_readable *readabl
     unsigned tried = 0, named = 0;
     for (uint16_t i = 0; i < query->clause_count && tried < TRIED; i++) {
         const struct fc_query_clause *clause = &query->clauses[i];
-        if (clause->typed || clause->instead || clause->count == 0) {
+        if (clause->typed || clause->instead || clause->count == 0)
             continue;
-        }
         tried++;
-        if (!has_hits_without(readable, query, i)) {
+        if (!has_hits_without(readable, query, i))
             continue;
-        }
         const struct fc_query_term *term = &query->terms[clause->first];
         const char *field = fc_query_field_name(term->field);
         fc_markup(&page->main, page->words, named++ ? ", " : "<p>{search.blocking} ");
@@ -41,9 +39,8 @@ static void put_blocking(struct fc_page *page, const struct fc_readable *readabl
                   field ? field : "", field && term->len ? ":" : "", (int)term->len,
                   query->text + term->at);
     }
-    if (named > 0) {
+    if (named > 0)
         fc_markup(&page->main, NULL, "</p>\n");
-    }
 }
 
 void fc_page_search_notes(struct fc_page *page, const struct fc_readable *readable,
@@ -51,9 +48,8 @@ void fc_page_search_notes(struct fc_page *page, const struct fc_readable *readab
 {
     const char *text = fc_word(page->words, "search.truncated");
     const char *gap = text ? strstr(text, "{count}") : NULL;
-    if (result->hit_count == 0) {
+    if (result->hit_count == 0)
         put_blocking(page, readable, query);
-    }
     if (result->loose > 0) {
         char count[24];
         (void)snprintf(count, sizeof count, "%" PRIu64, result->loose);

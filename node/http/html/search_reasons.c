@@ -21,11 +21,9 @@ static struct fc_span field_label(const struct fc_page *page, const struct fc_qu
     char facet[48];
     const char *key = facet;
     snprintf(facet, sizeof facet, "facet.name.%.*s", TEXT(reason->field));
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        if (is_field(reason, keys[i][0])) {
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (is_field(reason, keys[i][0]))
             key = keys[i][1];
-        }
-    }
     const char *label = fc_word(page->words, key);
     return label ? fc_span_str(label) : reason->field;
 }
@@ -34,15 +32,12 @@ static struct fc_span field_label(const struct fc_page *page, const struct fc_qu
 static struct fc_span found_word(const struct fc_page *page, const struct fc_query_reason *reason)
 {
     char key[64];
-    if (reason->via != FC_VIA_PROPERTY || reason->word.len == 0) {
+    if (reason->via != FC_VIA_PROPERTY || reason->word.len == 0)
         return reason->word;
-    }
-    if (is_field(reason, "country") || is_field(reason, "place") || is_field(reason, "hosting")) {
+    if (is_field(reason, "country") || is_field(reason, "place") || is_field(reason, "hosting"))
         return fc_name_of_country(page->words, reason->word);
-    }
-    if (is_field(reason, "language")) {
+    if (is_field(reason, "language"))
         return fc_name_of_language(page->words, reason->word);
-    }
     snprintf(key, sizeof key, "%.*s.%.*s", TEXT(reason->field), TEXT(reason->word));
     const char *name = fc_word(page->words, key);
     return name ? fc_span_str(name) : reason->word;
@@ -59,16 +54,14 @@ static void put_reason(struct fc_page *page, const struct fc_query_reason *reaso
         fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>%s", TEXT(reason->typed),
                   found.len > 0 ? arrow : "");
     }
-    if (found.len > 0) {
+    if (found.len > 0)
         fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>", TEXT(found));
-    }
 }
 
 void fc_page_hit_reasons(struct fc_page *page, const struct fc_query_hit *hit)
 {
-    if (hit->reason_count == 0) {
+    if (hit->reason_count == 0)
         return;
-    }
     fc_markup(&page->main, page->words, "<p class=\"small muted matched\">{hit.matched}");
     for (uint32_t i = 0; i < hit->reason_count; i++) {
         fc_markup(&page->main, NULL, "%s", i > 0 ? " · " : " – ");

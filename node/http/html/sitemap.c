@@ -31,18 +31,16 @@ struct list {
 static void put_time(struct fc_buf *out, uint64_t time_ms)
 {
     char text[FC_DATE_TEXT_BYTES];
-    if (time_ms > 0) {
+    if (time_ms > 0)
         fc_markup(out, NULL, "<lastmod>%s</lastmod>", fc_date_text(time_ms, text));
-    }
 }
 
 /* The length in bits of the hash prefix that partitions a feed into lists. */
 static unsigned bits_of(uint64_t entries)
 {
     unsigned bits = 0;
-    while (bits < BITS_MAX && entries >> bits > PART_ENTRIES) {
+    while (bits < BITS_MAX && entries >> bits > PART_ENTRIES)
         bits++;
-    }
     return bits;
 }
 
@@ -56,9 +54,8 @@ static enum fc_err put_feed(void *ctx, const struct fc_feed *feed)
     fc_hex(feed->participant.b, 32, id);
     for (uint32_t part = 0; feed->entries > 0 && part < 1u << bits; part++) {
         char name[96];
-        if (list->count++ == ADDRESSES_MAX) {
+        if (list->count++ == ADDRESSES_MAX)
             return FC_E_BOUND;
-        }
         snprintf(name, sizeof name, "%s-%u-%u", id, bits, (unsigned)part);
         fc_markup(&list->body, NULL, "<sitemap><loc>%s/sitemaps/%s.xml</loc>", list->catalogue,
                   name);
@@ -82,9 +79,8 @@ static void get_index(struct fc_http_call *call)
     char base[FC_HTTP_BASE_BYTES];
     struct list list = {.call = call, .catalogue = fc_page_catalogue(call, base), .count = 1};
     struct fc_replica *replica = fc_http_replica(call);
-    if (!replica) {
+    if (!replica)
         return;
-    }
     fc_markup(&list.body, NULL,
               BEGIN("sitemapindex") "<sitemap><loc>%s/sitemaps/pages.xml</loc></sitemap>\n",
               list.catalogue);
@@ -118,16 +114,14 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
 {
     struct list *list = ctx;
     char path[FC_API_PAGE_PATH_BYTES];
-    if (list->bits > 0 && fc_get_be32(entry->key_hash.b) >> (32 - list->bits) != list->part) {
+    if (list->bits > 0 && fc_get_be32(entry->key_hash.b) >> (32 - list->bits) != list->part)
         return FC_E_BOUND;
-    }
     if (entry->status != FC_STATUS_ACTIVE || entry->state != FC_CONTENT_PRESENT ||
         fc_replica_hidden(list->replica, &list->participant, entry->version)) {
         return FC_OK;
     }
-    if (list->count++ == ADDRESSES_MAX) {
+    if (list->count++ == ADDRESSES_MAX)
         return FC_E_BOUND;
-    }
     fc_markup(&list->body, NULL, "<url><loc>%s%s</loc>", list->catalogue,
               fc_api_page_path(&list->participant, &entry->key_hash, path));
     put_time(&list->body,
@@ -142,9 +136,8 @@ static bool read_name(struct fc_span name, struct list *list)
     char text[96] = "", ending[5] = "";
     unsigned part;
     int end = 0;
-    if (name.len < 72 || name.len >= sizeof text) {
+    if (name.len < 72 || name.len >= sizeof text)
         return false;
-    }
     memcpy(text, name.data, name.len);
     if (sscanf(text + 64, "-%2u-%8u%4s%n", &list->bits, &part, ending, &end) != 3 ||
         text[64 + end] != 0 || strcmp(ending, ".xml") != 0 || list->bits > BITS_MAX ||
@@ -166,13 +159,11 @@ static void get_entries(struct fc_http_call *call)
         return;
     }
     list.replica = fc_http_replica(call);
-    if (!list.replica) {
+    if (!list.replica)
         return;
-    }
     memset(after.b, 0xff, sizeof after.b);
-    if (list.part > 0) {
+    if (list.part > 0)
         fc_put_be32(after.b, (list.part << (32 - list.bits)) - 1);
-    }
     fc_hex(list.participant.b, 32, id);
     fc_markup(&list.body, NULL, BEGIN("urlset") "<url><loc>%s/participants/%s</loc></url>\n",
               list.catalogue, id);

@@ -10,12 +10,10 @@ struct fc_span fc_title_host(struct fc_span id)
     static const char *const schemes[] = {"https://", "http://", "did:web:"};
     for (size_t i = 0; i < sizeof schemes / sizeof schemes[0]; i++) {
         size_t skip = strlen(schemes[i]), end = skip;
-        if (id.len <= skip || memcmp(id.data, schemes[i], skip) != 0) {
+        if (id.len <= skip || memcmp(id.data, schemes[i], skip) != 0)
             continue;
-        }
-        while (end < id.len && !strchr("/:#?", id.data[end])) {
+        while (end < id.len && !strchr("/:#?", id.data[end]))
             end++;
-        }
         return end > skip ? fc_span(id.data + skip, end - skip) : id;
     }
     return id;
@@ -36,9 +34,8 @@ void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct
     char key[64];
     snprintf(key, sizeof key, "kind.%.*s", (int)title->kind.len,
              title->kind.len ? (const char *)title->kind.data : "");
-    for (char *at = key; *at; at++) {
+    for (char *at = key; *at; at++)
         *at = (char)(*at == ' ' ? '_' : *at);
-    }
     const char *kind = fc_word(words, key);
     const char *label = fc_title_restricted(words, title->key);
     if (label) {

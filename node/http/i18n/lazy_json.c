@@ -9,9 +9,8 @@ const struct fc_json_value *fc_lazy_json_get(struct fc_lazy_json *file)
     if (!file->value) {
         struct fc_json_value *parsed;
         pthread_mutex_lock(&parsing);
-        if (!file->value && fc_json_parse(file->bytes, &parsed, NULL) == FC_OK) {
+        if (!file->value && fc_json_parse(file->bytes, &parsed, NULL) == FC_OK)
             file->value = parsed;
-        }
         pthread_mutex_unlock(&parsing);
     }
     return file->value;

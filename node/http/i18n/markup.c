@@ -11,12 +11,10 @@
 static size_t left_out(struct fc_span rest)
 {
     const uint8_t *at = rest.data;
-    if (at[0] < ' ') {
+    if (at[0] < ' ')
         return at[0] == '\n' || at[0] == '\t' ? 0 : 1;
-    }
-    if (rest.len < 3) {
+    if (rest.len < 3)
         return 0;
-    }
     bool turns = at[0] == 0xe2 && ((at[1] == 0x80 && at[2] >= 0xaa && at[2] <= 0xae) ||
                                    (at[1] == 0x81 && at[2] >= 0xa6 && at[2] <= 0xa9));
     return turns || (at[0] == 0xef && at[1] == 0xbf && at[2] >= 0xbe) ? 3 : 0;
@@ -50,15 +48,13 @@ void fc_markup_text(struct fc_buf *out, struct fc_span text)
             continue;
         }
         fc_buf_append(out, text.data + from, i - from);
-        if (escape) {
+        if (escape)
             fc_buf_append(out, escape, strlen(escape));
-        }
         i += skip;
         from = i;
     }
-    if (text.len > from) {
+    if (text.len > from)
         fc_buf_append(out, text.data + from, text.len - from);
-    }
 }
 
 /* Expands the "{key}" at `at` and returns the position after it. */
@@ -99,23 +95,19 @@ void fc_markup(struct fc_buf *out, const struct fc_words *words, const char *for
 
 void fc_markup_language(struct fc_buf *out, const char *language)
 {
-    if (language && language[0]) {
+    if (language && language[0])
         fc_markup(out, NULL, " lang=\"%s\"", language);
-    }
 }
 
 struct fc_span fc_text_begin(struct fc_span text, size_t bytes, bool *cut)
 {
     *cut = text.len > bytes;
-    if (!*cut) {
+    if (!*cut)
         return text;
-    }
     size_t end = bytes;
-    while (end > bytes / 2 && text.data[end] != ' ' && text.data[end] != '\n') {
+    while (end > bytes / 2 && text.data[end] != ' ' && text.data[end] != '\n')
         end--;
-    }
-    if (end == bytes / 2) { /* one long word, or a script without spaces */
+    if (end == bytes / 2) /* one long word, or a script without spaces */
         end = fc_utf8_fit(text, bytes);
-    }
     return fc_span(text.data, end);
 }

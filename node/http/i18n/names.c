@@ -38,20 +38,17 @@ static void read_all(void)
 static const struct fc_json_value *names_in(const struct fc_words *words)
 {
     pthread_once(&once, read_all);
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(all[i].language, fc_words_language(words)) == 0) {
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(all[i].language, fc_words_language(words)) == 0)
             return fc_lazy_json_get(&all[i].names);
-        }
-    }
     return NULL;
 }
 
 static struct fc_span name_of(const struct fc_words *words, const char *kind, struct fc_span code)
 {
     char key[4] = "";
-    if (code.len != 2) {
+    if (code.len != 2)
         return code;
-    }
     memcpy(key, code.data, 2);
     const char *name = fc_json_get_text(fc_json_get(names_in(words), kind), key);
     return name ? fc_span_str(name) : code;
@@ -91,9 +88,8 @@ void fc_name_day(const struct fc_words *words, struct fc_span time, struct fc_bu
         size_t plain = strcspn(form, "{");
         fc_buf_append(out, form, plain);
         form += plain;
-        if (*form == '\0') {
+        if (*form == '\0')
             break;
-        }
         snprintf(part, sizeof part, "%u", form[1] == 'd' ? date.day : date.year);
         const char *text = form[1] == 'm' && name ? name : part;
         fc_buf_append(out, text, strlen(text));
@@ -109,9 +105,8 @@ static void write_amount(double amount, char out[48])
     bool whole = amount == (double)(uint64_t)amount;
     int len = snprintf(out, 48, "%.*f", whole ? 0 : amount < 1 ? 4 : 2, amount);
     const char *point = strchr(out, '.');
-    while (point && out + len - point > 3 && out[len - 1] == '0') {
+    while (point && out + len - point > 3 && out[len - 1] == '0')
         out[--len] = '\0';
-    }
 }
 
 static void put_amount(const struct fc_json_value *money, double amount, struct fc_buf *out)
@@ -129,9 +124,8 @@ static void put_amount(const struct fc_json_value *money, double amount, struct 
             fc_buf_append(out, decimal, strlen(decimal));
             continue;
         }
-        if (parted && at > text && at < text + digits && left % 3 == 0) {
+        if (parted && at > text && at < text + digits && left % 3 == 0)
             fc_buf_append(out, group, strlen(group));
-        }
         fc_buf_append(out, at, 1);
     }
 }

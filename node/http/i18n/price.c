@@ -22,11 +22,9 @@ static const char *message_of(const char *unit)
 {
     char wanted[32];
     snprintf(wanted, sizeof wanted, "|%s|", unit);
-    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
-        if (strlen(unit) < sizeof wanted - 2 && strcasestr(units[i].units, wanted)) {
+    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
+        if (strlen(unit) < sizeof wanted - 2 && strcasestr(units[i].units, wanted))
             return units[i].message;
-        }
-    }
     return "price.per.other";
 }
 
@@ -35,12 +33,10 @@ static bool read_amount(const char *text, double *amount)
 {
     char number[16];
     size_t whole = strspn(text, "0123456789"), rest = whole;
-    if (whole > 0 && (text[whole] == '.' || text[whole] == ',')) {
+    if (whole > 0 && (text[whole] == '.' || text[whole] == ','))
         rest += 1 + strspn(text + whole + 1, "0123456789");
-    }
-    if (whole == 0 || text[rest] != '\0' || rest == whole + 1 || rest >= sizeof number) {
+    if (whole == 0 || text[rest] != '\0' || rest == whole + 1 || rest >= sizeof number)
         return false;
-    }
     memcpy(number, text, rest + 1);
     number[whole] = (char)(number[whole] == ',' ? '.' : number[whole]);
     *amount = strtod(number, NULL);
@@ -54,11 +50,10 @@ static void put_form(struct fc_buf *out, const char *form, struct fc_span price,
         size_t plain = strcspn(form, "{");
         fc_markup(out, NULL, "%.*s", (int)plain, form);
         form += plain;
-        if (strncmp(form, "{price}", 7) == 0) {
+        if (strncmp(form, "{price}", 7) == 0)
             fc_markup(out, NULL, "%.*s", (int)price.len, (const char *)price.data);
-        } else if (*form) {
+        else if (*form)
             fc_markup(out, NULL, "%s", unit);
-        }
         form += strcspn(form, "}") + (*form != '\0');
     }
 }
@@ -69,19 +64,16 @@ void fc_page_price(const struct fc_desc_price *of, const struct fc_words *words,
     const char *unit = of->unit;
     struct fc_buf sum = {0};
     double amount = -1;
-    if (!price) {
+    if (!price)
         return;
-    }
-    if (read_amount(price, &amount)) {
+    if (read_amount(price, &amount))
         fc_name_sum(words, amount, of->currency, &sum);
-    } else {
+    else
         fc_buf_append(&sum, price, strlen(price));
-    }
-    if (amount == 0) {
+    if (amount == 0)
         form = fc_word(words, "price.free");
-    } else if (unit) {
+    else if (unit)
         form = fc_word(words, message_of(unit));
-    }
     put_form(out, form ? form : "{price}", fc_buf_span(&sum), unit ? unit : "");
     fc_buf_finish(&sum);
 }

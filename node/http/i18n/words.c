@@ -56,11 +56,9 @@ static const struct fc_words *find(struct fc_span tag)
 {
     const struct fc_words *words;
     bool whole = tag.len == 2 || (tag.len > 2 && tag.data[2] == '-');
-    for (size_t i = 0; whole && (words = fc_words_at(i)); i++) {
-        if (strncasecmp(words->language, (const char *)tag.data, 2) == 0) {
+    for (size_t i = 0; whole && (words = fc_words_at(i)); i++)
+        if (strncasecmp(words->language, (const char *)tag.data, 2) == 0)
             return words;
-        }
-    }
     return NULL;
 }
 
@@ -79,9 +77,8 @@ const struct fc_words *fc_words_choose(struct fc_span asked, const char *accept_
 {
     const struct fc_words *best = find(asked);
     unsigned best_weight = 0, weight;
-    if (best) {
+    if (best)
         return best;
-    }
     for (const char *rest = accept_language; rest && *rest;) {
         const struct fc_words *words = find(next_wanted(&rest, &weight));
         if (words && weight > best_weight) {

@@ -42,9 +42,8 @@ static enum fc_err open_index(struct finding *finding)
     if (finding->participant) {
         fc_hex(finding->participant->b, sizeof finding->participant->b, id);
         err = fc_query_clause(query, false);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_query_term(query, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL, fc_span_str(id));
-        }
     }
     return err == FC_OK ? fc_query_matches_open(finding->replica, query, &finding->matches) : err;
 }
@@ -78,9 +77,8 @@ static enum fc_err check(struct finding *finding, size_t which, const struct fc_
         err = fc_replica_content(finding->replica, &at->participant, &at->key_hash,
                                  &finding->content);
     }
-    if (err == FC_OK && has_identifier(finding, which, entry.key)) {
+    if (err == FC_OK && has_identifier(finding, which, entry.key))
         return finding->each(finding->ctx, &at->participant, &entry);
-    }
     bool no_content = err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT;
     return no_content ? FC_OK : err;
 }
@@ -93,9 +91,8 @@ static enum fc_err report(struct finding *finding, size_t which, const struct fc
     struct fc_query_document *page = calloc(count + 1, sizeof *page);
     enum fc_err err =
         page ? fc_key_order_page(&finding->matches, docs, order, 0, count, page) : FC_E_NOMEM;
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
+    for (size_t i = 0; i < count && err == FC_OK; i++)
         err = check(finding, which, &page[i]);
-    }
     free(page);
     return err;
 }
@@ -130,12 +127,10 @@ enum fc_err fc_asset_index_hashes(struct fc_replica *replica, const struct fc_ha
     struct finding finding = {
         .replica = replica, .participant = participant, .sha256 = sha256, .each = each, .ctx = ctx};
     uint32_t *values = calloc(count + 1, sizeof *values);
-    if (!values) {
+    if (!values)
         return FC_E_NOMEM;
-    }
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         values[i] = fc_column_of_sha256(&sha256[i]);
-    }
     enum fc_err err = find(&finding, FC_COLUMN_SHA256, values, count);
     free(values);
     return err;

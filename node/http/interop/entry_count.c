@@ -76,7 +76,7 @@ enum fc_err fc_entry_count_whole(struct fc_replica *replica, unsigned statuses, 
     uint8_t *names = withheld.names.data;
     if (err == FC_OK && names)
         qsort(names, withheld.names.len / NAME_BYTES, NAME_BYTES, compare_names);
-    for (size_t at = 0; err == FC_OK && names && at<withheld.names.len && * count> 0;
+    for (size_t at = 0; err == FC_OK && names && at < withheld.names.len && *count > 0;
          at += NAME_BYTES)
         *count -= at == 0 || compare_names(names + at - NAME_BYTES, names + at) != 0;
     fc_buf_finish(&withheld.names);

@@ -56,9 +56,8 @@ void fc_interop_destroy(struct fc_interop *interop)
         fc_name_index_destroy(interop->policies);
         pthread_mutex_destroy(&interop->mutex);
         fc_buf_finish(&interop->policy);
-        for (size_t i = 0; i < FC_INTEROP_FILTERS_KEPT; i++) {
+        for (size_t i = 0; i < FC_INTEROP_FILTERS_KEPT; i++)
             fc_buf_finish(&interop->filters[i].text);
-        }
         free(interop->contexts);
         free(interop);
     }
@@ -124,21 +123,17 @@ void fc_interop_remember(struct fc_interop *interop, const struct fc_hash *query
 {
     pthread_mutex_lock(&interop->mutex);
     size_t at = interop->place_next;
-    for (size_t i = 0; i < interop->place_count; i++) {
-        if (interop->places[i].offset == offset && fc_hash_eq(&interop->places[i].query, query)) {
+    for (size_t i = 0; i < interop->place_count; i++)
+        if (interop->places[i].offset == offset && fc_hash_eq(&interop->places[i].query, query))
             at = i;
-        }
-    }
     interop->places[at].query = *query;
     interop->places[at].offset = offset;
     interop->places[at].place = *place;
     interop->places[at].resume_until_ms = now_ms + FC_INTEROP_RESUME_MS;
-    if (at == interop->place_next) {
+    if (at == interop->place_next)
         interop->place_next = (at + 1) % FC_INTEROP_PLACES_MAX;
-    }
-    if (at == interop->place_count) {
+    if (at == interop->place_count)
         interop->place_count++;
-    }
     pthread_mutex_unlock(&interop->mutex);
 }
 
@@ -183,9 +178,8 @@ static struct kept_filter *filter_place(struct fc_interop *interop, const struct
     struct kept_filter *oldest = interop->filters;
     for (size_t i = 0; i < FC_INTEROP_FILTERS_KEPT; i++) {
         struct kept_filter *one = &interop->filters[i];
-        if (one->turn > 0 && fc_hash_eq(&one->hash, hash)) {
+        if (one->turn > 0 && fc_hash_eq(&one->hash, hash))
             return one;
-        }
         oldest = one->turn < oldest->turn ? one : oldest;
     }
     return oldest;
@@ -209,9 +203,8 @@ enum fc_err fc_interop_filter(struct fc_interop *interop, const struct fc_hash *
     pthread_mutex_lock(&interop->mutex);
     const struct kept_filter *place = filter_place(interop, hash);
     bool found = place->turn > 0 && fc_hash_eq(&place->hash, hash);
-    if (found) {
+    if (found)
         fc_buf_append(out, place->text.data, place->text.len);
-    }
     pthread_mutex_unlock(&interop->mutex);
     return found ? fc_buf_check(out) : FC_E_MISSING;
 }

@@ -14,18 +14,14 @@ static enum fc_err read_named(struct fc_http_call *call, const struct fc_caller 
     for (size_t i = 0; fc_http_query_at(call, "participant", i, &text); i++) {
         struct fc_hash id;
         char digits[65] = "";
-        if (text.len == 64) {
+        if (text.len == 64)
             memcpy(digits, text.data, 64);
-        }
-        if (text.len != 64 || fc_unhex(digits, id.b, 32) != FC_OK) {
+        if (text.len != 64 || fc_unhex(digits, id.b, 32) != FC_OK)
             return FC_E_ARG;
-        }
-        if (!fc_caller_publishes(caller, &id)) {
+        if (!fc_caller_publishes(caller, &id))
             return FC_E_PERMISSION;
-        }
-        if (!*named) {
+        if (!*named)
             *participant = id;
-        }
         *named = true;
     }
     return FC_OK;
@@ -37,20 +33,16 @@ enum fc_err fc_interop_caller(struct fc_http_call *call, struct fc_replica *repl
     const struct fc_caller *caller = fc_http_caller(call);
     struct fc_participant self;
     bool named = false;
-    if (!caller->any_participant && caller->participant_count == 0) {
+    if (!caller->any_participant && caller->participant_count == 0)
         return FC_E_DENIED;
-    }
     *participant = caller->participants[0];
     enum fc_err err = read_named(call, caller, participant, &named);
-    if (err != FC_OK || named) {
+    if (err != FC_OK || named)
         return err;
-    }
-    if (!caller->any_participant) {
+    if (!caller->any_participant)
         return caller->participant_count == 1 ? FC_OK : FC_E_ARG;
-    }
-    if (!fc_interop_operator(fc_http_interop(call), fc_replica_ledger(replica), &self)) {
+    if (!fc_interop_operator(fc_http_interop(call), fc_replica_ledger(replica), &self))
         return FC_E_DENIED;
-    }
     *participant = self.id;
     return FC_OK;
 }

@@ -81,28 +81,24 @@ static uint32_t hash_of(const struct fc_name_index *index, uint64_t name)
 static uint32_t newest_row(const struct fc_name_index *index, uint64_t name)
 {
     struct fc_hash_probe probe = fc_hash_table_probe(&index->newest, hash_of(index, name));
-    while (fc_hash_probe_next(&probe)) {
-        if (index->rows[probe.value].name == name) {
+    while (fc_hash_probe_next(&probe))
+        if (index->rows[probe.value].name == name)
             return probe.value + 1;
-        }
-    }
     return 0;
 }
 
 enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t name,
                               const struct fc_hash *key_hash)
 {
-    if (index->count == FC_NAMES_MAX) {
+    if (index->count == FC_NAMES_MAX)
         return FC_OK;
-    }
     if (!fc_list_room(index->rows, index->count, index->cap) ||
         fc_hash_table_reserve(&index->newest, 1) != FC_OK) {
         return FC_E_NOMEM;
     }
     uint32_t hash = hash_of(index, name), previous = newest_row(index, name);
-    if (previous > 0) {
+    if (previous > 0)
         fc_hash_table_remove(&index->newest, hash, previous - 1);
-    }
     index->rows[index->count] = (struct row){.name = name,
                                              .key = fc_get_be64(key_hash->b),
                                              .feed = (uint32_t)index->feed,
@@ -154,12 +150,10 @@ static enum fc_err find_feed(struct fc_name_index *index, const struct fc_hash *
             return FC_OK;
         }
     }
-    if (index->feed_count == FEEDS_MAX) {
+    if (index->feed_count == FEEDS_MAX)
         return FC_E_BOUND;
-    }
-    if (!fc_list_room(index->feeds, index->feed_count, index->feed_cap)) {
+    if (!fc_list_room(index->feeds, index->feed_count, index->feed_cap))
         return FC_E_NOMEM;
-    }
     index->feed = index->feed_count++;
     index->feeds[index->feed] = (struct progress){.participant = *participant};
     return FC_OK;
@@ -169,18 +163,16 @@ static enum fc_err update_feed(void *ctx, const struct fc_feed *feed)
 {
     struct fc_name_index *index = ctx;
     enum fc_err err = find_feed(index, &feed->participant);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err == FC_E_BOUND ? FC_OK : err;
-    }
     struct progress *progress = &index->feeds[index->feed];
     index->entries += feed->entries;
     if (feed->version < progress->through || feed->missing < progress->missing) {
         /* The feed went back, or skipped contents have arrived: index it again from the start. */
         *progress = (struct progress){.participant = feed->participant};
     }
-    if (feed->version == progress->through && feed->missing == progress->missing) {
+    if (feed->version == progress->through && feed->missing == progress->missing)
         return FC_OK;
-    }
     err = fc_replica_since(index->replica, &feed->participant, progress->version,
                            &progress->key_hash, read_entry, index);
     if (err == FC_OK) {
@@ -234,11 +226,10 @@ bool fc_name_index_next(struct fc_name_index *index, uint64_t name, uint32_t *at
 {
     pthread_mutex_lock(&index->mutex);
     uint32_t next = 0;
-    if (*at == 0) {
+    if (*at == 0)
         next = newest_row(index, name);
-    } else if (*at <= index->count && index->rows[*at - 1].name == name) {
+    else if (*at <= index->count && index->rows[*at - 1].name == name)
         next = index->rows[*at - 1].next;
-    }
     if (next > 0) {
         const struct row *row = &index->rows[next - 1];
         *out = (struct fc_named){index->feeds[row->feed].participant, row->key};

@@ -17,12 +17,10 @@ static enum fc_err find_mark(struct fc_replica *replica, const struct fc_query_d
     struct fc_news news;
     enum fc_err err =
         fc_replica_entry(replica, &document->participant, &document->key_hash, &row, &entry);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_news_arrival(replica, &document->participant, entry.version, &news);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         *mark = (struct fc_news_mark){news.index, entry.version, document->key_hash};
-    }
     fc_buf_finish(&row);
     return err;
 }
@@ -38,18 +36,16 @@ static enum fc_err open_matches(struct fc_replica *replica, struct fc_span type,
                    : fc_ces_type_find(type, &kind) && kind ? 1
                                                            : sizeof typed / sizeof *typed;
     fc_query_init(query);
-    if (type.len == 0) {
+    if (type.len == 0)
         return fc_query_matches_open(replica, query, matches);
-    }
     enum fc_err err = count > 0 ? fc_query_clause(query, !kind) : FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         err = fc_query_term(query, FC_QUERY_KIND, FC_QUERY_EQUAL,
                             fc_span_str(kind ? kind : typed[i]));
     }
     err = err == FC_OK ? fc_query_matches_open(replica, query, matches) : err;
-    if (err == FC_OK && (err = fc_identifiers_keep_gaia_x(matches, gaia_x)) != FC_OK) {
+    if (err == FC_OK && (err = fc_identifiers_keep_gaia_x(matches, gaia_x)) != FC_OK)
         fc_query_matches_close(matches);
-    }
     return err;
 }
 
@@ -62,17 +58,15 @@ static enum fc_err find_marks(struct fc_replica *replica, const struct fc_query_
     struct fc_docs *docs = NULL;
     struct fc_query_document *page = calloc(max, sizeof *page);
     enum fc_err err = page ? fc_identifiers_with_content(matches, &docs) : FC_E_NOMEM;
-    if (err == FC_OK && search->after.index > 0) {
+    if (err == FC_OK && search->after.index > 0)
         err = fc_key_order_keep_after(matches, &search->after, order.few, docs);
-    }
     if (err == FC_OK && fc_docs_count(docs) > search->skip) {
         uint64_t rest = fc_docs_count(docs) - search->skip;
         *count = rest < max ? (size_t)rest : max;
         err = fc_key_order_page(matches, docs, order, search->skip, *count, page);
     }
-    for (size_t i = 0; err == FC_OK && i < *count; i++) {
+    for (size_t i = 0; err == FC_OK && i < *count; i++)
         err = find_mark(replica, &page[i], &marks[i]);
-    }
     fc_docs_destroy(docs);
     free(page);
     return err;
@@ -94,9 +88,8 @@ enum fc_err fc_news_of_kind(struct fc_replica *replica, const struct fc_news_sea
     enum fc_err err = search->far || search->type.len > 0
                           ? open_matches(replica, search->type, &query, &matches)
                           : FC_E_BOUND;
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     err = search->far || matches.count <= RARE ? fc_replica_feeds(replica, check_feed, NULL)
                                                : FC_E_BOUND;
     err = err == FC_OK ? find_marks(replica, &matches, search, max, marks, count) : err;

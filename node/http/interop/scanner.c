@@ -30,9 +30,8 @@ struct fc_scanner {
 enum fc_err fc_scanner_create(struct fc_readers *readers, struct fc_scanner **out)
 {
     struct fc_scanner *scanner = *out = malloc(sizeof *scanner);
-    if (!scanner) {
+    if (!scanner)
         return FC_E_NOMEM;
-    }
     *scanner = (struct fc_scanner){
         .readers = readers, .mutex = PTHREAD_MUTEX_INITIALIZER, .added = PTHREAD_COND_INITIALIZER};
     return FC_OK;
@@ -40,22 +39,18 @@ enum fc_err fc_scanner_create(struct fc_readers *readers, struct fc_scanner **ou
 
 void fc_scanner_destroy(struct fc_scanner *scanner)
 {
-    if (!scanner) {
+    if (!scanner)
         return;
-    }
     pthread_mutex_lock(&scanner->mutex);
     scanner->stopping = true;
     pthread_cond_signal(&scanner->added);
     pthread_mutex_unlock(&scanner->mutex);
     fc_thread_join(&scanner->thread);
-    for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++) {
-        if (scanner->tasks[i]) {
+    for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++)
+        if (scanner->tasks[i])
             scanner->tasks[i]->destroy(scanner->tasks[i]);
-        }
-    }
-    if (scanner->cache.data) {
+    if (scanner->cache.data)
         scanner->cache.destroy(scanner->cache.data);
-    }
     fc_reader_close(scanner->reader);
     pthread_cond_destroy(&scanner->added);
     pthread_mutex_destroy(&scanner->mutex);
@@ -87,9 +82,8 @@ static enum fc_err run_slice(struct fc_scanner *scanner, struct fc_scanner_task 
         err = task->step(task, replica, &scanner->cache, fc_clock_mono_us() + SLICE_US);
         fc_reader_end(scanner->reader);
     }
-    if (err == FC_E_AGAIN) {
+    if (err == FC_E_AGAIN)
         nanosleep(&(struct timespec){.tv_nsec = REST_NS}, NULL);
-    }
     return err;
 }
 
@@ -112,9 +106,8 @@ static void *work(void *argument)
         task->err = err;
         if (err != FC_E_AGAIN) {
             *slot = NULL;
-            if (task->released) {
+            if (task->released)
                 task->destroy(task);
-            }
         }
     }
     pthread_mutex_unlock(&scanner->mutex);
@@ -135,14 +128,12 @@ static struct fc_scanner_task **make_room(struct fc_scanner *scanner)
     struct fc_scanner_task **released = NULL;
     for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++) {
         const struct fc_scanner_task *task = scanner->tasks[i];
-        if (!task) {
+        if (!task)
             return &scanner->tasks[i];
-        }
         released = task->released && task != scanner->running ? &scanner->tasks[i] : released;
     }
-    if (released) {
+    if (released)
         (*released)->destroy(*released);
-    }
     return released;
 }
 
@@ -158,9 +149,8 @@ enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *t
         pthread_cond_signal(&scanner->added);
     }
     pthread_mutex_unlock(&scanner->mutex);
-    if (!slot) {
+    if (!slot)
         task->destroy(task);
-    }
     return slot ? FC_OK : started ? FC_E_AGAIN : FC_E_NOMEM;
 }
 
@@ -174,15 +164,13 @@ enum fc_err fc_scanner_result(struct fc_scanner_task *task)
 
 void fc_scanner_release(struct fc_scanner_task *task)
 {
-    if (!task) {
+    if (!task)
         return;
-    }
     struct fc_scanner *scanner = task->scanner;
     pthread_mutex_lock(&scanner->mutex);
     task->released = true;
     bool finished = task->err != FC_E_AGAIN;
     pthread_mutex_unlock(&scanner->mutex);
-    if (finished) {
+    if (finished)
         task->destroy(task);
-    }
 }

@@ -32,14 +32,12 @@ enum fc_err fc_http_queue_create(void (*answered)(void *link), struct fc_http_qu
 {
     struct fc_http_queue *queue = calloc(1, sizeof *queue);
     *out = NULL;
-    if (!queue) {
+    if (!queue)
         return FC_E_NOMEM;
-    }
     queue->fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     if (queue->fd < 0 || pthread_mutex_init(&queue->mutex, NULL) != 0) {
-        if (queue->fd >= 0) {
+        if (queue->fd >= 0)
             close(queue->fd);
-        }
         free(queue);
         return FC_E_IO;
     }
@@ -51,9 +49,8 @@ enum fc_err fc_http_queue_create(void (*answered)(void *link), struct fc_http_qu
 
 void fc_http_queue_destroy(struct fc_http_queue *queue)
 {
-    if (!queue) {
+    if (!queue)
         return;
-    }
     assert(!queue->first && !queue->current && queue->untaken == 0);
     close(queue->fd);
     pthread_mutex_destroy(&queue->mutex);
@@ -62,9 +59,8 @@ void fc_http_queue_destroy(struct fc_http_queue *queue)
 
 static void let_go(struct fc_http_queued *item)
 {
-    if (--item->holders > 0) {
+    if (--item->holders > 0)
         return;
-    }
     fc_buf_finish(&item->request);
     fc_buf_finish(&item->response);
     free(item);
@@ -75,9 +71,8 @@ enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *reques
 {
     struct fc_http_queued *item = calloc(1, sizeof *item);
     *out = NULL;
-    if (!item) {
+    if (!item)
         return FC_E_NOMEM;
-    }
     item->deadline_us = deadline_us;
     item->link = link;
     item->holders = 2;
@@ -178,13 +173,11 @@ static bool serve_one(struct fc_http_queue *queue, void *ctx,
     pthread_mutex_lock(&queue->mutex);
     struct fc_http_queued *item = pop(queue);
     queue->current = item;
-    if (item) {
+    if (item)
         item->stage = TAKEN;
-    }
     pthread_mutex_unlock(&queue->mutex);
-    if (!item) {
+    if (!item)
         return false;
-    }
     answer(ctx, fc_buf_span(&item->request), &response);
     void *link = NULL;
     pthread_mutex_lock(&queue->mutex);
@@ -197,9 +190,8 @@ static bool serve_one(struct fc_http_queue *queue, void *ctx,
     let_go(item);
     pthread_mutex_unlock(&queue->mutex);
     fc_buf_finish(&response);
-    if (link) {
+    if (link)
         queue->answered(link);
-    }
     return true;
 }
 
@@ -210,9 +202,8 @@ bool fc_http_queue_serve(struct fc_http_queue *queue, unsigned max, void *ctx,
     unsigned served = 0;
     ssize_t got = read(queue->fd, &count, sizeof count);
     (void)got;
-    while (served < max && serve_one(queue, ctx, answer)) {
+    while (served < max && serve_one(queue, ctx, answer))
         served++;
-    }
     if (served == max) { /* there may be more: poll again */
         uint64_t one = 1;
         got = write(queue->fd, &one, sizeof one);
@@ -254,7 +245,6 @@ void fc_http_queue_close(struct fc_http_queue *queue)
     pthread_mutex_lock(&queue->mutex);
     queue->closed = true;
     pthread_mutex_unlock(&queue->mutex);
-    for (void *link = give_up_one(queue, 0, true); link; link = give_up_one(queue, 0, true)) {
+    for (void *link = give_up_one(queue, 0, true); link; link = give_up_one(queue, 0, true))
         queue->answered(link);
-    }
 }

@@ -25,23 +25,20 @@ static void link_in(struct fc_http_waiters *waiters, struct fc_http_waiter *wait
 {
     waiter->prev = NULL;
     waiter->next = waiters->first;
-    if (waiter->next) {
+    if (waiter->next)
         waiter->next->prev = waiter;
-    }
     waiters->first = waiter;
     waiters->count++;
 }
 
 static void link_out(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
 {
-    if (waiter->prev) {
+    if (waiter->prev)
         waiter->prev->next = waiter->next;
-    } else {
+    else
         waiters->first = waiter->next;
-    }
-    if (waiter->next) {
+    if (waiter->next)
         waiter->next->prev = waiter->prev;
-    }
     waiters->count--;
 }
 
@@ -70,9 +67,8 @@ static struct fc_http_waiter *take_due(struct fc_http_waiters *waiters, uint64_t
 static uint64_t next_us(const struct fc_http_waiters *waiters, uint64_t now_us)
 {
     uint64_t next = now_us + BEAT_US;
-    for (const struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next) {
+    for (const struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next)
         next = waiter->until_us < next ? waiter->until_us : next;
-    }
     return next;
 }
 
@@ -102,12 +98,10 @@ static void *run(void *arg)
         struct timespec until = {.tv_sec = (time_t)(until_us / 1000000),
                                  .tv_nsec = (long)(until_us % 1000000) * 1000};
         bool news = false;
-        for (struct fc_http_waiter *at = waiters->first; at && !news; at = at->next) {
+        for (struct fc_http_waiter *at = waiters->first; at && !news; at = at->next)
             news = is_due(waiters, at, now_us);
-        }
-        if (!news && !waiters->ended) {
+        if (!news && !waiters->ended)
             pthread_cond_timedwait(&waiters->news, &waiters->mutex, &until);
-        }
     }
     pthread_mutex_unlock(&waiters->mutex);
     return NULL;
@@ -119,9 +113,8 @@ enum fc_err fc_http_waiters_create(const struct fc_http_waiters_setup *setup,
     struct fc_http_waiters *waiters = calloc(1, sizeof *waiters);
     pthread_condattr_t attributes;
     *out = NULL;
-    if (!waiters) {
+    if (!waiters)
         return FC_E_NOMEM;
-    }
     waiters->setup = *setup;
     waiters->mark = setup->mark;
     int failed = pthread_mutex_init(&waiters->mutex, NULL) || pthread_condattr_init(&attributes) ||
@@ -141,9 +134,8 @@ enum fc_err fc_http_waiters_create(const struct fc_http_waiters_setup *setup,
 
 void fc_http_waiters_destroy(struct fc_http_waiters *waiters)
 {
-    if (!waiters) {
+    if (!waiters)
         return;
-    }
     fc_http_waiters_end(waiters);
     assert(!waiters->first);
     pthread_cond_destroy(&waiters->news);

@@ -42,10 +42,9 @@ void fc_mcp_arguments_schema(struct fc_json *json, const char *key,
         write_property(json, argument);
     fc_json_end(json);
     fc_json_array(json, "required");
-    for (const struct fc_mcp_argument *argument = table; argument->name; argument++) {
+    for (const struct fc_mcp_argument *argument = table; argument->name; argument++)
         if (argument->required)
             fc_json_text(json, NULL, argument->name);
-    }
     fc_json_end(json);
     fc_json_bool(json, "additionalProperties", false);
     fc_json_end(json);
@@ -89,10 +88,9 @@ static bool fits(const struct fc_mcp_argument *argument, const struct fc_json_va
             return text && is_choice(argument->choices, text);
         return argument->parameter ? text != NULL : fc_json_kind(value) == FC_JSON_TEXT;
     case FC_MCP_ARG_TEXTS:
-        for (size_t i = 0; i < fc_json_count(value); i++) {
+        for (size_t i = 0; i < fc_json_count(value); i++)
             if (!scalar_text(fc_json_at(value, i), number))
                 return false;
-        }
         return fc_json_kind(value) != FC_JSON_OBJECT;
     case FC_MCP_ARG_COUNT:
         count = text && !text[strspn(text, "0123456789")] ? strtoul(text, NULL, 10) : 0;

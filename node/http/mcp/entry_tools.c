@@ -12,9 +12,7 @@
 enum { MCP_FILES_MAX = 100, MCP_PROOF_BYTES_MAX = 24 * 1024 };
 
 #define KEY_ARGUMENT                                                                               \
-    {                                                                                              \
-        .name = "key", .description = "The entry's IRI: a search hit's `key`.", .required = true   \
-    }
+    {.name = "key", .description = "The entry's IRI: a search hit's `key`.", .required = true}
 
 /* -- finding the entry ------------------------------------------------------------------------- */
 

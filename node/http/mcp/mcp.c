@@ -32,10 +32,9 @@ static const char instructions[] =
 
 static bool is_supported(const char *version)
 {
-    for (size_t i = 0; version && i < VERSIONS; i++) {
+    for (size_t i = 0; version && i < VERSIONS; i++)
         if (strcmp(version, versions[i]) == 0)
             return true;
-    }
     return false;
 }
 

@@ -151,10 +151,9 @@ static const char *choose_language(const struct fc_mcp_result *result,
 static const struct fc_json_value *name_of(const struct fc_json_value *item)
 {
     static const char *const members[] = {"name", "word", "code", "iri"};
-    for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
+    for (size_t i = 0; i < sizeof members / sizeof members[0]; i++)
         if (fc_json_get_text(item, members[i]))
             return fc_json_get(item, members[i]);
-    }
     return item;
 }
 

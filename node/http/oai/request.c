@@ -221,14 +221,13 @@ static void read_verb(struct fc_pmh_request *request)
 static bool is_name(const char *text, bool levels)
 {
     size_t len = 0;
-    for (; *text; text++) {
+    for (; *text; text++)
         if (levels && *text == ':' && len > 0)
             len = 0;
         else if (fc_ascii_letter(*text) || fc_ascii_digit(*text) || strchr("-_.!~*'()", *text))
             len++;
         else
             return false;
-    }
     return len > 0;
 }
 

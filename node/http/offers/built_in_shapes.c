@@ -117,16 +117,13 @@ enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in)
         fc_buf_text(&turtle, properties[i].recommended ? line : "");
     }
     enum fc_err err = fc_buf_check(&turtle);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_rdf_create(&built_in->graph);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_rdf_read(built_in->graph, FC_RDF_TURTLE, fc_buf_span(&turtle), NULL, NULL, &fault);
-    }
     fc_buf_finish(&turtle);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     fc_rdf_sort(built_in->graph);
     return fc_shacl_compile(built_in->graph, NULL, &built_in->shapes);
 }
@@ -139,11 +136,9 @@ void fc_built_in_shapes_finish(struct fc_built_in_shapes *built_in)
 
 const char *fc_built_in_class(const char *kind)
 {
-    if (strcmp(kind, "dataset") == 0) {
+    if (strcmp(kind, "dataset") == 0)
         return "http://www.w3.org/ns/dcat#Dataset";
-    }
-    if (strcmp(kind, "data service") == 0) {
+    if (strcmp(kind, "data service") == 0)
         return "http://www.w3.org/ns/dcat#DataService";
-    }
     return strcmp(kind, "service") == 0 ? "https://schema.org/Service" : NULL;
 }

@@ -42,43 +42,36 @@ static void label_json(struct fc_json *json, const struct fc_choice_source *sour
             best_rank = rank;
         }
     }
-    if (best_rank > 0) {
+    if (best_rank > 0)
         fc_json_span(json, "label", best.text);
-    }
 }
 
 static void term_json(struct fc_json *json, const struct fc_choice_source *source,
                       const struct fc_rdf_term *term)
 {
-    if (term->kind == FC_RDF_BLANK) {
+    if (term->kind == FC_RDF_BLANK)
         return;
-    }
     fc_json_object(json, NULL);
     fc_json_span(json, "value", term->text);
-    if (term->kind == FC_RDF_LITERAL) {
+    if (term->kind == FC_RDF_LITERAL)
         fc_json_bool(json, "literal", true);
-    } else if (source->vocabulary) {
+    else if (source->vocabulary)
         label_json(json, source, fc_rdf_find(source->vocabulary, term));
-    }
-    if (term->datatype.len > 0) {
+    if (term->datatype.len > 0)
         fc_json_span(json, "datatype", term->datatype);
-    }
-    if (term->language.len > 0) {
+    if (term->language.len > 0)
         fc_json_span(json, "language", term->language);
-    }
     fc_json_end(json);
 }
 
 static bool enumerated_json(struct fc_json *json, const struct fc_choice_source *source,
                             const struct fc_shacl_field *field)
 {
-    if (!field->in && !field->has_value) {
+    if (!field->in && !field->has_value)
         return false;
-    }
     fc_json_array(json, "choices");
-    for (size_t i = 0; i < (field->in ? field->in->value_count : 1); i++) {
+    for (size_t i = 0; i < (field->in ? field->in->value_count : 1); i++)
         term_json(json, source, field->in ? &field->in->values[i] : &field->has_value->parameter);
-    }
     fc_json_end(json);
     fc_json_bool(json, "closed", field->in != NULL);
     return true;
@@ -89,20 +82,17 @@ static bool subjects_json(struct fc_json *json, const struct fc_choice_source *s
                           const char *predicate, const char *object)
 {
     const struct fc_rdf *graph = source->vocabulary;
-    if (!graph || !object) {
+    if (!graph || !object)
         return false;
-    }
     const fc_rdf_id p = fc_rdf_find_iri(graph, predicate), o = fc_rdf_find_iri(graph, object);
     size_t count = 0, found = 0;
     const struct fc_rdf_triple *triples = fc_rdf_all(graph, &count);
     for (size_t i = 0; i < count && o != FC_RDF_NONE && found <= CHOICES_LISTED; i++) {
-        if (triples[i].p != p || triples[i].o != o) {
+        if (triples[i].p != p || triples[i].o != o)
             continue;
-        }
         const struct fc_rdf_term term = fc_rdf_term(graph, triples[i].s);
-        if (found++ == 0) {
+        if (found++ == 0)
             fc_json_array(json, "choices");
-        }
         term_json(json, source, &term);
     }
     if (found > 0) {
@@ -119,15 +109,11 @@ static const char *scheme_of(const struct fc_choice_source *source,
     struct fc_shacl_field *inner = NULL;
     size_t count = 0;
     const char *scheme = NULL;
-    if (!field->node ||
-        fc_shacl_shape_fields(source->shapes, field->node, &inner, &count) != FC_OK) {
+    if (!field->node || fc_shacl_shape_fields(source->shapes, field->node, &inner, &count) != FC_OK)
         return NULL;
-    }
-    for (size_t i = 0; i < count; i++) {
-        if (inner[i].has_value && strcmp(inner[i].predicate, SKOS "inScheme") == 0) {
+    for (size_t i = 0; i < count; i++)
+        if (inner[i].has_value && strcmp(inner[i].predicate, SKOS "inScheme") == 0)
             scheme = (const char *)inner[i].has_value->parameter.text.data;
-        }
-    }
     free(inner);
     return scheme;
 }
@@ -146,9 +132,8 @@ static void themes_json(struct fc_json *json)
     const char *code, *names;
     for (size_t i = 0; fc_theme_names(i, &code, &names); i++) {
         char upper[16] = "", iri[100];
-        for (size_t k = 0; code[k] && k + 1 < sizeof upper; k++) {
+        for (size_t k = 0; code[k] && k + 1 < sizeof upper; k++)
             upper[k] = (char)toupper((unsigned char)code[k]);
-        }
         (void)snprintf(iri, sizeof iri,
                        "http://publications.europa.eu/resource/authority/data-theme/%s", upper);
         code_json(json, iri, upper, fc_theme_english(fc_span_str(code)));
@@ -172,18 +157,16 @@ static bool code_list_json(struct fc_json *json, const struct fc_shacl_field *fi
         {"http://www.w3.org/ns/dcat#theme", "theme", THEMES},
     };
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
-        if (strcmp(field->predicate, lists[i].predicate) != 0) {
+        if (strcmp(field->predicate, lists[i].predicate) != 0)
             continue;
-        }
         fc_json_text(json, "list", lists[i].name);
         fc_json_array(json, "choices");
         if (lists[i].list == THEMES) {
             themes_json(json);
         } else {
             const struct fc_code *code;
-            for (size_t at = 0; (code = fc_code_next((enum fc_code_list)lists[i].list, &at));) {
+            for (size_t at = 0; (code = fc_code_next((enum fc_code_list)lists[i].list, &at));)
                 code_json(json, code->iri, code->code, code->name);
-            }
         }
         fc_json_end(json);
         fc_json_bool(json, "closed", false);
@@ -195,12 +178,10 @@ static bool code_list_json(struct fc_json *json, const struct fc_shacl_field *fi
 bool fc_choices_json(struct fc_json *json, const struct fc_choice_source *source,
                      const struct fc_shacl_field *field)
 {
-    if (enumerated_json(json, source, field)) {
+    if (enumerated_json(json, source, field))
         return true;
-    }
-    if (field->datatype || !(field->node_kinds & FC_SHACL_KIND_IRI)) {
+    if (field->datatype || !(field->node_kinds & FC_SHACL_KIND_IRI))
         return false;
-    }
     return subjects_json(json, source, SKOS "inScheme", scheme_of(source, field)) ||
            code_list_json(json, field) ||
            subjects_json(json, source, "http://www.w3.org/1999/02/22-rdf-syntax-ns#type",

@@ -46,17 +46,15 @@ static const char *document_json(struct job *job)
     const struct fc_contexts contexts = {.entry = context_of_rules, .ctx = job->rules};
     struct fc_document document;
     struct fc_buf outline = {0};
-    if (content.len == 0 || fc_document_show(content, &document, NULL, NULL) != FC_OK) {
+    if (content.len == 0 || fc_document_show(content, &document, NULL, NULL) != FC_OK)
         return "unreadable";
-    }
     const bool is_signed = strcmp(document.proof, "none") != 0;
     fc_json_text(job->json, "kind", document.kind);
     fc_json_text(job->json, "name", document.name);
     fc_json_text(job->json, "subject", document.subject);
     fc_document_finish(&document);
-    if (is_signed) {
+    if (is_signed)
         return "signed";
-    }
     const bool outlined = fc_outline_write(content, &contexts, &outline) == FC_OK;
     if (outlined) {
         fc_json_span(job->json, "text", content);
@@ -73,9 +71,8 @@ static void describe(void *kept)
     struct fc_feed_sources sources;
     char tag[FC_API_TAG_BYTES], version[FC_VERSION_TEXT_BYTES];
     job->err = fc_feed_sources_read(job->home, &job->feed_key, true, &sources);
-    if (job->err != FC_OK) {
+    if (job->err != FC_OK)
         return;
-    }
     const struct fc_source *source = fc_feed_sources_owner(&sources, &job->entry.key_hash);
     fc_json_object(job->json, NULL);
     fc_json_span(job->json, "key", job->entry.key);
@@ -83,9 +80,8 @@ static void describe(void *kept)
     fc_json_text(job->json, "version", fc_version_text(job->entry.version, version));
     fc_json_text(job->json, "etag", fc_api_entry_tag(&job->entry, tag));
     fc_json_text(job->json, "source", source ? source->name : NULL);
-    if (job->group.len > 0) {
+    if (job->group.len > 0)
         fc_json_span(job->json, "group", job->group);
-    }
     const char *locked = document_json(job);
     fc_json_text(job->json, "locked", !locked && source ? "source" : locked);
     fc_json_end(job->json);
@@ -109,14 +105,12 @@ static enum fc_err read_restricted(const struct fc_own_feed *feed, const struct 
 {
     struct fc_own_offer offer;
     enum fc_err err = fc_own_feed_offer(feed, key_hash, &job->hold, &offer);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     job->entry = offer.entry.entry;
     job->group = offer.group;
-    if (!offer.entry.hidden) {
+    if (!offer.entry.hidden)
         fc_buf_append(&job->content, offer.document.data, offer.document.len);
-    }
     return fc_buf_check(&job->content);
 }
 
@@ -126,10 +120,8 @@ static bool read_entry(struct fc_http_call *call, const struct fc_hash *particip
 {
     struct fc_hash key_hash;
     struct fc_own_feed feed;
-    if (!fc_own_feed_open(call, participant, &feed) ||
-        !fc_http_param_hash(call, "key", &key_hash)) {
+    if (!fc_own_feed_open(call, participant, &feed) || !fc_http_param_hash(call, "key", &key_hash))
         return false;
-    }
     struct fc_replica *replica = feed.replica;
     enum fc_err err = fc_replica_entry(replica, participant, &key_hash, &job->hold, &job->entry);
     if (err == FC_OK && job->entry.state == FC_CONTENT_PRESENT &&
@@ -139,18 +131,16 @@ static bool read_entry(struct fc_http_call *call, const struct fc_hash *particip
     } else if (err == FC_E_MISSING && feed.readable) {
         err = read_restricted(&feed, &key_hash, job);
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_http_fail_err(call, err, "the entry cannot be read");
-    }
     return err == FC_OK;
 }
 
 void fc_offers_get_entry(struct fc_http_call *call)
 {
     const struct fc_certificate *certificate = fc_offers_certificate(call);
-    if (!certificate) {
+    if (!certificate)
         return;
-    }
     struct job *job = calloc(1, sizeof *job);
     if (!job) {
         fc_http_fail_err(call, FC_E_NOMEM, NULL);
@@ -160,9 +150,8 @@ void fc_offers_get_entry(struct fc_http_call *call)
     job->feed_key = certificate->feed_key;
     job->json = fc_json_create();
     fc_http_keep(call, job, destroy);
-    if (read_entry(call, &certificate->participant, job) && fc_http_ruleset(call, &job->rules)) {
+    if (read_entry(call, &certificate->participant, job) && fc_http_ruleset(call, &job->rules))
         fc_http_work(call, describe, reply);
-    }
 }
 
 static void add_group(void *json, struct fc_span name)
@@ -174,9 +163,8 @@ void fc_offers_get_groups(struct fc_http_call *call)
 {
     struct fc_own_feed feed;
     const struct fc_certificate *certificate = fc_offers_certificate(call);
-    if (!certificate || !fc_own_feed_open(call, &certificate->participant, &feed)) {
+    if (!certificate || !fc_own_feed_open(call, &certificate->participant, &feed))
         return;
-    }
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_array(json, "groups");

@@ -14,11 +14,9 @@ struct fields {
 
 static const struct fc_shacl_field *find(const struct fields *fields, const char *predicate)
 {
-    for (size_t i = 0; i < fields->count; i++) {
-        if (strcmp(fields->items[i].predicate, predicate) == 0) {
+    for (size_t i = 0; i < fields->count; i++)
+        if (strcmp(fields->items[i].predicate, predicate) == 0)
             return &fields->items[i];
-        }
-    }
     return NULL;
 }
 
@@ -45,12 +43,10 @@ static const char *datatype_of(const struct fc_shacl_shape *shape)
         const struct fc_shacl_shape *next = NULL;
         for (size_t i = 0; i < shape->constraint_count; i++) {
             const struct fc_shacl_constraint *constraint = &shape->constraints[i];
-            if (constraint->component == FC_SHACL_DATATYPE) {
+            if (constraint->component == FC_SHACL_DATATYPE)
                 return (const char *)constraint->parameter.text.data;
-            }
-            if (constraint->component == FC_SHACL_OR && constraint->shape_count > 0) {
+            if (constraint->component == FC_SHACL_OR && constraint->shape_count > 0)
                 next = constraint->shapes[0];
-            }
         }
         shape = next;
     }
@@ -60,20 +56,16 @@ static const char *datatype_of(const struct fc_shacl_shape *shape)
 /* Completes a field of the rules with the built-in one, unless they contradict each other. */
 static struct fc_shacl_field merge(struct fc_shacl_field field, const struct fc_shacl_field *usual)
 {
-    if (!field.datatype) {
+    if (!field.datatype)
         field.datatype = datatype_of(field.node);
-    }
-    if (!usual) {
+    if (!usual)
         return field;
-    }
     field.recommended |= usual->recommended;
     field.unique_language |= usual->unique_language;
-    if (field.min_count < usual->min_count && field.max_count > 0) {
+    if (field.min_count < usual->min_count && field.max_count > 0)
         field.min_count = usual->min_count;
-    }
-    if (field.datatype || field.class_iri) {
+    if (field.datatype || field.class_iri)
         return field;
-    }
     if (usual->datatype && (field.node_kinds & FC_SHACL_KIND_LITERAL) && !field.node) {
         field.datatype = usual->datatype;
     } else if (!usual->datatype && field.node_kinds != FC_SHACL_KIND_LITERAL) {
@@ -89,9 +81,8 @@ static void label_property_json(struct fc_json *json, const struct fc_form_sourc
                                 const char *class_iri)
 {
     struct fields fields;
-    if (class_fields(source->rules.shapes, class_iri, &fields) != FC_OK) {
+    if (class_fields(source->rules.shapes, class_iri, &fields) != FC_OK)
         return;
-    }
     for (size_t i = 0; i < fields.count; i++) {
         if (fields.items[i].min_count > 0 && fields.items[i].node_kinds == FC_SHACL_KIND_LITERAL) {
             fc_json_text(json, "label_property", fields.items[i].predicate);
@@ -115,9 +106,8 @@ static void input_json(struct fc_json *json, const struct fc_form_source *source
                has_fields(source->built_in, field->class_iri)) {
         fc_json_text(json, "input", "node");
         fc_json_bool(json, "needs_id", !(field->node_kinds & FC_SHACL_KIND_BLANK));
-        if (nested_shape) {
+        if (nested_shape)
             fc_json_uint(json, "shape", field->node->index);
-        }
     } else if (field->datatype ||
                (!field->class_iri && (field->node_kinds & FC_SHACL_KIND_LITERAL))) {
         fc_json_text(json, "input", "text");
@@ -131,9 +121,8 @@ static void input_json(struct fc_json *json, const struct fc_form_source *source
 static void field_json(struct fc_json *json, const struct fc_form_source *source,
                        const struct fc_shacl_field *field)
 {
-    if (field->max_count == 0) {
+    if (field->max_count == 0)
         return;
-    }
     fc_json_object(json, NULL);
     fc_json_text(json, "property", field->predicate);
     fc_json_text(json, "name", fc_shacl_text(field->names, source->rules.language));
@@ -142,12 +131,10 @@ static void field_json(struct fc_json *json, const struct fc_form_source *source
                  field->min_count > 0 ? "required"
                  : field->recommended ? "recommended"
                                       : "optional");
-    if (field->max_count != UINT64_MAX) {
+    if (field->max_count != UINT64_MAX)
         fc_json_uint(json, "max", field->max_count);
-    }
-    if (field->class_iri) {
+    if (field->class_iri)
         fc_json_text(json, "class", field->class_iri);
-    }
     input_json(json, source, field);
     fc_json_end(json);
 }
@@ -182,12 +169,10 @@ enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *sour
 {
     struct fields usual, of_class = {NULL, 0}, of_shape = {NULL, 0};
     enum fc_err err = class_fields(source->built_in, class_iri, &usual);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = class_fields(source->rules.shapes, class_iri, &of_class);
-    }
-    if (err == FC_OK && shape) {
+    if (err == FC_OK && shape)
         err = fc_shacl_shape_fields(source->rules.shapes, shape, &of_shape.items, &of_shape.count);
-    }
     if (err == FC_OK) {
         fc_json_object(json, NULL);
         fc_json_text(json, "class", class_iri);
@@ -241,16 +226,14 @@ enum fc_err fc_form_classes_json(struct fc_json *json, const struct fc_form_sour
     for (size_t i = 0; i < count; i++) {
         bool is = false;
         enum fc_err err = is_of_kind(classes[i], kind, &is);
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
         if (is && strcmp(classes[i], "http://www.w3.org/ns/dcat#Catalog") != 0) {
             class_json(json, classes[i], kind);
             found++;
         }
     }
-    if (found == 0 && fc_built_in_class(kind)) {
+    if (found == 0 && fc_built_in_class(kind))
         class_json(json, fc_built_in_class(kind), kind);
-    }
     return FC_OK;
 }

@@ -15,9 +15,8 @@ struct outline {
 
 static void position_json(const struct outline *outline, const char *key, const uint8_t *at)
 {
-    if ((uintptr_t)at >= outline->start && (uintptr_t)at - outline->start < outline->bytes) {
+    if ((uintptr_t)at >= outline->start && (uintptr_t)at - outline->start < outline->bytes)
         fc_json_uint(outline->json, key, (uintptr_t)at - outline->start);
-    }
 }
 
 static void literal_json(const struct outline *outline, const struct fc_ld_item *item)
@@ -30,12 +29,10 @@ static void literal_json(const struct outline *outline, const struct fc_ld_item 
         fc_json_span(outline->json, "text", value->text);
     }
     position_json(outline, "text_at", value->at);
-    if (item->language.len > 0) {
+    if (item->language.len > 0)
         fc_json_span(outline->json, "language", item->language);
-    }
-    if (item->type.len > 0) {
+    if (item->type.len > 0)
         fc_json_span(outline->json, "datatype", item->type);
-    }
 }
 
 /* `children` has the indexes of the nodes among its values, in order. */
@@ -45,13 +42,11 @@ static void node_json(const struct outline *outline, const struct fc_ld_item *no
     struct fc_json *json = outline->json;
     fc_json_object(json, NULL);
     position_json(outline, "at", node->at);
-    if (node->id.len > 0) {
+    if (node->id.len > 0)
         fc_json_span(json, "id", node->id);
-    }
     fc_json_array(json, "types");
-    for (const struct fc_ld_name *type = node->types; type; type = type->next) {
+    for (const struct fc_ld_name *type = node->types; type; type = type->next)
         fc_json_span(json, NULL, type->iri);
-    }
     fc_json_end(json);
     fc_json_array(json, "values");
     for (const struct fc_ld_property *p = node->properties.first; p; p = p->next) {
@@ -59,11 +54,10 @@ static void node_json(const struct outline *outline, const struct fc_ld_item *no
             fc_json_object(json, NULL);
             fc_json_span(json, "property", p->iri);
             position_json(outline, "at", item->at);
-            if (item->kind == FC_LD_NODE && children) {
+            if (item->kind == FC_LD_NODE && children)
                 fc_json_uint(json, "node", *children++);
-            } else if (item->kind == FC_LD_VALUE && !fc_span_eq(item->type, fc_span_str("@json"))) {
+            else if (item->kind == FC_LD_VALUE && !fc_span_eq(item->type, fc_span_str("@json")))
                 literal_json(outline, item);
-            }
             fc_json_end(json);
         }
     }
@@ -88,12 +82,10 @@ static enum fc_err write_items(struct outline *outline, const struct fc_ld_items
             err = write_items(outline, &item->list, NULL);
         } else if (item->kind == FC_LD_NODE) {
             err = write_node(outline, item);
-            if (written && !fc_list_room(written->list, written->count, written->cap)) {
+            if (written && !fc_list_room(written->list, written->count, written->cap))
                 return FC_E_NOMEM;
-            }
-            if (written) {
+            if (written)
                 written->list[written->count++] = outline->count - 1;
-            }
         }
     }
     return err;
@@ -103,16 +95,14 @@ static enum fc_err write_node(struct outline *outline, const struct fc_ld_item *
 {
     struct indexes children = {NULL, 0, 0};
     enum fc_err err = write_items(outline, &node->graph, NULL);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = write_items(outline, &node->included, NULL);
-    }
     for (const struct fc_ld_property *p = node->reverse ? node->reverse->first : NULL;
          p && err == FC_OK; p = p->next) {
         err = write_items(outline, &p->items, NULL);
     }
-    for (const struct fc_ld_property *p = node->properties.first; p && err == FC_OK; p = p->next) {
+    for (const struct fc_ld_property *p = node->properties.first; p && err == FC_OK; p = p->next)
         err = write_items(outline, &p->items, &children);
-    }
     if (err == FC_OK) {
         node_json(outline, node, children.list);
         outline->count++;
@@ -146,9 +136,8 @@ enum fc_err fc_outline_write(struct fc_span document, const struct fc_contexts *
     struct fc_ld_items items;
     struct outline outline = {.json = fc_json_create(), .bytes = document.len};
     enum fc_err err = fc_json_view_load(&arena, document, false, &root, &fault);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_processor_create(contexts, &ld);
-    }
     if (err == FC_OK) {
         outline.start = (uintptr_t)root->at;
         fc_ld_lossless_begin(ld, &mode, document.len);
@@ -159,9 +148,8 @@ enum fc_err fc_outline_write(struct fc_span document, const struct fc_contexts *
         err = write_items(&outline, &items, NULL);
         fc_json_end(outline.json);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_json_write(outline.json, out);
-    }
     fc_json_destroy(outline.json);
     fc_ld_destroy(ld);
     fc_arena_finish(&arena);

@@ -5,13 +5,11 @@ const struct fc_certificate *fc_offers_certificate(struct fc_http_call *call)
 {
     struct fc_hash id;
     struct fc_participant participant;
-    if (!fc_http_param_hash(call, "participant", &id)) {
+    if (!fc_http_param_hash(call, "participant", &id))
         return NULL;
-    }
     struct fc_replica *replica = fc_http_replica(call);
-    if (!replica) {
+    if (!replica)
         return NULL;
-    }
     if (fc_ledger_participant(fc_replica_ledger(replica), &id, &participant) != FC_OK) {
         fc_http_fail(call, 404, "MISSING", "This node knows no participant with this id.");
         return NULL;
@@ -23,9 +21,8 @@ bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, siz
 {
     struct fc_span value;
     out[0] = 0;
-    if (!fc_http_query(call, name, &value) || value.len == 0) {
+    if (!fc_http_query(call, name, &value) || value.len == 0)
         return true;
-    }
     if (value.len >= size || memchr(value.data, 0, value.len)) {
         fc_http_fail(call, 400, "QUERY", "\"%s\" must be text of at most %zu bytes.", name,
                      size - 1);

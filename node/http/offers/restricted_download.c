@@ -27,18 +27,16 @@ static void produce(struct fc_http_call *call, struct fc_buf *out)
     }
     fc_buf_append(out, export->lines.data, export->lines.len);
     export->lines.len = 0;
-    if (export->is_done) {
+    if (export->is_done)
         fc_http_stream_end(call);
-    }
 }
 
 void fc_offers_get_restricted(struct fc_http_call *call)
 {
     struct fc_own_feed feed;
     const struct fc_certificate *certificate = fc_offers_certificate(call);
-    if (!certificate || !fc_own_feed_open(call, &certificate->participant, &feed)) {
+    if (!certificate || !fc_own_feed_open(call, &certificate->participant, &feed))
         return;
-    }
     if (!feed.readable) { /* as in the editor, they do not exist for this caller */
         fc_http_fail(call, 404, "MISSING",
                      "You need the right to read this participant's restricted offers. Ask the "

@@ -63,9 +63,8 @@ static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
 {
     struct download *download = ctx;
     struct fc_buf content = {0};
-    if (++download->count > FC_PLAN_OFFERS_MAX || download->bytes > FC_PLAN_BYTES_MAX) {
+    if (++download->count > FC_PLAN_OFFERS_MAX || download->bytes > FC_PLAN_BYTES_MAX)
         return FC_E_BOUND;
-    }
     download->last = entry->key_hash;
     char *key = strndup((const char *)entry->key.data, entry->key.len);
     enum fc_err err = FC_E_NOMEM;
@@ -82,9 +81,8 @@ static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
     }
     free(key);
     fc_buf_finish(&content);
-    if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD) {
+    if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         return err;
-    }
     return fc_clock_mono_us() > download->until_us ? FC_E_AGAIN : FC_OK;
 }
 
@@ -93,19 +91,17 @@ static void collect(struct fc_http_call *call)
     struct download *download = fc_http_kept(call);
     const struct fc_hash after = download->last;
     download->replica = fc_http_replica(call);
-    if (!download->replica) {
+    if (!download->replica)
         return;
-    }
     download->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
     download->err = fc_replica_entries(download->replica, &download->participant,
                                        download->count > 0 ? &after : NULL, add_entry, download);
-    if (download->err == FC_E_AGAIN) {
+    if (download->err == FC_E_AGAIN)
         fc_http_pause(call, collect);
-    } else if (download->err == FC_OK || download->err == FC_E_MISSING) {
+    else if (download->err == FC_OK || download->err == FC_E_MISSING)
         fc_http_work(call, write_file, reply);
-    } else {
+    else
         reply(call);
-    }
 }
 
 /* NULL: answered. */
@@ -132,21 +128,18 @@ static struct download *start(struct fc_http_call *call)
 
 void fc_offers_get_template(struct fc_http_call *call)
 {
-    if (start(call)) {
+    if (start(call))
         fc_http_work(call, write_file, reply);
-    }
 }
 
 void fc_offers_get_sheet(struct fc_http_call *call)
 {
     struct download *download = start(call);
-    if (!download || !fc_http_param_hash(call, "participant", &download->participant)) {
+    if (!download || !fc_http_param_hash(call, "participant", &download->participant))
         return;
-    }
     download->err = fc_sheet_export_create(&download->export);
-    if (download->err == FC_OK) {
+    if (download->err == FC_OK)
         collect(call);
-    } else {
+    else
         reply(call);
-    }
 }

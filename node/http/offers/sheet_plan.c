@@ -14,12 +14,10 @@ static const char *const change_names[] = {"added", "changed", "unchanged", "fai
 static struct fc_span copy(struct fc_arena *arena, struct fc_span bytes)
 {
     uint8_t *data = fc_arena_take(arena, bytes.len + 1);
-    if (!data) {
+    if (!data)
         return (struct fc_span){0};
-    }
-    if (bytes.len > 0) {
+    if (bytes.len > 0)
         memcpy(data, bytes.data, bytes.len);
-    }
     data[bytes.len] = 0;
     return fc_span(data, bytes.len);
 }
@@ -51,12 +49,10 @@ static enum fc_err current(void *ctx, const char *key, struct fc_buf *document)
         fc_buf_put(document, entry->document);
         return fc_buf_check(document);
     }
-    if (entry) {
+    if (entry)
         return entry->document.len > 0 ? FC_OK : FC_E_MISSING;
-    }
-    if (!fc_list_room(plan->entries, plan->entry_count, plan->entry_cap)) {
+    if (!fc_list_room(plan->entries, plan->entry_count, plan->entry_cap))
         return FC_E_NOMEM;
-    }
     plan->entries[plan->entry_count++] =
         (struct fc_plan_entry){.key_hash = fc_key_hash(fc_span_str(key))};
     return FC_E_MISSING;
@@ -77,11 +73,9 @@ static enum fc_err each_listed(void *ctx, const char *prefix,
     struct fc_sheet_plan *plan = ctx;
     enum fc_err err = FC_OK;
     plan->wants_list = true;
-    for (size_t i = 0; i < plan->listed_count && err == FC_OK; i++) {
-        if (strncmp(plan->listed[i].key, prefix, strlen(prefix)) == 0) {
+    for (size_t i = 0; i < plan->listed_count && err == FC_OK; i++)
+        if (strncmp(plan->listed[i].key, prefix, strlen(prefix)) == 0)
             err = each(arg, plan->listed[i].key, plan->listed[i].document);
-        }
-    }
     return err == FC_OK && plan->list_arena.full ? FC_E_BOUND : err;
 }
 
@@ -89,9 +83,8 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
 {
     struct fc_sheet_plan *plan = ctx;
     struct fc_json *json = plan->problems;
-    if (plan->problem_count++ >= PROBLEMS_LISTED) {
+    if (plan->problem_count++ >= PROBLEMS_LISTED)
         return;
-    }
     fc_json_object(json, NULL);
     fc_sheet_problem_json(json, problem);
     fc_json_end(json);
@@ -101,14 +94,12 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
 static enum fc_sheet_change change_of(struct fc_sheet_plan *plan,
                                       const struct fc_sheet_offer *offer)
 {
-    if (offer->change != FC_SHEET_CHANGED) {
+    if (offer->change != FC_SHEET_CHANGED)
         return offer->change;
-    }
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
     const struct fc_source *source = fc_feed_sources_owner(plan->sources, &key_hash);
-    if (!source) {
+    if (!source)
         return offer->change;
-    }
     add_problem(plan, &(struct fc_sheet_problem){
                           .code = "from_source",
                           .worksheet = offer->worksheet,
@@ -146,12 +137,10 @@ static void hash_change(struct fc_sheet_plan *plan, const struct fc_planned_offe
 
 static enum fc_err plan_offer(struct fc_sheet_plan *plan, const struct fc_sheet_offer *offer)
 {
-    if (plan->offer_count == FC_PLAN_OFFERS_MAX) {
+    if (plan->offer_count == FC_PLAN_OFFERS_MAX)
         return FC_E_BOUND;
-    }
-    if (!fc_list_room(plan->offers, plan->offer_count, plan->offer_cap)) {
+    if (!fc_list_room(plan->offers, plan->offer_count, plan->offer_cap))
         return FC_E_NOMEM;
-    }
     const enum fc_sheet_change change = change_of(plan, offer);
     const bool publishes = change == FC_SHEET_ADDED || change == FC_SHEET_CHANGED;
     const struct fc_planned_offer planned = {
@@ -169,9 +158,8 @@ static enum fc_err plan_offer(struct fc_sheet_plan *plan, const struct fc_sheet_
         return fc_arena_fault(&plan->arena);
     }
     plan->counts[change]++;
-    if (publishes) {
+    if (publishes)
         hash_change(plan, &planned);
-    }
     return FC_OK;
 }
 
@@ -182,9 +170,8 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
     const struct fc_plan_entry *before = offer->key ? find(plan, offer->key) : NULL;
     const bool specified = plan->audience.group[0] || plan->audience.is_public;
     struct fc_sheet_offer moved = *offer;
-    if (before && before->restricted && (before->unreadable || !specified)) {
+    if (before && before->restricted && (before->unreadable || !specified))
         return FC_E_DENIED;
-    }
     if (before && before->moves && offer->change == FC_SHEET_UNCHANGED) {
         moved.change = FC_SHEET_CHANGED;
         moved.document = before->document;
@@ -196,16 +183,13 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
 static void drop_repeated_keys(struct fc_sheet_plan *plan)
 {
     size_t count = plan->entry_count - plan->sorted, kept = 1;
-    if (count < 2) {
+    if (count < 2)
         return;
-    }
     struct fc_plan_entry *wanted = plan->entries + plan->sorted;
     qsort(wanted, count, sizeof *wanted, by_key_hash);
-    for (size_t i = 1; i < count; i++) {
-        if (by_key_hash(&wanted[i], &wanted[kept - 1]) != 0) {
+    for (size_t i = 1; i < count; i++)
+        if (by_key_hash(&wanted[i], &wanted[kept - 1]) != 0)
             wanted[kept++] = wanted[i];
-        }
-    }
     plan->entry_count = plan->sorted + kept;
 }
 
@@ -217,9 +201,8 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
                                        .would_expose = would_expose,
                                        .offer = add_offer,
                                        .problem = add_problem};
-    if (plan->entry_count > 1) {
+    if (plan->entry_count > 1)
         qsort(plan->entries, plan->entry_count, sizeof *plan->entries, by_key_hash);
-    }
     plan->sorted = plan->entry_count;
     plan->stale = false;
     plan->offer_count = plan->problem_count = 0;
@@ -230,9 +213,8 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     plan->problems = fc_json_create();
     fc_json_array(plan->problems, NULL);
     fc_hasher_init(&plan->hasher, "fedcat sheet");
-    if (plan->audience.group[0] || plan->audience.is_public) {
+    if (plan->audience.group[0] || plan->audience.is_public)
         fc_hasher_add(&plan->hasher, fc_span(&plan->audience, sizeof plan->audience));
-    }
     enum fc_err err = fc_sheet_read(plan->bytes, &plan->options, &sink);
     plan->hash = fc_hasher_end(&plan->hasher);
     plan->refused = (err == FC_E_FORMAT || err == FC_E_BOUND) && plan->offer_count == 0 &&
@@ -284,12 +266,10 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
 {
     struct fc_plan_entry found = {.key_hash = entry->key_hash};
     struct fc_buf content = {0};
-    if (plan->list_arena.full || !fc_span_begins(entry->key, fc_span_str(plan->options.base))) {
+    if (plan->list_arena.full || !fc_span_begins(entry->key, fc_span_str(plan->options.base)))
         return FC_OK;
-    }
-    if (!fc_list_room(plan->listed, plan->listed_count, plan->listed_cap)) {
+    if (!fc_list_room(plan->listed, plan->listed_count, plan->listed_cap))
         return FC_E_NOMEM;
-    }
     struct fc_plan_listed listed = {.key = (const char *)copy(&plan->list_arena, entry->key).data};
     enum fc_err err = read_document(plan, feed, &found, &content);
     if (err == FC_OK) {
@@ -297,9 +277,8 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
         err = listed.key && listed.document.data ? FC_OK : fc_arena_fault(&plan->list_arena);
         plan->stale = true;
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         plan->listed[plan->listed_count++] = listed;
-    }
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD || plan->list_arena.full ? FC_OK : err;
 }
@@ -310,14 +289,12 @@ static enum fc_err verdict_json(struct fc_json *json, struct fc_judge *judge,
     struct fc_judgement judgement;
     const struct fc_judge_input input = {.content = offer->document};
     enum fc_err err = fc_judge_document(judge, &input, &judgement);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
-    if (judgement.outcome == FC_JUDGED_VIOLATES && (*violating)++ < JUDGEMENTS_LISTED) {
+    if (judgement.outcome == FC_JUDGED_VIOLATES && (*violating)++ < JUDGEMENTS_LISTED)
         fc_judgement_json(json, &judgement);
-    } else {
+    else
         fc_json_text(json, "verdict", fc_judged_name(judgement.outcome));
-    }
     return FC_OK;
 }
 
@@ -330,9 +307,8 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
     fc_json_array(json, "offers");
     for (size_t i = 0; i < plan->offer_count && err == FC_OK; i++) {
         const struct fc_planned_offer *offer = &plan->offers[i];
-        if (offer->document.len == 0) {
+        if (offer->document.len == 0)
             continue;
-        }
         fc_json_object(json, NULL);
         fc_json_text(json, "change", change_names[offer->change]);
         fc_json_text(json, "key", offer->key);
@@ -359,9 +335,8 @@ enum fc_err fc_sheet_plan_json(struct fc_json *json, struct fc_sheet_plan *plan,
         fc_json_object(json, NULL);
         fc_json_hash(json, "plan", &plan->hash);
         fc_json_bool(json, "refused", plan->refused);
-        for (size_t i = 0; i < FC_SHEET_CHANGES; i++) {
+        for (size_t i = 0; i < FC_SHEET_CHANGES; i++)
             fc_json_uint(json, change_names[i], plan->counts[i]);
-        }
         fc_json_uint(json, "problem_count", plan->problem_count);
         fc_json_made(json, "problems", fc_buf_span(&problems));
         err = offers_json(json, plan, rules);

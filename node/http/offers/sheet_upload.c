@@ -76,9 +76,8 @@ static size_t send_batch(struct fc_http_call *call, struct upload *upload, fc_ht
                            count < upload->batch_offers && bytes < bytes_max;) {
         const struct fc_planned_offer *offer = &upload->plan.offers[upload->next++];
         const struct fc_span key = fc_span_str(offer->key);
-        if (offer->document.len == 0) {
+        if (offer->document.len == 0)
             continue;
-        }
         ops[count] = (struct fc_op){.kind = FC_OP_PUT,
                                     .key = key,
                                     .key_hash = fc_key_hash(key),
@@ -96,9 +95,8 @@ static size_t send_batch(struct fc_http_call *call, struct upload *upload, fc_ht
                                    .op_count = count,
                                    .contents = contents,
                                    .content_count = count};
-    if (count > 0) {
+    if (count > 0)
         fc_http_write(call, write, then);
-    }
     return count;
 }
 
@@ -126,14 +124,12 @@ static void reply_stopped(struct fc_http_call *call, enum fc_err code, struct fc
     fc_json_text(json, "detail", detail);
     fc_json_uint(json, "published", upload->published);
     fc_json_end(json);
-    if (code == FC_E_AGAIN) {
+    if (code == FC_E_AGAIN)
         fc_http_set(call, "Retry-After", "3");
-    }
-    if (fc_json_write(json, &body) == FC_OK) {
+    if (fc_json_write(json, &body) == FC_OK)
         fc_http_reply(call, status, "application/problem+json", &body);
-    } else {
+    else
         fc_http_fail_err(call, FC_E_NOMEM, NULL);
-    }
     fc_json_destroy(json);
     fc_buf_finish(&body);
 }
@@ -196,9 +192,8 @@ static void read_sheet(void *kept)
         upload->err = fc_feed_sources_read(upload->home, &upload->feed_key, true, &upload->sources);
         upload->plan.sources = &upload->sources;
     }
-    if (upload->err == FC_OK) {
+    if (upload->err == FC_OK)
         upload->err = fc_sheet_plan_read(&upload->plan);
-    }
 }
 
 struct slice {
@@ -233,9 +228,8 @@ static enum fc_err list_slice(struct slice *slice)
     if (!upload->listing_restricted) {
         enum fc_err err = fc_replica_entries(slice->feed->replica, &upload->participant,
                                              upload->listing ? &after : NULL, list_entry, slice);
-        if (err != FC_OK && err != FC_E_MISSING) {
+        if (err != FC_OK && err != FC_E_MISSING)
             return err;
-        }
         upload->listing_restricted = true;
         upload->listing = false;
     }
@@ -266,24 +260,21 @@ static void fetch_entries(struct fc_http_call *call)
     struct upload *upload = fc_http_kept(call);
     struct fc_sheet_plan *plan = &upload->plan;
     struct fc_own_feed feed;
-    if (!has_succeeded(call, upload->err) || !fc_own_feed_open(call, &upload->participant, &feed)) {
+    if (!has_succeeded(call, upload->err) || !fc_own_feed_open(call, &upload->participant, &feed))
         return;
-    }
     const enum fc_err err = fetch_slice(upload, &feed);
     if (err == FC_E_AGAIN) {
         fc_http_pause(call, fetch_entries);
         return;
     }
-    if (!has_succeeded(call, err)) {
+    if (!has_succeeded(call, err))
         return;
-    }
-    if (plan->stale) {
+    if (plan->stale)
         fc_http_work(call, read_sheet, fetch_entries);
-    } else if (upload->publishing) {
+    else if (upload->publishing)
         publish(call, upload);
-    } else {
+    else
         fc_http_work(call, write_preview, reply_preview);
-    }
 }
 
 /* Sets `*out` to 1 or 2 for the first or second word, and to 0 for none. False: answered. */
@@ -291,9 +282,8 @@ static bool query_either(struct fc_http_call *call, const char *name, const char
                          const char *second, int *out)
 {
     char word[16];
-    if (!fc_offers_query(call, name, word, sizeof word)) {
+    if (!fc_offers_query(call, name, word, sizeof word))
         return false;
-    }
     *out = (strcmp(word, first) == 0) + 2 * (strcmp(word, second) == 0);
     if (word[0] && *out == 0) {
         fc_http_fail(call, 400, "QUERY", "\"%s\" must be %s or %s.", name, first, second);
@@ -337,9 +327,8 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
 static void start(struct fc_http_call *call, bool publishing)
 {
     const struct fc_certificate *certificate = fc_offers_certificate(call);
-    if (!certificate) {
+    if (!certificate)
         return;
-    }
     struct upload *upload = calloc(1, sizeof *upload);
     char *publisher = strndup((const char *)certificate->name.data, certificate->name.len);
     if (!upload || !publisher) {
@@ -357,9 +346,8 @@ static void start(struct fc_http_call *call, bool publishing)
     upload->publisher = publisher;
     upload->publishing = publishing;
     fc_http_keep(call, upload, destroy);
-    if (read_options(call, upload) && (publishing || fc_http_ruleset(call, &upload->rules))) {
+    if (read_options(call, upload) && (publishing || fc_http_ruleset(call, &upload->rules)))
         fc_http_work(call, read_sheet, fetch_entries);
-    }
 }
 
 void fc_offers_preview_sheet(struct fc_http_call *call)

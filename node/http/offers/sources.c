@@ -68,11 +68,9 @@ static void destroy(void *kept)
 
 static struct fc_source *find(struct job *job)
 {
-    for (size_t i = 0; i < job->sources.count; i++) {
-        if (fc_span_eq(job->name, fc_span_str(job->sources.list[i].name))) {
+    for (size_t i = 0; i < job->sources.count; i++)
+        if (fc_span_eq(job->name, fc_span_str(job->sources.list[i].name)))
             return &job->sources.list[i];
-        }
-    }
     job->refusal = &missing;
     return NULL;
 }
@@ -86,18 +84,16 @@ static bool is_secret(const struct job *job, const struct fc_source *source)
 static void write_source(const struct job *job, const char *key, const struct fc_source *source)
 {
     struct fc_source shown = *source;
-    if (is_secret(job, source)) {
+    if (is_secret(job, source))
         shown.url[0] = shown.catalogue[0] = shown.text[0] = '\0';
-    }
     fc_source_json_own(job->json, key, &shown);
 }
 
 static void list(struct job *job)
 {
     fc_json_array(job->json, "sources");
-    for (size_t i = 0; i < job->sources.count; i++) {
+    for (size_t i = 0; i < job->sources.count; i++)
         write_source(job, NULL, &job->sources.list[i]);
-    }
     fc_json_end(job->json);
 }
 
@@ -105,15 +101,13 @@ static void show(struct job *job)
 {
     const struct fc_source *source = find(job);
     struct fc_buf report = {0};
-    if (!source) {
+    if (!source)
         return;
-    }
     write_source(job, "source", source);
-    if (!is_secret(job, source) && fc_source_report(job->home, source->name, &report) == FC_OK) {
+    if (!is_secret(job, source) && fc_source_report(job->home, source->name, &report) == FC_OK)
         fc_json_embed(job->json, "report", fc_buf_span(&report));
-    } else {
+    else
         fc_json_null(job->json, "report");
-    }
     fc_buf_finish(&report);
 }
 
@@ -125,17 +119,14 @@ static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
         fc_json_parse(body, &value, NULL) == FC_OK ? fc_json_get_text(value, "url") : NULL;
     text = text ? text + strspn(text, " \t\r\n") : "";
     size_t len = strlen(text);
-    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1])) {
+    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1]))
         len--;
-    }
     const int written = snprintf(url, FC_SOURCE_URL_BYTES_MAX + 1, "%s%.*s",
                                  strstr(text, "://") ? "" : "https://", (int)len, text);
     fc_json_free(value);
-    for (const char *at = url; *at; at++) {
-        if ((uint8_t)*at <= ' ' || *at == '\\') {
+    for (const char *at = url; *at; at++)
+        if ((uint8_t)*at <= ' ' || *at == '\\')
             return false;
-        }
-    }
     return written <= FC_SOURCE_URL_BYTES_MAX && fc_source_host(url).len > 0 &&
            !fc_login_in(url).data &&
            (strncasecmp(url, "http://", 7) == 0 || strncasecmp(url, "https://", 8) == 0);
@@ -146,9 +137,8 @@ static bool is_refused_host(const struct fc_home *home, const char *url)
 {
     struct fc_config *config = NULL;
     char fault[200];
-    if (fc_config_load(home, &config, fault, sizeof fault) != FC_OK) {
+    if (fc_config_load(home, &config, fault, sizeof fault) != FC_OK)
         return false;
-    }
     const struct fc_config_sign_in *sign_in = &config->http.sign_in;
     const struct fc_confinement confinement = {.networks = sign_in->source_networks,
                                                .network_count = sign_in->source_networks_count};
@@ -160,12 +150,10 @@ static bool is_refused_host(const struct fc_home *home, const char *url)
 static const struct refusal *check_new(struct job *job)
 {
     size_t own = 0;
-    if (!read_url(job->body, job->added.url)) {
+    if (!read_url(job->body, job->added.url))
         return &bad_address;
-    }
-    if (is_refused_host(job->home, job->added.url)) {
+    if (is_refused_host(job->home, job->added.url))
         return &private_address;
-    }
     for (size_t i = 0; i < job->sources.count; i++) {
         const struct fc_source *source = &job->sources.list[i];
         if (strcmp(source->url, job->added.url) == 0 ||
@@ -174,9 +162,8 @@ static const struct refusal *check_new(struct job *job)
         }
         own += source->provider_added;
     }
-    if (own >= FC_OFFERS_SOURCES_MAX) {
+    if (own >= FC_OFFERS_SOURCES_MAX)
         return &too_many;
-    }
     return job->sources.key_name[0] ? NULL : &no_key;
 }
 
@@ -184,9 +171,8 @@ static void add(struct job *job)
 {
     struct fc_source *source = &job->added;
     job->refusal = check_new(job);
-    if (job->refusal) {
+    if (job->refusal)
         return;
-    }
     source->provider_added = true;
     source->every_ms = EVERY_MS;
     source->access = source->group[0] ? FC_SOURCE_RESTRICTED : FC_SOURCE_ANONYMOUS;
@@ -194,18 +180,16 @@ static void add(struct job *job)
     memcpy(source->as, job->sources.key_name, sizeof source->as);
     job->err =
         fc_source_name(job->home, source->group[0] ? FC_SOURCE_UNNAMED : source->url, source->name);
-    if (job->err == FC_OK) {
+    if (job->err == FC_OK)
         job->err = fc_source_write(job->home, source, true);
-    }
     write_source(job, "source", source);
 }
 
 static void run(struct job *job)
 {
     struct fc_source *source = find(job);
-    if (!source) {
+    if (!source)
         return;
-    }
     if (source->paused) {
         job->refusal = &not_own;
     } else if (source->reading || (source->started_ms <= job->now_ms &&
@@ -221,9 +205,8 @@ static void run(struct job *job)
 static void remove_source(struct job *job)
 {
     const struct fc_source *source = find(job);
-    if (!source) {
+    if (!source)
         return;
-    }
     if (!source->provider_added || source->paused) {
         job->refusal = &not_own;
     } else if (source->reading) {
@@ -256,9 +239,8 @@ static void reply(struct fc_http_call *call)
     } else if (job->err != FC_OK) {
         fc_http_fail_err(call, job->err, "sources");
     } else {
-        if (job->added.name[0] && !job->added.group[0]) {
+        if (job->added.name[0] && !job->added.group[0])
             fc_http_audit(call, NULL, fc_span_str(job->added.url));
-        }
         job->json = NULL;
         fc_http_reply_json(call, 200, json);
     }
@@ -278,16 +260,14 @@ static void reply_violations(struct fc_http_call *call)
         return;
     }
     struct fc_replica *replica = fc_http_replica(call);
-    if (!replica) {
+    if (!replica)
         return;
-    }
     enum fc_err err =
         fc_source_violations(replica, job->home, find(job), FC_VERDICT_REPORT_ROWS, false, &body);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_http_reply(call, 200, "application/json", &body);
-    } else {
+    else
         fc_http_fail_err(call, err, "the verdicts cannot be read");
-    }
     fc_buf_finish(&body);
 }
 
@@ -299,9 +279,8 @@ struct group_search {
 static void match_group(void *ctx, struct fc_span name)
 {
     const struct group_search *search = ctx;
-    if (fc_span_eq(name, fc_span_str(search->wanted))) {
+    if (fc_span_eq(name, fc_span_str(search->wanted)))
         (void)snprintf(search->source->group, sizeof search->source->group, "%s", search->wanted);
-    }
 }
 
 /* Sets the group of a new source from "for" in the body or the query. False: answered. */
@@ -311,9 +290,8 @@ static bool read_group(struct fc_http_call *call, const struct fc_hash *particip
     const struct fc_api_audience *audience = fc_http_audience(call);
     struct fc_own_feed feed;
     struct fc_json_value *body = NULL;
-    if (!fc_own_feed_open(call, participant, &feed)) {
+    if (!fc_own_feed_open(call, participant, &feed))
         return false;
-    }
     job->err = fc_json_parse(job->body, &body, NULL) == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
     const struct fc_json_value *named = fc_json_get(body, "for");
     const struct fc_json_value *value;
@@ -341,9 +319,8 @@ static bool read_group(struct fc_http_call *call, const struct fc_hash *particip
 static void start(struct fc_http_call *call, void (*act)(struct job *job), bool named)
 {
     const struct fc_certificate *certificate = fc_offers_certificate(call);
-    if (!certificate) {
+    if (!certificate)
         return;
-    }
     struct job *job = calloc(1, sizeof *job);
     if (!job) {
         fc_http_fail_err(call, FC_E_NOMEM, NULL);
@@ -358,9 +335,8 @@ static void start(struct fc_http_call *call, void (*act)(struct job *job), bool 
     job->body = fc_http_body(call);
     job->json = fc_json_create();
     fc_http_keep(call, job, destroy);
-    if (act != add || read_group(call, &certificate->participant, job)) {
+    if (act != add || read_group(call, &certificate->participant, job))
         fc_http_work(call, work, act == look_up ? reply_violations : reply);
-    }
 }
 
 void fc_offers_get_sources(struct fc_http_call *call)

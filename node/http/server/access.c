@@ -134,11 +134,10 @@ bool fc_http_wants_page(const struct fc_http_call *call)
 static bool has_member(struct fc_http_call *call, const struct fc_hash *ids, uint32_t count)
 {
     struct fc_participant member;
-    for (uint32_t i = 0; i < count && fc_http_begin_reading(call) == FC_OK; i++) {
+    for (uint32_t i = 0; i < count && fc_http_begin_reading(call) == FC_OK; i++)
         if (fc_ledger_participant(fc_replica_ledger(call->replica), &ids[i], &member) == FC_OK &&
             !member.revocation && call->now_ms <= member.certificate->certificate.not_after_ms)
             return true;
-    }
     return false;
 }
 

@@ -15,9 +15,8 @@ static void split_target(struct fc_http_call *call, struct fc_span target)
     static const char *const schemes[] = {"http://", "https://"};
     for (size_t i = 0; i < 2; i++) {
         size_t len = strlen(schemes[i]);
-        if (target.len <= len || strncasecmp((const char *)target.data, schemes[i], len) != 0) {
+        if (target.len <= len || strncasecmp((const char *)target.data, schemes[i], len) != 0)
             continue;
-        }
         size_t host = strcspn((const char *)target.data + len, "/?");
         if (host > 0) {
             call->authority = fc_span(target.data + len, host);
@@ -27,12 +26,10 @@ static void split_target(struct fc_http_call *call, struct fc_span target)
     }
     const uint8_t *mark = memchr(target.data, '?', target.len);
     call->path = fc_span(target.data, mark ? (size_t)(mark - target.data) : target.len);
-    if (mark) {
+    if (mark)
         call->query = fc_span(mark + 1, target.len - call->path.len - 1);
-    }
-    if (call->path.len == 0 && call->authority.len > 0) {
+    if (call->path.len == 0 && call->authority.len > 0)
         call->path = fc_span_str("/");
-    }
 }
 
 /* -- life -------------------------------------------------------------------------------------- */
@@ -40,9 +37,8 @@ static void split_target(struct fc_http_call *call, struct fc_span target)
 struct fc_http_call *fc_http_call_create(struct fc_http *server, const char *uri, uint64_t now_ms)
 {
     struct fc_http_call *call = calloc(1, sizeof *call);
-    if (!call) {
+    if (!call)
         return NULL;
-    }
     call->server = server;
     call->now_ms = now_ms;
     fc_buf_append(&call->uri, uri, strlen(uri) + 1);
@@ -56,19 +52,15 @@ struct fc_http_call *fc_http_call_create(struct fc_http *server, const char *uri
 
 void fc_http_call_destroy(struct fc_http_call *call)
 {
-    if (!call) {
+    if (!call)
         return;
-    }
     fc_http_call_leave(call);
-    if (call->queued) { /* the client left before it could be told */
+    if (call->queued) /* the client left before it could be told */
         fc_http_queue_drop(call->server->queue, call->queued);
-    }
-    if (call->kept_destroy) {
+    if (call->kept_destroy)
         call->kept_destroy(call->kept);
-    }
-    for (size_t i = 0; i < call->header_count; i++) {
+    for (size_t i = 0; i < call->header_count; i++)
         free(call->headers[i].value);
-    }
     free(call->media_copy);
     fc_buf_finish(&call->uri);
     fc_buf_finish(&call->decoded);
@@ -101,9 +93,8 @@ void fc_http_call_leave(struct fc_http_call *call)
 static bool decode(struct fc_http_call *call, struct fc_span *text, bool plus)
 {
     size_t start = call->decoded.len;
-    if (fc_percent_decode(*text, plus, &call->decoded) != FC_OK) {
+    if (fc_percent_decode(*text, plus, &call->decoded) != FC_OK)
         return false;
-    }
     *text = fc_span(call->decoded.data + start, call->decoded.len - start);
     return fc_utf8_valid(*text);
 }
@@ -111,20 +102,17 @@ static bool decode(struct fc_http_call *call, struct fc_span *text, bool plus)
 static bool decode_all(struct fc_http_call *call)
 {
     struct fc_span rest = call->query, name, value;
-    if (!fc_buf_extend(&call->decoded, call->uri.len)) {
+    if (!fc_buf_extend(&call->decoded, call->uri.len))
         return false;
-    }
     fc_buf_clear(&call->decoded);
     bool good = true;
-    for (size_t i = 0; i < call->param_count && good; i++) {
+    for (size_t i = 0; i < call->param_count && good; i++)
         good = decode(call, &call->params[i].value, false);
-    }
     while (good && fc_query_next(&rest, &name, &value)) {
         good = call->field_count < FC_HTTP_FIELDS_MAX && decode(call, &name, true) &&
                decode(call, &value, true);
-        if (good) {
+        if (good)
             call->fields[call->field_count++] = (struct fc_pattern_param){name, value};
-        }
     }
     return good;
 }
@@ -143,11 +131,9 @@ enum { METHODS = sizeof methods / sizeof methods[0] };
 static void allow_text(unsigned allowed, char text[64])
 {
     size_t len = 0;
-    for (size_t i = 0; i < METHODS; i++) {
-        if (allowed & methods[i].method) {
+    for (size_t i = 0; i < METHODS; i++)
+        if (allowed & methods[i].method)
             len += (size_t)snprintf(text + len, 64 - len, "%s, ", methods[i].name);
-        }
-    }
     snprintf(text + len, 64 - len, "OPTIONS");
 }
 
@@ -171,9 +157,8 @@ static void answer_options(struct fc_http_call *call, unsigned allowed)
 static size_t fixed_segments(const char *pattern)
 {
     size_t count = 0;
-    for (; *pattern; pattern++) {
+    for (; *pattern; pattern++)
         count += pattern[0] == '/' && pattern[1] != '{';
-    }
     return count;
 }
 
@@ -187,13 +172,11 @@ static bool find_route(struct fc_http_call *call, const struct fc_http_group *co
     for (; *groups; groups++) {
         for (size_t i = 0; i < (*groups)->count; i++) {
             const struct fc_http_route *route = &(*groups)->routes[i];
-            if (!fc_pattern_match(route->pattern, call->path, params, &count)) {
+            if (!fc_pattern_match(route->pattern, call->path, params, &count))
                 continue;
-            }
             size_t fixed = fixed_segments(route->pattern);
-            if (fixed < most_fixed && strchr(route->pattern, '*')) {
+            if (fixed < most_fixed && strchr(route->pattern, '*'))
                 continue;
-            }
             most_fixed = fixed > most_fixed ? fixed : most_fixed;
             *allowed |= route->method;
             if (route->method == call->method) {
@@ -257,14 +240,12 @@ static bool redirect(struct fc_http_call *call, const struct fc_http_group *cons
 static void find_nowhere(struct fc_http_call *call, const struct fc_http_group *const *groups)
 {
     bool page = fc_http_wants_page(call);
-    for (; *groups && page && !call->route; groups++) {
+    for (; *groups && page && !call->route; groups++)
         call->route = (*groups)->nowhere;
-    }
-    if (call->route) {
+    if (call->route)
         fc_http_check_access(call);
-    } else {
+    else
         fc_http_fail(call, 404, "PATH", "No such path; see /v1/openapi.json.");
-    }
 }
 
 void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *const *groups,
@@ -282,9 +263,8 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
     bool known = find_route(call, groups, &allowed) || find_below(call, groups, &allowed);
     call->body_bytes_max = call->route ? call->route->body_bytes_max : 0;
     if (!known) {
-        if (!redirect(call, groups)) {
+        if (!redirect(call, groups))
             find_nowhere(call, groups);
-        }
     } else if (strcmp(method, "OPTIONS") == 0) {
         answer_options(call, allowed);
     } else if (!call->route) {
@@ -308,18 +288,16 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
 
 static void must_have_said(struct fc_http_call *call)
 {
-    if (call->outcome == FC_HTTP_NOTHING) {
+    if (call->outcome == FC_HTTP_NOTHING)
         fc_http_fail(call, 500, "INTERNAL", "The request handler produced no response.");
-    }
 }
 
 void fc_http_call_run(struct fc_http_call *call, fc_http_handler *handler)
 {
     bool waited = call->outcome == FC_HTTP_WAITING;
     call->outcome = FC_HTTP_NOTHING;
-    if (!waited || fc_http_may_continue(call)) {
+    if (!waited || fc_http_may_continue(call))
         handler(call);
-    }
     must_have_said(call);
     if (call->outcome == FC_HTTP_REPLY) {
         fc_http_reply_finish(call);
@@ -342,14 +320,12 @@ void fc_http_call_answered(struct fc_http_call *call)
     struct fc_span text = fc_span(NULL, 0), body = fc_span(NULL, 0);
     enum fc_err code = FC_OK;
     enum fc_err err = fc_http_stopping(call) ? FC_E_CLOSED : FC_E_AGAIN;
-    if (call->queued) {
+    if (call->queued)
         err = fc_http_queue_take(call->server->queue, call->queued, &response);
-    }
     call->queued = NULL;
     call->outcome = FC_HTTP_NOTHING;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_service_read(fc_buf_span(&response), &code, &text, &body);
-    }
     if (err == FC_E_IO) {
         fc_http_fail(call, 504, "UNFINISHED",
                      "The node is still processing the request. Check whether it completed before "
@@ -361,15 +337,13 @@ void fc_http_call_answered(struct fc_http_call *call)
                                        : "The node is shutting down; the request was not started.");
     } else {
         err = err == FC_OK ? code : err;
-        if (err == FC_OK && text.len > 0) {
+        if (err == FC_OK && text.len > 0)
             set_note(call, text);
-        }
         call->then(call, err, text, body);
         must_have_said(call);
     }
-    if (call->outcome == FC_HTTP_REPLY) {
+    if (call->outcome == FC_HTTP_REPLY)
         fc_http_reply_finish(call);
-    }
     fc_buf_finish(&response);
     fc_http_call_leave(call);
 }

@@ -25,9 +25,8 @@ static enum MHD_Result note_value(void *cls, enum MHD_ValueKind kind, const char
 {
     struct sought *sought = cls;
     (void)kind;
-    if (value && strcasecmp(name, sought->name) == 0) {
+    if (value && strcasecmp(name, sought->name) == 0)
         sought->last = value;
-    }
     return MHD_YES;
 }
 

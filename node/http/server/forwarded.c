@@ -8,9 +8,8 @@
 struct fc_span fc_forwarded_last(struct fc_span list)
 {
     const uint8_t *comma = list.len ? memrchr(list.data, ',', list.len) : NULL;
-    if (comma) {
+    if (comma)
         list = fc_span(comma + 1, (size_t)(list.data + list.len - comma) - 1);
-    }
     return fc_ascii_trim(list);
 }
 
@@ -28,9 +27,8 @@ bool fc_forwarded_value(struct fc_span header, const char *name, struct fc_span 
             continue;
         }
         pair = fc_span(pair.data + name_len + 1, pair.len - name_len - 1);
-        if (pair.len >= 2 && pair.data[0] == '"' && pair.data[pair.len - 1] == '"') {
+        if (pair.len >= 2 && pair.data[0] == '"' && pair.data[pair.len - 1] == '"')
             pair = fc_span(pair.data + 1, pair.len - 2);
-        }
         *value = pair;
         return pair.len > 0;
     }

@@ -22,12 +22,10 @@ enum fc_err fc_http_limits_start(struct fc_http *http)
     enum fc_err err = fc_entropy_fill(&rate.seed, sizeof rate.seed);
     http->rate_loopback = config->rate_per_second > 0;
     share.seed = rate.seed;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_http_rate_create(&rate, &http->rate);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_memory_create(&http->memory);
-    }
     return err == FC_OK ? fc_http_rate_create(&share, &http->share) : err;
 }
 
@@ -44,9 +42,8 @@ bool fc_http_share(struct fc_http_call *call)
     struct fc_http *http = call->server;
     struct fc_http_address address;
     struct fc_span client;
-    if (!fc_http_connection_address(call->link, &address)) {
+    if (!fc_http_connection_address(call->link, &address))
         return true;
-    }
     if ((!fc_http_forwarded(call, "X-Forwarded-For", "for", &client) ||
          !fc_http_address_forwarded(client, &address)) &&
         address.loopback) {
@@ -94,17 +91,14 @@ bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t byte
 {
     struct fc_memory_limit limit;
     size_t size = bytes + (use == FC_MEMORY_REQUEST ? call->body.len : 0);
-    if (size <= SMALL_BYTES_MAX) {
+    if (size <= SMALL_BYTES_MAX)
         return true;
-    }
-    if (!call->claim.account) {
+    if (!call->claim.account)
         identify(call);
-    }
     size_t more = size - (use == FC_MEMORY_REQUEST ? call->claim.usage.requests : 0);
     enum fc_err err = fc_memory_reserve(call->server->memory, &call->claim, use, more, &limit);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         return true;
-    }
     fc_http_release(call);
     fc_http_set(call, "Retry-After", "5");
     if (err == FC_E_BOUND) {
@@ -120,9 +114,8 @@ bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t byte
 
 void fc_http_free_body(struct fc_http_call *call)
 {
-    if (call->body.len > 0 && call->route && (call->route->flags & FC_HTTP_SECRET_BODY)) {
+    if (call->body.len > 0 && call->route && (call->route->flags & FC_HTTP_SECRET_BODY))
         fc_wipe(call->body.data, call->body.len);
-    }
     fc_buf_finish(&call->body);
 }
 
@@ -139,9 +132,8 @@ static uint64_t load(const uint64_t *value)
 
 void fc_http_get_stats(struct fc_http *http, struct fc_http_stats *stats)
 {
-    for (int i = 0; i < 6; i++) {
+    for (int i = 0; i < 6; i++)
         stats->answers[i] = load(&http->stats.answers[i]);
-    }
     stats->connections = load(&http->stats.connections);
     stats->asked = load(&http->stats.asked);
     stats->throttled = load(&http->stats.throttled);

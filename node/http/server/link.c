@@ -80,9 +80,8 @@ static void connection_comes(struct fc_http *http, struct MHD_Connection *connec
     *slot = fd >= 0 ? fc_watch_begin(http->watches, fd, &address, fc_clock_mono_us()) : NULL;
     /* Not in on_arrival: version 1.0 calls that for a whole burst before any of it is counted. */
     uint32_t allowed = http->setup.config->connections_per_address_max;
-    if (*slot && allowed > 0 && fc_watch_count_older(http->watches, *slot) >= allowed) {
+    if (*slot && allowed > 0 && fc_watch_count_older(http->watches, *slot) >= allowed)
         (void)shutdown(fd, SHUT_RDWR);
-    }
 }
 
 /* Whoever asks for http where https is spoken: the library has found the first bytes to be no TLS
@@ -107,9 +106,8 @@ static void connection_goes(struct fc_http *http, struct MHD_Connection *connect
     int fd = socket_of(connection);
     struct fc_watch *watch = *slot;
     fc_http_add(&http->stats.connections, (uint64_t)-1);
-    if (http->certificate && watch && !fc_watch_spoke(watch) && fd >= 0) {
+    if (http->certificate && watch && !fc_watch_spoke(watch) && fd >= 0)
         note_plain(http, fd);
-    }
     fc_watch_end(http->watches, watch);
     *slot = NULL;
 }
@@ -124,11 +122,10 @@ static enum MHD_Result on_arrival(void *cls, const struct sockaddr *from, sockle
 static void on_connection(void *cls, struct MHD_Connection *connection, void **slot,
                           enum MHD_ConnectionNotificationCode code)
 {
-    if (code == MHD_CONNECTION_NOTIFY_STARTED) {
+    if (code == MHD_CONNECTION_NOTIFY_STARTED)
         connection_comes(cls, connection, slot);
-    } else {
+    else
         connection_goes(cls, connection, slot);
-    }
 }
 
 static struct fc_watch *watch_of(struct MHD_Connection *connection)
@@ -167,13 +164,11 @@ static void add_cors(struct fc_http_call *call, struct MHD_Response *response)
 {
     const struct fc_config_http *config = call->server->setup.config;
     const char *origin = fc_http_header(call, "Origin");
-    if (!origin || config->cors_count == 0 || call->identity.caller.session) {
+    if (!origin || config->cors_count == 0 || call->identity.caller.session)
         return;
-    }
     bool all = strcmp(config->cors[0], "*") == 0;
-    if (!all) {
+    if (!all)
         MHD_add_response_header(response, "Vary", "Origin");
-    }
     if (all || fc_http_origin_is_listed(call, origin)) {
         MHD_add_response_header(response, "Access-Control-Allow-Origin", all ? "*" : origin);
         MHD_add_response_header(response, "Access-Control-Expose-Headers",
@@ -184,24 +179,20 @@ static void add_cors(struct fc_http_call *call, struct MHD_Response *response)
 
 static enum MHD_Result queue(struct fc_http_call *call, struct MHD_Response *response)
 {
-    if (!response) {
+    if (!response)
         return MHD_NO;
-    }
     fc_http_audit_finish(call);
-    if (call->identity.caller.method != FC_CALLER_ANONYMOUS) {
+    if (call->identity.caller.method != FC_CALLER_ANONYMOUS)
         fc_http_set(call, "Cache-Control", "private, no-store");
-    }
     if (call->media_type) {
         MHD_add_response_header(response, "Content-Type", call->media_type);
         MHD_add_response_header(response, "X-Content-Type-Options", "nosniff");
     }
-    for (size_t i = 0; i < call->header_count; i++) {
+    for (size_t i = 0; i < call->header_count; i++)
         MHD_add_response_header(response, call->headers[i].name, call->headers[i].value);
-    }
     const char *sync = __atomic_load_n(&call->server->sync, __ATOMIC_ACQUIRE);
-    if (sync) {
+    if (sync)
         MHD_add_response_header(response, "Fedcat-Sync", sync);
-    }
     if (call->closes || fc_http_is_stopping(call->server) ||
         __atomic_load_n(&call->server->replaced, __ATOMIC_ACQUIRE)) {
         MHD_add_response_header(response, "Connection", "close");
@@ -224,17 +215,15 @@ static struct MHD_Response *of_unknown_length(void)
 {
     struct MHD_Response *response =
         MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, READ_BYTES, read_nothing, NULL, NULL);
-    if (response) {
+    if (response)
         MHD_set_response_options(response, MHD_RF_HTTP_1_0_COMPATIBLE_STRICT, MHD_RO_END);
-    }
     return response;
 }
 
 static enum MHD_Result queue_reply(struct fc_http_call *call)
 {
-    if (call->status != 503 && !fc_http_hold(call, FC_MEMORY_RESPONSE, call->answer.len)) {
+    if (call->status != 503 && !fc_http_hold(call, FC_MEMORY_RESPONSE, call->answer.len))
         fc_http_reply_finish(call);
-    }
     struct fc_span still = call->still;
     size_t len = still.data ? still.len : call->answer.len;
     fc_http_add(&call->server->stats.bytes_out, call->status == 304 ? 0 : len);
@@ -244,14 +233,12 @@ static enum MHD_Result queue_reply(struct fc_http_call *call)
         return queue(call, MHD_create_response_from_buffer(len, bytes, MHD_RESPMEM_PERSISTENT));
     }
     void *bytes = call->answer.data;
-    if (call->status == 304 && !bytes) {
+    if (call->status == 304 && !bytes)
         return queue(call, of_unknown_length());
-    }
     struct MHD_Response *response = MHD_create_response_from_buffer(
         len, bytes, bytes ? MHD_RESPMEM_MUST_FREE : MHD_RESPMEM_PERSISTENT);
-    if (response) {
+    if (response)
         call->answer = (struct fc_buf){0};
-    }
     return queue(call, response);
 }
 
@@ -268,9 +255,8 @@ static enum fc_err sleep_until_news(struct fc_http_call *call)
     };
     MHD_suspend_connection(call->link);
     enum fc_err err = fc_http_waiters_add(call->server->waiters, &call->waiter);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_http_link_wake(call);
-    }
     return err;
 }
 
@@ -298,9 +284,8 @@ static void put_job(struct fc_http_call *call)
     MHD_suspend_connection(call->link);
     call->job.then = wake_after_job;
     call->job.group = &call->server->jobs;
-    if (fc_call_submit(&call->job) != FC_OK) {
+    if (fc_call_submit(&call->job) != FC_OK)
         fc_http_link_wake(call);
-    }
 }
 
 /* -- streams ----------------------------------------------------------------------------------- */
@@ -314,16 +299,14 @@ static ssize_t read_stream(void *cls, uint64_t pos, char *out, size_t max)
         call->chunk_sent = 0;
         call->stream_waits = false;
         if (!call->stream_ended && !fc_http_is_stopping(call->server)) {
-            if (fc_http_may_continue(call)) {
+            if (fc_http_may_continue(call))
                 call->produce(call, &call->chunk);
-            } else {
+            else
                 call->stream_ended = true;
-            }
             fc_http_call_leave(call);
         }
-        if (call->chunk.failed) {
+        if (call->chunk.failed)
             return MHD_CONTENT_READER_END_WITH_ERROR;
-        }
     }
     size_t left = call->chunk.len - call->chunk_sent;
     if (left == 0) {
@@ -331,9 +314,8 @@ static ssize_t read_stream(void *cls, uint64_t pos, char *out, size_t max)
             return call->stream_unfinished ? MHD_CONTENT_READER_END_WITH_ERROR
                                            : MHD_CONTENT_READER_END_OF_STREAM;
         }
-        if (sleep_until_news(call) != FC_OK) {
+        if (sleep_until_news(call) != FC_OK)
             call->stream_ended = true;
-        }
         return 0;
     }
     size_t len = left < max ? left : max;
@@ -348,9 +330,8 @@ static ssize_t read_stream(void *cls, uint64_t pos, char *out, size_t max)
 /* Of a server that stops, nobody waits: the handler goes on at once. */
 static void put_waiter(struct fc_http_call *call)
 {
-    if (sleep_until_news(call) == FC_E_AGAIN) {
+    if (sleep_until_news(call) == FC_E_AGAIN)
         call->next = NULL; /* stands for: too many wait */
-    }
 }
 
 static void too_many_wait(struct fc_http_call *call)
@@ -405,9 +386,8 @@ static enum MHD_Result advance(struct fc_http_call *call)
         put_job(call);
         return MHD_YES;
     case FC_HTTP_STREAMING:
-        if (fc_http_is_head(call)) { /* the library would send a final chunk after the headers */
+        if (fc_http_is_head(call)) /* the library would send a final chunk after the headers */
             return queue(call, of_unknown_length());
-        }
         return queue(call, MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, STREAM_CHUNK_BYTES,
                                                              read_stream, call, NULL));
     case FC_HTTP_NOTHING:
@@ -434,9 +414,8 @@ static bool is_well_framed(struct fc_http_call *call, const char *method, const 
                          fc_span_str(version), call->server->heads_in_place && head_bytes > 0);
     MHD_get_connection_values_n(call->link, MHD_HEADER_KIND, look_at_field, &framing);
     bool fits = fc_http_framing_end(&framing, head_bytes);
-    if (!fits) {
+    if (!fits)
         fc_http_fail(call, framing.status, framing.code, "%s", framing.fault);
-    }
     /* The library ends a chunk's line where others may not: nothing after such a body is taken for
      * a request. */
     call->closes = !fits || fc_http_framing_chunked(&framing);
@@ -462,9 +441,8 @@ static enum MHD_Result start(struct fc_http_call *call, struct MHD_Connection *c
     call->link = connection;
     call->loop = fc_http_loop_of(http->loops, connection);
     call->watch = watch_of(connection);
-    if (!is_well_framed(call, method, version)) {
+    if (!is_well_framed(call, method, version))
         return answer_at_once(call);
-    }
     if (call->uri.len - 1 > URI_BYTES_MAX) { /* it ends with a NUL */
         fc_http_fail(call, 414, "URI", "The path and query must be at most %d bytes long.",
                      URI_BYTES_MAX);
@@ -477,9 +455,8 @@ static enum MHD_Result start(struct fc_http_call *call, struct MHD_Connection *c
     } else {
         fc_http_call_route(call, http->setup.groups, method);
     }
-    if (call->outcome == FC_HTTP_NOTHING && body_announced_too_large(call)) {
+    if (call->outcome == FC_HTTP_NOTHING && body_announced_too_large(call))
         too_large(call);
-    }
     return call->outcome == FC_HTTP_REPLY && body_not_worth_reading(call) ? answer_at_once(call)
                                                                           : MHD_YES;
 }
@@ -500,9 +477,8 @@ static enum MHD_Result take(struct fc_http_call *call, const char *bytes, size_t
         too_large(call);
         return MHD_YES;
     }
-    if (!fc_http_hold(call, FC_MEMORY_REQUEST, size)) {
+    if (!fc_http_hold(call, FC_MEMORY_REQUEST, size))
         return MHD_YES;
-    }
     fc_buf_append(&call->body, bytes, size);
     return call->body.failed ? MHD_NO : MHD_YES;
 }
@@ -512,9 +488,8 @@ static enum MHD_Result take(struct fc_http_call *call, const char *bytes, size_t
 static enum MHD_Result take_secret(struct fc_http_call *call, const char *bytes, size_t *len)
 {
     size_t size = *len;
-    if (call->body.len == 0 && fc_buf_extend(&call->body, call->body_bytes_max)) {
+    if (call->body.len == 0 && fc_buf_extend(&call->body, call->body_bytes_max))
         fc_buf_clear(&call->body);
-    }
     enum MHD_Result result = take(call, bytes, len);
     fc_wipe((void *)(uintptr_t)bytes, size);
     return result;
@@ -526,12 +501,10 @@ static enum MHD_Result on_request(void *cls, struct MHD_Connection *connection, 
 {
     struct fc_http_call *call = *slot;
     (void)cls, (void)url;
-    if (!call) {
+    if (!call)
         return MHD_NO; /* there was no memory for it */
-    }
-    if (!call->started) {
+    if (!call->started)
         return start(call, connection, method, version);
-    }
     if (*upload_len > 0) {
         bool secret = call->route && (call->route->flags & FC_HTTP_SECRET_BODY);
         return secret ? take_secret(call, upload, upload_len) : take(call, upload, upload_len);
@@ -550,9 +523,8 @@ static void *on_line(void *cls, const char *uri, struct MHD_Connection *connecti
     struct fc_http *http = cls;
     struct fc_http_call *call = fc_http_call_create(http, uri ? uri : "", fc_clock_wall_ms());
     fc_watch_line(http->watches, watch_of(connection), fc_clock_mono_us());
-    if (call) {
+    if (call)
         __atomic_fetch_add(&http->active, 1, __ATOMIC_ACQ_REL);
-    }
     return call;
 }
 
@@ -562,13 +534,11 @@ static void on_end(void *cls, struct MHD_Connection *connection, void **slot,
     struct fc_http *http = cls;
     struct fc_http_call *call = *slot;
     (void)code;
-    if (!call) {
+    if (!call)
         return;
-    }
     fc_watch_answered(http->watches, watch_of(connection), fc_clock_mono_us());
-    if (!call->status) {
+    if (!call->status)
         fc_http_add(&http->stats.answers[0], 1);
-    }
     fc_http_audit_finish(call); /* if the client left before the response */
     fc_http_release(call);
     fc_http_call_destroy(call);
@@ -661,9 +631,8 @@ enum fc_err fc_http_link_start(struct fc_http *http, int fd, char *fault, size_t
                        config->tls_certificate, config->tls_key);
         return FC_E_ARG;
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         (void)snprintf(fault, fault_bytes, "cannot start the HTTP server");
-    }
     return err;
 }
 
@@ -678,7 +647,6 @@ void fc_http_link_yield(struct fc_http *http)
 void fc_http_link_end(struct fc_http *http)
 {
     fc_http_loops_destroy(http->loops);
-    if (http->listening >= 0) {
+    if (http->listening >= 0)
         close(http->listening);
-    }
 }

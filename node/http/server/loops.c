@@ -51,9 +51,8 @@ struct fc_http_loops {
 enum fc_err fc_http_loops_create(struct fc_http_loops **out)
 {
     *out = calloc(1, sizeof **out);
-    if (!*out) {
+    if (!*out)
         return FC_E_NOMEM;
-    }
     pthread_mutex_init(&(*out)->mutex, NULL); /* cannot fail */
     (*out)->listening = -1;
     return FC_OK;
@@ -66,9 +65,8 @@ enum fc_err fc_http_loops_add(struct fc_http_loops *loops, void *server, uint32_
     int wake_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     if (!info || !loop || wake_fd < 0) {
         free(loop);
-        if (wake_fd >= 0) {
+        if (wake_fd >= 0)
             close(wake_fd);
-        }
         MHD_stop_daemon(server);
         return FC_E_NOMEM;
     }
@@ -98,11 +96,9 @@ static bool has_room(const struct fc_http_loop *loop)
 static struct fc_http_loop *least_loaded(struct fc_http_loop *awake)
 {
     struct fc_http_loop *best = has_room(awake) ? awake : NULL;
-    for (struct fc_http_loop *loop = awake->all->first; loop; loop = loop->next) {
-        if (has_room(loop) && (!best || loop->load < best->load)) {
+    for (struct fc_http_loop *loop = awake->all->first; loop; loop = loop->next)
+        if (has_room(loop) && (!best || loop->load < best->load))
             best = loop;
-        }
-    }
     return best;
 }
 
@@ -113,20 +109,17 @@ static bool deal_newcomers(struct fc_http_loop *awake)
     struct fc_http_loop *loop;
     while ((loop = least_loaded(awake))) {
         struct newcomers *given = &loop->given;
-        if (!fc_list_room(given->list, given->count, given->cap)) {
+        if (!fc_list_room(given->list, given->count, given->cap))
             return false;
-        }
         struct newcomer *one = &given->list[given->count];
         one->len = sizeof one->from;
         one->fd = accept4(loop->all->listening, (struct sockaddr *)&one->from, &one->len,
                           SOCK_CLOEXEC | SOCK_NONBLOCK);
-        if (one->fd < 0) {
+        if (one->fd < 0)
             return errno != EMFILE && errno != ENFILE && errno != ENOBUFS;
-        }
         loop->load++;
-        if (++given->count == 1 && loop != awake) {
+        if (++given->count == 1 && loop != awake)
             fc_http_loop_wake(loop);
-        }
     }
     return true;
 }
@@ -176,9 +169,8 @@ static void *run(void *arg)
                               [NEWCOMERS] = {.fd = -1, .events = POLLIN}};
     while (!atomic_load(&loop->ended)) {
         eventfd_t count;
-        if (fds[WOKEN].revents) {
+        if (fds[WOKEN].revents)
             (void)eventfd_read(loop->wake_fd, &count); /* reset before doing the work it signals */
-        }
         int wait_ms = work(loop, fds);
         (void)poll(fds, FDS, wait_ms);
     }
@@ -188,11 +180,9 @@ static void *run(void *arg)
 enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listening)
 {
     loops->listening = listening;
-    for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next) {
-        if (!fc_thread_start(&loop->thread, "http", FC_THREAD_READER, run, loop)) {
+    for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next)
+        if (!fc_thread_start(&loop->thread, "http", FC_THREAD_READER, run, loop))
             return FC_E_NOMEM;
-        }
-    }
     return FC_OK;
 }
 
@@ -201,16 +191,14 @@ void fc_http_loops_yield(struct fc_http_loops *loops)
     pthread_mutex_lock(&loops->mutex);
     loops->listening = -1;
     pthread_mutex_unlock(&loops->mutex);
-    for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next) {
+    for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next)
         fc_http_loop_wake(loop);
-    }
 }
 
 void fc_http_loops_destroy(struct fc_http_loops *loops)
 {
-    if (!loops) {
+    if (!loops)
         return;
-    }
     for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next) {
         if (loop->thread.started) {
             atomic_store(&loop->ended, true);
@@ -220,9 +208,8 @@ void fc_http_loops_destroy(struct fc_http_loops *loops)
     }
     for (struct fc_http_loop *loop = loops->first, *next; loop; loop = next) {
         next = loop->next;
-        for (size_t i = 0; i < loop->given.count; i++) {
+        for (size_t i = 0; i < loop->given.count; i++)
             close(loop->given.list[i].fd);
-        }
         free(loop->given.list);
         MHD_stop_daemon(loop->server);
         close(loop->wake_fd);
@@ -237,9 +224,8 @@ struct fc_http_loop *fc_http_loop_of(const struct fc_http_loops *loops, void *li
     const union MHD_ConnectionInfo *info =
         MHD_get_connection_info(link, MHD_CONNECTION_INFO_DAEMON);
     struct fc_http_loop *loop = loops->first;
-    while (loop->next && loop->server != info->daemon) {
+    while (loop->next && loop->server != info->daemon)
         loop = loop->next;
-    }
     return loop;
 }
 

@@ -29,9 +29,8 @@ bool fc_http_forwarded(const struct fc_http_call *call, const char *header, cons
         !is_proxy(call->server->setup.config, &address)) {
         return false;
     }
-    if (standard) {
+    if (standard)
         return fc_forwarded_value(fc_span_str(standard), name, value);
-    }
     *value = fc_forwarded_last(fc_span_str(told));
     return value->len > 0;
 }
@@ -41,11 +40,9 @@ static bool host_fits(struct fc_span host)
 {
     static const char allowed[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._:[]";
-    for (size_t i = 0; i < host.len; i++) {
-        if (!memchr(allowed, host.data[i], sizeof allowed - 1)) {
+    for (size_t i = 0; i < host.len; i++)
+        if (!memchr(allowed, host.data[i], sizeof allowed - 1))
             return false;
-        }
-    }
     return host.len > 0 && host.len < 256;
 }
 

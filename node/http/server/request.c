@@ -26,11 +26,9 @@ struct fc_span fc_http_query_string(const struct fc_http_call *call)
 
 struct fc_span fc_http_param(const struct fc_http_call *call, const char *name)
 {
-    for (size_t i = 0; i < call->param_count; i++) {
-        if (fc_span_eq(call->params[i].name, fc_span_str(name))) {
+    for (size_t i = 0; i < call->param_count; i++)
+        if (fc_span_eq(call->params[i].name, fc_span_str(name)))
             return call->params[i].value;
-        }
-    }
     return fc_span(NULL, 0);
 }
 
@@ -39,9 +37,8 @@ bool fc_http_query_at(const struct fc_http_call *call, const char *name, size_t 
 {
     for (size_t i = 0; i < call->field_count; i++) {
         if (fc_span_eq(call->fields[i].name, fc_span_str(name)) && index-- == 0) {
-            if (call->is_read) {
+            if (call->is_read)
                 call->is_read[i] = true;
-            }
             *value = call->fields[i].value;
             return true;
         }
@@ -63,17 +60,14 @@ struct fc_span fc_http_body(const struct fc_http_call *call)
 static bool read_uint(struct fc_span text, uint64_t max, uint64_t *out)
 {
     uint64_t value = 0;
-    if (text.len == 0) {
+    if (text.len == 0)
         return false;
-    }
     for (size_t i = 0; i < text.len; i++) {
-        if (text.data[i] < '0' || text.data[i] > '9') {
+        if (text.data[i] < '0' || text.data[i] > '9')
             return false;
-        }
         unsigned digit = text.data[i] - '0';
-        if (value > (max - digit) / 10 || digit > max) {
+        if (value > (max - digit) / 10 || digit > max)
             return false;
-        }
         value = value * 10 + digit;
     }
     *out = value;
@@ -85,9 +79,8 @@ static bool query_number(struct fc_http_call *call, const char *name, uint64_t m
 {
     struct fc_span text;
     uint64_t value;
-    if (!fc_http_query(call, name, &text)) {
+    if (!fc_http_query(call, name, &text))
         return true;
-    }
     if (read_uint(text, max, &value) && value >= min) {
         *out = value;
         return true;
@@ -123,9 +116,8 @@ bool fc_http_parse_bool(struct fc_span text, bool *out)
 bool fc_http_query_bool(struct fc_http_call *call, const char *name, bool *out)
 {
     struct fc_span text;
-    if (!fc_http_query(call, name, &text) || fc_http_parse_bool(text, out)) {
+    if (!fc_http_query(call, name, &text) || fc_http_parse_bool(text, out))
         return true;
-    }
     fc_http_fail(call, 400, "QUERY", "\"%s\" must be " FC_HTTP_BOOL_WORDS ".", name);
     return false;
 }
@@ -134,9 +126,8 @@ static void refuse_name(struct fc_http_call *call, struct fc_span name, const ch
 {
     char known[448] = "";
     size_t len = 0;
-    for (size_t i = 0; names[i] && len < sizeof known; i++) {
+    for (size_t i = 0; names[i] && len < sizeof known; i++)
         len += (size_t)snprintf(known + len, sizeof known - len, "%s%s", i ? ", " : "", names[i]);
-    }
     fc_http_fail(call, 400, "QUERY", "Unknown parameter \"%.*s\". Supported parameters: %s.",
                  (int)(name.len < 40 ? name.len : 40), (const char *)name.data,
                  names[0] ? known : "none");
@@ -147,9 +138,8 @@ bool fc_http_query_only(struct fc_http_call *call, const char *const names[])
     for (size_t i = 0; i < call->field_count; i++) {
         struct fc_span name = call->fields[i].name;
         size_t k = 0;
-        while (names[k] && !fc_span_eq(name, fc_span_str(names[k]))) {
+        while (names[k] && !fc_span_eq(name, fc_span_str(names[k])))
             k++;
-        }
         if (!names[k]) {
             refuse_name(call, name, names);
             return false;
@@ -164,9 +154,8 @@ bool fc_http_param_hash(struct fc_http_call *call, const char *name, struct fc_h
     char digits[65] = "";
     if (text.len == 64) {
         memcpy(digits, text.data, 64);
-        if (fc_unhex(digits, out->b, 32) == FC_OK) {
+        if (fc_unhex(digits, out->b, 32) == FC_OK)
             return true;
-        }
     }
     fc_http_fail(call, 400, "PATH", "\"%s\" must be 64 hexadecimal digits, as %s.", name,
                  strcmp(name, "participant") == 0 ? "listed by /v1/participants"
@@ -180,12 +169,10 @@ bool fc_http_param_hash(struct fc_http_call *call, const char *name, struct fc_h
 enum fc_err fc_http_begin_reading(struct fc_http_call *call)
 {
     enum fc_err err = FC_OK;
-    if (!call->tools) {
+    if (!call->tools)
         err = fc_toolbox_take(call->server->toolbox, &call->tools);
-    }
-    if (err == FC_OK && !call->replica) {
+    if (err == FC_OK && !call->replica)
         err = fc_reader_begin(call->tools->reader, &call->replica);
-    }
     return err;
 }
 
@@ -258,9 +245,8 @@ static enum fc_err look(struct fc_http_call *call, enum fc_verb verb, struct fc_
         fc_service_request(verb, arguments, &request);
         err = fc_buf_check(&request);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_service_look(&service, fc_buf_span(&request), call->now_ms, response);
-    }
     fc_buf_finish(&request);
     fc_snapshot_finish(&snapshot);
     return err;
@@ -272,20 +258,17 @@ void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *th
     struct fc_buf response = {0};
     struct fc_span text, body;
     enum fc_err code;
-    if (!fc_http_replica(call)) {
+    if (!fc_http_replica(call))
         return;
-    }
     enum fc_err err = look(call, verb, none, &response);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_service_read(fc_buf_span(&response), &code, &text, &body);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         then(call, code, text, body);
-    } else if (err == FC_E_AGAIN) {
+    else if (err == FC_E_AGAIN)
         fc_http_ask(call, verb, none, then);
-    } else {
+    else
         fc_http_fail_err(call, err, "the node's state cannot be read");
-    }
     fc_buf_finish(&response);
 }
 
@@ -328,9 +311,8 @@ bool fc_http_stopping(const struct fc_http_call *call)
 
 void fc_http_keep(struct fc_http_call *call, void *kept, void (*destroy)(void *kept))
 {
-    if (call->kept_destroy) {
+    if (call->kept_destroy)
         call->kept_destroy(call->kept);
-    }
     call->kept = kept;
     call->kept_destroy = destroy;
 }

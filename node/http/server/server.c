@@ -65,9 +65,8 @@ static void beat(void *ctx, uint64_t now_us)
 static enum fc_err read_pems(struct fc_http *http, char *fault, size_t fault_bytes)
 {
     const struct fc_config_http *config = http->setup.config;
-    if (!config->tls_certificate[0]) {
+    if (!config->tls_certificate[0])
         return FC_OK;
-    }
     enum fc_err err =
         fc_http_pem_read(config->tls_certificate, &http->certificate, fault, fault_bytes);
     if (err == FC_OK)
@@ -92,9 +91,8 @@ static enum fc_err open_socket(const struct fc_http_setup *setup, int *fd, char 
                                size_t fault_bytes)
 {
     const struct fc_http *before = setup->before;
-    if (!before || strcmp(before->setup.config->listen, setup->config->listen) != 0) {
+    if (!before || strcmp(before->setup.config->listen, setup->config->listen) != 0)
         return fc_http_listen(setup->config, fd, fault, fault_bytes);
-    }
     *fd = fcntl(before->listening, F_DUPFD_CLOEXEC, 0);
     return *fd < 0 ? FC_E_IO : FC_OK;
 }
@@ -103,18 +101,14 @@ static enum fc_err make_parts(struct fc_http *http)
 {
     struct fc_http_waiters_setup waiters = {.wake = fc_http_link_wake, .ctx = http, .beat = beat};
     enum fc_err err = fc_toolbox_create(http->setup.readers, &http->toolbox);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_watches_create(&http->watches);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_response_cache_create(&http->answers);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_http_queue_create(fc_http_link_wake, &http->queue);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_http_limits_start(http);
-    }
     return err == FC_OK ? fc_http_waiters_create(&waiters, &http->waiters) : err;
 }
 
@@ -125,24 +119,19 @@ enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **o
     int fd = -1;
     *out = NULL;
     fault[0] = 0;
-    if (!http) {
+    if (!http)
         return FC_E_NOMEM;
-    }
     http->setup = *setup;
     http->listening = -1;
     enum fc_err err = read_pems(http, fault, fault_bytes);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_logo_load(setup->home, setup->config->site.logo, &http->logo, fault, fault_bytes);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_http_access_start(http, fault, fault_bytes);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = make_parts(http);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = open_socket(setup, &fd, fault, fault_bytes);
-    }
     if (err == FC_OK) {
         fc_http_listen_url(fd, http->certificate != NULL, http->url, sizeof http->url);
         warn_if_open(http, fd);
@@ -152,9 +141,8 @@ enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **o
         fc_http_destroy(http);
         return err;
     }
-    if (setup->before) {
+    if (setup->before)
         fc_http_link_yield(setup->before);
-    }
     http->setup.before = NULL;
     *out = http;
     return FC_OK;
@@ -164,9 +152,8 @@ enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **o
 
 void fc_http_stop(struct fc_http *http, uint64_t wait_ms)
 {
-    if (!http || fc_http_is_stopping(http)) {
+    if (!http || fc_http_is_stopping(http))
         return;
-    }
     __atomic_store_n(&http->stopping, true, __ATOMIC_RELEASE);
     fc_http_queue_close(http->queue);
     fc_http_waiters_end(http->waiters);
@@ -175,9 +162,8 @@ void fc_http_stop(struct fc_http *http, uint64_t wait_ms)
     uint64_t start_us = fc_clock_mono_us(), now_us = start_us;
     while (__atomic_load_n(&http->active, __ATOMIC_ACQUIRE) > 0 &&
            now_us - start_us < wait_ms * 1000) {
-        if (now_us - start_us >= HALF_SENT_US) {
+        if (now_us - start_us >= HALF_SENT_US)
             sweep(http, now_us, 0);
-        }
         usleep(5000);
         now_us = fc_clock_mono_us();
     }
@@ -185,12 +171,10 @@ void fc_http_stop(struct fc_http *http, uint64_t wait_ms)
 
 void fc_http_destroy(struct fc_http *http)
 {
-    if (!http) {
+    if (!http)
         return;
-    }
-    if (http->loops) {
+    if (http->loops)
         fc_http_stop(http, 0);
-    }
     fc_http_link_end(http);
     fc_http_waiters_destroy(http->waiters);
     fc_oidc_destroy(http->oidc);
@@ -202,9 +186,8 @@ void fc_http_destroy(struct fc_http *http)
     fc_http_rate_destroy(http->share);
     fc_memory_destroy(http->memory);
     fc_watches_destroy(http->watches);
-    if (http->key) {
+    if (http->key)
         fc_wipe(http->key, strlen(http->key));
-    }
     fc_buf_finish(&http->logo.bytes);
     free(http->certificate);
     free(http->key);

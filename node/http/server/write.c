@@ -18,14 +18,12 @@ static bool resembles_for(struct fc_span name)
                                         "private",  "restricted", "ampfor"};
     char letters[FC_HTTP_QUOTED_NAME_BYTES] = "";
     size_t len = 0;
-    for (size_t i = 0; i < name.len && len + 1 < sizeof letters; i++) {
+    for (size_t i = 0; i < name.len && len + 1 < sizeof letters; i++)
         if (fc_ascii_letter(name.data[i]))
             letters[len++] = (char)(name.data[i] | ('a' - 'A'));
-    }
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
         if (strcmp(letters, words[i]) == 0)
             return true;
-    }
     return fc_word_edits(fc_span(letters, len), fc_span_str("for"), 1) <= 1;
 }
 
@@ -69,10 +67,9 @@ void fc_http_check_write_query(struct fc_http_call *call)
         fc_http_fail(call, 400, "QUERY", "%s", problem);
         return;
     }
-    for (size_t i = 0; i < call->field_count && !audience->group[0]; i++) {
+    for (size_t i = 0; i < call->field_count && !audience->group[0]; i++)
         if (fc_http_refuse_mistake_for_group(call, call->fields[i].name))
             return;
-    }
     call->is_read = call->field_marks; /* "for" has an effect only if the handler asks for it */
 }
 

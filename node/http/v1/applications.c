@@ -63,13 +63,11 @@ static void query_hex(const struct fc_http_call *call, const char *name, uint8_t
     struct fc_span text;
     char digits[2 * sizeof(struct fc_sig) + 1] = "";
     uint8_t bytes[sizeof(struct fc_sig)];
-    if (!fc_http_query(call, name, &text) || text.len != 2 * len) {
+    if (!fc_http_query(call, name, &text) || text.len != 2 * len)
         return;
-    }
     memcpy(digits, text.data, text.len);
-    if (fc_unhex(digits, bytes, len) == FC_OK) {
+    if (fc_unhex(digits, bytes, len) == FC_OK)
         memcpy(out, bytes, len);
-    }
 }
 
 /* Returns false if the call has been answered. */
@@ -105,9 +103,8 @@ static void post_application(struct fc_http_call *call)
     struct fc_intake intake;
     struct fc_record record;
     struct fc_replica *replica = fc_http_replica(call);
-    if (!replica || !read_intake(call, &intake)) {
+    if (!replica || !read_intake(call, &intake))
         return;
-    }
     enum fc_err err = fc_record_parse(fc_http_body(call), &record);
     if (err != FC_OK) {
         refuse(call, err);
@@ -124,9 +121,8 @@ static void post_draft(struct fc_http_call *call)
     bool forwarded = false;
     const struct fc_home *home = fc_http_home(call);
     struct fc_replica *replica = fc_http_replica(call);
-    if (!replica || !fc_http_query_bool(call, "forwarded", &forwarded)) {
+    if (!replica || !fc_http_query_bool(call, "forwarded", &forwarded))
         return;
-    }
     fc_intake_lock();
     enum fc_err err =
         fc_drafts_keep(home, fc_replica_ledger(replica), fc_http_body(call), forwarded, &hash);

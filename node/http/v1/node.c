@@ -80,9 +80,8 @@ static void then_ready(struct fc_http_call *call, enum fc_err code, struct fc_sp
 {
     struct fc_message_status status;
     struct fc_buf line = {0};
-    if (!read_status(call, code, text, body, &status)) {
+    if (!read_status(call, code, text, body, &status))
         return;
-    }
     const char *word = fc_show_ready(&status) ? fc_show_sync(&status) : fc_show_unready(&status);
     fc_buf_append(&line, word, strlen(word));
     fc_buf_append(&line, "\n", 1);
@@ -268,9 +267,8 @@ static void key_metrics(struct fc_buf *out, const struct fc_home *home, struct f
 static void http_metrics(struct fc_buf *out, const struct fc_http_stats *stats)
 {
     family(out, "fedcat_http_responses_total", "counter", "HTTP responses, by status class.");
-    for (int i = 2; i < 6; i++) {
+    for (int i = 2; i < 6; i++)
         say(out, "fedcat_http_responses_total{class=\"%dxx\"} %" PRIu64 "\n", i, stats->answers[i]);
-    }
     metric(out, "fedcat_http_aborted_requests_total", "counter",
            "HTTP requests whose connection closed before the response.", stats->answers[0]);
     metric(out, "fedcat_http_connections", "gauge", "Open HTTP connections.", stats->connections);
@@ -294,9 +292,8 @@ static void process_metrics(struct fc_buf *out, uint64_t started_ms)
         metric(out, "process_resident_memory_bytes", "gauge",
                "Resident memory in bytes, including mapped pages of the store.", resident * 4096);
     }
-    if (file) {
+    if (file)
         fclose(file);
-    }
 }
 
 static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_span text,

@@ -14,9 +14,8 @@ bool fc_own_feed_open(struct fc_http_call *call, const struct fc_hash *participa
                                  .now_ms = fc_http_now_ms(call),
                                  .participant = *participant,
                                  .readable = fc_caller_reads(fc_http_caller(call), participant)};
-    if (feed->readable) {
+    if (feed->readable)
         fc_http_mark_decrypted(call);
-    }
     return feed->replica != NULL;
 }
 
@@ -33,18 +32,15 @@ static enum fc_err look(const struct fc_own_feed *feed, enum fc_verb verb, struc
         fc_service_request(verb, fc_buf_span(arguments), &request);
         err = fc_buf_check(&request);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_service_look(&service, fc_buf_span(&request), feed->now_ms, hold);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_service_read(fc_buf_span(hold), &code, &text, &body);
-    }
     fc_unpack_init(in, body);
     fc_buf_finish(&request);
     fc_buf_finish(arguments);
-    if (code == FC_E_AGAIN) { /* an entry has not arrived; callers use this code for slices */
+    if (code == FC_E_AGAIN) /* an entry has not arrived; callers use this code for slices */
         code = FC_E_CLOSED;
-    }
     return err != FC_OK ? err : code == FC_E_DENIED ? FC_E_MISSING : code;
 }
 
@@ -128,9 +124,8 @@ enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
         const struct fc_span name = fc_unpack_str(&in, FC_TEXT_BYTES_MAX);
         err = in.err;
-        if (err == FC_OK && !fc_span_eq(name, built_in)) {
+        if (err == FC_OK && !fc_span_eq(name, built_in))
             each(ctx, name);
-        }
     }
     fc_buf_finish(&hold);
     return err == FC_E_MISSING ? FC_OK : err;

@@ -12,9 +12,8 @@
 
 static bool refuse_query(struct fc_http_call *call, enum fc_err err, const char *what)
 {
-    if (err == FC_OK) {
+    if (err == FC_OK)
         return true;
-    }
     if (err == FC_E_BOUND) {
         fc_http_fail(call, 400, "QUERY",
                      "%s is too complex: a search can have at most %d words and filter values, and "
@@ -31,9 +30,8 @@ static bool read_text(struct fc_http_call *call, struct fc_query *query,
 {
     struct fc_span text;
     *note = (struct fc_query_fault){0};
-    if (!fc_http_query(call, "q", &text) || fc_query_parse(query, text, note) == FC_OK) {
+    if (!fc_http_query(call, "q", &text) || fc_query_parse(query, text, note) == FC_OK)
         return true;
-    }
     fc_http_fail(call, 400, "QUERY", "\"q\": %s.", note->text);
     return false;
 }
@@ -41,9 +39,8 @@ static bool read_text(struct fc_http_call *call, struct fc_query *query,
 static bool read_filters(struct fc_http_call *call, struct fc_query *query)
 {
     struct fc_search_filters filters = {0};
-    if (fc_search_filters_read(call, query, &filters)) {
+    if (fc_search_filters_read(call, query, &filters))
         return true;
-    }
     fc_http_fail(call, 400, "QUERY", "%s", filters.fault);
     return false;
 }
@@ -52,9 +49,8 @@ static bool read_filters(struct fc_http_call *call, struct fc_query *query)
 static bool read_facets(struct fc_http_call *call, struct fc_query *query)
 {
     struct fc_span list;
-    if (!fc_http_query(call, "facets", &list)) {
+    if (!fc_http_query(call, "facets", &list))
         return true;
-    }
     if (!fc_search_facets(list, &query->facets)) {
         fc_http_fail(call, 400, "QUERY",
                      "\"facets\" accepts " FC_FACET_NAMES "separated by commas, or all.");
@@ -66,9 +62,8 @@ static bool read_facets(struct fc_http_call *call, struct fc_query *query)
 static bool read_sort(struct fc_http_call *call, struct fc_query *query)
 {
     struct fc_span value;
-    if (!fc_http_query(call, "sort", &value) || fc_query_sort_find(value, &query->sort)) {
+    if (!fc_http_query(call, "sort", &value) || fc_query_sort_find(value, &query->sort))
         return true;
-    }
     fc_http_fail(call, 400, "QUERY", "\"sort\" must be " FC_QUERY_SORT_NAMES ".");
     return false;
 }
@@ -82,14 +77,11 @@ static bool read_manner(struct fc_http_call *call, struct fc_query *query)
         !fc_http_query_bool(call, "together", &query->together)) {
         return false;
     }
-    if (exact) {
+    if (exact)
         fc_query_demand(query);
-    }
-    for (size_t i = 0; fc_http_query_at(call, "without", i, &value); i++) {
-        if (!refuse_query(call, fc_query_decline(query, value), "\"without\"")) {
+    for (size_t i = 0; fc_http_query_at(call, "without", i, &value); i++)
+        if (!refuse_query(call, fc_query_decline(query, value), "\"without\""))
             return false;
-        }
-    }
     return true;
 }
 
@@ -134,9 +126,8 @@ static void facet_json(struct fc_json *json, const struct fc_query_facet *facet)
 {
     fc_json_object(json, fc_facet_name(facet->facet));
     fc_json_array(json, "values");
-    for (uint32_t i = 0; i < facet->value_count; i++) {
+    for (uint32_t i = 0; i < facet->value_count; i++)
         fc_search_value_json(json, &facet->values[i]);
-    }
     fc_json_end(json);
     fc_json_uint(json, "others", facet->others);
     fc_json_end(json);
@@ -154,9 +145,8 @@ static void make_room(struct fc_json *json, uint32_t hit_count)
     enum { HIT_BYTES = 1536 };
     struct fc_buf *out = fc_json_members(json);
     size_t bytes = (size_t)hit_count * HIT_BYTES;
-    if (out && fc_buf_extend(out, bytes)) {
+    if (out && fc_buf_extend(out, bytes))
         out->len -= bytes;
-    }
 }
 
 static void reply_result(struct fc_http_call *call, const struct fc_query_result *result,
@@ -176,18 +166,16 @@ static void reply_result(struct fc_http_call *call, const struct fc_query_result
     }
     fc_json_end(json);
     fc_json_object(json, "facets");
-    for (uint32_t i = 0; i < result->facet_count; i++) {
+    for (uint32_t i = 0; i < result->facet_count; i++)
         facet_json(json, &result->facets[i]);
-    }
     fc_json_end(json);
     fc_search_span_json(json, "next", result->next);
     fc_search_also_json(json, result->also, result->also_count);
     fc_search_filters_json(json, result->filters, result->filter_count);
     fc_json_uint(json, "truncated_entries", result->truncated);
     fc_json_uint(json, "loose_matches", result->loose);
-    if (result->by_verdict) {
+    if (result->by_verdict)
         fc_search_pending_json(json, result->has_rules, result->pending_verdicts);
-    }
     fc_search_note_json(json, note);
     fc_json_end(json);
     set_headers(call);
@@ -216,9 +204,8 @@ static void answer(struct fc_http_call *call, const struct fc_query *query,
     struct fc_query_result *result = NULL;
     struct fc_readable readable;
     enum fc_standing_state standings[FC_QUERY_LIMIT_MAX];
-    if (!fc_http_readable(call, &readable)) {
+    if (!fc_http_readable(call, &readable))
         return;
-    }
     struct fc_replica *replica = readable.replica;
     enum fc_err err = fc_readable_search(&readable, query, &result);
     if (err != FC_OK) {
@@ -254,9 +241,8 @@ static void get_search(struct fc_http_call *call)
 {
     struct fc_query query;
     struct fc_query_fault note;
-    if (!read_query(call, &query, &note)) {
+    if (!read_query(call, &query, &note))
         return;
-    }
     if (fc_http_again(call, "application/json")) {
         set_headers(call);
     } else {
@@ -270,9 +256,8 @@ static void post_search(struct fc_http_call *call)
     static const char *const none[] = {NULL};
     struct fc_search_body body;
     char fault[FC_SEARCH_FAULT_BYTES];
-    if (!fc_http_query_only(call, none)) {
+    if (!fc_http_query_only(call, none))
         return;
-    }
     enum fc_err err = fc_search_body_read(fc_http_body(call), &body, fault);
     if (err == FC_OK) {
         read_language(call, &body.query);

@@ -17,9 +17,8 @@ struct reading {
 
 void fc_search_address_add(struct fc_buf *address, const char *name, struct fc_span value)
 {
-    if (!address) {
+    if (!address)
         return;
-    }
     fc_buf_append(address, "&", address->len > 0);
     fc_buf_text(address, name);
     fc_buf_text(address, "=");
@@ -55,15 +54,12 @@ static bool read_values(struct reading *r, const char *name, enum fc_query_field
     struct fc_span given, value;
     for (size_t i = 0; fc_http_query_at(r->call, name, i, &given); i++) {
         enum fc_err err = FC_OK;
-        if (given.len == 0 && r->filters->from_form) {
+        if (given.len == 0 && r->filters->from_form)
             continue;
-        }
-        if (!fc_query_value(field, given, &value)) {
+        if (!fc_query_value(field, given, &value))
             return refuse(r, name, fc_query_advice(field), given);
-        }
-        if (!r->open) {
+        if (!r->open)
             err = chosen ? fc_query_choice(r->query) : fc_query_clause(r->query, false);
-        }
         r->open = true;
         if (err == FC_OK) {
             err = fc_query_term(r->query, field,
@@ -71,9 +67,8 @@ static bool read_values(struct reading *r, const char *name, enum fc_query_field
                                        : fc_query_typed_match(field, value),
                                 value);
         }
-        if (!added(r, err, name)) {
+        if (!added(r, err, name))
             return false;
-        }
         fc_search_address_add(r->filters->address, chosen ? fc_query_field_name(field) : name,
                               value);
     }
@@ -87,15 +82,12 @@ static bool read_end(struct reading *r, const char *field, bool last, int32_t *d
     struct fc_span value, again;
     int32_t other;
     snprintf(name, sizeof name, "%s_%s", field, last ? "to" : "from");
-    if (!fc_http_query(r->call, name, &value) || (value.len == 0 && r->filters->from_form)) {
+    if (!fc_http_query(r->call, name, &value) || (value.len == 0 && r->filters->from_form))
         return true;
-    }
-    if (fc_http_query_at(r->call, name, 1, &again)) {
+    if (fc_http_query_at(r->call, name, 1, &again))
         return refuse(r, name, "given once", again);
-    }
-    if (!fc_days_read(value, last ? &other : day, last ? day : &other)) {
+    if (!fc_days_read(value, last ? &other : day, last ? day : &other))
         return refuse(r, name, "a date such as 2026, 2026-12 or 2026-12-31", value);
-    }
     fc_search_address_add(r->filters->address, name, value);
     return true;
 }
@@ -114,9 +106,8 @@ static bool read_dates(struct reading *r, enum fc_query_field field)
                  "\"%s_from\" is later than \"%s_to\": swap the dates.", name, name);
         return false;
     }
-    if (low == FC_DAYS_BEFORE_ALL && high == FC_DAYS_AFTER_ALL) {
+    if (low == FC_DAYS_BEFORE_ALL && high == FC_DAYS_AFTER_ALL)
         return true;
-    }
     enum fc_err err = fc_query_clause(r->query, false);
     return added(r, err == FC_OK ? fc_query_range(r->query, field, low, high) : err, name);
 }

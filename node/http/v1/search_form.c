@@ -5,12 +5,10 @@
 static unsigned find_facet(struct fc_span name)
 {
     unsigned i = 0;
-    if (fc_span_eq(name, fc_span_str("licence"))) {
+    if (fc_span_eq(name, fc_span_str("licence")))
         return FC_FACET_LICENSE;
-    }
-    while (i < FC_FACETS && !fc_span_eq(name, fc_span_str(fc_facet_name((enum fc_facet)i)))) {
+    while (i < FC_FACETS && !fc_span_eq(name, fc_span_str(fc_facet_name((enum fc_facet)i))))
         i++;
-    }
     return i;
 }
 
@@ -24,9 +22,8 @@ bool fc_search_facets(struct fc_span list, uint32_t *facets)
         const uint8_t *comma = memchr(list.data, ',', list.len);
         size_t len = comma ? (size_t)(comma - list.data) : list.len;
         unsigned facet = find_facet(fc_span(list.data, len));
-        if (facet == FC_FACETS) {
+        if (facet == FC_FACETS)
             return false;
-        }
         *facets |= 1u << facet;
         len += comma != NULL;
         list = fc_span(list.data + len, list.len - len);
@@ -41,9 +38,8 @@ void fc_search_note_json(struct fc_json *json, const struct fc_query_fault *note
         fc_json_text(json, "note_code", fc_query_note_name(note->note));
         fc_json_uint(json, "note_at", note->at);
         fc_json_uint(json, "note_length", note->len);
-        if (note->meant) {
+        if (note->meant)
             fc_json_text(json, "note_meant", note->meant);
-        }
     }
 }
 
@@ -77,20 +73,18 @@ void fc_search_filters_json(struct fc_json *json, const struct fc_query_filter *
 
 void fc_search_span_json(struct fc_json *json, const char *key, struct fc_span text)
 {
-    if (text.len > 0) {
+    if (text.len > 0)
         fc_json_span(json, key, text);
-    } else {
+    else
         fc_json_null(json, key);
-    }
 }
 
 void fc_search_pending_json(struct fc_json *json, bool has_rules, uint64_t pending)
 {
-    if (has_rules) {
+    if (has_rules)
         fc_json_uint(json, "pending_verdicts", pending);
-    } else {
+    else
         fc_json_null(json, "pending_verdicts");
-    }
 }
 
 void fc_search_value_json(struct fc_json *json, const struct fc_query_value *value)

@@ -21,20 +21,18 @@ __attribute__((always_inline)) static inline struct fc_buf *put(struct fc_buf *o
 
 static void put_text(struct fc_buf *out, const char *text)
 {
-    if (text) {
+    if (text)
         fc_json_put_span(out, fc_span_str(text));
-    } else {
+    else
         put(out, "null");
-    }
 }
 
 static void put_unless_empty(struct fc_buf *out, struct fc_span text)
 {
-    if (text.len > 0) {
+    if (text.len > 0)
         fc_json_put_span(out, text);
-    } else {
+    else
         put(out, "null");
-    }
 }
 
 static void put_hash(struct fc_buf *out, const struct fc_hash *hash)
@@ -54,14 +52,12 @@ static void put_time(struct fc_buf *out, uint64_t wall_ms)
 static void put_marked(struct fc_buf *out, const struct fc_query_text *text)
 {
     fc_json_put_span(put(out, "{\"text\":"), text->text);
-    if (text->language[0]) {
+    if (text->language[0])
         put_text(put(out, ",\"language\":"), text->language);
-    }
     put(out, ",\"marks\":[");
     for (uint32_t i = 0; i < text->mark_count; i++) {
-        if (i > 0) {
+        if (i > 0)
             put(out, ",");
-        }
         fc_json_put_uint(put(out, "{\"at\":"), text->marks[i].at);
         fc_json_put_uint(put(out, ",\"length\":"), text->marks[i].len);
         put(out, "}");
@@ -74,9 +70,8 @@ static void put_reasons(struct fc_buf *out, const struct fc_query_hit *hit)
     put(out, "[");
     for (uint32_t i = 0; i < hit->reason_count; i++) {
         const struct fc_query_reason *reason = &hit->reasons[i];
-        if (i > 0) {
+        if (i > 0)
             put(out, ",");
-        }
         fc_json_put_span(put(out, "{\"typed\":"), reason->typed);
         fc_json_put_span(put(out, ",\"field\":"), reason->field);
         put_unless_empty(put(out, ",\"word\":"), reason->word);
@@ -93,9 +88,8 @@ static void put_names(struct fc_buf *out, struct fc_span card, enum fc_card_fiel
     for (const char *name = fc_card_next(&card, field); name;) {
         put_text(out, name);
         name = fc_card_next(&card, field);
-        if (name) {
+        if (name)
             put(out, ",");
-        }
     }
     put(out, "]");
 }
@@ -117,23 +111,20 @@ static void put_entry(struct fc_buf *out, const struct fc_query_hit *hit, const 
     put_hash(put(out, ",\"participant\":"), &hit->participant);
     put_unless_empty(put(out, ",\"participant_name\":"), hit->member);
     put_hash(put(out, ",\"key_hash\":"), &hit->key_hash);
-    if (root) {
+    if (root)
         put_links(out, hit, root);
-    }
     put_text(put(out, ",\"version\":"), fc_version_text(hit->version, version));
     put_text(put(out, ",\"status\":"), fc_status_name(hit->status));
     put_text(put(out, ",\"content\":"), fc_content_state_name(hit->content));
     put(out, hit->contested ? ",\"contested\":true" : ",\"contested\":false");
-    if (hit->view != 0) {
+    if (hit->view != 0)
         put(out, ",\"restricted\":true");
-    }
 }
 
 static void put_description(struct fc_buf *out, const struct fc_query_hit *hit)
 {
-    if (hit->verdict != FC_VERDICT_NONE) {
+    if (hit->verdict != FC_VERDICT_NONE)
         put_text(put(out, ",\"conforms\":"), fc_verdict_name(hit->verdict));
-    }
     put_time(put(out, ",\"as_of\":"), hit->time_ms);
     put_time(put(out, ",\"accepted\":"), hit->accepted_ms);
     fc_json_put_uint(put(out, ",\"score\":"), hit->score);
@@ -161,12 +152,10 @@ static void put_terms(struct fc_buf *out, const struct fc_query_hit *hit, const 
 /* The provider's self-description and the key facts, which only results over HTTP have. */
 static void more_json(struct fc_json *json, const struct fc_query_hit *hit)
 {
-    if (!fc_hash_is_zero(&hit->provider_participant)) {
+    if (!fc_hash_is_zero(&hit->provider_participant))
         fc_json_hash(json, "provider_participant", &hit->provider_participant);
-    }
-    if (!fc_hash_is_zero(&hit->provider_key_hash)) {
+    if (!fc_hash_is_zero(&hit->provider_key_hash))
         fc_json_hash(json, "provider_key_hash", &hit->provider_key_hash);
-    }
     fc_json_object(json, "facts");
     fc_facts_json(json, hit->facts, hit->fact_count);
     fc_json_end(json);
@@ -182,9 +171,8 @@ static void others_json(struct fc_json *json, const struct fc_query_hit *hit)
         fc_json_hash(json, "participant", &hit->others[i].participant);
         fc_search_span_json(json, "participant_name", hit->others[i].member);
         fc_json_hash(json, "key_hash", &hit->others[i].key_hash);
-        if (hit->others[i].view != 0) {
+        if (hit->others[i].view != 0)
             fc_json_bool(json, "restricted", true);
-        }
         fc_json_end(json);
     }
     fc_json_end(json);
@@ -196,18 +184,15 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
     fc_json_object(json, NULL);
     fc_json_span(json, "key", hit->key);
     struct fc_buf *out = fc_json_members(json);
-    if (!out) {
+    if (!out)
         return;
-    }
     put_entry(out, hit, root);
     fc_show_restricted_json(json, hit->key);
     put_description(out, hit);
-    if (hit->other_count > 0) {
+    if (hit->other_count > 0)
         others_json(json, hit);
-    }
     put_terms(out, hit, standing);
-    if (root) {
+    if (root)
         more_json(json, hit);
-    }
     fc_json_end(json);
 }

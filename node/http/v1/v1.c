@@ -80,16 +80,14 @@ static void about_json(struct fc_json *json, struct fc_replica *replica, struct 
                                    &content) == FC_OK;
     const struct fc_files files = {.key = message->entry.key, .content = fc_buf_span(&content)};
     enum fc_err err = FC_OK;
-    if (here && about->signature) {
+    if (here && about->signature)
         err = fc_show_description_json(json, files);
-    } else if (here) {
+    else if (here)
         fc_show_document_json(json, "about", fc_buf_span(&content));
-    } else {
+    else
         fc_json_null(json, "about");
-    }
-    if (!here && about->signature) {
+    if (!here && about->signature)
         fc_json_null(json, "description");
-    }
     if (about->signature) {
         if (here && err == FC_OK &&
             fc_signature_check_held(replica, fc_buf_span(&content), &setup, &credential) == FC_OK) {
@@ -108,12 +106,10 @@ static void times_json(struct fc_json *json, struct fc_replica *replica,
     struct fc_feed_times times = {.count = 0};
     struct fc_news news;
     bool known = false;
-    if (fc_feed_times_read(&times, replica, participant) != FC_OK) {
+    if (fc_feed_times_read(&times, replica, participant) != FC_OK)
         times.count = 0;
-    }
-    for (uint32_t i = 0; i < times.count; i++) {
+    for (uint32_t i = 0; i < times.count; i++)
         known = known || times.versions[i] == version;
-    }
     fc_json_time(json, "signed", fc_feed_times_of(&times, version));
     fc_json_bool(json, "signed_exact", known);
     enum fc_err err = fc_replica_news_arrival(replica, participant, version, &news);
@@ -149,11 +145,10 @@ static void withheld_json(struct fc_json *json, struct fc_replica *replica,
     fc_json_object(json, "withheld");
     fc_json_text(json, "by", own ? "node" : "governors");
     fc_json_text(json, "reason", withheld.reason);
-    if (own) {
+    if (own)
         fc_json_null(json, "record");
-    } else {
+    else
         fc_json_hash(json, "record", &withheld.record);
-    }
     fc_json_end(json);
 }
 
@@ -211,37 +206,29 @@ void fc_api_entry_json(struct fc_json *json, const char *root, const struct fc_r
     bool linked =
         from != replica && fc_readable_encrypted(readable, from, participant, &entry->key_hash,
                                                  &hold, &encrypted) == FC_OK;
-    if (linked) { /* only this one is signed */
+    if (linked) /* only this one is signed */
         message.entry.commitment = encrypted.commitment;
-    }
     fc_json_object(json, NULL);
     fc_show_entry_json(json, &message);
     fc_json_hash(json, "key_hash", &entry->key_hash);
     fc_json_text(json, "href", fc_api_entry_path(root, participant, &entry->key_hash, path));
-    if (from == replica) {
+    if (from == replica)
         decrypted_json(json, root, readable, participant, entry);
-    } else {
+    else
         fc_json_bool(json, "restricted", true);
-    }
-    if (linked) {
+    if (linked)
         counterpart_json(json, "encrypted", root, participant, &encrypted);
-    }
     fc_buf_finish(&hold);
-    if (!message.hidden && from == replica && !fc_restricted_is(entry->key)) {
+    if (!message.hidden && from == replica && !fc_restricted_is(entry->key))
         verdict_json(json, replica, participant, entry);
-    }
-    if (about && about->signature) {
+    if (about && about->signature)
         times_json(json, replica, participant, entry->version);
-    }
-    if (about && about->signature && entry->state == FC_CONTENT_REFUSED) {
+    if (about && about->signature && entry->state == FC_CONTENT_REFUSED)
         withheld_json(json, replica, participant, entry);
-    }
-    if (about) {
+    if (about)
         about_json(json, replica, from, &message, about);
-    }
-    if (about && about->signature) {
+    if (about && about->signature)
         negotiation_json(json, about->interop, readable, from, participant, entry);
-    }
     fc_json_end(json);
 }
 
@@ -251,12 +238,10 @@ bool fc_api_page(struct fc_http_call *call, uint64_t *limit, struct fc_hash *aft
     char digits[65] = "";
     *limit = FC_API_PAGE_DEFAULT;
     *resumed = fc_http_query(call, "after", &text);
-    if (!fc_http_query_count(call, "limit", FC_API_PAGE_MAX, limit)) {
+    if (!fc_http_query_count(call, "limit", FC_API_PAGE_MAX, limit))
         return false;
-    }
-    if (*resumed && text.len == 64) {
+    if (*resumed && text.len == 64)
         memcpy(digits, text.data, 64);
-    }
     if (*resumed && fc_unhex(digits, after->b, 32) != FC_OK) {
         fc_http_fail(call, 400, "QUERY",
                      "\"after\" must be the \"next\" value of the previous page.");
@@ -269,26 +254,23 @@ bool fc_api_participant(struct fc_http_call *call, struct fc_replica *replica, s
                         struct fc_message_participant *out)
 {
     struct fc_participant participant;
-    if (!fc_http_param_hash(call, "participant", id)) {
+    if (!fc_http_param_hash(call, "participant", id))
         return false;
-    }
     if (fc_ledger_participant(fc_replica_ledger(replica), id, &participant) != FC_OK) {
         fc_http_fail(call, 404, "PARTICIPANT", "No participant has this id.");
         return false;
     }
     enum fc_err err = fc_message_participant_of(replica, &participant, out);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_http_fail_err(call, err, "the feed cannot be read");
-    }
     return err == FC_OK;
 }
 
 void fc_api_refuse(struct fc_http_call *call, enum fc_err code, struct fc_span text,
                    const char *what)
 {
-    if (code == FC_E_AGAIN) {
+    if (code == FC_E_AGAIN)
         fc_http_set(call, "Retry-After", "3");
-    }
     if (text.len > 0) {
         fc_http_fail(call, fc_http_status_of(code), fc_err_name(code), "%.*s.", (int)text.len,
                      (const char *)text.data);

@@ -66,9 +66,8 @@ static void get_session(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_hash participant;
-    if (!replica || !fc_xfsc_authorize(call, replica, &participant)) {
+    if (!replica || !fc_xfsc_authorize(call, replica, &participant))
         return;
-    }
     const struct fc_caller *caller = fc_http_caller(call);
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);

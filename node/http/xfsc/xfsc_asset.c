@@ -17,15 +17,14 @@ enum { READING_MS_MAX = 10 * 1000 }; /* well below the usual client timeout of 3
 /* Turns FC_E_MISSING, FC_E_WITHHELD and FC_E_CORRUPT into a message; returns other errors. */
 static enum fc_err say_lack(struct fc_replica *replica, enum fc_err err, struct fc_xfsc_asset *out)
 {
-    if (err == FC_E_WITHHELD) {
+    if (err == FC_E_WITHHELD)
         fc_withheld_text(replica, &out->participant, &out->entry, out->lack, NULL);
-    } else if (err == FC_E_MISSING) {
+    else if (err == FC_E_MISSING)
         strcpy(out->lack, "The content has not reached this node yet.");
-    } else if (err == FC_E_CORRUPT) {
+    else if (err == FC_E_CORRUPT)
         strcpy(out->lack, "The content is damaged on this node and is awaiting repair.");
-    } else {
+    else
         return err;
-    }
     return FC_OK;
 }
 
@@ -38,12 +37,10 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
     char own[FC_XFSC_URN_BYTES] = "";
     struct fc_span publisher = fc_span_str(own);
     *out = (struct fc_xfsc_asset){.participant = *participant, .entry = *entry};
-    if (fc_ledger_participant(fc_replica_ledger(replica), participant, &about) == FC_OK) {
+    if (fc_ledger_participant(fc_replica_ledger(replica), participant, &about) == FC_OK)
         publisher = fc_xfsc_participant_id(&about, own);
-    }
-    if (fc_replica_news_arrival(replica, participant, entry->version, &news) == FC_OK) {
+    if (fc_replica_news_arrival(replica, participant, entry->version, &news) == FC_OK)
         out->changed_ms = news.accepted_ms;
-    }
     fc_buf_clear(hold);
     fc_buf_append(hold, publisher.data, publisher.len);
     enum fc_err err = fc_replica_content(replica, participant, &entry->key_hash, hold);
@@ -59,9 +56,8 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
 
 bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again)
 {
-    if (fc_replica_index_state(replica) == FC_INDEX_READY) {
+    if (fc_replica_index_state(replica) == FC_INDEX_READY)
         return true;
-    }
     if (!fc_asset_index_waits(call, replica, READING_MS_MAX, again)) {
         fc_http_set(call, "Retry-After", "10");
         fc_xfsc_refuse(call, 503, "server_error",
@@ -122,7 +118,7 @@ struct mentions {
         fc_version version;
         bool own; /* belongs to the participant listed first */
         enum pass pass;
-    } * list;
+    } *list;
     size_t count, cap;
 };
 
@@ -154,9 +150,8 @@ static enum fc_err note_mention(void *ctx, const struct fc_hash *participant,
         (mentions->skip_preferred && is_preferred(&mention))) {
         return FC_OK;
     }
-    if (!fc_list_room(mentions->list, mentions->count, mentions->cap)) {
+    if (!fc_list_room(mentions->list, mentions->count, mentions->cap))
         return FC_E_NOMEM;
-    }
     mention.key_hash = entry->key_hash;
     mention.version = entry->version;
     mention.pass = fc_xfsc_is_identity(entry->media_type) ? IDENTITIES
@@ -222,9 +217,8 @@ static enum fc_err gather_about(struct mentions *mentions, enum whose whose)
         mentions->skip_preferred = true;
         err = fc_asset_index_subject(mentions->replica, mentions->id, NULL, note_mention, mentions);
     }
-    if (mentions->count > 1) {
+    if (mentions->count > 1)
         qsort(mentions->list, mentions->count, sizeof *mentions->list, compare_mentions);
-    }
     return err == FC_OK && truncated ? FC_E_BOUND : err;
 }
 
@@ -253,20 +247,17 @@ enum fc_err fc_xfsc_called(struct fc_replica *replica, struct fc_span id,
 {
     struct mentions keyed = {.replica = replica, .id = id, .first = first}, about = keyed;
     enum fc_err err = fc_xfsc_by_id(replica, id, first, note_mention, &keyed);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = gather_about(&about, ANYONE);
-    }
     bool truncated = err == FC_E_BOUND;
     err = truncated ? FC_OK : err;
     for (enum whose whose = PREFERRED; whose <= OTHERS && err == FC_OK; whose++) {
         err = show(&keyed, HELD | WITHHELD, whose, each, ctx);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = show(&about, ALL, whose, each, ctx);
-        }
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = show(&keyed, IDENTITIES, ANYONE, each, ctx);
-    }
     free(keyed.list);
     free(about.list);
     return err == FC_OK && truncated ? FC_E_BOUND : err;
@@ -293,28 +284,23 @@ static enum fc_err count_and_show(void *ctx, const struct fc_hash *participant,
 static bool is_squatted(const struct mentions *keyed)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(keyed->replica);
-    for (size_t i = 0; i < keyed->count; i++) {
-        if (keyed->list[i].pass != IDENTITIES && is_preferred(&keyed->list[i])) {
+    for (size_t i = 0; i < keyed->count; i++)
+        if (keyed->list[i].pass != IDENTITIES && is_preferred(&keyed->list[i]))
             return false;
-        }
-    }
     for (size_t i = 0; keyed->count > 0 && i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant participant;
         fc_ledger_participant_at(ledger, i, &participant);
-        if (fc_precedence_of(ledger, &participant.id, keyed->id).owner) {
+        if (fc_precedence_of(ledger, &participant.id, keyed->id).owner)
             return true;
-        }
     }
     return false;
 }
 
 static bool has_asset(const struct mentions *keyed)
 {
-    for (size_t i = 0; i < keyed->count; i++) {
-        if (keyed->list[i].pass != IDENTITIES) {
+    for (size_t i = 0; i < keyed->count; i++)
+        if (keyed->list[i].pass != IDENTITIES)
             return true;
-        }
-    }
     return false;
 }
 
@@ -336,14 +322,12 @@ bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http
         err = show_about(&keyed, has_asset(&keyed) ? PREFERRED : ANYONE, count_and_show, &finding);
         found->about = finding.count > 0;
     }
-    for (unsigned pass = HELD; pass <= IDENTITIES && err == FC_OK; pass <<= 1) {
+    for (unsigned pass = HELD; pass <= IDENTITIES && err == FC_OK; pass <<= 1)
         err = show(&keyed, pass, ANYONE, count_and_show, &finding);
-    }
     free(keyed.list);
     found->truncated = err == FC_E_BOUND;
-    if (err == FC_OK || err == FC_E_BOUND) {
+    if (err == FC_OK || err == FC_E_BOUND)
         return true;
-    }
     fc_xfsc_refuse_err(call, err, "The asset cannot be read");
     return false;
 }

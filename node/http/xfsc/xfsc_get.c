@@ -21,23 +21,19 @@ static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
 {
     struct holders *holders = ctx;
     struct fc_xfsc_asset asset;
-    if (holders->count == HOLDERS_MAX) {
+    if (holders->count == HOLDERS_MAX)
         return FC_E_BOUND;
-    }
     enum fc_err err =
         fc_xfsc_asset_load(holders->replica, participant, entry, &holders->hold, &asset);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     asset.asked = holders->id;
-    if (holders->count == 1) {
+    if (holders->count == 1)
         fc_json_array(holders->json, "alternatives");
-    }
-    if (holders->count > 0) {
+    if (holders->count > 0)
         fc_json_object(holders->json, NULL);
-    } else {
+    else
         memcpy(holders->lack, asset.lack, sizeof asset.lack);
-    }
     fc_xfsc_asset_members(holders->json, &asset);
     if (holders->count > 0) {
         fc_xfsc_warnings(holders->json, asset.lack, NULL);
@@ -73,19 +69,17 @@ void fc_xfsc_get(struct fc_http_call *call)
 {
     struct holders holders = {.replica = fc_http_replica(call), .id = fc_http_param(call, "id")};
     struct fc_xfsc_found found;
-    if (!holders.replica || !fc_xfsc_is_current(call, fc_xfsc_get)) {
+    if (!holders.replica || !fc_xfsc_is_current(call, fc_xfsc_get))
         return;
-    }
     holders.json = fc_json_create();
     fc_json_object(holders.json, NULL);
     if (fc_xfsc_find(call, holders.replica, fc_xfsc_get, add_holder, &holders, &found)) {
-        if (holders.count == 0) {
+        if (holders.count == 0)
             fc_xfsc_refuse(call, 404, "not_found_error", "No feed has an asset with this id.");
-        } else if (holders.shown == 0) {
+        else if (holders.shown == 0)
             fc_xfsc_refuse(call, 451, "withheld", "%s", holders.lack);
-        } else {
+        else
             reply_holders(call, &holders, &found);
-        }
     }
     fc_json_destroy(holders.json);
     fc_buf_finish(&holders.hold);

@@ -67,9 +67,8 @@ static enum fc_err read_head(void *ctx, struct fc_span head_record, struct fc_sp
     struct fc_record record;
     struct fc_head head;
     struct fc_ops ops;
-    if (fc_record_parse(head_record, &record) != FC_OK || fc_head_parse(&record, &head) != FC_OK) {
+    if (fc_record_parse(head_record, &record) != FC_OK || fc_head_parse(&record, &head) != FC_OK)
         return FC_E_CORRUPT;
-    }
     reading->first = head.version;
     if (!ops_bytes.data || fc_ops_init(&ops, ops_bytes) != FC_OK) {
         reading->gap = true;
@@ -89,12 +88,10 @@ enum fc_err fc_xfsc_history(struct fc_replica *replica, const struct fc_hash *pa
     struct fc_news news = {.time_ms = 0};
     *out = (struct fc_xfsc_history){.count = 0};
     enum fc_err err = fc_replica_history(replica, participant, 0, read_head, &reading);
-    if (err != FC_OK && err != FC_E_CLOSED) {
+    if (err != FC_OK && err != FC_E_CLOSED)
         return err;
-    }
-    if (err == FC_OK && !reading.gap && reading.first == fc_version_make(1, 1)) {
+    if (err == FC_OK && !reading.gap && reading.first == fc_version_make(1, 1))
         out->whole = true;
-    }
     if (out->count == 0) { /* older than all stored heads */
         (void)!fc_replica_news_arrival(replica, participant, entry->version, &news);
         out->versions[out->count++] = (struct fc_xfsc_version){.time_ms = news.time_ms};

@@ -21,11 +21,9 @@ static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
         return FC_OK;
     }
     const struct fc_span id = fc_xfsc_participant_id(&about, own);
-    while (fc_xfsc_next(&rest, &value)) {
-        if (fc_span_eq(value, id)) {
+    while (fc_xfsc_next(&rest, &value))
+        if (fc_span_eq(value, id))
             return fc_identifiers_published(search->index, feed, search->issued);
-        }
-    }
     return FC_OK;
 }
 
@@ -35,9 +33,8 @@ enum fc_err fc_xfsc_issuers_keep(struct fc_replica *replica, const struct fc_que
     struct search search = {replica, index, list, fc_docs_create()};
     struct fc_span value;
     enum fc_err err = search.issued ? fc_replica_feeds(replica, add_feed, &search) : FC_E_NOMEM;
-    while (err == FC_OK && fc_xfsc_next(&list, &value)) {
+    while (err == FC_OK && fc_xfsc_next(&list, &value))
         err = fc_identifiers_issued(index, value, search.issued);
-    }
     fc_docs_and(docs, search.issued);
     fc_docs_destroy(search.issued);
     return err;

@@ -100,9 +100,8 @@ static bool read_list(struct fc_http_call *call, const char *name, struct fc_spa
     size_t count = 0;
     *given = fc_http_query(call, name, list);
     rest = *given ? *list : fc_span(NULL, 0);
-    while (fc_xfsc_next(&rest, &value)) {
+    while (fc_xfsc_next(&rest, &value))
         count++;
-    }
     if (count > LIST_VALUES_MAX) {
         fc_xfsc_refuse(call, 400, "client_error", "%s accepts at most %d values.", name,
                        LIST_VALUES_MAX);
@@ -115,9 +114,8 @@ static bool read_hashes(struct fc_http_call *call, struct listing *listing)
 {
     struct fc_hash hash;
     struct fc_span rest, value;
-    if (!read_list(call, "hashes", &listing->hashes, &listing->by_hash)) {
+    if (!read_list(call, "hashes", &listing->hashes, &listing->by_hash))
         return false;
-    }
     rest = listing->hashes;
     while (fc_xfsc_next(&rest, &value)) {
         if (!fc_xfsc_hash_read(value, &hash)) {
@@ -168,10 +166,8 @@ static bool row_matches(const struct listing *listing, const struct fc_hash *par
         return false;
     }
     if (listing->uploaded.given || listing->changed.given) {
-        if (fc_replica_news_arrival(listing->replica, participant, entry->version, &news) !=
-            FC_OK) {
+        if (fc_replica_news_arrival(listing->replica, participant, entry->version, &news) != FC_OK)
             return false;
-        }
     }
     return is_within(&listing->uploaded, news.accepted_ms) &&
            is_within(&listing->changed, news.accepted_ms);
@@ -183,9 +179,8 @@ static enum fc_err add(struct listing *listing, const struct fc_hash *participan
     struct fc_xfsc_asset asset;
     bool in_page =
         listing->total >= listing->offset && listing->total - listing->offset < listing->limit;
-    if (!row_matches(listing, participant, entry)) {
+    if (!row_matches(listing, participant, entry))
         return FC_OK;
-    }
     bool checks = listing->by_issuer && !listing->counted; /* else the index has chosen it */
     if (!in_page && !checks) {
         listing->total++;
@@ -193,9 +188,8 @@ static enum fc_err add(struct listing *listing, const struct fc_hash *participan
     }
     enum fc_err err =
         fc_xfsc_asset_load(listing->replica, participant, entry, &listing->hold, &asset);
-    if (err != FC_OK || (checks && !fc_xfsc_is_issued_by(&asset, listing->issuers))) {
+    if (err != FC_OK || (checks && !fc_xfsc_is_issued_by(&asset, listing->issuers)))
         return err;
-    }
     listing->total++;
     asset.asked = listing->id;
     if (in_page) {
@@ -217,9 +211,8 @@ static enum fc_err add_by_id(void *ctx, const struct fc_hash *participant,
     if (!found &&
         fc_replica_content(listing->replica, participant, &entry->key_hash, &content) == FC_OK) {
         sha = fc_sha256(fc_buf_span(&content));
-        while (!found && fc_xfsc_next(&rest, &value)) {
+        while (!found && fc_xfsc_next(&rest, &value))
             found = fc_xfsc_hash_read(value, &wanted) && fc_hash_eq(&wanted, &sha);
-        }
     }
     fc_buf_finish(&content);
     return found ? add(listing, participant, entry) : FC_OK;
@@ -237,11 +230,9 @@ static enum fc_err add_called(void *ctx, const struct fc_hash *participant,
 {
     const struct listing *listing = ctx;
     struct fc_span rest = listing->ids, value;
-    while (!fc_span_eq(entry->key, listing->id) && fc_xfsc_next(&rest, &value)) {
-        if (fc_span_eq(value, entry->key)) {
+    while (!fc_span_eq(entry->key, listing->id) && fc_xfsc_next(&rest, &value))
+        if (fc_span_eq(value, entry->key))
             return FC_OK;
-        }
-    }
     return add_by_id(ctx, participant, entry);
 }
 
@@ -257,15 +248,12 @@ static enum fc_err scan_entry(void *ctx, const struct fc_entry *entry)
     enum fc_err err = add(listing, &listing->participant, entry);
     listing->placed = true;
     listing->key_hash = entry->key_hash;
-    if (err == FC_OK && is_full(listing)) {
+    if (err == FC_OK && is_full(listing))
         return FC_E_CLOSED;
-    }
-    if (err == FC_OK && listing->counted && ++listing->rows >= FEW_ROWS) {
+    if (err == FC_OK && listing->counted && ++listing->rows >= FEW_ROWS)
         return FC_E_BOUND;
-    }
-    if (err == FC_OK && fc_clock_mono_us() >= listing->until_us) {
+    if (err == FC_OK && fc_clock_mono_us() >= listing->until_us)
         return FC_E_AGAIN;
-    }
     return err;
 }
 
@@ -274,9 +262,8 @@ static enum fc_err scan_feed(void *ctx, const struct fc_feed *feed)
     struct listing *listing = ctx;
     int order = listing->placed ? fc_hash_cmp(&feed->participant, &listing->participant) : 1;
     struct fc_hash after = listing->key_hash;
-    if (order < 0) {
+    if (order < 0)
         return FC_OK;
-    }
     listing->participant = feed->participant;
     return fc_replica_entries(listing->replica, &feed->participant, order == 0 ? &after : NULL,
                               scan_entry, listing);
@@ -297,9 +284,8 @@ static void begin_scan(struct fc_http_call *call, struct listing *listing)
         return;
     }
     listing->counted = true;
-    if (is_filtered(listing)) {
+    if (is_filtered(listing))
         return;
-    }
     listing->question = fc_hash("fedcat.xfsc.1", fc_span(&statuses, 1));
     listing->total = fc_interop_resume(fc_http_interop(call), &listing->question, listing->offset,
                                        &place, fc_clock_mono_us() / 1000);
@@ -333,9 +319,8 @@ static enum fc_err find_by_rank(struct listing *listing, struct fc_query_documen
     enum fc_err err = query ? fc_entry_count_query(query, listing->statuses) : FC_E_NOMEM;
     err = err == FC_OK ? fc_query_matches_open(listing->replica, query, &matches) : err;
     err = err == FC_OK ? find_within_times(listing, &matches, &docs) : err;
-    if (err == FC_OK && listing->by_issuer) {
+    if (err == FC_OK && listing->by_issuer)
         err = fc_xfsc_issuers_keep(listing->replica, &matches, listing->issuers, docs);
-    }
     listing->count = fc_docs_count(docs);
     listing->total = listing->total > listing->offset ? listing->total : listing->offset;
     uint64_t end = listing->offset + listing->limit;
@@ -374,21 +359,17 @@ static enum fc_err list_by_rank(struct listing *listing)
 
 static enum fc_err scan(struct fc_http_call *call, struct listing *listing)
 {
-    if (listing->by_validator) { /* no asset has one */
+    if (listing->by_validator) /* no asset has one */
         return FC_OK;
-    }
     bool far = listing->counted && (is_filtered(listing) || listing->count <= FC_KEY_ORDER_FEW ||
                                     listing->offset > listing->total + FEW_ROWS);
     enum fc_err err = far ? FC_E_BOUND : fc_replica_feeds(listing->replica, scan_feed, listing);
-    if (err == FC_E_BOUND && listing->counted) {
+    if (err == FC_E_BOUND && listing->counted)
         err = list_by_rank(listing);
-    }
-    if (is_filtered(listing)) {
+    if (is_filtered(listing))
         return err == FC_E_CLOSED ? FC_OK : err;
-    }
-    if (err != FC_E_CLOSED) {
+    if (err != FC_E_CLOSED)
         return err;
-    }
     const struct fc_interop_place end = {true, listing->participant, listing->key_hash};
     fc_interop_remember(fc_http_interop(call), &listing->question, listing->total, &end,
                         fc_clock_mono_us() / 1000);
@@ -403,9 +384,8 @@ static enum fc_err list_by_id(struct listing *listing)
         err = fc_xfsc_called(listing->replica, listing->id, first, add_called, listing);
         listing->truncated = listing->truncated || err == FC_E_BOUND;
         err = err == FC_E_BOUND ? FC_OK : err;
-        if (err == FC_OK && listing->ids_left.len > 0 && fc_clock_mono_us() >= listing->until_us) {
+        if (err == FC_OK && listing->ids_left.len > 0 && fc_clock_mono_us() >= listing->until_us)
             err = FC_E_AGAIN;
-        }
     }
     return err;
 }
@@ -415,9 +395,8 @@ static enum fc_err list_by_hash(struct listing *listing)
     struct fc_hash hashes[LIST_VALUES_MAX];
     struct fc_span rest = listing->hashes, value;
     size_t count = 0;
-    while (count < LIST_VALUES_MAX && fc_xfsc_next(&rest, &value)) {
+    while (count < LIST_VALUES_MAX && fc_xfsc_next(&rest, &value))
         count += fc_xfsc_hash_read(value, &hashes[count]);
-    }
     enum fc_err err =
         fc_asset_index_hashes(listing->replica, hashes, count, NULL, add_by_hash, listing);
     listing->truncated = err == FC_E_BOUND;
@@ -427,12 +406,10 @@ static enum fc_err list_by_hash(struct listing *listing)
 /* FC_E_AGAIN: there is more to do. */
 static enum fc_err work(struct fc_http_call *call, struct listing *listing)
 {
-    if (listing->by_id) {
+    if (listing->by_id)
         return list_by_id(listing);
-    }
-    if (listing->by_hash) {
+    if (listing->by_hash)
         return list_by_hash(listing);
-    }
     listing->counted = listing->counted || listing->by_issuer;
     return scan(call, listing);
 }
@@ -442,9 +419,8 @@ static void go_on(struct fc_http_call *call)
     struct listing *listing = fc_http_kept(call);
     listing->replica = fc_http_replica(call);
     bool needs_index = listing->by_id || listing->by_hash || listing->by_issuer;
-    if (!listing->replica || (needs_index && !fc_xfsc_ready(call, listing->replica, go_on))) {
+    if (!listing->replica || (needs_index && !fc_xfsc_ready(call, listing->replica, go_on)))
         return;
-    }
     listing->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
     enum fc_err err = work(call, listing);
     if (err == FC_E_AGAIN && listing->until_us < listing->give_up_us && !fc_http_stopping(call)) {
@@ -480,15 +456,13 @@ void fc_xfsc_list(struct fc_http_call *call)
     struct listing *listing = calloc(1, sizeof *listing);
     if (!replica || !listing) {
         free(listing);
-        if (replica) {
+        if (replica)
             fc_xfsc_refuse_err(call, FC_E_NOMEM, "The assets cannot be read");
-        }
         return;
     }
     fc_http_keep(call, listing, listing_destroy);
-    if (!read_question(call, listing)) {
+    if (!read_question(call, listing))
         return;
-    }
     listing->ids_left = listing->ids;
     listing->caller_known = fc_xfsc_caller(call, replica, &listing->caller);
     listing->give_up_us = fc_clock_mono_us() + LISTING_US_MAX;

@@ -109,9 +109,8 @@ static void read_self(const struct fc_participant *participant, struct self *sel
     bool held =
         fc_replica_entry(self->replica, &participant->id, &key_hash, &hold, &entry) == FC_OK;
     enum fc_err err = held ? take_self(self, &participant->id, &entry) : FC_OK;
-    if (err == FC_OK && self->key.len == 0) {
+    if (err == FC_OK && self->key.len == 0)
         err = take_found(self, &participant->id, id);
-    }
     if (self->key.len == 0 && held &&
         fc_replica_content(self->replica, &participant->id, &key_hash, &credential) == FC_OK) {
         err = keep(self, &entry, &credential);
@@ -175,9 +174,8 @@ void fc_xfsc_members(struct fc_http_call *call)
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, &participant);
         if (is_member(&participant)) {
-            if (total >= offset && total - offset < limit) {
+            if (total >= offset && total - offset < limit)
                 write_member(json, replica, &participant);
-            }
             total++;
         }
     }
@@ -231,13 +229,11 @@ static bool find_member(struct fc_http_call *call, struct fc_replica *replica,
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, out);
-        if (is_member(out) && is_called(out, id)) {
+        if (is_member(out) && is_called(out, id))
             return true;
-        }
     }
-    if (fc_precedence_holders(replica, &key_hash, take_describer, &holder) == FC_E_CLOSED) {
+    if (fc_precedence_holders(replica, &key_hash, take_describer, &holder) == FC_E_CLOSED)
         return true;
-    }
     fc_xfsc_refuse(call, 404, "not_found_error", "No participant has this id.");
     return false;
 }
@@ -295,11 +291,10 @@ static void renewed(struct fc_http_call *call, enum fc_err code, struct fc_span 
                     struct fc_span body)
 {
     (void)body;
-    if (code == FC_OK) {
+    if (code == FC_OK)
         fc_xfsc_member(call);
-    } else {
+    else
         fc_xfsc_refuse_answer(call, code, text);
-    }
 }
 
 /* False: the credential is not about that participant, and was refused. */
@@ -371,19 +366,17 @@ static void withdrawn(struct fc_http_call *call, enum fc_err code, struct fc_spa
 {
     struct fc_buf *answer = fc_http_kept(call);
     (void)body;
-    if (code == FC_OK) {
+    if (code == FC_OK)
         fc_http_reply(call, 200, "application/json", answer);
-    } else {
+    else
         fc_xfsc_refuse_answer(call, code, text);
-    }
 }
 
 static void destroy_answer(void *kept)
 {
     struct fc_buf *answer = kept;
-    if (answer) {
+    if (answer)
         fc_buf_finish(answer);
-    }
     free(answer);
 }
 
@@ -392,9 +385,8 @@ void fc_xfsc_member_withdraw(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_participant participant;
     struct self self = {.replica = replica};
-    if (!begin(call, replica, fc_xfsc_member_withdraw, &participant)) {
+    if (!begin(call, replica, fc_xfsc_member_withdraw, &participant))
         return;
-    }
     read_self(&participant, &self);
     struct fc_buf *answer = calloc(1, sizeof *answer);
     struct fc_json *json = fc_json_create();

@@ -72,9 +72,8 @@ static enum fc_err read_keyless(struct fc_span content, struct fc_document *docu
 {
     fc_document_finish(document);
     enum fc_err again = fc_document_index(content, document, NULL, NULL);
-    if (again != FC_OK || err == FC_E_SUBJECT) {
+    if (again != FC_OK || err == FC_E_SUBJECT)
         return again;
-    }
     const char *key = document->statements.key;
     return key && strlen(key) > FC_KEY_BYTES_MAX ? FC_OK : err;
 }
@@ -98,14 +97,12 @@ static bool read_document(struct fc_http_call *call, bool is_entry, struct fc_bu
     enum fc_err err = fc_documents_single(body, hold, content, &fault);
     if (err == FC_OK) {
         err = fc_document_read(*content, document, &fault);
-        if ((err == FC_E_SUBJECT || err == FC_E_BOUND) && !is_entry) {
+        if ((err == FC_E_SUBJECT || err == FC_E_BOUND) && !is_entry)
             err = read_keyless(*content, document, err);
-        }
     }
     if (err != FC_OK) {
-        if (fault.line > 0) {
+        if (fault.line > 0)
             snprintf(place, sizeof place, "line %u, column %u: ", fault.line, fault.column);
-        }
         fc_xfsc_refuse(call, 400, "client_error", "%s%s.", place,
                        fault.text[0] ? fault.text : fc_err_text(err));
     }
@@ -120,11 +117,9 @@ bool fc_xfsc_document(struct fc_http_call *call, struct fc_buf *hold, struct fc_
 
 static bool has_node_of_type(const struct fc_statements *statements, const char *type)
 {
-    for (uint32_t i = 0; i < statements->node_count; i++) {
-        if (fc_stmt_has_type_named(statements->nodes[i], type)) {
+    for (uint32_t i = 0; i < statements->node_count; i++)
+        if (fc_stmt_has_type_named(statements->nodes[i], type))
             return true;
-        }
-    }
     return false;
 }
 
@@ -178,16 +173,13 @@ bool fc_xfsc_is_acceptable(struct fc_http_call *call, const struct fc_document *
                            struct fc_span content)
 {
     struct fc_credential credential;
-    if (!is_issued(call, document)) {
+    if (!is_issued(call, document))
         return false;
-    }
-    if (!fc_xfsc_is_credential(document)) {
+    if (!fc_xfsc_is_credential(document))
         return true;
-    }
     enum fc_err err = fc_credential_check(content, NULL, fc_http_now_ms(call), &credential);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_xfsc_refuse_err(call, err, "The credential cannot be checked");
-    }
     return err == FC_OK && fc_xfsc_is_valid_now(call, &credential);
 }
 
@@ -200,9 +192,8 @@ bool fc_xfsc_statement(struct fc_http_call *call, struct fc_buf *hold, struct fc
 bool fc_xfsc_query_bool(struct fc_http_call *call, const char *name, bool *out)
 {
     struct fc_span text;
-    if (!fc_http_query(call, name, &text) || fc_http_parse_bool(text, out)) {
+    if (!fc_http_query(call, name, &text) || fc_http_parse_bool(text, out))
         return true;
-    }
     fc_xfsc_refuse(call, 400, "client_error", "%s must be " FC_HTTP_BOOL_WORDS ".", name);
     return false;
 }
@@ -230,9 +221,8 @@ bool fc_xfsc_authorize(struct fc_http_call *call, struct fc_replica *replica, st
 bool fc_xfsc_hash_read(struct fc_span text, struct fc_hash *out)
 {
     char digits[65];
-    if (text.len != 64) {
+    if (text.len != 64)
         return false;
-    }
     memcpy(digits, text.data, 64);
     digits[64] = 0;
     return fc_unhex(digits, out->b, 32) == FC_OK;

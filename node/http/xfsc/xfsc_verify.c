@@ -26,17 +26,15 @@ struct findings {
 static void write_warnings(struct fc_json *json, const struct findings *findings)
 {
     fc_json_array(json, "warnings");
-    if (!findings->checked) {
+    if (!findings->checked)
         fc_json_text(json, NULL, "Signatures were not checked, as requested.");
-    }
     if (!findings->conforms) {
         fc_json_text(json, NULL,
                      "Schemas were not checked: that needs verifySchema=true, and shapes for this "
                      "document in the federation's rules.");
     }
-    if (!findings->semantics_waived) {
+    if (!findings->semantics_waived)
         fc_json_text(json, NULL, "Semantics were checked only against the W3C data model.");
-    }
     if (findings->status_unknown) {
         fc_json_text(json, NULL,
                      "The revocation status is unknown: the catalogue does not have the issuer's "
@@ -72,17 +70,14 @@ static void reply_verified(struct fc_http_call *call, const struct findings *fin
     fc_json_text(json, "issuer", issuer);
     fc_json_time(json, "issuedDateTime", findings->issued_ms);
     fc_json_array(json, "validatorDids");
-    if (findings->validator) {
+    if (findings->validator)
         fc_json_text(json, NULL, findings->validator);
-    }
     fc_json_end(json);
     write_warnings(json, findings);
-    if (document->name) {
+    if (document->name)
         fc_json_text(json, "name", document->name);
-    }
-    if (findings->public_key) {
+    if (findings->public_key)
         fc_json_text(json, "publicKey", findings->public_key);
-    }
     fc_json_end(json);
     fc_http_reply_json(call, 200, json);
 }
@@ -97,13 +92,11 @@ struct flags {
 static bool read_asked(struct fc_http_call *call, const char *name, char **out)
 {
     struct fc_span text;
-    if (!fc_http_query(call, name, &text)) {
+    if (!fc_http_query(call, name, &text))
         return true;
-    }
     *out = (char *)fc_span_dup(text);
-    if (!*out) {
+    if (!*out)
         fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be read");
-    }
     return *out != NULL;
 }
 
@@ -158,9 +151,8 @@ static bool is_standing(struct fc_http_call *call, const struct fc_standing *sta
                        FC_STANDING_BYTES_MAX >> 20);
         return false;
     }
-    if (standing->state < FC_STANDING_SUSPENDED) {
+    if (standing->state < FC_STANDING_SUSPENDED)
         return true;
-    }
     fc_xfsc_refuse(call, 422, "verification_error",
                    "The credential is %s according to its issuer's status list %s.",
                    fc_standing_state_name(standing->state), standing->list);
@@ -171,9 +163,8 @@ static bool is_standing(struct fc_http_call *call, const struct fc_standing *sta
 static bool is_malformed(const struct fc_credential *credential)
 {
     enum fc_credential_code code = credential->code;
-    if (code == FC_CREDENTIAL_ISSUER_MISSING || code == FC_CREDENTIAL_ISSUER_NO_DID) {
+    if (code == FC_CREDENTIAL_ISSUER_MISSING || code == FC_CREDENTIAL_ISSUER_NO_DID)
         return !credential->issuer[0];
-    }
     return code == FC_CREDENTIAL_TOKEN_BARE || code == FC_CREDENTIAL_TOKEN_NO_ALGORITHM ||
            code == FC_CREDENTIAL_TOKEN_UNREADABLE || code == FC_CREDENTIAL_TOKEN_TYPE;
 }
@@ -182,9 +173,8 @@ static bool is_malformed(const struct fc_credential *credential)
 static const char *signer_of(const struct fc_credential *credential,
                              char did[FC_CREDENTIAL_NAME_BYTES])
 {
-    if (credential->issuer[0]) {
+    if (credential->issuer[0])
         return credential->issuer;
-    }
     (void)snprintf(did, FC_CREDENTIAL_NAME_BYTES, "%.*s", (int)strcspn(credential->key_id, "#?"),
                    credential->key_id);
     return did[0] ? did : NULL;
@@ -207,9 +197,8 @@ static void judge(struct fc_http_call *call, const struct fc_credential *credent
             credential->why[0] ? ": " : "", credential->why);
         return;
     }
-    if (!fc_xfsc_is_valid_now(call, credential) || !is_standing(call, &credential->standing)) {
+    if (!fc_xfsc_is_valid_now(call, credential) || !is_standing(call, &credential->standing))
         return;
-    }
     findings->status_unknown = credential->standing.state == FC_STANDING_UNKNOWN;
     if (findings->checked) {
         findings->validator = signer_of(credential, did);
@@ -217,13 +206,11 @@ static void judge(struct fc_http_call *call, const struct fc_credential *credent
         findings->public_key = credential->key_id;
         findings->unvouched = credential->source.text[0] && !credential->source.vouched;
     }
-    if (credential->valid_from_ms > 0) {
+    if (credential->valid_from_ms > 0)
         findings->issued_ms = credential->valid_from_ms;
-    }
     findings->dateless = findings->issued_ms == 0;
-    if (findings->dateless) {
+    if (findings->dateless)
         findings->issued_ms = fc_http_now_ms(call);
-    }
     reply_verified(call, findings, document);
 }
 
@@ -234,9 +221,8 @@ static enum fc_err check(struct fc_http_call *call, struct fc_replica *replica,
     const struct fc_signature_setup setup = {.now_ms = fc_http_now_ms(call),
                                              .roots = fc_http_roots(call),
                                              .asked = {flags->domain, flags->challenge}};
-    if (flags->vc) {
+    if (flags->vc)
         return fc_signature_check_held(replica, content, &setup, out);
-    }
     enum fc_err err = fc_credential_check(content, NULL, setup.now_ms, out);
     return err == FC_OK ? fc_signature_standing(replica, content, setup.now_ms, out) : err;
 }
@@ -246,9 +232,8 @@ enum { PROBLEM_BYTES = 400 };
 static void keep_first_problem(void *ctx, const struct fc_data_model_problem *problem)
 {
     char *text = ctx;
-    if (!text[0] && !problem->tolerated) {
+    if (!text[0] && !problem->tolerated)
         (void)snprintf(text, PROBLEM_BYTES, "%.150s: %s", problem->pointer, problem->message);
-    }
 }
 
 /* False: refused. */
@@ -256,11 +241,10 @@ static bool follows_data_model(struct fc_http_call *call, struct fc_span content
 {
     char problem[PROBLEM_BYTES] = "";
     enum fc_err err = fc_data_model_check(content, keep_first_problem, problem);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_xfsc_refuse_err(call, err, "The credential cannot be checked");
-    } else if (problem[0]) {
+    else if (problem[0])
         fc_http_fail(call, 422, "verification_error", "Semantic error: %s.", problem);
-    }
     return err == FC_OK && !problem[0];
 }
 
@@ -277,15 +261,13 @@ static void verify(struct fc_http_call *call, struct fc_replica *replica,
         (findings.semantics_waived || flags.vc || follows_data_model(call, content)) &&
         fc_xfsc_check_schema(call, content, &findings.conforms)) {
         findings.checked = flags.vc;
-        if (document->valid_from) {
+        if (document->valid_from)
             (void)fc_time_read(document->valid_from, &findings.issued_ms);
-        }
         enum fc_err err = check(call, replica, &flags, content, &credential);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             judge(call, &credential, document, &findings);
-        } else {
+        else
             fc_xfsc_refuse_err(call, err, "The signature cannot be checked");
-        }
     }
     free(flags.domain);
     free(flags.challenge);
@@ -297,12 +279,10 @@ void fc_xfsc_verify(struct fc_http_call *call)
     struct fc_document document = {.key = NULL};
     struct fc_buf hold = {0};
     struct fc_span content;
-    if (!replica) {
+    if (!replica)
         return;
-    }
-    if (fc_xfsc_statement(call, &hold, &content, &document)) {
+    if (fc_xfsc_statement(call, &hold, &content, &document))
         verify(call, replica, &document, content);
-    }
     fc_document_finish(&document);
     fc_buf_finish(&hold);
 }

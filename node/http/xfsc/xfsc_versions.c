@@ -35,9 +35,8 @@ static enum fc_err take_first(void *ctx, const struct fc_hash *participant,
     struct meant *meant = ctx;
     enum fc_err err =
         fc_xfsc_asset_load(meant->replica, participant, entry, &meant->hold, &meant->asset);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_xfsc_history(meant->replica, participant, entry, &meant->history);
-    }
     fc_buf_append(&meant->key, entry->key.data, entry->key.len);
     err = err == FC_OK ? fc_buf_check(&meant->key) : err;
     meant->asset.entry.key = fc_buf_span(&meant->key);
@@ -51,12 +50,10 @@ static bool find_meant(struct fc_http_call *call, fc_http_handler *again, struct
 {
     struct fc_xfsc_found found;
     *meant = (struct meant){.replica = fc_http_replica(call)};
-    if (!meant->replica || !fc_xfsc_find(call, meant->replica, again, take_first, meant, &found)) {
+    if (!meant->replica || !fc_xfsc_find(call, meant->replica, again, take_first, meant, &found))
         return false;
-    }
-    if (!meant->found) {
+    if (!meant->found)
         fc_xfsc_refuse(call, 404, "not_found_error", "No feed has an asset with this id.");
-    }
     return meant->found;
 }
 
@@ -86,9 +83,8 @@ bool fc_xfsc_is_current(struct fc_http_call *call, fc_http_handler *again)
     struct meant meant = {.found = false};
     uint64_t number = 0;
     bool current = false;
-    if (!fc_http_query(call, "version", &text)) {
+    if (!fc_http_query(call, "version", &text))
         return true;
-    }
     if (!fc_http_query_count(call, "version", UINT32_MAX, &number)) {
         fc_xfsc_refuse(call, 400, "client_error", "version must be a positive integer.");
     } else if (find_meant(call, again, &meant)) {
@@ -181,11 +177,9 @@ void fc_xfsc_versions(struct fc_http_call *call)
         fc_json_span(json, "id", fc_http_param(call, "id"));
         fc_json_uint(json, "total", meant.history.count);
         fc_json_array(json, "versions");
-        for (unsigned i = 0; i < meant.history.count; i++) {
-            if (is_on(&page, i)) {
+        for (unsigned i = 0; i < meant.history.count; i++)
+            if (is_on(&page, i))
                 write_version(json, &meant, i);
-            }
-        }
         fc_json_end(json);
         write_limits(json, &meant);
         fc_json_end(json);
@@ -223,9 +217,8 @@ static void write_statement(struct fc_json *json, const struct meant *meant, str
         fc_json_end(statement);
     }
     fc_json_end(statement);
-    if (fc_json_write(statement, &text) == FC_OK) {
+    if (fc_json_write(statement, &text) == FC_OK)
         fc_json_span(json, "credentialContent", fc_buf_span(&text));
-    }
     fc_json_destroy(statement);
     fc_buf_finish(&text);
 }
@@ -265,9 +258,8 @@ void fc_xfsc_provenance(struct fc_http_call *call)
         for (unsigned i = 0; i < meant.history.count; i++) {
             bool known = !fc_hash_is_zero(&meant.history.versions[i].head);
             bool wanted = !page.version || page.version == meant.history.count - i;
-            if (known && wanted && is_on(&page, total++)) {
+            if (known && wanted && is_on(&page, total++))
                 write_provenance(json, &meant, fc_http_param(call, "id"), i);
-            }
         }
         fc_json_end(json);
         fc_json_uint(json, "totalCount", total);
@@ -295,11 +287,10 @@ static void revoked(struct fc_http_call *call, enum fc_err code, struct fc_span 
                     struct fc_span body)
 {
     (void)body;
-    if (code == FC_OK) {
+    if (code == FC_OK)
         reply_revoked(call);
-    } else {
+    else
         fc_xfsc_refuse_answer(call, code, text);
-    }
 }
 
 static void revoke(struct fc_http_call *call, const struct meant *meant,

@@ -40,9 +40,8 @@ static struct writing *begin(struct fc_http_call *call, enum what what, struct f
     *replica = fc_http_replica(call);
     if (!*replica || !writing) {
         free(writing);
-        if (*replica) {
+        if (*replica)
             fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
-        }
         return NULL;
     }
     writing->what = what;
@@ -60,9 +59,8 @@ static void set_location(struct fc_http_call *call, struct fc_span id)
     fc_buf_append(&location, path, sizeof path - 1);
     fc_percent_encode(id, &location);
     fc_buf_append(&location, "", 1);
-    if (!location.failed) {
+    if (!location.failed)
         fc_http_set(call, "Location", (const char *)location.data);
-    }
     fc_buf_finish(&location);
 }
 
@@ -94,9 +92,8 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
             fc_json_object(json, NULL);
             bool noted = fc_http_query(call, "changeComment", &comment);
             asset.asked = writing->what == UPDATE ? fc_http_param(call, "id") : fc_span(NULL, 0);
-            if (restricted.len > 0) {
+            if (restricted.len > 0)
                 asset.asked = entry->key; /* it cannot be found by its subject */
-            }
             fc_xfsc_asset_members(json, &asset);
             fc_xfsc_warnings(json, asset.lack,
                              noted ? "changeComment is not stored by this node." : NULL);
@@ -168,11 +165,10 @@ static void written(struct fc_http_call *call, enum fc_err code, struct fc_span 
     } else if (replica) {
         enum fc_err err =
             fc_replica_entry(replica, &writing->participant, &writing->key_hash, &hold, &entry);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             reply_asset(call, replica, writing, &entry, fc_span(NULL, 0));
-        } else {
+        else
             fc_xfsc_refuse_err(call, err, "The change was made, but cannot be read back");
-        }
     }
     fc_buf_finish(&hold);
 }
@@ -184,9 +180,8 @@ static void written(struct fc_http_call *call, enum fc_err code, struct fc_span 
 static enum fc_err note(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry)
 {
     struct writing *writing = ctx;
-    if (writing->what == UPDATE && fc_xfsc_is_identity(entry->media_type)) {
+    if (writing->what == UPDATE && fc_xfsc_is_identity(entry->media_type))
         return FC_OK;
-    }
     if (fc_hash_eq(participant, &writing->participant)) {
         fc_pack_str(&writing->others, entry->key);
         writing->other_count++;
@@ -200,19 +195,15 @@ static enum fc_err note(void *ctx, const struct fc_hash *participant, const stru
 static bool look_up(struct fc_http_call *call, struct fc_replica *replica, struct writing *writing,
                     struct fc_span id, fc_http_handler *again)
 {
-    if (!fc_xfsc_ready(call, replica, again)) {
+    if (!fc_xfsc_ready(call, replica, again))
         return false;
-    }
     enum fc_err err = fc_xfsc_by_id(replica, id, &writing->participant, note, writing);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_xfsc_about(replica, id, &writing->participant, note, writing);
-    }
-    if (err == FC_E_BOUND && writing->other_count < FC_ASSETS_FOUND_MAX) {
+    if (err == FC_E_BOUND && writing->other_count < FC_ASSETS_FOUND_MAX)
         err = FC_OK; /* the caller's own were all found */
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_buf_check(&writing->others);
-    }
     if (err == FC_E_BOUND) {
         fc_xfsc_refuse(call, 400, "client_error",
                        "More than %d assets have this subject: address them by their own ids.",
@@ -240,9 +231,8 @@ static void author(struct fc_http_call *call, struct writing *writing, const str
         fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
         return;
     }
-    if (put) {
+    if (put)
         ops[count++] = *put;
-    }
     fc_unpack_init(&in, fc_buf_span(&writing->others));
     for (uint32_t i = 0; i < writing->other_count; i++) {
         ops[count++] =
@@ -254,11 +244,10 @@ static void author(struct fc_http_call *call, struct writing *writing, const str
                                    .ops = ops,
                                    .op_count = count,
                                    .puts_set_status = true};
-    if (put) {
+    if (put)
         fc_interop_put(call, write, content, written);
-    } else {
+    else
         fc_interop_change(call, &writing->participant, ops, count, written);
-    }
     free(ops);
 }
 
@@ -297,9 +286,8 @@ static bool check_update(struct fc_http_call *call, struct fc_replica *replica,
                        document->key);
         return false;
     }
-    if (!fc_own_feed_open(call, &writing->participant, &feed)) {
+    if (!fc_own_feed_open(call, &writing->participant, &feed))
         return false;
-    }
     enum fc_err err = fc_own_feed_entry(&feed, &writing->key_hash, &hold, &own);
     fc_http_resulting_group(call, own.group, writing->group);
     fc_buf_finish(&hold);
@@ -311,12 +299,10 @@ static bool check_update(struct fc_http_call *call, struct fc_replica *replica,
         fc_xfsc_refuse_err(call, err, "The asset cannot be read");
         return false;
     }
-    if (fc_xfsc_is_identity(fc_span_str(document->media_type))) {
+    if (fc_xfsc_is_identity(fc_span_str(document->media_type)))
         return true; /* it says a DID's keys, and takes the place of no credential about that DID */
-    }
-    if (!look_up(call, replica, writing, id, update)) {
+    if (!look_up(call, replica, writing, id, update))
         return false;
-    }
     if (writing->other_count > 1) {
         fc_xfsc_refuse(call, 409, "conflict_error",
                        "%u of your assets have this subject: PUT to the id of the asset that you "
@@ -344,9 +330,8 @@ static bool check_document(struct fc_http_call *call, struct fc_replica *replica
                            struct fc_span content)
 {
     writing->key_hash = fc_key_hash(fc_span_str(document->key));
-    if (writing->what == UPDATE) {
+    if (writing->what == UPDATE)
         return check_update(call, replica, writing, document);
-    }
     fc_http_resulting_group(call, fc_span(NULL, 0), writing->group);
     if (writing->what == JOIN && !may_describe_participant(document)) {
         fc_xfsc_refuse(call, 400, "client_error", "The document is not a participant credential.");
@@ -382,18 +367,16 @@ static void put(struct fc_http_call *call, struct fc_replica *replica, struct wr
 static void update(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    if (replica) {
+    if (replica)
         put(call, replica, fc_http_kept(call));
-    }
 }
 
 static void begin_put(struct fc_http_call *call, enum what what)
 {
     struct fc_replica *replica;
     struct writing *writing = begin(call, what, &replica);
-    if (writing) {
+    if (writing)
         put(call, replica, writing);
-    }
 }
 
 void fc_xfsc_add(struct fc_http_call *call)
@@ -445,11 +428,10 @@ static void change_found(struct fc_http_call *call, struct fc_replica *replica,
     struct fc_entry entry;
     enum fc_err err =
         fc_replica_entry(replica, &writing->participant, &writing->key_hash, &hold, &entry);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         change(call, writing, &entry);
-    } else {
+    else
         fc_xfsc_refuse_err(call, err, "The asset cannot be read");
-    }
     fc_buf_finish(&hold);
 }
 
@@ -457,32 +439,28 @@ static void find(struct fc_http_call *call)
 {
     struct writing *writing = fc_http_kept(call);
     struct fc_replica *replica = fc_http_replica(call);
-    if (!replica || !fc_xfsc_ready(call, replica, find)) {
+    if (!replica || !fc_xfsc_ready(call, replica, find))
         return;
-    }
     enum fc_err err =
         fc_asset_index_hashes(replica, &writing->sha, 1, &writing->participant, found, writing);
-    if (err == FC_OK && !writing->found) {
+    if (err == FC_OK && !writing->found)
         err = fc_asset_index_hashes(replica, &writing->sha, 1, NULL, found, writing);
-    }
-    if (err != FC_OK && err != FC_E_BOUND) {
+    if (err != FC_OK && err != FC_E_BOUND)
         fc_xfsc_refuse_err(call, err, "The hash cannot be looked up");
-    } else if (writing->found) {
+    else if (writing->found)
         change_found(call, replica, writing);
-    } else if (writing->elsewhere) {
+    else if (writing->elsewhere)
         refuse_others(call);
-    } else {
+    else
         fc_xfsc_refuse(call, 404, "not_found_error", "No asset has this hash.");
-    }
 }
 
 static void by_hash(struct fc_http_call *call, enum what what)
 {
     struct fc_replica *replica;
     struct writing *writing = begin(call, what, &replica);
-    if (!writing) {
+    if (!writing)
         return;
-    }
     if (!fc_xfsc_hash_read(fc_http_param(call, "hash"), &writing->sha)) {
         fc_xfsc_refuse(call, 400, "client_error",
                        "An asset hash must be a SHA-256 hash of 64 hexadecimal digits.");
@@ -511,9 +489,8 @@ static void delete_by_id(struct fc_http_call *call)
     struct fc_buf hold = {0};
     struct fc_own_offer own;
     struct fc_own_feed feed;
-    if (!replica || !fc_own_feed_open(call, &writing->participant, &feed)) {
+    if (!replica || !fc_own_feed_open(call, &writing->participant, &feed))
         return;
-    }
     enum fc_err err = fc_own_feed_entry(&feed, &writing->key_hash, &hold, &own);
     if (err == FC_OK) {
         change(call, writing, &own.entry.entry);
@@ -524,13 +501,12 @@ static void delete_by_id(struct fc_http_call *call)
         fc_xfsc_refuse(call, 403, "forbidden_error",
                        "Deleting a restricted offer needs the right to read.");
     } else if (look_up(call, replica, writing, fc_http_param(call, "id"), delete_by_id)) {
-        if (writing->other_count > 0) {
+        if (writing->other_count > 0)
             author(call, writing, NULL, fc_span(NULL, 0));
-        } else if (writing->elsewhere) {
+        else if (writing->elsewhere)
             refuse_others(call);
-        } else {
+        else
             fc_http_reply_empty(call, 204); /* as often as it is asked for */
-        }
     }
     fc_buf_finish(&hold);
 }

@@ -25,12 +25,10 @@ static enum fc_err store_kind(const struct fc_home *home, const struct fc_source
     char *folder = fc_source_path(home, source->name, "");
     enum fc_err err = folder ? fc_crawl_forget(&(struct fc_crawl){.folder = folder}) : FC_E_NOMEM;
     free(folder);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_source_find(home, source->name, &stored);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     memcpy(stored.kind, source->kind, sizeof stored.kind);
     return fc_source_write(home, &stored, false);
 }
@@ -38,15 +36,13 @@ static enum fc_err store_kind(const struct fc_home *home, const struct fc_source
 enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source *source,
                                    struct fc_credential *credential, bool dry_run)
 {
-    if (fc_harvester(source->kind) != &fc_dcat_harvester || !asks_for_records(source->catalogue)) {
+    if (fc_harvester(source->kind) != &fc_dcat_harvester || !asks_for_records(source->catalogue))
         return FC_OK;
-    }
     struct fc_find find = {
         .url = source->catalogue, .any_address = source->any_address, .credential = credential};
     enum fc_err err = fc_discover_catalogue(&find);
-    if (err != FC_OK || find.kind != &fc_csw_harvester || !asks_for_records(find.found)) {
+    if (err != FC_OK || find.kind != &fc_csw_harvester || !asks_for_records(find.found))
         return err == FC_E_NOMEM ? err : FC_OK; /* the harvest reports a failing server */
-    }
     (void)snprintf(source->kind, sizeof source->kind, "%s", find.kind->name);
     return dry_run ? FC_OK : store_kind(home, source);
 }

@@ -13,9 +13,8 @@ void fc_provider_harvest_begin(struct fc_provider_harvest *harvest, const struct
         .confinement = {.bytes_max = FC_PROVIDER_HARVEST_BYTES_MAX,
                         .requests_max = FC_PROVIDER_HARVEST_REQUESTS_MAX,
                         .duration_ms = FC_PROVIDER_HARVEST_MS_MAX}};
-    if (!source->provider_added) {
+    if (!source->provider_added)
         return;
-    }
     if (fc_config_load(home, &harvest->config, fault, sizeof fault) == FC_OK) {
         harvest->confinement.networks = harvest->config->http.sign_in.source_networks;
         harvest->confinement.network_count = harvest->config->http.sign_in.source_networks_count;
@@ -34,9 +33,8 @@ enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_so
 {
     struct fc_find find = {.url = source->url};
     struct fc_source stored;
-    if (!source->provider_added || source->kind[0]) {
+    if (!source->provider_added || source->kind[0])
         return FC_OK;
-    }
     enum fc_err err = fc_discover_catalogue(&find);
     if (err != FC_OK) {
         (void)snprintf(fault, fault_bytes, "%s", find.fault);
@@ -49,14 +47,12 @@ enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_so
     }
     (void)fc_source_url(find.found, source->catalogue);
     (void)snprintf(source->kind, sizeof source->kind, "%s", find.kind->name);
-    if (dry_run) {
+    if (dry_run)
         return FC_OK;
-    }
     /* The operator may have paused it while the server was asked. */
     err = fc_source_find(home, source->name, &stored);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     memcpy(stored.catalogue, source->catalogue, sizeof stored.catalogue);
     memcpy(stored.kind, source->kind, sizeof stored.kind);
     return fc_source_write(home, &stored, false);

@@ -32,7 +32,7 @@ struct review {
     struct finding {
         struct fc_hash commitment;
         bool withheld, blocked;
-    } * found; /* for each item */
+    } *found; /* for each item */
     bool removed;
 };
 

@@ -25,9 +25,8 @@ static enum fc_err extract(struct fc_span body, struct fc_buf *out)
         fc_buf_text(out, "}");
     }
     fc_json_free(document);
-    if (!context && err != FC_E_NOMEM) {
+    if (!context && err != FC_E_NOMEM)
         return FC_E_FORMAT;
-    }
     return err == FC_OK ? fc_buf_check(out) : err;
 }
 
@@ -46,19 +45,16 @@ static void download(const struct fc_source_contexts *contexts, const char *url,
     enum fc_err err = fc_fetch_resolve("http://localhost/", url, encoded)
                           ? fc_fetch_create(&setup, &fetch)
                           : FC_E_ARG;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_fetch_get(fetch, encoded, &body, &status, fault, sizeof fault);
-    }
     if (err == FC_OK && status != 200) {
         fc_rdf_format(fault, sizeof fault, "the server responded with status %u", status);
         err = FC_E_MISSING;
     }
-    if (err == FC_OK && (err = extract(fc_buf_span(&body), &context)) == FC_E_FORMAT) {
+    if (err == FC_OK && (err = extract(fc_buf_span(&body), &context)) == FC_E_FORMAT)
         fc_rdf_format(fault, sizeof fault, "the response is not a JSON-LD context");
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&context), 0600, false);
-    }
     if (err != FC_OK) {
         fc_rdf_format(problem, size, "this context cannot be downloaded: %s",
                       fault[0] ? fault : fc_err_text(err));
@@ -75,23 +71,20 @@ static enum fc_err refresh(struct fc_source_contexts *contexts, struct fc_span u
     struct stat status;
     bool kept = stat(path, &status) == 0;
     size_t i = 0;
-    while (i < contexts->count && !fc_span_eq(fc_span_str(contexts->tried[i].url), url)) {
+    while (i < contexts->count && !fc_span_eq(fc_span_str(contexts->tried[i].url), url))
         i++;
-    }
     if ((kept && time(NULL) - status.st_mtime < FRESH_S) || i < contexts->count ||
         i == FC_SOURCE_CONTEXTS_MAX) {
         return FC_OK;
     }
     contexts->tried[i].url = (char *)fc_span_dup(url);
-    if (!contexts->tried[i].url) {
+    if (!contexts->tried[i].url)
         return FC_E_NOMEM;
-    }
     contexts->count++;
     download(contexts, contexts->tried[i].url, path, contexts->tried[i].problem,
              sizeof contexts->tried[i].problem);
-    if (kept) {
+    if (kept)
         contexts->tried[i].problem[0] = 0;
-    }
     return FC_OK;
 }
 
@@ -101,18 +94,15 @@ enum fc_err fc_source_contexts_get(void *ctx, const struct fc_hash *publisher, s
     struct fc_source_contexts *contexts = ctx;
     char name[(2 * NAME_BYTES) + 1], *path;
     (void)publisher;
-    if (!fc_ascii_begins(url, "https://") && !fc_ascii_begins(url, "http://")) {
+    if (!fc_ascii_begins(url, "https://") && !fc_ascii_begins(url, "http://"))
         return FC_E_MISSING;
-    }
     const struct fc_hash hash = fc_hash("fedcat.context.1", url);
     fc_hex(hash.b, NAME_BYTES, name);
-    if (asprintf(&path, "%s/context-%s", contexts->folder, name) < 0) {
+    if (asprintf(&path, "%s/context-%s", contexts->folder, name) < 0)
         return FC_E_NOMEM;
-    }
     enum fc_err err = refresh(contexts, url, path);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_file_read(path, FC_CONTEXT_BYTES_MAX, content);
-    }
     free(path);
     return err;
 }
@@ -120,9 +110,8 @@ enum fc_err fc_source_contexts_get(void *ctx, const struct fc_hash *publisher, s
 bool fc_source_contexts_failed(const struct fc_source_contexts *contexts)
 {
     size_t i = 0;
-    while (i < contexts->count && !contexts->tried[i].problem[0]) {
+    while (i < contexts->count && !contexts->tried[i].problem[0])
         i++;
-    }
     return i < contexts->count;
 }
 
@@ -141,8 +130,7 @@ void fc_source_contexts_report(const struct fc_source_contexts *contexts,
 
 void fc_source_contexts_finish(struct fc_source_contexts *contexts)
 {
-    for (size_t i = 0; i < contexts->count; i++) {
+    for (size_t i = 0; i < contexts->count; i++)
         free(contexts->tried[i].url);
-    }
     contexts->count = 0;
 }

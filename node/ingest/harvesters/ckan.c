@@ -49,9 +49,8 @@ static void request_read(const char *url, struct request *request)
     *request = (struct request){.role = START};
     (void)fc_url_query_get(url, "fq", request->filter);
     char *ours = strstr(request->filter, DATASETS);
-    if (!ours || !fc_url_query_get(url, "sort", value) || strcmp(value, ORDER) != 0) {
+    if (!ours || !fc_url_query_get(url, "sort", value) || strcmp(value, ORDER) != 0)
         return;
-    }
     copy_clause(ours, SINCE, " ", request->since, sizeof request->since);
     copy_clause(ours, AFTER, "\"", request->after, sizeof request->after);
     ours[ours > request->filter ? -1 : 0] = 0;
@@ -158,9 +157,8 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const char *url,
         } else if (package) {
             fc_ckan_package_add(&map, fc_ckan_site(url), package);
         }
-        if (modified && fc_time_read(modified, &modified_ms)) {
+        if (modified && fc_time_read(modified, &modified_ms))
             fc_inventory_time(&catalogue->inventory, modified_ms);
-        }
     }
     return fc_json_map_finish(&map);
 }
@@ -181,11 +179,10 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
                        listing.matches - request.offset);
         return FC_E_FORMAT;
     }
-    if (request.role == SIZE) {
+    if (request.role == SIZE)
         fc_inventory_size(&catalogue->inventory, listing.matches);
-    } else if (request.role == LIST && !request.after[0]) { /* later pages count only the rest */
+    else if (request.role == LIST && !request.after[0]) /* later pages count only the rest */
         fc_inventory_total(&catalogue->inventory, listing.matches);
-    }
     return add_packages(catalogue, page->url, &request,
                         request.role == LIST ? listing.packages : fc_span(NULL, 0), fault,
                         fault_bytes);
@@ -226,9 +223,8 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
                !advance(&request, &listing)) {
         return;
     }
-    if (request_write(page->url, &request, url)) {
+    if (request_write(page->url, &request, url))
         leads->add(leads->ctx, url);
-    }
 }
 
 static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])

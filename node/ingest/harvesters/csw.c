@@ -17,12 +17,10 @@ static bool is(const struct fc_source_page *page)
     bool asked = fc_csw_parameter(page->url, "request", request, sizeof request);
     bool lists = strcasecmp(request, "GetRecords") == 0;
     enum fc_csw_response_kind kind = fc_csw_response_kind(page->body);
-    if (kind == FC_CSW_IS_RECORDS_BY_ID) { /* as a source, it stands for that record alone */
+    if (kind == FC_CSW_IS_RECORDS_BY_ID) /* as a source, it stands for that record alone */
         return strstr(page->url, FC_CSW_RECORD_MARK) != NULL;
-    }
-    if (kind == FC_CSW_IS_EXCEPTION) {
+    if (kind == FC_CSW_IS_EXCEPTION)
         return lists || (!asked && strcasestr(page->url, "csw"));
-    }
     return kind == FC_CSW_IS_CAPABILITIES || (kind == FC_CSW_IS_RECORDS && lists);
 }
 
@@ -83,14 +81,12 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
 static void take_counts(struct fc_inventory *inventory, const struct fc_csw_request *request,
                         const struct fc_csw_response *response)
 {
-    if (response->has_total && request->step == FC_CSW_SIZE) {
+    if (response->has_total && request->step == FC_CSW_SIZE)
         fc_inventory_size(inventory, response->total);
-    } else if (response->has_total && request->step >= FC_CSW_PAGE) {
+    else if (response->has_total && request->step >= FC_CSW_PAGE)
         fc_inventory_total(inventory, response->total);
-    }
-    if (response->time_ms > 0) {
+    if (response->time_ms > 0)
         fc_inventory_time(inventory, response->time_ms);
-    }
 }
 
 /* The RDF parser looks inside the envelope itself. */
@@ -100,9 +96,8 @@ static enum fc_err add_dcat(struct fc_catalogue *catalogue, const struct fc_sour
     struct fc_rdf_fault found = {0};
     enum fc_err err =
         fc_catalogue_add(catalogue, page->url, FC_RDF_XML, page->body, page->from, &found);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_rdf_format(fault, fault_bytes, "line %u: %s", found.line, found.text);
-    }
     return err;
 }
 
@@ -113,12 +108,10 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     struct fc_csw_response response = {0};
     char text[FC_FETCH_URL_BYTES];
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = read_records(catalogue, page, &response);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     const struct fc_csw_move move = fc_csw_move_after(page->url, &response);
     const char *problem = response.problem[0] ? response.problem : "the server returns no records";
     if (response.kind == FC_CSW_IS_OTHER || move.outcome == FC_CSW_GIVE_UP) {
@@ -148,13 +141,11 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
     struct fc_csw_response response = {0};
     char url[FC_FETCH_URL_BYTES];
     (void)catalogue;
-    if (fc_csw_response_read(page->body, &response, NULL) != FC_OK) {
+    if (fc_csw_response_read(page->body, &response, NULL) != FC_OK)
         return;
-    }
     const struct fc_csw_move move = fc_csw_move_after(page->url, &response);
-    if (move.outcome == FC_CSW_GO_ON && fc_csw_request_url(page->url, &move.next, url)) {
+    if (move.outcome == FC_CSW_GO_ON && fc_csw_request_url(page->url, &move.next, url))
         leads->add(leads->ctx, url);
-    }
 }
 
 /* A request has only one constraint, and the operator's is not rewritten. The day before is
@@ -163,9 +154,8 @@ static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BY
 {
     char text[100];
     unsigned day = (unsigned)(since_ms / 1000 / 60 / 60 / 24);
-    if (day < 2 || fc_csw_parameter(url, "constraint", text, sizeof text)) {
+    if (day < 2 || fc_csw_parameter(url, "constraint", text, sizeof text))
         return false;
-    }
     (void)fc_csw_parameter(url, "outputSchema", text, sizeof text);
     struct fc_csw_request request = {
         .step = FC_CSW_SIZE, .schema = fc_csw_schema_of(text), .since = day - 1};
@@ -185,9 +175,8 @@ static bool address(const char *url, const char *key, char out[FC_FETCH_URL_BYTE
     struct fc_buf ids = {0};
     size_t len = strcspn(url, "?#");
     (void)fc_csw_parameter(url, "outputSchema", schema, sizeof schema);
-    if (fc_csw_schema_of(schema) == FC_CSW_DCAT || strchr(key, ',') || strstr(key, "%2C")) {
+    if (fc_csw_schema_of(schema) == FC_CSW_DCAT || strchr(key, ',') || strstr(key, "%2C"))
         return false;
-    }
     if (strncmp(key, url, len) == 0 && key[len] == '#') {
         fc_buf_append(&ids, key + len + 1, strlen(key + len + 1));
     } else {

@@ -11,9 +11,8 @@ static bool has_failed(const struct fc_csw_response *response)
 static unsigned best_schema(unsigned offered)
 {
     unsigned schema = 0;
-    while (schema < FC_CSW_SCHEMAS && !(offered & (1U << schema))) {
+    while (schema < FC_CSW_SCHEMAS && !(offered & (1U << schema)))
         schema++;
-    }
     return schema < FC_CSW_SCHEMAS ? schema : FC_CSW_ISO19139;
 }
 
@@ -61,9 +60,8 @@ static void advance(struct fc_csw_move *move, unsigned records)
     next->start += records;
     next->size = next->size < FC_CSW_PAGE_RECORDS / 2 ? 2 * next->size : FC_CSW_PAGE_RECORDS;
     next->received = 0;
-    if (next->total > 0 && next->start > next->total) {
+    if (next->total > 0 && next->start > next->total)
         move->outcome = FC_CSW_DONE;
-    }
 }
 
 /* One record can fail a whole page, so the page is halved until that record is alone. */
@@ -91,9 +89,8 @@ static void after_page(const struct fc_csw_response *response, struct fc_csw_mov
 {
     struct fc_csw_request *next = &move->next;
     unsigned count = response->count;
-    if (next->schema == FC_CSW_DCAT && count > 0 && response->returned > 0) {
+    if (next->schema == FC_CSW_DCAT && count > 0 && response->returned > 0)
         count = response->returned; /* one rdf:RDF may hold them all */
-    }
     next->total = response->total;
     unsigned end = next->start + count;
     bool more = response->has_total ? end <= next->total : response->next > next->start;

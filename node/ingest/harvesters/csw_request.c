@@ -22,9 +22,8 @@ const char *fc_csw_schema_iri(unsigned schema)
 unsigned fc_csw_schema_of(const char *iri)
 {
     unsigned schema = 0;
-    while (schema < FC_CSW_SCHEMAS && strcmp(iri, schemas[schema]) != 0) {
+    while (schema < FC_CSW_SCHEMAS && strcmp(iri, schemas[schema]) != 0)
         schema++;
-    }
     return schema;
 }
 
@@ -47,9 +46,8 @@ struct fc_csw_request fc_csw_request_of(const char *url)
 /* Moves to the next parameter; `*at` is at a separator. */
 static bool next_parameter(const char **at, struct fc_span *name, struct fc_span *whole)
 {
-    if (**at != '?' && **at != '&') {
+    if (**at != '?' && **at != '&')
         return false;
-    }
     *name = fc_span(*at + 1, strcspn(*at + 1, "=&#"));
     *whole = fc_span(*at + 1, strcspn(*at + 1, "&#"));
     *at += 1 + whole->len;
@@ -82,9 +80,8 @@ bool fc_csw_parameter(const char *url, const char *name, char *out, size_t size)
         if (fc_ascii_eq(found, name) && whole.len > found.len) {
             struct fc_buf value = {0};
             struct fc_span text = fc_span(whole.data + found.len + 1, whole.len - found.len - 1);
-            if (fc_percent_decode(text, true, &value) != FC_OK) {
+            if (fc_percent_decode(text, true, &value) != FC_OK)
                 value.len = 0;
-            }
             (void)copy_out(&value, out, size);
             return true;
         }
@@ -98,11 +95,9 @@ static bool is_replaced(struct fc_span name, bool constraint_too)
         "service",      "version",       "request",        "acceptVersions", "sections",
         "resultType",   "typeNames",     "elementSetName", "elementName",    "outputSchema",
         "outputFormat", "startPosition", "maxRecords",     "sortBy",         "id"};
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (fc_ascii_eq(name, names[i])) {
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        if (fc_ascii_eq(name, names[i]))
             return true;
-        }
-    }
     return name.len == 0 || (constraint_too && fc_ascii_begins(name, "constraint"));
 }
 
@@ -161,12 +156,10 @@ static void add_query(struct fc_buf *out, const char *url, const struct fc_csw_r
     append(out, schema == FC_CSW_ISO19139 ? "&typeNames=gmd:MD_Metadata" : "&typeNames=csw:Record");
     append(out, "&elementSetName=full");
     add(out, "outputSchema", schemas[schema]);
-    if (request->step != FC_CSW_SIZE && request->sort < FC_CSW_UNSORTED) {
+    if (request->step != FC_CSW_SIZE && request->sort < FC_CSW_UNSORTED)
         add(out, "sortBy", sorts[request->sort]);
-    }
-    if (request->step != FC_CSW_SIZE && request->since > 0) {
+    if (request->step != FC_CSW_SIZE && request->since > 0)
         add_filter(out, request);
-    }
     if (request->step < FC_CSW_PAGE) {
         append(out, "&resultType=hits");
         return;
@@ -184,11 +177,10 @@ bool fc_csw_request_url(const char *url, const struct fc_csw_request *request,
     bool capabilities = request->step == FC_CSW_CAPABILITIES;
     const struct fc_csw_request before = fc_csw_request_of(url);
     begin(&text, url, capabilities ? "GetCapabilities" : "GetRecords", before.since > 0);
-    if (capabilities) {
+    if (capabilities)
         append(&text, "&acceptVersions=2.0.2");
-    } else {
+    else
         add_query(&text, url, request);
-    }
     fc_rdf_format(state, sizeof state, "%s,%u,%u,%u,%u,%u,%u,%u,%u,%u", mark, request->step,
                   request->schema, request->sort, request->since, request->start, request->size,
                   request->total, request->received, request->failures);

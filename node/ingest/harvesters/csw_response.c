@@ -12,18 +12,14 @@ enum fc_csw_response_kind fc_csw_response_kind(struct fc_span bytes)
     static const char space[] = "opengis.net/cat/csw";
     char root[FC_XML_NAME_BYTES];
     struct fc_span head = fc_span(bytes.data, bytes.len < 16384 ? bytes.len : 16384), rest = head;
-    if (!fc_xml_begins(head) || !fc_xml_next_name(&rest, root)) {
+    if (!fc_xml_begins(head) || !fc_xml_next_name(&rest, root))
         return FC_CSW_IS_OTHER;
-    }
-    if (strcmp(root, "ExceptionReport") == 0 || strcmp(root, "ServiceExceptionReport") == 0) {
+    if (strcmp(root, "ExceptionReport") == 0 || strcmp(root, "ServiceExceptionReport") == 0)
         return FC_CSW_IS_EXCEPTION;
-    }
-    if (strcmp(root, "Capabilities") == 0 && memmem(head.data, head.len, space, sizeof space - 1)) {
+    if (strcmp(root, "Capabilities") == 0 && memmem(head.data, head.len, space, sizeof space - 1))
         return FC_CSW_IS_CAPABILITIES;
-    }
-    if (strcmp(root, "GetRecordByIdResponse") == 0) {
+    if (strcmp(root, "GetRecordByIdResponse") == 0)
         return FC_CSW_IS_RECORDS_BY_ID;
-    }
     return strcmp(root, "GetRecordsResponse") == 0 ? FC_CSW_IS_RECORDS : FC_CSW_IS_OTHER;
 }
 
@@ -34,9 +30,8 @@ struct reading {
 
 static const char *attribute(const char **attributes, const char *name)
 {
-    while (attributes[0] && strcmp(attributes[0], name) != 0) {
+    while (attributes[0] && strcmp(attributes[0], name) != 0)
         attributes += 2;
-    }
     return attributes[0] ? attributes[1] : "";
 }
 
@@ -52,12 +47,10 @@ static bool is_record(void *ctx, const char *name, const char **attributes, unsi
     struct reading *reading = ctx;
     struct fc_csw_response *response = reading->response;
     bool by_id = response->kind == FC_CSW_IS_RECORDS_BY_ID;
-    if (response->kind == FC_CSW_IS_CAPABILITIES || response->kind == FC_CSW_IS_EXCEPTION) {
+    if (response->kind == FC_CSW_IS_CAPABILITIES || response->kind == FC_CSW_IS_EXCEPTION)
         return true;
-    }
-    if (depth == 1) {
+    if (depth == 1)
         reading->in_results = strcmp(name, "SearchResults") == 0;
-    }
     if (depth == 1 && reading->in_results) {
         const char *total = attribute(attributes, "numberOfRecordsMatched");
         response->has_results = true;

@@ -21,9 +21,8 @@ static void add_with(const struct paging *paging, const char *name, const char *
 {
     char url[FC_FETCH_URL_BYTES];
     fc_url_query_without(paging->page->from, (const char *const[]){name, NULL}, url);
-    if (fc_url_query_add(url, name, value)) {
+    if (fc_url_query_add(url, name, value))
         paging->leads->add(paging->leads->ctx, url);
-    }
 }
 
 static struct fc_span file_name(const char *url)
@@ -49,11 +48,10 @@ static void follow(void *ctx, const char *link)
     struct paging *paging = ctx;
     char number[FC_FETCH_URL_BYTES];
     paging->linked = true;
-    if (is_ckan_link(paging->page->from, link) && fc_url_query_get(link, "page", number)) {
+    if (is_ckan_link(paging->page->from, link) && fc_url_query_get(link, "page", number))
         add_with(paging, "page", number);
-    } else {
+    else
         paging->leads->add(paging->leads->ctx, link);
-    }
 }
 
 static uint64_t number_in(const char *url, const char *name, uint64_t otherwise)
@@ -77,9 +75,8 @@ void fc_dcat_paging_next(const struct fc_rdf *rdf, const struct fc_source_page *
 {
     struct paging paging = {page, leads, page->next[0] != 0};
     fc_dcat_pages_next(rdf, &paging, follow);
-    if (page->next[0]) {
+    if (page->next[0])
         leads->add(leads->ctx, page->next);
-    }
     if (!paging.linked && is_piveau_page(rdf, page->from)) {
         char offset[24];
         (void)snprintf(offset, sizeof offset, "%" PRIu64,

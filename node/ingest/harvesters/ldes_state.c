@@ -102,14 +102,13 @@ static void take_members(struct settling *s)
     size_t count;
     const struct fc_rdf_triple *all = fc_rdf_all(s->stream, &count);
     add_path(&s->deletions, fc_rdf_find_iri(s->stream, FC_AS "Delete"));
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         if (fc_rdf_is(s->stream, all[i].p, FC_LDES "timestampPath"))
             add_path(&s->times, all[i].o);
         else if (fc_rdf_is(s->stream, all[i].p, FC_LDES "versionOfPath"))
             add_path(&s->things, all[i].o);
         else if (fc_rdf_is(s->stream, all[i].p, FC_LDES "versionDeleteObject"))
             add_path(&s->deletions, all[i].o);
-    }
     fc_rdf_id link = fc_rdf_find_iri(s->stream, FC_TREE "member");
     for (size_t i = 0; i < count && link != FC_RDF_NONE; i++)
         if (all[i].p == link)

@@ -53,9 +53,8 @@ static struct fc_rdf_triple triple_at(const struct fc_rdf *rdf, size_t index)
 
 static bool is_one_of(const fc_rdf_id *ids, size_t count, fc_rdf_id id)
 {
-    while (count > 0 && ids[count - 1] != id) {
+    while (count > 0 && ids[count - 1] != id)
         count--;
-    }
     return count > 0;
 }
 
@@ -73,12 +72,10 @@ static bool listing_init(struct listing *l, const struct fc_rdf *rdf)
                           .resource = fc_rdf_find_iri(rdf, FC_DCAT "Resource"),
                           .terms = (size_t)fc_rdf_term_count(rdf) + 1,
                           .count = size.plain + size.named};
-    for (size_t i = 0; i < LISTINGS; i++) {
+    for (size_t i = 0; i < LISTINGS; i++)
         l->listings[i] = fc_rdf_find_iri(rdf, listings[i]);
-    }
-    for (size_t i = 0; i < LEVELS; i++) {
+    for (size_t i = 0; i < LEVELS; i++)
         l->levels[i] = fc_rdf_find_iri(rdf, levels[i]);
-    }
     l->marks = fc_spill_alloc(l->terms);
     for (size_t i = 0; i < l->count && l->marks; i++) {
         const struct fc_rdf_triple t = triple_at(rdf, i);
@@ -100,9 +97,8 @@ static bool url_of(const struct fc_rdf *rdf, fc_rdf_id id, bool document,
 {
     const struct fc_span text = fc_rdf_term(rdf, id).text;
     bool web = fc_ascii_begins(text, "http://") || fc_ascii_begins(text, "https://");
-    if (!web || !fc_fetch_resolve("http://localhost/", (const char *)text.data, url)) {
+    if (!web || !fc_fetch_resolve("http://localhost/", (const char *)text.data, url))
         return false;
-    }
     memcpy(url + strlen(url), "#", document ? 2 : 0);
     return true;
 }
@@ -118,20 +114,17 @@ void fc_listing_documents(const struct fc_rdf *rdf, const struct fc_source_page 
     const bool ready = listing_init(&l, rdf);
     for (size_t i = 0; i < l.count && ready; i++) {
         const struct fc_rdf_triple t = triple_at(rdf, i);
-        if (l.marks[t.o] & (DESCRIBED | DONE)) {
+        if (l.marks[t.o] & (DESCRIBED | DONE))
             continue;
-        }
         bool level = catalogue && !l.has_datasets && l.marks[t.o] & LEVEL;
         bool member = t.p == l.contains && l.marks[t.s] & CONTAINER;
         bool listed =
             catalogue && is_one_of(l.listings, LISTINGS, t.p) && !(l.has_datasets && paged);
-        if (!(level || member || listed) || !url_of(rdf, t.o, !level, url)) {
+        if (!(level || member || listed) || !url_of(rdf, t.o, !level, url))
             continue;
-        }
         l.marks[t.o] |= DONE;
-        if (!l.has_datasets || member || fc_links_same_host(url, page->from)) {
+        if (!l.has_datasets || member || fc_links_same_host(url, page->from))
             leads->add(leads->ctx, url);
-        }
     }
     fc_spill_free(l.marks, l.terms);
 }
@@ -139,12 +132,10 @@ void fc_listing_documents(const struct fc_rdf *rdf, const struct fc_source_page 
 /* How likely the subject is what a document is about; 0: not at all. */
 static unsigned weight_of(const struct fc_rdf *rdf, const struct fc_rdf_triple *t)
 {
-    if (!fc_rdf_is(rdf, t->p, FC_RDF_TYPE)) {
+    if (!fc_rdf_is(rdf, t->p, FC_RDF_TYPE))
         return 0;
-    }
-    if (fc_rdf_is(rdf, t->o, FC_DCAT "Dataset") || fc_schema_org_is_dataset(rdf, t)) {
+    if (fc_rdf_is(rdf, t->o, FC_DCAT "Dataset") || fc_schema_org_is_dataset(rdf, t))
         return 2;
-    }
     return fc_rdf_is(rdf, t->o, FC_DCAT "DatasetSeries") ||
            fc_rdf_is(rdf, t->o, FC_DCAT "DataService");
 }
@@ -166,9 +157,8 @@ enum fc_err fc_listing_note(struct fc_rdf *rdf, struct fc_listing_size before, c
             note.o = FC_RDF_NONE; /* it has several */
         }
     }
-    if (note.o == FC_RDF_NONE || !fc_rdf_iri_ok(fc_span_str(url))) {
+    if (note.o == FC_RDF_NONE || !fc_rdf_iri_ok(fc_span_str(url)))
         return count > 0 ? FC_OK : FC_E_FORMAT;
-    }
     enum fc_err err = fc_rdf_intern_iri(rdf, url, &note.s);
     err = err == FC_OK ? fc_rdf_intern_iri(rdf, DESCRIBES, &note.p) : err;
     return err == FC_OK ? fc_rdf_add_ids(rdf, note.s, note.p, note.o) : err;
@@ -216,13 +206,11 @@ static enum fc_err relist(struct fc_rdf *rdf, const struct listing *l, fc_rdf_id
         const struct fc_rdf_term url = {.kind = FC_RDF_IRI, .text = fc_rdf_term(rdf, t.o).text};
         l->marks[t.o] |= REPLACED;
         err = fc_rdf_add_ids(rdf, t.s, t.p, dataset);
-        if (err == FC_OK && fc_rdf_kind(rdf, dataset) == FC_RDF_BLANK && fc_rdf_iri_ok(url.text)) {
+        if (err == FC_OK && fc_rdf_kind(rdf, dataset) == FC_RDF_BLANK && fc_rdf_iri_ok(url.text))
             err = fc_rdf_intern(rdf, &url, &names[dataset]);
-        }
     }
-    for (size_t id = 0; id < l->terms; id++) {
+    for (size_t id = 0; id < l->terms; id++)
         names[id] = l->marks[id] & REPLACED ? FC_RDF_NONE : names[id];
-    }
     return err;
 }
 
@@ -230,9 +218,8 @@ enum fc_err fc_listing_settle(struct fc_catalogue *catalogue)
 {
     struct fc_rdf *rdf = catalogue->rdf;
     struct listing l = {0};
-    if (!rdf || fc_rdf_find_iri(rdf, DESCRIBES) == FC_RDF_NONE) {
+    if (!rdf || fc_rdf_find_iri(rdf, DESCRIBES) == FC_RDF_NONE)
         return FC_OK;
-    }
     const size_t capacity = 2 * ((size_t)fc_rdf_term_count(rdf) + 1); /* a term may get an IRI */
     fc_rdf_id *names = fc_spill_alloc(capacity * sizeof *names);
     enum fc_err err = names ? fc_rdf_join_graphs(rdf) : FC_E_NOMEM;

@@ -54,11 +54,9 @@ static bool lists_records(struct fc_span body)
     struct fc_json_skim skim;
     struct fc_span collection;
     (void)fc_json_skim_open(&skim, fc_json_skim_member(body, "collections"));
-    while (fc_json_skim_next(&skim, NULL, &collection)) {
-        if (holds_records(collection)) {
+    while (fc_json_skim_next(&skim, NULL, &collection))
+        if (holds_records(collection))
             return true;
-        }
-    }
     return holds_records(body) || find_link(body, CATALOGUE, url);
 }
 
@@ -75,9 +73,8 @@ static struct fc_span items_of(const char *url)
 static bool is(const struct fc_source_page *page)
 {
     char url[FC_FETCH_URL_BYTES];
-    if (fc_json_skim_member(page->body, "features").len == 0) {
+    if (fc_json_skim_member(page->body, "features").len == 0)
         return lists_records(page->body);
-    }
     return (items_of(page->url).len > 0 || find_link(page->body, "next", url)) &&
            fc_ogc_records_converter.is(page->body);
 }
@@ -108,13 +105,11 @@ static void read_totals(struct fc_inventory *inventory, const struct fc_source_p
     } else if (counted) {
         fc_inventory_total(inventory, total);
     }
-    if (!is_counting(page->url) && !filtered) {
+    if (!is_counting(page->url) && !filtered)
         inventory->complete_only = true;
-    }
     fc_json_skim_text(fc_json_skim_member(page->body, "timeStamp"), text, sizeof text);
-    if (fc_time_read(text, &time_ms)) {
+    if (fc_time_read(text, &time_ms))
         fc_inventory_time(inventory, time_ms);
-    }
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
@@ -131,14 +126,12 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         return FC_E_FORMAT;
     }
     catalogue->odds.file = "record"; /* a page's URL would not help to find it */
-    if (items) {
+    if (items)
         read_totals(&catalogue->inventory, page);
-    }
     while (!is_counting(page->url) && map.err == FC_OK && fc_json_skim_next(&skim, NULL, &text)) {
         const struct fc_json_view *record = fc_json_sequence_load(&sequence, &map, text);
-        if (record) {
+        if (record)
             fc_ogc_record_add(&map, items_of(page->url), record);
-        }
     }
     return fc_json_map_finish(&map);
 }
@@ -164,14 +157,11 @@ static void descend_to_items(const struct fc_source_page *page, const struct fc_
     if (holds_records(page->body) && find_link(page->body, "items", link)) {
         descend(page, link, true, leads);
     } else if (fc_json_skim_open(&skim, fc_json_skim_member(page->body, "collections"))) {
-        while (fc_json_skim_next(&skim, NULL, &collection)) {
-            if (holds_records(collection) && find_link(collection, "items", link)) {
+        while (fc_json_skim_next(&skim, NULL, &collection))
+            if (holds_records(collection) && find_link(collection, "items", link))
                 descend(page, link, true, leads);
-            }
-        }
-        if (find_link(page->body, "next", link)) {
+        if (find_link(page->body, "next", link))
             descend(page, link, false, leads);
-        }
     } else if (find_link(page->body, CATALOGUE, link)) {
         descend(page, link, false, leads);
     }
@@ -198,9 +188,8 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
     struct fc_json_skim skim;
     struct fc_span first;
     (void)catalogue;
-    if (is_counting(page->url)) {
+    if (is_counting(page->url))
         return;
-    }
     if (!fc_json_skim_open(&skim, fc_json_skim_member(page->body, "features"))) {
         descend_to_items(page, leads);
     } else if (fc_json_skim_next(&skim, NULL, &first) && find_link(page->body, "next", link)) {
@@ -227,9 +216,8 @@ static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BY
 {
     static const char *const none[] = {NULL};
     char since[FC_DATE_TEXT_BYTES], filter[FC_FETCH_URL_BYTES];
-    if (fc_url_query_get(url, "filter", filter)) {
+    if (fc_url_query_get(url, "filter", filter))
         return false;
-    }
     fc_time_text((int64_t)(since_ms / 1000), since);
     (void)snprintf(filter, sizeof filter, UPDATED "%s'", since);
     fc_url_query_without(url, none, out);

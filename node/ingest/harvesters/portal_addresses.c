@@ -54,9 +54,8 @@ static bool match(const char *pattern, struct fc_span *path, struct fc_span *nam
     for (size_t left = strlen(pattern); left > 0;) {
         const char *wanted = memrchr(pattern, '/', left);
         const uint8_t *slash = path->len ? memrchr(path->data, '/', path->len) : NULL;
-        if (!slash) {
+        if (!slash)
             return false;
-        }
         const struct fc_span segment = fc_span(slash, (size_t)(path->data + path->len - slash));
         if (wanted[1] == '*' || wanted[1] == '#') {
             *name = fc_span(slash + 1, segment.len - 1);
@@ -90,9 +89,8 @@ static bool apply(const struct rule *rule, const char *url, bool translated,
     const char *target = rule->catalogue + (rule->catalogue[0] == '/');
     struct fc_span path = fc_span_str(start), name = fc_span_str("");
     path.len -= path.len > 0 && start[path.len - 1] == '/';
-    if (!match(rule->page, &path, &name) || (translated && !strip_language(&path))) {
+    if (!match(rule->page, &path, &name) || (translated && !strip_language(&path)))
         return false;
-    }
     size_t kept = (size_t)(start - url) + (rule->catalogue[0] == '/' ? 0 : path.len);
     size_t star = strcspn(target, "*");
     return snprintf(out, FC_FETCH_URL_BYTES, "%.*s/%.*s%.*s%s", (int)kept, url, (int)star, target,
@@ -112,9 +110,8 @@ bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
     while (!strchr(url, '?') && *cursor < 2 * (size_t)RULES) {
         const struct rule *rule = &rules[*cursor / 2];
         bool translated = (*cursor)++ % 2 == 0;
-        if ((exists || rule->may_fail) && apply(rule, url, translated, out)) {
+        if ((exists || rule->may_fail) && apply(rule, url, translated, out))
             return true;
-        }
     }
     return false;
 }

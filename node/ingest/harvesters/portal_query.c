@@ -14,16 +14,14 @@ bool fc_url_query_get(const char *url, const char *name, char out[FC_FETCH_URL_B
     out[0] = 0;
     for (const char *at = url + strcspn(url, "?#"); *at == '?' || *at == '&';
          at += 1 + strcspn(at + 1, "&#")) {
-        if (!is_named(at + 1, name)) {
+        if (!is_named(at + 1, name))
             continue;
-        }
         struct fc_buf decoded = {0};
         at += 1 + strlen(name);
         at += *at == '=';
         struct fc_span value = fc_span(at, strcspn(at, "&#"));
-        if (fc_percent_decode(value, true, &decoded) == FC_OK && decoded.len > 0) {
+        if (fc_percent_decode(value, true, &decoded) == FC_OK && decoded.len > 0)
             value = fc_buf_span(&decoded);
-        }
         (void)snprintf(out, FC_FETCH_URL_BYTES, "%.*s", (int)value.len, (const char *)value.data);
         fc_buf_finish(&decoded);
         return true;
@@ -39,9 +37,8 @@ void fc_url_query_without(const char *url, const char *const *names, char out[FC
     for (; *at == '?' || *at == '&'; at += 1 + strcspn(at + 1, "&#")) {
         const char *const *name = names;
         size_t used = strlen(out), len = strcspn(at + 1, "&#");
-        while (*name && !is_named(at + 1, *name)) {
+        while (*name && !is_named(at + 1, *name))
             name++;
-        }
         if (!*name && len > 0) {
             (void)snprintf(out + used, FC_FETCH_URL_BYTES - used, "%c%.*s", mark, (int)len, at + 1);
             mark = '&';

@@ -50,9 +50,8 @@ enum fc_err fc_batch_create(const struct fc_batch_config *config, struct fc_batc
 {
     struct fc_batch *batch = calloc(1, sizeof *batch);
     *out = batch;
-    if (!batch) {
+    if (!batch)
         return FC_E_NOMEM;
-    }
     batch->config = *config;
     batch->window_bytes = window_for(config->publisher ? config->publisher->held_bytes / 8 : 0);
     if (fc_shipment_create(&batch->config, &batch->shipment) == FC_OK &&
@@ -66,9 +65,8 @@ enum fc_err fc_batch_create(const struct fc_batch_config *config, struct fc_batc
 
 void fc_batch_destroy(struct fc_batch *batch)
 {
-    if (!batch) {
+    if (!batch)
         return;
-    }
     fc_call_wait(&batch->call);
     fc_shipment_destroy(batch->shipment);
     fc_spool_destroy(batch->gathering);
@@ -103,9 +101,8 @@ static void tell(const struct fc_batch *batch, const char *place, const char *te
 
 static void tell_all(const struct fc_batch *batch, struct fc_faults *faults)
 {
-    for (size_t i = 0; i < faults->count; i++) {
+    for (size_t i = 0; i < faults->count; i++)
         tell(batch, faults->list[i].place, faults->list[i].text);
-    }
     fc_faults_finish(faults);
 }
 
@@ -113,9 +110,8 @@ static void tell_all(const struct fc_batch *batch, struct fc_faults *faults)
 void fc_batch_fault(struct fc_batch *batch, const char *place, const char *text)
 {
     batch->counts.failed++;
-    if (!batch->under_way || !fc_faults_add(&batch->met_meanwhile, place, text)) {
+    if (!batch->under_way || !fc_faults_add(&batch->met_meanwhile, place, text))
         tell(batch, place, text);
-    }
 }
 
 /* -- sending ----------------------------------------------------------------------------------- */
@@ -124,11 +120,10 @@ void fc_batch_fault(struct fc_batch *batch, const char *place, const char *text)
 static void refuse(void *ctx, const char *place, const char *text)
 {
     struct fc_batch *batch = ctx;
-    if (!batch->config.ahead) {
+    if (!batch->config.ahead)
         tell(batch, place, text);
-    } else if (!fc_faults_add(&batch->refused, place, text)) {
+    else if (!fc_faults_add(&batch->refused, place, text))
         batch->answer = FC_E_NOMEM;
-    }
 }
 
 static void carry(void *ctx)
@@ -150,9 +145,8 @@ static void give_up(struct fc_batch *batch)
 enum fc_err fc_batch_wait(struct fc_batch *batch)
 {
     const struct fc_batch_counts *sent = &batch->sent.counts;
-    if (!batch->under_way) {
+    if (!batch->under_way)
         return FC_OK;
-    }
     fc_call_wait(&batch->call);
     batch->under_way = false;
     batch->counts.published += sent->published;
@@ -162,9 +156,8 @@ enum fc_err fc_batch_wait(struct fc_batch *batch)
     tell_all(batch, &batch->refused);
     tell_all(batch, &batch->met_meanwhile);
     fc_spool_clear(batch->sending);
-    if (batch->answer != FC_OK) {
+    if (batch->answer != FC_OK)
         give_up(batch);
-    }
     return batch->answer;
 }
 
@@ -173,16 +166,14 @@ static enum fc_err turn(struct fc_batch *batch)
 {
     struct fc_spool *empty = batch->sending;
     enum fc_err err = fc_batch_wait(batch);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     batch->sending = batch->gathering;
     batch->gathering = empty;
     fc_spool_sort(batch->sending);
     batch->sent_bytes += fc_spool_bytes(batch->sending);
-    if (batch->sent_bytes > batch->window_bytes) {
+    if (batch->sent_bytes > batch->window_bytes)
         batch->window_bytes = window_for(batch->sent_bytes);
-    }
     batch->sent = (struct fc_shipment_outcome){0};
     batch->answer = FC_OK;
     batch->under_way = true;
@@ -200,9 +191,8 @@ enum fc_err fc_batch_flush(struct fc_batch *batch)
 {
     enum fc_err err = turn(batch);
     err = err == FC_OK ? fc_batch_wait(batch) : err;
-    if (batch->config.publisher) {
+    if (batch->config.publisher)
         fc_publish_warnings_print(&batch->warnings, batch->config.publisher->cli);
-    }
     return err;
 }
 
@@ -217,13 +207,11 @@ static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_s
                                     .bytes = bytes,
                                     .status = status};
     enum fc_err err = fc_spool_add(batch->gathering, &item);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     batch->added++;
-    if (fc_spool_bytes(batch->gathering) >= batch->window_bytes) {
+    if (fc_spool_bytes(batch->gathering) >= batch->window_bytes)
         return turn(batch);
-    }
     /* What ended the sending ends the reading. */
     return fc_call_is_done(&batch->call) ? fc_batch_wait(batch) : FC_OK;
 }
@@ -253,9 +241,8 @@ static enum fc_err check_key(struct fc_batch *batch, const char *place,
     const char *before = fc_hash_map_get(&batch->seen, key);
     if (before) {
         char *text = NULL;
-        if (asprintf(&text, "the same entry as %s: %s", before, document->key) < 0) {
+        if (asprintf(&text, "the same entry as %s: %s", before, document->key) < 0)
             return FC_E_NOMEM;
-        }
         fc_batch_fault(batch, place, text);
         free(text);
         return FC_OK;
@@ -280,9 +267,8 @@ static enum fc_err add_read(struct fc_batch *batch, const char *place, struct fc
 {
     bool good = false;
     enum fc_err err = check_key(batch, place, document, &good);
-    if (good) {
+    if (good)
         fc_batch_warn(batch, place, document);
-    }
     return err == FC_OK && good ? append(batch, place, bytes, document, status) : err;
 }
 
@@ -312,9 +298,8 @@ enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *place, struct fc
     enum fc_err err = shows_warnings(batch)
                           ? fc_document_check(&batch->names, bytes, &document, &fault)
                           : fc_document_identify(bytes, &document, &fault);
-    if (err == FC_E_NOMEM) {
+    if (err == FC_E_NOMEM)
         return err;
-    }
     if (err != FC_OK) {
         document_fault(batch, place, err, &fault);
         return FC_OK;

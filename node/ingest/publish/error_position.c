@@ -8,9 +8,8 @@
 static unsigned cut_number(char *place)
 {
     char *colon = strrchr(place, ':');
-    if (!colon || !colon[1] || strspn(colon + 1, "0123456789") != strlen(colon + 1)) {
+    if (!colon || !colon[1] || strspn(colon + 1, "0123456789") != strlen(colon + 1))
         return 0;
-    }
     *colon = '\0';
     return (unsigned)strtoul(colon + 1, NULL, 10);
 }
@@ -18,9 +17,8 @@ static unsigned cut_number(char *place)
 char *fc_error_position(const char *place, const struct fc_document_fault *fault)
 {
     char *file = strdup(place), *where = NULL;
-    if (!file || fault->line == 0) {
+    if (!file || fault->line == 0)
         return file;
-    }
     unsigned column = cut_number(file), line = cut_number(file);
     if (line == 0) {
         line = column;

@@ -121,19 +121,15 @@ static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *clie
     struct fc_record record;
     struct fc_certificate certificate;
     enum fc_err err = find_named(cli, client, name, &id);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     err = fc_client_participant(client, &id, &participant);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_record_parse(participant.certificate, &record);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_certificate_parse(&record, &certificate);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = find_key(cli, &certificate.feed_key, path);
-    }
     if (err == FC_E_MISSING) {
         fc_cli_warn(cli,
                     "the feed key of \"%s\" was not found on this node (see fedcat key list); to "
@@ -205,12 +201,10 @@ static enum fc_err find_participant(struct fc_publisher *publisher)
         cli->status = FC_EXIT_REFUSED;
         return err;
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_record_parse(participant.certificate, &record);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_certificate_parse(&record, &certificate);
-    }
     if (err != FC_OK) {
         fc_client_fail(cli, publisher->client, err, "participant");
         return err;
@@ -268,9 +262,8 @@ uint64_t fc_publisher_other_changes(struct fc_publisher *publisher)
 {
     struct fc_message_status status;
     uint64_t known = publisher->arrivals;
-    if (fc_client_status(publisher->client, &status) != FC_OK) {
+    if (fc_client_status(publisher->client, &status) != FC_OK)
         return 0;
-    }
     publisher->arrivals = status.arrivals;
     return status.arrivals > known ? status.arrivals - known : 0;
 }
@@ -305,9 +298,8 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
         err = out->own ? open_own(out, path) : FC_OK;
     }
     free(path);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_publisher_close(out);
-    }
     return err;
 }
 
@@ -336,12 +328,10 @@ void fc_publisher_close(struct fc_publisher *publisher)
             publisher->cli,
             "peers refuse this node, so these changes reach no other node; see fedcat status");
     }
-    if (publisher->sent_puts) {
+    if (publisher->sent_puts)
         fc_blocks_warn(publisher->cli, publisher->client, &publisher->participant);
-    }
-    if (publisher->own) {
+    if (publisher->own)
         fc_author_key_finish(&publisher->key);
-    }
 }
 
 static enum fc_err submit(struct fc_publisher *publisher, struct fc_span head_record,
@@ -370,9 +360,8 @@ static enum fc_err resume(struct fc_publisher *publisher)
         !fc_hash_eq(&last->participant, &publisher->participant)) {
         return err;
     }
-    if (fc_counter_is_erased(last)) {
+    if (fc_counter_is_erased(last))
         return FC_OK; /* the counter refuses the next head until peers have sent this one */
-    }
     err = submit(publisher, last->head_record, last->ops, last->contents, last->content_count);
     /* Of an incarnation that is over: nothing is owed to it. */
     return err == FC_E_STALE || err == FC_E_DENIED ? FC_OK : err;
@@ -392,15 +381,12 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
     struct fc_span delta_ops = fc_unpack_bin(&in, FC_OPS_BYTES_MAX);
     enum fc_err err = fc_message_get_contents(&in, &contents, &count);
     uint32_t extra = fields > 3 ? (uint32_t)fc_unpack_uint(&in, FC_OPS_MAX) : 0;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_unpack_end(&in);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_ops_init(&ops, delta_ops);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_author_sign_head(&publisher->key, head_body, delta_ops, contents, count, &record);
-    }
     if (err == FC_OK) {
         *changed = ops.count > extra ? ops.count - extra : 0;
         publisher->not_active += fc_ops_count_inactive(delta_ops);
@@ -408,9 +394,8 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
         err = submit(publisher, fc_buf_span(&record), delta_ops, contents, count);
     }
     /* The key may be outside the home, where no erasure pass finds its counter. */
-    if (err == FC_OK && fc_counter_erase_earlier(publisher->key.counter) != FC_OK) {
+    if (err == FC_OK && fc_counter_erase_earlier(publisher->key.counter) != FC_OK)
         fc_cli_warn(publisher->cli, "cannot erase earlier documents from the key's counter");
-    }
     fc_buf_finish(&record);
     free(contents);
     return err;
@@ -422,19 +407,16 @@ static enum fc_err send_own(struct fc_publisher *publisher, enum fc_verb verb, s
     struct fc_unpack in;
     struct fc_buf prepared = {0};
     enum fc_err err = resume(publisher);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_client_call(publisher->client, verb, batch, &in);
-    }
-    if (err == FC_E_KNOWN) {
+    if (err == FC_E_KNOWN)
         return FC_OK;
-    }
     if (err == FC_OK) {
         fc_buf_append(&prepared, in.data, in.len);
         err = fc_buf_check(&prepared);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = sign_here(publisher, fc_buf_span(&prepared), changed);
-    }
     fc_buf_finish(&prepared);
     return err;
 }
@@ -452,9 +434,8 @@ static void look_at_made(struct fc_publisher *publisher)
     fc_unpack_array(&in, 2, 2);
     fc_unpack_bin(&in, FC_RECORD_BYTES_MAX);
     struct fc_span made = fc_unpack_bin(&in, FC_OPS_BYTES_MAX);
-    if (in.err == FC_OK) {
+    if (in.err == FC_OK)
         publisher->not_active += fc_ops_count_inactive(made);
-    }
 }
 
 static enum fc_err send_by_node(struct fc_publisher *publisher, enum fc_verb verb,
@@ -533,12 +514,10 @@ enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op
     enum fc_err err = publisher->own ? send_own(publisher, verb, &batch, changed)
                                      : send_by_node(publisher, verb, &batch, changed);
     publisher->arrivals += err == FC_OK && *changed > 0;
-    if (err == FC_OK && !publisher->own && *changed > 0 && content_count > 0) {
+    if (err == FC_OK && !publisher->own && *changed > 0 && content_count > 0)
         look_at_made(publisher);
-    }
-    if (err == FC_E_QUOTA && op_count == 1) {
+    if (err == FC_E_QUOTA && op_count == 1)
         look_at_quota(publisher, ops->size);
-    }
     fc_buf_finish(&batch);
     return err;
 }

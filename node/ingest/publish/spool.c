@@ -44,12 +44,10 @@ enum fc_err fc_spool_create(struct fc_spool **spool)
 
 void fc_spool_destroy(struct fc_spool *spool)
 {
-    if (!spool) {
+    if (!spool)
         return;
-    }
-    for (size_t i = 0; i < spool->block_count; i++) {
+    for (size_t i = 0; i < spool->block_count; i++)
         fc_spill_free(spool->blocks[i].bytes, spool->blocks[i].cap);
-    }
     free(spool->blocks);
     fc_spill_free(spool->rows, spool->cap * sizeof *spool->rows);
     free(spool);
@@ -63,28 +61,24 @@ static struct block *find_room(struct fc_spool *spool, size_t len)
            spool->blocks[spool->filling].cap - spool->blocks[spool->filling].len < len) {
         spool->filling++;
     }
-    if (spool->filling < spool->block_count) {
+    if (spool->filling < spool->block_count)
         return &spool->blocks[spool->filling];
-    }
     struct block block = {.cap =
                               spool->block_count < BLOCKS_SMALL ? BLOCK_BYTES : BLOCK_BYTES_LARGE};
     block.cap = len > block.cap ? len : block.cap;
-    if (!fc_list_room(spool->blocks, spool->block_count, spool->block_cap)) {
+    if (!fc_list_room(spool->blocks, spool->block_count, spool->block_cap))
         return NULL;
-    }
     block.bytes = fc_spill_alloc(block.cap);
-    if (!block.bytes) {
+    if (!block.bytes)
         return NULL;
-    }
     spool->blocks[spool->block_count] = block;
     return &spool->blocks[spool->block_count++];
 }
 
 static void add(struct block *block, const void *bytes, size_t len)
 {
-    if (len > 0) {
+    if (len > 0)
         memcpy(block->bytes + block->len, bytes, len);
-    }
     block->len += len;
 }
 
@@ -100,15 +94,13 @@ enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *docume
         len += lens[i];
     }
     struct block *block = find_room(spool, len);
-    if (!block || !fc_spill_room(spool->rows, spool->count, spool->cap)) {
+    if (!block || !fc_spill_room(spool->rows, spool->count, spool->cap))
         return FC_E_NOMEM;
-    }
     spool->rows[spool->count++] = (struct row){
         fc_get_be64(document->key_hash.b), (uint32_t)(block - spool->blocks), (uint32_t)block->len};
     add(block, &head, sizeof head);
-    for (size_t i = 0; i < 3; i++) {
+    for (size_t i = 0; i < 3; i++)
         add(block, texts[i], lens[i]);
-    }
     add(block, document->bytes.data, document->bytes.len);
     spool->bytes += len;
     return FC_OK;
@@ -122,20 +114,17 @@ size_t fc_spool_bytes(const struct fc_spool *spool)
 static int compare(const void *a, const void *b)
 {
     const struct row *left = a, *right = b;
-    if (left->order != right->order) {
+    if (left->order != right->order)
         return left->order < right->order ? -1 : 1;
-    }
-    if (left->block != right->block) {
+    if (left->block != right->block)
         return left->block < right->block ? -1 : 1;
-    }
     return left->at < right->at ? -1 : left->at > right->at;
 }
 
 void fc_spool_sort(struct fc_spool *spool)
 {
-    if (spool->count > 0) {
+    if (spool->count > 0)
         qsort(spool->rows, spool->count, sizeof *spool->rows, compare);
-    }
 }
 
 static const char *take_text(const uint8_t **at)
@@ -148,9 +137,8 @@ static const char *take_text(const uint8_t **at)
 bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out)
 {
     struct head head;
-    if (spool->next == spool->count) {
+    if (spool->next == spool->count)
         return false;
-    }
     const struct row *row = &spool->rows[spool->next];
     const uint8_t *at = spool->blocks[row->block].bytes + row->at;
     memcpy(&head, at, sizeof head);

@@ -34,16 +34,14 @@ enum fc_err fc_shipment_create(const struct fc_batch_config *config, struct fc_s
 {
     struct fc_shipment *shipment = calloc(1, sizeof *shipment);
     *out = shipment;
-    if (!shipment) {
+    if (!shipment)
         return FC_E_NOMEM;
-    }
     shipment->config = config;
     shipment->items = calloc(config->ops_max, sizeof *shipment->items);
     shipment->ops = calloc(config->ops_max, sizeof *shipment->ops);
     shipment->contents = calloc(config->ops_max, sizeof *shipment->contents);
-    if (shipment->items && shipment->ops && shipment->contents) {
+    if (shipment->items && shipment->ops && shipment->contents)
         return FC_OK;
-    }
     fc_shipment_destroy(shipment);
     *out = NULL;
     return FC_E_NOMEM;
@@ -51,9 +49,8 @@ enum fc_err fc_shipment_create(const struct fc_batch_config *config, struct fc_s
 
 void fc_shipment_destroy(struct fc_shipment *shipment)
 {
-    if (!shipment) {
+    if (!shipment)
         return;
-    }
     free(shipment->items);
     free(shipment->ops);
     free(shipment->contents);
@@ -96,9 +93,8 @@ static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint3
         counts->unchanged += changed < count ? count - changed : 0;
         return FC_OK;
     }
-    if (!is_theirs(err)) {
+    if (!is_theirs(err))
         return err;
-    }
     if (count == 1 || *full) {
         /* Once the quota is full, the remaining entries need not be tried one by one. */
         *full = *full || err == FC_E_QUOTA;
@@ -123,9 +119,8 @@ static int compare_numbers(const void *a, const void *b)
 /* Returns a copy, or `bytes` itself if there is no room. */
 static const void *copy(struct fc_shipment *shipment, const void *bytes, size_t len)
 {
-    if (!shipment->copies || len > COPIES_BYTES - shipment->copied) {
+    if (!shipment->copies || len > COPIES_BYTES - shipment->copied)
         return bytes;
-    }
     shipment->copied += len;
     return memcpy(shipment->copies + shipment->copied - len, bytes, len);
 }
@@ -144,9 +139,8 @@ static bool fits_restricted(const struct fc_shipment *shipment, size_t content_b
 {
     const struct fc_publisher *publisher = shipment->config->publisher;
     const size_t count = (size_t)shipment->count + 1;
-    if (!publisher || !fc_audience_is_set(&publisher->audience)) {
+    if (!publisher || !fc_audience_is_set(&publisher->audience))
         return true;
-    }
     return 2 * (count + 2) <= shipment->config->ops_max &&
            (!publisher->audience.group ||
             content_bytes + count * RESTRICTED_PADDED_BYTES <= RESTRICTED_DELTA_BYTES);
@@ -159,9 +153,8 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
     size_t content_bytes = 0, op_bytes = 0;
     shipment->count = 0;
     shipment->copied = 0;
-    if (!shipment->copies && fc_resident_is_tight()) {
+    if (!shipment->copies && fc_resident_is_tight())
         shipment->copies = malloc(COPIES_BYTES);
-    }
     for (; shipment->count < shipment->config->ops_max && fc_spool_front(spool, item); item++) {
         content_bytes += item->bytes.len;
         op_bytes += strlen(item->key) + strlen(item->media_type) + OP_OVERHEAD;
@@ -199,9 +192,8 @@ static void make_ops(struct fc_shipment *shipment, uint32_t from, uint32_t to)
 static size_t next_delta_bytes(struct fc_shipment *shipment)
 {
     struct fc_publisher *publisher = shipment->config->publisher;
-    if (!publisher || !publisher->client || !shipment->is_bulk) {
+    if (!publisher || !publisher->client || !shipment->is_bulk)
         return SIZE_MAX;
-    }
     uint64_t changes = fc_publisher_other_changes(publisher);
     return fc_pace_next(&shipment->pace, changes, fc_clock_mono_us());
 }
@@ -213,9 +205,8 @@ static enum fc_err send_items(struct fc_shipment *shipment)
     bool full = false;
     for (uint32_t from = 0, to = 0; err == FC_OK && from < shipment->count; from = to) {
         size_t bytes = 0, wanted = next_delta_bytes(shipment);
-        while (to < shipment->count && bytes < wanted) {
+        while (to < shipment->count && bytes < wanted)
             bytes += shipment->items[to++].bytes.len + FC_PACE_ENTRY_BYTES;
-        }
         make_ops(shipment, from, to);
         err = send_range(shipment, from, to, &full);
     }

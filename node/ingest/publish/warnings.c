@@ -7,9 +7,8 @@
 static void copy(char out[FC_WARNING_BYTES], const char *text)
 {
     size_t len = fc_utf8_fit(fc_span_str(text), FC_WARNING_BYTES - 1);
-    for (size_t i = 0; i < len; i++) {
+    for (size_t i = 0; i < len; i++)
         out[i] = (char)((uint8_t)text[i] < ' ' ? ' ' : text[i]);
-    }
     out[len] = '\0';
 }
 
@@ -26,9 +25,8 @@ void fc_warnings_add(struct fc_warnings *warnings, const char *place, struct fc_
         char text[FC_WARNING_BYTES];
         size_t kind = 0;
         copy(text, texts.items[i]);
-        while (kind < warnings->kind_count && !same_kind(warnings->kinds[kind].text, text)) {
+        while (kind < warnings->kind_count && !same_kind(warnings->kinds[kind].text, text))
             kind++;
-        }
         if (kind == FC_WARNING_KINDS) {
             warnings->others++;
             continue;
@@ -50,14 +48,12 @@ void fc_publish_warnings_print(struct fc_warnings *warnings, const struct fc_cli
         const char *place = warnings->kinds[i].place;
         const char *text = warnings->kinds[i].text;
         uint64_t more = warnings->kinds[i].documents - 1;
-        if (more > 0) {
+        if (more > 0)
             fc_cli_note(cli, "warning: %s and %" PRIu64 " more: %s", place, more, text);
-        } else {
+        else
             fc_cli_note(cli, "warning: %s: %s", place, text);
-        }
     }
-    if (warnings->others > 0) {
+    if (warnings->others > 0)
         fc_cli_note(cli, "warning: %" PRIu64 " more of other kinds", warnings->others);
-    }
     memset(warnings, 0, sizeof *warnings);
 }

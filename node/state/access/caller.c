@@ -4,10 +4,9 @@
 
 bool fc_caller_publishes(const struct fc_caller *caller, const struct fc_hash *participant)
 {
-    for (uint32_t i = 0; i < caller->participant_count; i++) {
+    for (uint32_t i = 0; i < caller->participant_count; i++)
         if (fc_hash_eq(&caller->participants[i], participant))
             return true;
-    }
     return caller->any_participant;
 }
 
@@ -23,10 +22,9 @@ enum fc_err fc_caller_add_participant(struct fc_caller *caller, const struct fc_
 
 bool fc_caller_reads(const struct fc_caller *caller, const struct fc_hash *participant)
 {
-    for (uint32_t i = 0; i < caller->reads_for_count; i++) {
+    for (uint32_t i = 0; i < caller->reads_for_count; i++)
         if (fc_hash_eq(&caller->reads_for[i], participant))
             return true;
-    }
     return false;
 }
 

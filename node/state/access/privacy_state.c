@@ -12,10 +12,9 @@ static bool parse(const struct fc_json_value *value, struct fc_privacy_state *ou
 {
     const char *setting = fc_json_get_text(value, "setting");
     const char *epoch = fc_json_get_text(value, "epoch");
-    for (unsigned i = 0; setting && fc_config_privacy_words[i]; i++) {
+    for (unsigned i = 0; setting && fc_config_privacy_words[i]; i++)
         if (strcmp(setting, fc_config_privacy_words[i]) == 0)
             out->setting = (enum fc_config_privacy)i;
-    }
     out->waiting = fc_json_as_bool(fc_json_get(value, "waiting"));
     out->rule_on = fc_json_as_bool(fc_json_get(value, "rule_on"));
     return fc_json_get_uint(value, "on_serial", &out->on_serial) == FC_OK && epoch &&

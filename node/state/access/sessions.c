@@ -65,10 +65,9 @@ static struct fc_hash name_of(const struct fc_sessions *sessions, const struct f
 static struct slot *find_slot(struct fc_sessions *sessions, const struct fc_hash *secret)
 {
     const struct fc_hash name = name_of(sessions, secret);
-    for (size_t i = 0; i < sessions->count; i++) {
+    for (size_t i = 0; i < sessions->count; i++)
         if (fc_hash_eq(&sessions->slots[i].name, &name))
             return &sessions->slots[i];
-    }
     return NULL;
 }
 

@@ -55,9 +55,8 @@ enum fc_err fc_config_default(struct fc_config **out)
     static const char *const everyone[] = {"*"};
     static const char *const beside[] = {"127.0.0.0/8", "::1"};
     struct fc_config *config = *out = calloc(1, sizeof *config);
-    if (!config) {
+    if (!config)
         return FC_E_NOMEM;
-    }
     config->log = (struct fc_config_log){FC_LOG_TEXT, FC_LOG_INFO};
     config->checkpoint_seconds = 600;
     config->erase_within_seconds = FC_CONFIG_ERASE_WITHIN_SECONDS;
@@ -96,9 +95,8 @@ enum fc_err fc_config_default(struct fc_config **out)
 
 void fc_config_free(struct fc_config *config)
 {
-    if (!config) {
+    if (!config)
         return;
-    }
     fc_home_names_free(config->listen, config->listen_count);
     fc_home_names_free(config->announce, config->announce_count);
     fc_home_names_free(config->bootstrap.peers, config->bootstrap.peers_count);
@@ -140,9 +138,8 @@ static uint32_t next_character(const char **text)
     unsigned more = at[0] < 0xc0 ? 0 : at[0] < 0xe0 ? 1 : at[0] < 0xf0 ? 2 : 3;
     uint32_t c = more ? at[0] & (0x3fu >> more) : at[0];
     unsigned i = 1;
-    for (; i <= more && at[i]; i++) {
+    for (; i <= more && at[i]; i++)
         c = c << 6 | (at[i] & 0x3f);
-    }
     *text += i;
     return c;
 }
@@ -156,11 +153,9 @@ static bool is_plain(uint32_t c)
 
 static bool all_plain(const char *text)
 {
-    while (*text) {
-        if (!is_plain(next_character(&text))) {
+    while (*text)
+        if (!is_plain(next_character(&text)))
             return false;
-        }
-    }
     return true;
 }
 
@@ -185,9 +180,8 @@ static void append_quoted(struct fc_buf *out, const char *text)
         return;
     }
     fc_buf_text(out, "'");
-    for (; *text; text++) {
+    for (; *text; text++)
         fc_buf_append(out, *text == '\'' ? "''" : text, *text == '\'' ? 2 : 1);
-    }
     fc_buf_text(out, "'");
 }
 
@@ -289,9 +283,8 @@ enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out)
     fc_buf_text(out, "        # text or json\n  level: ");
     fc_buf_text(out, fc_config_levels[config->log.level]);
     fc_buf_text(out, "         # error, warning, info or debug\n");
-    if (config->thesauri_count > 0) {
+    if (config->thesauri_count > 0)
         append_list(out, "thesauri", config->thesauri, config->thesauri_count);
-    }
     if (config->credential_roots[0]) {
         fc_buf_text(out, "credential_roots: ");
         append_quoted(out, config->credential_roots);

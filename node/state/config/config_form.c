@@ -13,11 +13,9 @@
 static bool can_be_dialled(const char *text)
 {
     static const char *const wildcards[] = {"tcp://0.0.0.0:", "tcp://[::]:"};
-    for (size_t i = 0; i < sizeof wildcards / sizeof wildcards[0]; i++) {
-        if (strncmp(text, wildcards[i], strlen(wildcards[i])) == 0) {
+    for (size_t i = 0; i < sizeof wildcards / sizeof wildcards[0]; i++)
+        if (strncmp(text, wildcards[i], strlen(wildcards[i])) == 0)
             return false;
-        }
-    }
     return fc_endpoint_valid(fc_span_str(text));
 }
 
@@ -44,15 +42,12 @@ static bool is_origin(const char *text)
 {
     static const char scheme[] = "abcdefghijklmnopqrstuvwxyz0123456789+-.";
     static const char *const words[] = {"*", "none", "null"};
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        if (strcmp(text, words[i]) == 0) {
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (strcmp(text, words[i]) == 0)
             return true;
-        }
-    }
     size_t len = strspn(text, scheme);
-    if (len == 0 || strncmp(text + len, "://", 3) != 0) {
+    if (len == 0 || strncmp(text + len, "://", 3) != 0)
         return false;
-    }
     const char *host = text + len + 3, *end = host + strcspn(host, "/?#@ ");
     return end > host && (*end == 0 || strcmp(end, "/") == 0);
 }
@@ -62,9 +57,8 @@ static bool is_origin(const char *text)
 static bool is_address(const char *text)
 {
     const char *port = strrchr(text, ':');
-    if (!port || !isdigit((unsigned char)port[1])) {
+    if (!port || !isdigit((unsigned char)port[1]))
         return port && isalpha((unsigned char)port[1]);
-    }
     size_t digits = strspn(++port, "0123456789");
     return port[digits] == 0 && digits <= 5 && strtoul(port, NULL, 10) <= 65535;
 }

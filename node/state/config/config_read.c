@@ -155,9 +155,8 @@ __attribute__((format(printf, 3, 4))) static enum fc_err fail(struct reader *rea
     va_list arguments;
     size_t used = (size_t)snprintf(reader->fault, reader->fault_bytes, "line %zu: ", line);
     va_start(arguments, format);
-    if (used < reader->fault_bytes) {
+    if (used < reader->fault_bytes)
         (void)vsnprintf(reader->fault + used, reader->fault_bytes - used, format, arguments);
-    }
     va_end(arguments);
     return FC_E_FORMAT;
 }
@@ -179,13 +178,11 @@ static enum fc_err check_text(struct reader *reader, const struct fc_yaml_node *
                               const struct field *field, size_t min, size_t max)
 {
     const char *name = field->name;
-    if (node->kind != FC_YAML_SCALAR) {
+    if (node->kind != FC_YAML_SCALAR)
         return fail(reader, node->line, "%s must be a single value, not a list or a map", name);
-    }
     size_t len = strlen(node->text);
-    if (fc_yaml_is_null(node) && (min > 0 || len > 0)) {
+    if (fc_yaml_is_null(node) && (min > 0 || len > 0))
         return fail(reader, node->line, "%s has no value; add one or remove the line", name);
-    }
     if (len < min || len > max) {
         return fail(reader, node->line, "%s must be %zu to %zu bytes long, not %zu", name, min, max,
                     len);
@@ -235,9 +232,8 @@ static enum fc_err read_number(struct reader *reader, const struct fc_yaml_node 
         return fail(reader, node->line, "%s must be at least %" PRIu32 ", not '%s'", field->name,
                     field->min, show(node).text);
     }
-    if (value != 0 || !field->unset_at_0) {
+    if (value != 0 || !field->unset_at_0)
         *out = (uint32_t)value;
-    }
     return FC_OK;
 }
 
@@ -271,15 +267,13 @@ static enum fc_err read_list(struct reader *reader, const struct fc_yaml_node *n
     }
     for (uint32_t i = 0; i < node->count; i++) {
         enum fc_err err = check_text(reader, &node->nodes[i], field, 1, ITEM_BYTES_MAX);
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
         items[i] = node->nodes[i].text;
     }
     char **copy = fc_config_list_copy(items, node->count);
-    if (!copy) {
+    if (!copy)
         return FC_E_NOMEM;
-    }
     fc_home_names_free(*list, *count);
     *list = copy;
     *count = node->count;
@@ -294,20 +288,16 @@ static enum fc_err read_field(struct reader *reader, const struct fc_yaml_node *
 {
     uint8_t *config = (uint8_t *)reader->config;
     void *at = config + field->offset, *count = config + field->count_offset;
-    if (field->kind == SECTION) {
+    if (field->kind == SECTION)
         return read_section(reader, node, field->name);
-    }
-    if (field->kind == SIGN_IN) {
+    if (field->kind == SIGN_IN)
         return fc_config_sign_in_read(node, at, reader->fault, reader->fault_bytes);
-    }
-    if (field->kind == LIST) {
+    if (field->kind == LIST)
         return read_list(reader, node, field, at, count);
-    }
     enum fc_err err = field->kind == TEXT ? check_text(reader, node, field, field->min, field->max)
                                           : check_text(reader, node, field, 1, PATH_BYTES_MAX);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     if (field->kind != TEXT) {
         return field->kind == WORD ? read_word(reader, node, field, at)
                                    : read_number(reader, node, field, at);
@@ -332,9 +322,8 @@ static const struct field *find_field(const char *section, const char *key)
 {
     for (size_t i = 0; i < FIELDS; i++) {
         const char *name = name_in(&fields[i], section);
-        if (name && strcmp(name, key) == 0) {
+        if (name && strcmp(name, key) == 0)
             return &fields[i];
-        }
     }
     return NULL;
 }
@@ -356,9 +345,8 @@ static enum fc_err fail_at_key(struct reader *reader, const char *section,
     }
     for (size_t i = 0; i < FIELDS && len < sizeof names; i++) {
         const char *name = name_in(&fields[i], section);
-        if (name) {
+        if (name)
             len += (size_t)snprintf(names + len, sizeof names - len, "%s%s", len ? ", " : "", name);
-        }
     }
     return fail(reader, key->line, "unknown key %s%s%s; valid keys: %s", section,
                 section[0] ? "." : "", show(key).text, names);
@@ -381,9 +369,8 @@ static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; err == FC_OK && i < node->count; i++) {
         const struct field *field = find_field(section, node->keys[i].text);
-        if (!field) {
+        if (!field)
             return fail_at_key(reader, section, &node->keys[i]);
-        }
         reader->lines[field - fields] = node->keys[i].line;
         err = read_field(reader, &node->nodes[i], field);
     }
@@ -394,9 +381,8 @@ static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node
 static void cut_slash(char *url)
 {
     size_t len = strlen(url);
-    if (len > 0 && url[len - 1] == '/') {
+    if (len > 0 && url[len - 1] == '/')
         url[len - 1] = 0;
-    }
 }
 
 /* Normalises the http section, and checks the fields that depend on each other. */
@@ -415,9 +401,8 @@ static enum fc_err check_http(struct reader *reader)
 
 static enum fc_err check_notify(struct reader *reader)
 {
-    if (!fc_config_notify_is_exposed(&reader->config->notify)) {
+    if (!fc_config_notify_is_exposed(&reader->config->notify))
         return FC_OK;
-    }
     return fail(reader, reader->lines[find_field("notify", "listen") - fields],
                 "notify.listen: other machines could connect to this address; set notify.curve: "
                 "true, or use 127.0.0.1 or ipc://");
@@ -426,11 +411,9 @@ static enum fc_err check_notify(struct reader *reader)
 static enum fc_err check_sparql(struct reader *reader)
 {
     const char *problem = fc_config_sparql_problem(&reader->config->sparql);
-    for (size_t i = 0; problem && i < FIELDS; i++) {
-        if (reader->lines[i] && name_in(&fields[i], "sparql")) {
+    for (size_t i = 0; problem && i < FIELDS; i++)
+        if (reader->lines[i] && name_in(&fields[i], "sparql"))
             return fail(reader, reader->lines[i], "%s", problem);
-        }
-    }
     return FC_OK;
 }
 
@@ -443,9 +426,8 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, char
     fault[0] = 0;
     *config = NULL;
     enum fc_err err = fc_yaml_parse_lenient(text, &root, &syntax);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err == FC_E_NOMEM ? err : fail(&reader, syntax.cause_line, "%s", syntax.text);
-    }
     err = fc_config_default(config);
     reader.config = *config;
     err = err == FC_OK ? read_section(&reader, &root, "") : err;
@@ -468,11 +450,10 @@ enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config
     *config = NULL;
     fault[0] = 0;
     enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, &text) : FC_E_NOMEM;
-    if (err == FC_E_MISSING) {
+    if (err == FC_E_MISSING)
         err = fc_config_default(config);
-    } else if (err == FC_OK) {
+    else if (err == FC_OK)
         err = fc_config_parse(fc_buf_span(&text), config, fault, fault_bytes);
-    }
     free(path);
     fc_buf_finish(&text);
     return err;

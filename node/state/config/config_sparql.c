@@ -5,10 +5,8 @@
 #include "store/rdf/graph/rdf.h"
 
 #define TEXTS(s)                                                                                   \
-    {                                                                                              \
-        &(s)->update, &(s)->query, &(s)->graph_store, &(s)->user, &(s)->password_file,             \
-            &(s)->token_file, &(s)->graph_prefix                                                   \
-    }
+    {&(s)->update,        &(s)->query,      &(s)->graph_store, &(s)->user,                         \
+     &(s)->password_file, &(s)->token_file, &(s)->graph_prefix}
 enum { TEXT_COUNT = 7 };
 
 const char *fc_config_sparql_problem(const struct fc_config_sparql *sparql)
@@ -32,10 +30,9 @@ bool fc_config_sparql_prefix_fits(const char *text)
 bool fc_config_sparql_same(const struct fc_config_sparql *a, const struct fc_config_sparql *b)
 {
     char *const *these[TEXT_COUNT] = TEXTS(a), *const * those[TEXT_COUNT] = TEXTS(b);
-    for (unsigned i = 0; i < TEXT_COUNT; i++) {
+    for (unsigned i = 0; i < TEXT_COUNT; i++)
         if (strcmp(*these[i] ? *these[i] : "", *those[i] ? *those[i] : "") != 0)
             return false;
-    }
     return a->allow_private == b->allow_private;
 }
 

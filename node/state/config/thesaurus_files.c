@@ -58,9 +58,8 @@ static enum fc_rdf_syntax syntax_of(const char *path, struct fc_span text)
     const char *slash = strrchr(path, '/');
     fc_rdf_format(name, sizeof name, "%s", slash ? slash + 1 : path);
     char *dot = strrchr(name, '.');
-    if (dot && strcasecmp(dot, ".gz") == 0) {
+    if (dot && strcasecmp(dot, ".gz") == 0)
         *dot = 0;
-    }
     return fc_rdf_guess(name, text);
 }
 
@@ -69,16 +68,13 @@ static enum fc_rdf_syntax syntax_of(const char *path, struct fc_span text)
 static enum fc_err add_file(struct fc_thesaurus_files *files, const char *path)
 {
     struct stat about;
-    if (stat(path, &about) != 0) {
+    if (stat(path, &about) != 0)
         return fail_with_errno(files, path);
-    }
-    if (!S_ISREG(about.st_mode)) {
+    if (!S_ISREG(about.st_mode))
         return fail(files, FC_E_FORMAT, path, "not a regular file: name a SKOS file or its folder");
-    }
     char *copy = fc_list_room_of(files->paths, files->count) ? strdup(path) : NULL;
-    if (!copy) {
+    if (!copy)
         return FC_E_NOMEM;
-    }
     files->paths[files->count++] = copy;
     const int64_t facts[] = {(int64_t)about.st_dev, (int64_t)about.st_ino, about.st_size,
                              about.st_ctim.tv_sec, about.st_ctim.tv_nsec};
@@ -105,9 +101,8 @@ static enum fc_err add_path(struct fc_thesaurus_files *files, const char *path)
 {
     struct dirent **entries;
     int count = scandir(path, &entries, is_rdf_file, by_name);
-    if (count < 0) {
+    if (count < 0)
         return errno == ENOTDIR ? add_file(files, path) : fail_with_errno(files, path);
-    }
     enum fc_err err = FC_OK;
     if (count == 0) {
         err =
@@ -127,9 +122,8 @@ static enum fc_err add_path(struct fc_thesaurus_files *files, const char *path)
 
 static enum fc_err with_message(struct fc_thesaurus_files *files, enum fc_err err)
 {
-    if (err != FC_OK && !files->error[0]) {
+    if (err != FC_OK && !files->error[0])
         fc_rdf_format(files->error, sizeof files->error, "thesauri: %s", fc_err_text(err));
-    }
     return err;
 }
 
@@ -156,12 +150,10 @@ static void note_warning(struct fc_thesaurus_files *files, const char *path,
     for (int kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS && values > 0 && !files->warning[0]; kind++) {
         const struct fc_rdf_diagnostic *first = &diagnostics->kept[kind][0];
         char problem[512], place[32] = "";
-        if (first->count == 0) {
+        if (first->count == 0)
             continue;
-        }
-        if (first->line) {
+        if (first->line)
             fc_rdf_format(place, sizeof place, "line %u: ", first->line);
-        }
         fc_rdf_diagnostic_say((enum fc_rdf_diagnostic_kind)kind, fc_span_str(first->text),
                               fc_span_str(first->instead), problem, sizeof problem);
         fc_rdf_format(files->warning, sizeof files->warning,
@@ -188,13 +180,11 @@ static enum fc_err parse(struct fc_thesaurus_files *files, const char *path, str
     enum fc_err err = fc_rdf_read(rdf, syntax, text, base, &diagnostics, &fault);
     note_warning(files, path, &diagnostics);
     fc_rdf_diagnostics_finish(&diagnostics);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         return fc_rdf_join_graphs(rdf);
-    }
     char place[32] = "";
-    if (fault.line) {
+    if (fault.line)
         fc_rdf_format(place, sizeof place, "line %u: ", fault.line);
-    }
     bool has_remedy = strstr(fault.text, ": ") != NULL;
     return fail(files, err, path, "%s%s%s", place, fault.text[0] ? fault.text : fc_err_text(err),
                 has_remedy ? "" : ": correct the file or download it again");
@@ -219,9 +209,8 @@ static enum fc_err read_file(struct fc_thesaurus_files *files, const char *path,
             err = fail(files, err, path, "damaged or incomplete gzip file: download it again");
         }
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = parse(files, path, text, rdf);
-    }
     fc_buf_finish(&unpacked);
     fc_spill_text_finish(&file);
     return err;
@@ -256,9 +245,8 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
 {
     struct fc_rdf *rdf = NULL;
     size_t labels = 0;
-    if (files->count == 0) {
+    if (files->count == 0)
         return FC_OK;
-    }
     enum fc_err err = fc_rdf_create(&rdf);
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++) {
         size_t before = labels;
@@ -271,17 +259,15 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
                           files->paths[i]);
         }
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_skos_read(rdf, &files->thesaurus);
-    }
     if (err == FC_OK && fc_thesaurus_counts(files->thesaurus).labels == 0) {
         err = fail(files, FC_E_FORMAT, files->paths[0],
                    "no SKOS labels in a supported language: name files that have skos:prefLabel, "
                    "skos:altLabel or SKOS-XL labels");
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         summarise(files);
-    }
     fc_rdf_destroy(rdf);
     malloc_trim(0); /* the graph was several times larger than the thesaurus */
     return with_message(files, err);
@@ -297,9 +283,8 @@ enum fc_err fc_thesaurus_files_load_cached(struct fc_thesaurus_files *files,
     struct fc_buf snapshot = {0};
     char *path = files->count ? fc_home_path(home, "thesauri.cache") : NULL;
     enum fc_err err = path ? fc_spill_text_map(&cached, path) : FC_E_MISSING;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_thesaurus_decode(fc_spill_text_span(&cached), source, &files->thesaurus);
-    }
     fc_spill_text_finish(&cached);
     if (err != FC_OK) {
         err = fc_thesaurus_files_load(files);

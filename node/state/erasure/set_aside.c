@@ -26,12 +26,11 @@ enum fc_err fc_set_aside_list(const struct fc_home *home, char ***names, size_t 
 {
     enum fc_err err = fc_directory_names(home->path, names, count);
     size_t kept = 0;
-    for (size_t i = 0; i < *count; i++) {
+    for (size_t i = 0; i < *count; i++)
         if (fc_set_aside_time_ms((*names)[i]) > 0)
             (*names)[kept++] = (*names)[i];
         else
             free((*names)[i]);
-    }
     *count = kept;
     return err;
 }

@@ -12,9 +12,8 @@ struct fc_author_place {
 
 void fc_author_places_finish(struct fc_author_places *places)
 {
-    for (size_t i = 0; i < places->count; i++) {
+    for (size_t i = 0; i < places->count; i++)
         free(places->list[i].path);
-    }
     free(places->list);
     *places = (struct fc_author_places){0};
 }
@@ -32,11 +31,10 @@ static enum fc_err look_around(const struct fc_home *home, struct fc_author_plac
         err = fc_list_room(places->list, places->count, places->cap)
                   ? fc_home_key_path(home, "feed", names[i], &path)
                   : FC_E_NOMEM;
-        if (err == FC_OK && fc_keyfile_read(path, &key) == FC_OK) {
+        if (err == FC_OK && fc_keyfile_read(path, &key) == FC_OK)
             places->list[places->count++] = (struct fc_author_place){key.public_key, path};
-        } else {
+        else
             free(path);
-        }
     }
     fc_home_names_free(names, count);
     return err;
@@ -65,14 +63,12 @@ static enum fc_err find(const struct fc_home *home, struct fc_author_places *pla
     const char *path = place_of(places, feed_key, &key);
     if (!path) {
         enum fc_err err = look_around(home, places);
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
         path = place_of(places, feed_key, &key);
     }
-    if (!path || key.sealed) {
+    if (!path || key.sealed)
         return path ? FC_E_PASSPHRASE : FC_E_MISSING;
-    }
     enum fc_err err = fc_keyfile_open(path, fc_span(NULL, 0), &out->key);
     return err == FC_OK ? fc_counter_open_after(path, feed_key, stored, &out->counter) : err;
 }
@@ -84,9 +80,8 @@ enum fc_err fc_author_key_find(const struct fc_home *home, struct fc_author_plac
     struct fc_author_places once = {0};
     *out = (struct fc_author_key){0};
     enum fc_err err = find(home, places ? places : &once, feed_key, stored, out);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_author_key_finish(out);
-    }
     fc_author_places_finish(&once);
     return err;
 }
@@ -106,15 +101,12 @@ static enum fc_err submit_last(struct fc_replica *replica, const struct fc_count
     struct fc_key signer;
     uint32_t bad = 0;
     enum fc_err err = fc_delta_write(last->head_record, last->ops, &bytes);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_delta_parse(fc_buf_span(&bytes), &delta);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_judge(replica, &delta.record, &delta.head, now_ms, &signer);
-    }
-    if ((err == FC_OK || err == FC_E_GAP) && !fc_record_signed_by(&delta.record, &signer)) {
+    if ((err == FC_OK || err == FC_E_GAP) && !fc_record_signed_by(&delta.record, &signer))
         err = FC_E_SIGNATURE;
-    }
     if (err == FC_OK) {
         err = fc_replica_apply(replica, &delta, last->contents, last->content_count, now_ms, &bad);
     } else if (err == FC_E_GAP) {
@@ -137,39 +129,32 @@ static enum fc_err resume(struct fc_replica *replica, const struct fc_hash *part
     struct fc_feed feed = {0};
     *resumed = false;
     enum fc_err err = fc_ledger_participant(fc_replica_ledger(replica), participant, &owner);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_UNKNOWN : err;
-    }
     err = fc_replica_feed_kept(replica, participant, &feed);
-    if (err != FC_OK && err != FC_E_MISSING) {
+    if (err != FC_OK && err != FC_E_MISSING)
         return err;
-    }
     uint16_t incarnation = owner.certificate->certificate.incarnation;
     if (last->serial == 0 || fc_version_incarnation(last->version) < incarnation) {
         /* Nothing of the standing incarnation was signed: the feed must hold none of it. */
         bool none = feed.version == 0 || fc_version_incarnation(feed.version) < incarnation;
         return none ? FC_OK : FC_E_COUNTER;
     }
-    if (!fc_hash_eq(&last->participant, participant)) {
+    if (!fc_hash_eq(&last->participant, participant))
         return FC_E_COUNTER;
-    }
-    if (feed.version == last->version && fc_hash_eq(&feed.head_hash, &last->head_hash)) {
+    if (feed.version == last->version && fc_hash_eq(&feed.head_hash, &last->head_hash))
         return FC_OK;
-    }
-    if (feed.version >= last->version) {
+    if (feed.version >= last->version)
         return FC_E_COUNTER;
-    }
     /* A freeze that is over took the feed back: it goes on from what is held, after the last head.
      */
     fc_version highest = 0;
     struct fc_hash hash;
     err = fc_replica_highest_head(replica, participant, &highest, &hash);
-    if (err == FC_OK && highest == last->version && fc_hash_eq(&hash, &last->head_hash)) {
+    if (err == FC_OK && highest == last->version && fc_hash_eq(&hash, &last->head_hash))
         return FC_OK;
-    }
-    if (err != FC_OK && err != FC_E_MISSING) {
+    if (err != FC_OK && err != FC_E_MISSING)
         return err;
-    }
     err = fc_counter_is_erased(last) ? FC_E_COUNTER : submit_last(replica, last, now_ms);
     *resumed = err == FC_OK;
     return err;
@@ -227,12 +212,10 @@ static bool is_behind(const char *path, struct fc_replica *replica, struct fc_fe
         owner.certificate->certificate.incarnation > fc_version_incarnation(out->last_signed)) {
         return false; /* the feed was recovered since */
     }
-    if (fc_replica_highest_head(replica, &out->participant, &out->stored, &hash) != FC_OK) {
+    if (fc_replica_highest_head(replica, &out->participant, &out->stored, &hash) != FC_OK)
         out->stored = 0;
-    }
-    if (erased) {
+    if (erased)
         return out->stored < out->last_signed;
-    }
     return out->stored + 1 < out->last_signed && fc_version_seq(out->last_signed) > 1;
 }
 
@@ -247,9 +230,8 @@ enum fc_err fc_author_each_behind(const struct fc_home *home, struct fc_replica 
         char *path = NULL;
         struct fc_feed_behind feed;
         err = fc_home_key_path(home, "feed", names[i], &path);
-        if (err == FC_OK && is_behind(path, replica, &feed)) {
+        if (err == FC_OK && is_behind(path, replica, &feed))
             visit(ctx, &feed);
-        }
         free(path);
     }
     fc_home_names_free(names, count);
@@ -287,9 +269,8 @@ enum fc_err fc_author_sign_head(struct fc_author_key *key, struct fc_span head_b
         err = fc_counter_advance(key->counter, fc_span(record->data + start, record->len - start),
                                  ops, contents, count);
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         record->len = start; /* the signature does not leave */
-    }
     return err;
 }
 

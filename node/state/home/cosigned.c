@@ -8,23 +8,19 @@
 enum fc_err fc_cosigned_merge(const struct fc_record *one, const struct fc_record *other,
                               struct fc_buf *out)
 {
-    if (one->type != other->type || !fc_hash_eq(&one->hash, &other->hash)) {
+    if (one->type != other->type || !fc_hash_eq(&one->hash, &other->hash))
         return FC_E_ARG;
-    }
     uint32_t count = one->signature_count;
     struct fc_signature *all = calloc(count + other->signature_count + 1, sizeof *all);
-    if (!all) {
+    if (!all)
         return FC_E_NOMEM;
-    }
-    for (uint32_t i = 0; i < one->signature_count; i++) {
+    for (uint32_t i = 0; i < one->signature_count; i++)
         fc_record_signature(one, i, &all[i]);
-    }
     for (uint32_t i = 0; i < other->signature_count; i++) {
         bool known = false;
         fc_record_signature(other, i, &all[count]);
-        for (uint32_t j = 0; j < one->signature_count; j++) {
+        for (uint32_t j = 0; j < one->signature_count; j++)
             known = known || fc_key_eq(&all[j].signer, &all[count].signer);
-        }
         count += !known;
     }
     enum fc_err err = fc_record_write(one->type, one->body, all, count, out);
@@ -65,9 +61,8 @@ static bool find_signature(const struct fc_record *record, const struct fc_key *
 {
     for (uint32_t i = 0; i < record->signature_count; i++) {
         fc_record_signature(record, i, out);
-        if (fc_key_eq(&out->signer, key)) {
+        if (fc_key_eq(&out->signer, key))
             return fc_record_signed_by(record, key);
-        }
     }
     return false;
 }
@@ -79,12 +74,10 @@ static enum fc_err write_valid(const struct fc_ledger *ledger, const struct fc_r
     const struct fc_charter *charter = &fc_ledger_charter(ledger, NULL)->charter;
     struct fc_signature *valid = calloc((size_t)charter->governor_count + 1, sizeof *valid);
     uint32_t count = 0;
-    if (!valid) {
+    if (!valid)
         return FC_E_NOMEM;
-    }
-    for (uint32_t i = 0; i < charter->governor_count; i++) {
+    for (uint32_t i = 0; i < charter->governor_count; i++)
         count += find_signature(record, &charter->governors[i].key, &valid[count]);
-    }
     enum fc_err err =
         count > 0 ? fc_record_write(record->type, record->body, valid, count, out) : FC_E_SIGNATURE;
     free(valid);
@@ -99,24 +92,20 @@ static enum fc_err add_waiting(const struct fc_home *home, struct fc_span signed
     struct fc_buf waiting = {0};
     struct fc_record there, record;
     enum fc_err err = fc_record_parse(signed_here, &record);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     fc_hex(record.hash.b, 32, digits);
     err = fc_applications_read(home, digits, &waiting);
     if (err == FC_E_MISSING) {
         fc_buf_append(out, signed_here.data, signed_here.len);
         return fc_buf_check(out);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&waiting), &there);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_cosigned_merge(&there, &record, out);
-    }
-    if (err == FC_OK && out->len == there.bytes.len) {
+    if (err == FC_OK && out->len == there.bytes.len)
         err = FC_E_KNOWN;
-    }
     fc_buf_finish(&waiting);
     return err;
 }
@@ -126,25 +115,19 @@ enum fc_err fc_cosigned_check(const struct fc_home *home, const struct fc_ledger
 {
     const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
     struct fc_buf valid = {0};
-    if (!fc_record_is_governed(record->type)) {
+    if (!fc_record_is_governed(record->type))
         return FC_E_ARG;
-    }
-    if (!first || !fc_hash_eq(&record->federation, &first->record.hash)) {
+    if (!first || !fc_hash_eq(&record->federation, &first->record.hash))
         return FC_E_FEDERATION;
-    }
     enum fc_err err = fc_record_check_body(record);
-    if (err == FC_OK && !fc_cosigned_is_current(ledger, record)) {
+    if (err == FC_OK && !fc_cosigned_is_current(ledger, record))
         err = FC_E_STALE;
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = write_valid(ledger, record, &valid);
-    }
-    if (err == FC_OK && fc_cosigned_over(ledger, record)) {
+    if (err == FC_OK && fc_cosigned_over(ledger, record))
         err = FC_E_ARG;
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = add_waiting(home, fc_buf_span(&valid), out);
-    }
     fc_buf_finish(&valid);
     return err;
 }

@@ -48,9 +48,8 @@ static void write_state(const struct fc_key *key, const struct fc_counter_state 
 {
     size_t start = out->len;
     uint8_t *length = fc_buf_extend(out, 4);
-    if (!length) {
+    if (!length)
         return;
-    }
     fc_pack_array(out, FIELDS);
     fc_pack_uint(out, FORMAT);
     fc_pack_bin(out, fc_span(key->b, sizeof key->b));
@@ -69,9 +68,8 @@ static void write_state(const struct fc_key *key, const struct fc_counter_state 
         fc_pack_uint(out, content->compressed);
         fc_pack_bin(out, content->bytes);
     }
-    if (out->failed) {
+    if (out->failed)
         return;
-    }
     fc_put_be32(out->data + start, (uint32_t)(out->len - start - 4));
     struct fc_hash sum = checksum(fc_span(out->data + start + 4, out->len - start - 4));
     fc_buf_append(out, sum.b, sizeof sum.b);
@@ -83,9 +81,8 @@ static enum fc_err parse_contents(struct fc_unpack *in, struct fc_counter_state 
     /* The header's count was held against the bytes that are left, so it bounds the memory. */
     state->content_count = fc_unpack_array(in, 0, FC_OPS_MAX);
     *contents = calloc(state->content_count ? state->content_count : 1, sizeof **contents);
-    if (!*contents) {
+    if (!*contents)
         return FC_E_NOMEM;
-    }
     state->contents = *contents;
     for (uint32_t i = 0; i < state->content_count && in->err == FC_OK; i++) {
         struct fc_content *content = &(*contents)[i];
@@ -104,17 +101,15 @@ static void parse_front(struct fc_unpack *in, const struct fc_key *key,
 {
     struct fc_key owner = {{0}};
     fc_unpack_array(in, FIELDS, FIELDS);
-    if (fc_unpack_uint(in, UINT64_MAX) != FORMAT) {
+    if (fc_unpack_uint(in, UINT64_MAX) != FORMAT)
         fc_unpack_fail(in, FC_E_FORMAT);
-    }
     fc_unpack_fixed(in, owner.b, sizeof owner.b);
     state->serial = fc_unpack_uint(in, UINT64_MAX - 1);
     fc_unpack_fixed(in, state->participant.b, 32);
     state->version = fc_unpack_uint(in, UINT64_MAX);
     fc_unpack_fixed(in, state->head_hash.b, 32);
-    if (!fc_key_eq(&owner, key)) {
+    if (!fc_key_eq(&owner, key))
         fc_unpack_fail(in, FC_E_FORMAT);
-    }
 }
 
 /* What lies between length and hash. */
@@ -140,14 +135,12 @@ enum fc_err fc_counter_parse(struct fc_span bytes, const struct fc_key *key,
 {
     *state = (struct fc_counter_state){0};
     *contents = NULL;
-    if (bytes.len < 36 || fc_get_be32(bytes.data) > bytes.len - 36) {
+    if (bytes.len < 36 || fc_get_be32(bytes.data) > bytes.len - 36)
         return FC_E_FORMAT;
-    }
     struct fc_span body = body_of(bytes);
     struct fc_hash sum = checksum(body);
-    if (memcmp(sum.b, body.data + body.len, sizeof sum.b) != 0) {
+    if (memcmp(sum.b, body.data + body.len, sizeof sum.b) != 0)
         return FC_E_FORMAT;
-    }
     return parse_body(body, key, state, contents);
 }
 
@@ -163,16 +156,13 @@ enum fc_err fc_counter_create(const char *key_path, const struct fc_key *key)
     struct fc_buf bytes = {0};
     char *path = counter_path(key_path, 0), *other = counter_path(key_path, 1);
     enum fc_err err = path && other ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && access(other, F_OK) == 0) {
+    if (err == FC_OK && access(other, F_OK) == 0)
         err = FC_E_KNOWN;
-    }
     write_state(key, &zero, &bytes);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_buf_check(&bytes);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&bytes), 0600, true);
-    }
     fc_buf_finish(&bytes);
     free(path);
     free(other);
@@ -199,9 +189,8 @@ static int lock_directory(const char *path, int operation)
 
 static enum fc_err lock_counter(const struct fc_counter *counter)
 {
-    if (flock(counter->fd[0], LOCK_EX | LOCK_NB) == 0) {
+    if (flock(counter->fd[0], LOCK_EX | LOCK_NB) == 0)
         return FC_OK;
-    }
     return errno == EWOULDBLOCK ? FC_E_LOCKED : FC_E_IO;
 }
 
@@ -216,13 +205,11 @@ static enum fc_err open_files(struct fc_counter *counter, bool erasing)
     if (err == FC_E_LOCKED && !erasing) {
         int directory = lock_directory(counter->path[0], LOCK_SH);
         err = lock_counter(counter);
-        if (directory >= 0) {
+        if (directory >= 0)
             close(directory);
-        }
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     /* Only now: the previous holder of the lock may have created it. */
     counter->fd[1] = open(counter->path[1], O_RDWR | O_CLOEXEC);
     return counter->fd[1] >= 0 || errno == ENOENT ? FC_OK : FC_E_IO;
@@ -244,9 +231,8 @@ static enum fc_err read_at(int fd, size_t offset, size_t len, struct fc_buf *out
 {
     uint8_t *at = fc_buf_extend(out, len);
     ssize_t got = 1;
-    for (size_t done = 0; at && done < len && got > 0; done += got > 0 ? (size_t)got : 0) {
+    for (size_t done = 0; at && done < len && got > 0; done += got > 0 ? (size_t)got : 0)
         got = pread(fd, at + done, len - done, (off_t)(offset + done));
-    }
     return !at ? FC_E_NOMEM : got > 0 ? FC_OK : got == 0 ? FC_E_FORMAT : FC_E_IO;
 }
 
@@ -254,14 +240,12 @@ static enum fc_err read_at(int fd, size_t offset, size_t len, struct fc_buf *out
 static enum fc_err read_written(int fd, struct fc_buf *out)
 {
     struct stat stat;
-    if (fstat(fd, &stat) != 0) {
+    if (fstat(fd, &stat) != 0)
         return FC_E_IO;
-    }
     enum fc_err err = read_at(fd, 0, 4, out);
     size_t rest = err == FC_OK ? fc_get_be32(out->data) + sizeof(struct fc_hash) : 0;
-    if (err == FC_OK && (rest > FILE_BYTES_MAX || (off_t)rest > stat.st_size - 4)) {
+    if (err == FC_OK && (rest > FILE_BYTES_MAX || (off_t)rest > stat.st_size - 4))
         err = FC_E_FORMAT;
-    }
     return err == FC_OK ? read_at(fd, 4, rest, out) : err;
 }
 
@@ -274,9 +258,8 @@ static struct fc_counter_state claim_of(const struct fc_counter *counter, unsign
     uint8_t front[FRONT_BYTES];
     struct fc_unpack in;
     int fd = counter->fd[which];
-    if (fd < 0 || pread(fd, front, sizeof front, 0) != (ssize_t)sizeof front) {
+    if (fd < 0 || pread(fd, front, sizeof front, 0) != (ssize_t)sizeof front)
         return unknown;
-    }
     fc_unpack_init(&in, fc_span(front + 4, sizeof front - 4));
     parse_front(&in, &counter->key, &claim);
     return in.err == FC_OK ? claim : unknown;
@@ -301,13 +284,11 @@ static enum fc_err load(struct fc_counter *counter, const struct fc_hash *stored
         struct fc_buf bytes = {0};
         struct fc_content *contents = NULL;
         struct fc_counter_state state;
-        if (counter->fd[i] < 0 || (found && claims[i].serial < counter->state.serial)) {
+        if (counter->fd[i] < 0 || (found && claims[i].serial < counter->state.serial))
             continue;
-        }
         err = read_written(counter->fd[i], &bytes);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_counter_parse(fc_buf_span(&bytes), &counter->key, &state, &contents);
-        }
         if (err == FC_OK && (!found || state.serial > counter->state.serial)) {
             take(counter, i, &state, &bytes, contents);
             found = true;
@@ -354,25 +335,20 @@ static enum fc_err open_counter(const char *key_path, const struct fc_key *key,
 {
     *out = NULL;
     struct fc_counter *counter = calloc(1, sizeof *counter);
-    if (!counter) {
+    if (!counter)
         return FC_E_NOMEM;
-    }
-    if (key) {
+    if (key)
         counter->key = *key;
-    }
     counter->fd[0] = counter->fd[1] = -1;
     counter->path[0] = counter_path(key_path, 0);
     counter->path[1] = counter_path(key_path, 1);
     enum fc_err err = counter->path[0] && counter->path[1] ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = open_files(counter, !key);
-    }
-    if (err == FC_OK && !key) {
+    if (err == FC_OK && !key)
         err = learn_key(counter);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = load(counter, stored);
-    }
     if (err != FC_OK) {
         fc_counter_close(counter);
         return err;
@@ -409,13 +385,11 @@ enum fc_err fc_counter_open_after(const char *key_path, const struct fc_key *key
 
 void fc_counter_close(struct fc_counter *counter)
 {
-    if (!counter) {
+    if (!counter)
         return;
-    }
     for (unsigned i = 0; i < 2; i++) {
-        if (counter->fd[i] >= 0) {
+        if (counter->fd[i] >= 0)
             close(counter->fd[i]);
-        }
         free(counter->path[i]);
     }
     fc_buf_finish(&counter->bytes);
@@ -433,15 +407,12 @@ const struct fc_counter_state *fc_counter_state(const struct fc_counter *counter
 static enum fc_err check(const struct fc_counter *counter, const struct fc_head *head)
 {
     const struct fc_counter_state *last = &counter->state;
-    if (last->serial == 0) {
+    if (last->serial == 0)
         return fc_hash_is_zero(&head->previous) ? FC_OK : FC_E_COUNTER;
-    }
-    if (!fc_hash_eq(&last->participant, &head->participant)) {
+    if (!fc_hash_eq(&last->participant, &head->participant))
         return FC_E_COUNTER;
-    }
-    if (fc_version_incarnation(head->version) > fc_version_incarnation(last->version)) {
+    if (fc_version_incarnation(head->version) > fc_version_incarnation(last->version))
         return fc_hash_is_zero(&head->previous) ? FC_OK : FC_E_COUNTER;
-    }
     bool follows =
         head->version == last->version + 1 && fc_hash_eq(&head->previous, &last->head_hash);
     return follows ? FC_OK : FC_E_COUNTER;
@@ -454,20 +425,16 @@ static enum fc_err write_synced(struct fc_counter *counter, unsigned which, off_
     bool fresh = counter->fd[which] < 0;
     if (fresh) {
         counter->fd[which] = open(counter->path[which], O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-        if (counter->fd[which] < 0) {
+        if (counter->fd[which] < 0)
             return fc_file_error(errno);
-        }
     }
-    if (lseek(counter->fd[which], offset, SEEK_SET) != offset) {
+    if (lseek(counter->fd[which], offset, SEEK_SET) != offset)
         return FC_E_IO;
-    }
     enum fc_err err = fc_file_write_all(counter->fd[which], bytes);
-    if (err == FC_OK && fdatasync(counter->fd[which]) != 0) {
+    if (err == FC_OK && fdatasync(counter->fd[which]) != 0)
         err = fc_file_error(errno);
-    }
-    if (err == FC_OK && fresh) {
+    if (err == FC_OK && fresh)
         err = fc_file_sync_directory(counter->path[which]);
-    }
     return err;
 }
 
@@ -482,9 +449,8 @@ enum fc_err fc_counter_advance(struct fc_counter *counter, struct fc_span head_r
         return FC_E_FORMAT;
     }
     enum fc_err err = check(counter, &head);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     struct fc_counter_state next = {
         .serial = counter->state.serial + 1,
         .participant = head.participant,
@@ -502,12 +468,10 @@ enum fc_err fc_counter_advance(struct fc_counter *counter, struct fc_span head_r
     err = count > FC_OPS_MAX || bytes.len > FILE_BYTES_MAX ? FC_E_BOUND : fc_buf_check(&bytes);
     /* Reading back what will be written proves that it can be read after a crash. */
     struct fc_counter_state check = {0};
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = parse_body(body_of(fc_buf_span(&bytes)), &counter->key, &check, &parsed);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = write_synced(counter, which, 0, fc_buf_span(&bytes));
-    }
     if (err != FC_OK) {
         fc_buf_finish(&bytes);
         free(parsed);
@@ -539,12 +503,10 @@ static enum fc_err truncate_synced(int fd, size_t len)
 static enum fc_err erase_earlier(struct fc_counter *counter, bool *changed)
 {
     int current = counter->fd[counter->current], other = counter->fd[1 - counter->current];
-    if (counter->bytes.len == 0) {
+    if (counter->bytes.len == 0)
         return FC_E_ARG; /* fc_counter_open_after did not read the file */
-    }
-    if (!is_longer(current, counter->bytes.len) && !is_longer(other, 0)) {
+    if (!is_longer(current, counter->bytes.len) && !is_longer(other, 0))
         return FC_OK;
-    }
     *changed = true;
     enum fc_err err = truncate_synced(current, counter->bytes.len);
     return err == FC_OK ? truncate_synced(other, 0) : err;
@@ -572,9 +534,8 @@ static enum fc_err erase_last(struct fc_counter *counter)
         err = write_synced(counter, which, FRONT_BYTES,
                            fc_span(bytes.data + FRONT_BYTES, bytes.len - FRONT_BYTES));
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = write_synced(counter, which, 0, fc_span(bytes.data, FRONT_BYTES));
-    }
     fc_buf_finish(&bytes);
     return err == FC_OK ? truncate_synced(counter->fd[counter->current], 0) : err;
 }
@@ -603,9 +564,8 @@ static enum fc_err visit(const char *key_path, const struct fc_hash *stored,
         }
     }
     fc_counter_close(counter);
-    if (directory >= 0) {
+    if (directory >= 0)
         close(directory);
-    }
     return err;
 }
 

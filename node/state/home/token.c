@@ -29,9 +29,8 @@ static struct fc_hash hash_of(struct fc_span text)
 static enum fc_err path_of(const struct fc_home *home, const char *name, char **path)
 {
     *path = NULL;
-    if (!fc_home_name_fits(name)) {
+    if (!fc_home_name_fits(name))
         return FC_E_ARG;
-    }
     return asprintf(path, "%s/tokens/%s%s", home->path, name, suffix) < 0 ? FC_E_NOMEM : FC_OK;
 }
 
@@ -54,25 +53,21 @@ static enum fc_err read_scope(char format, const char *scope, struct fc_token *t
 {
     if (format == '1') {
         token->any = strcmp(scope, "any") == 0;
-        if (token->any) {
+        if (token->any)
             return FC_OK;
-        }
         return strlen(scope) == 64 ? fc_unhex(scope, token->participant.b, 32) : FC_E_FORMAT;
     }
     const char *mark = strstr(scope, reads_mark), *id = mark ? mark + strlen(reads_mark) : "";
     const struct fc_span name = fc_span(scope, mark ? (size_t)(mark - scope) : strlen(scope));
     unsigned role = 0;
-    while (fc_token_role_names[role] && !fc_span_eq(name, fc_span_str(fc_token_role_names[role]))) {
+    while (fc_token_role_names[role] && !fc_span_eq(name, fc_span_str(fc_token_role_names[role])))
         role++;
-    }
-    if (format != '2' || !fc_token_role_names[role]) {
+    if (format != '2' || !fc_token_role_names[role])
         return FC_E_FORMAT;
-    }
     token->role = (enum fc_token_role)role;
     token->reads = mark != NULL;
-    if (!mark) {
+    if (!mark)
         return role == FC_TOKEN_PUBLISHER ? FC_E_FORMAT : FC_OK;
-    }
     bool may_read = role == FC_TOKEN_PUBLISHER || role == FC_TOKEN_READER;
     return may_read && strlen(id) == 64 ? fc_unhex(id, token->participant.b, 32) : FC_E_FORMAT;
 }
@@ -85,9 +80,8 @@ static enum fc_err read_file(const char *path, struct fc_token *token, struct fc
     char format = 0, scope[97], digits[65];
     unsigned long long created;
     int used = 0;
-    if (stat(path, &status) != 0) {
+    if (stat(path, &status) != 0)
         return fc_file_error(errno);
-    }
     enum fc_err err = fc_file_read(path, FILE_BYTES_MAX, &bytes);
     if (err == FC_OK) {
         fc_buf_append(&bytes, "", 1);
@@ -100,9 +94,8 @@ static enum fc_err read_file(const char *path, struct fc_token *token, struct fc
         err = FC_E_FORMAT;
     }
     fc_buf_finish(&bytes);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err == FC_E_BOUND ? FC_E_FORMAT : err;
-    }
     token->created_ms = created;
     uint64_t touched_ms = (uint64_t)status.st_mtim.tv_sec * 1000;
     token->used_ms = touched_ms > created + UNUSED_MS ? touched_ms : 0;
@@ -118,9 +111,8 @@ static enum fc_err read_file(const char *path, struct fc_token *token, struct fc
 static bool name_of(const char *file, char name[FC_HOME_NAME_BYTES_MAX + 1])
 {
     size_t len = strlen(file), end = sizeof suffix - 1;
-    if (len <= end || len - end > FC_HOME_NAME_BYTES_MAX || strcmp(file + len - end, suffix) != 0) {
+    if (len <= end || len - end > FC_HOME_NAME_BYTES_MAX || strcmp(file + len - end, suffix) != 0)
         return false;
-    }
     memcpy(name, file, len - end);
     name[len - end] = 0;
     return fc_home_name_fits(name);
@@ -135,14 +127,12 @@ static enum fc_err each(const struct fc_home *home, void *ctx,
     DIR *directory = path ? opendir(path) : NULL;
     enum fc_err err = !path ? FC_E_NOMEM : directory || errno == ENOENT ? FC_OK : FC_E_IO;
     free(path);
-    if (!directory) {
+    if (!directory)
         return err;
-    }
     for (struct dirent *at = readdir(directory); at && err == FC_OK; at = readdir(directory)) {
         char name[FC_HOME_NAME_BYTES_MAX + 1];
-        if (name_of(at->d_name, name)) {
+        if (name_of(at->d_name, name))
             err = found(ctx, home, name);
-        }
     }
     closedir(directory);
     return err;
@@ -183,18 +173,14 @@ enum fc_err fc_token_new(const struct fc_home *home, const struct fc_token *toke
         directory = fc_home_path(home, "tokens");
         err = directory ? FC_OK : FC_E_NOMEM;
     }
-    if (err == FC_OK && mkdir(directory, 0700) != 0 && errno != EEXIST) {
+    if (err == FC_OK && mkdir(directory, 0700) != 0 && errno != EEXIST)
         err = fc_file_error(errno);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = each(home, &count, count_one);
-    }
-    if (err == FC_OK && count >= FC_TOKENS_MAX) {
+    if (err == FC_OK && count >= FC_TOKENS_MAX)
         err = FC_E_BOUND;
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_entropy_fill(secret, sizeof secret);
-    }
     if (err == FC_OK) {
         memcpy(text, lead, sizeof lead);
         fc_hex(secret, sizeof secret, text + sizeof lead - 1);
@@ -213,12 +199,10 @@ enum fc_err fc_token_revoke(const struct fc_home *home, const char *name)
 {
     char *path = NULL;
     enum fc_err err = path_of(home, name, &path);
-    if (err == FC_OK && unlink(path) != 0) {
+    if (err == FC_OK && unlink(path) != 0)
         err = fc_file_error(errno);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_file_sync_directory(path);
-    }
     free(path);
     return err;
 }
@@ -234,12 +218,10 @@ static enum fc_err list_one(void *ctx, const struct fc_home *home, const char *n
     struct fc_token token;
     struct fc_hash hash;
     enum fc_err err = read_named(home, name, &token, &hash);
-    if (err == FC_E_MISSING) {
+    if (err == FC_E_MISSING)
         return FC_OK; /* revoked meanwhile */
-    }
-    if (!fc_list_room_of(listing->tokens, listing->count)) {
+    if (!fc_list_room_of(listing->tokens, listing->count))
         return FC_E_NOMEM;
-    }
     listing->tokens[listing->count] = token;
     listing->tokens[listing->count++].fault = err;
     return FC_OK;
@@ -258,9 +240,8 @@ enum fc_err fc_token_list(const struct fc_home *home, struct fc_token **tokens, 
         free(listing.tokens);
         listing = (struct listing){0};
     }
-    if (listing.count > 1) {
+    if (listing.count > 1)
         qsort(listing.tokens, listing.count, sizeof *listing.tokens, by_name);
-    }
     *tokens = listing.tokens;
     *count = listing.count;
     return err;
@@ -305,9 +286,8 @@ static enum fc_err index_one(void *ctx, const struct fc_home *home, const char *
         index->read_ms = err == FC_E_IO ? 0 : index->read_ms;
         return err == FC_E_NOMEM ? err : FC_OK;
     }
-    if (!fc_list_room_of(index->rows, index->count)) {
+    if (!fc_list_room_of(index->rows, index->count))
         return FC_E_NOMEM;
-    }
     memcpy(row.name, token.name, sizeof row.name);
     index->rows[index->count++] = row;
     return FC_OK;
@@ -332,9 +312,8 @@ static enum fc_err refresh(struct token_index *index, const struct fc_home *home
     char *path = fc_home_path(home, "tokens");
     enum fc_err err = !path ? FC_E_NOMEM : stat(path, &directory) ? fc_file_error(errno) : FC_OK;
     free(path);
-    if (err != FC_OK || is_current(index, &directory, now_ms)) {
+    if (err != FC_OK || is_current(index, &directory, now_ms))
         return err == FC_E_MISSING ? FC_OK : err;
-    }
     free(index->rows);
     index->rows = NULL;
     index->count = 0;
@@ -342,9 +321,8 @@ static enum fc_err refresh(struct token_index *index, const struct fc_home *home
     index->read_ms = now_ms;
     err = each(home, index, index_one);
     index->read_ms = err == FC_OK ? index->read_ms : 0;
-    if (index->count > 1) {
+    if (index->count > 1)
         qsort(index->rows, index->count, sizeof *index->rows, by_hash);
-    }
     return err;
 }
 
@@ -356,9 +334,8 @@ static enum fc_err look_up(const struct token_index *index, const struct fc_home
     const struct indexed *row =
         index->count > 0 ? bsearch(&sought, index->rows, index->count, sizeof *row, by_hash) : NULL;
     enum fc_err result = FC_E_DENIED;
-    while (row && row > index->rows && by_hash(row - 1, &sought) == 0) {
+    while (row && row > index->rows && by_hash(row - 1, &sought) == 0)
         row--;
-    }
     for (; row && row < index->rows + index->count && by_hash(row, &sought) == 0 && result != FC_OK;
          row++) {
         struct fc_token found;
@@ -381,9 +358,8 @@ static void note_use(const struct fc_home *home, const struct fc_token *token)
     const struct timespec times[2] = {{.tv_sec = seconds}, {.tv_sec = seconds}};
     char *path = NULL;
     bool noted = token->used_ms && now_ms < token->used_ms + NOTED_MS;
-    if (!noted && path_of(home, token->name, &path) == FC_OK) {
+    if (!noted && path_of(home, token->name, &path) == FC_OK)
         (void)utimensat(AT_FDCWD, path, times, 0);
-    }
     free(path);
 }
 
@@ -391,9 +367,8 @@ enum fc_err fc_token_check(const struct fc_home *home, struct fc_span text, stru
 {
     const struct fc_hash hash = hash_of(text);
     *token = (struct fc_token){.any = false};
-    if (text.len != sizeof lead - 1 + 2 * SECRET_BYTES) {
+    if (text.len != sizeof lead - 1 + 2 * SECRET_BYTES)
         return FC_E_DENIED;
-    }
     pthread_mutex_lock(&known.mutex);
     enum fc_err err = look_up(&known, home, &hash, token);
     if (err == FC_E_DENIED) {
@@ -401,9 +376,8 @@ enum fc_err fc_token_check(const struct fc_home *home, struct fc_span text, stru
         err = err == FC_OK ? look_up(&known, home, &hash, token) : err;
     }
     pthread_mutex_unlock(&known.mutex);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         note_use(home, token);
-    }
     return err;
 }
 
@@ -411,9 +385,8 @@ enum fc_err fc_token_recheck(const struct fc_home *home, const char *name,
                              const struct fc_hash *hash, struct fc_token *token)
 {
     struct fc_hash stored;
-    if (read_named(home, name, token, &stored) != FC_OK || !fc_hash_eq(&stored, hash)) {
+    if (read_named(home, name, token, &stored) != FC_OK || !fc_hash_eq(&stored, hash))
         return FC_E_DENIED;
-    }
     note_use(home, token);
     return FC_OK;
 }

@@ -17,7 +17,7 @@ struct fc_hash_files {
     struct fc_hash_file {
         struct fc_hash name;
         uint64_t written_ms;
-    } * files;
+    } *files;
     size_t count;
 };
 /* Lists the files in order of name. A missing folder is empty. The caller frees `out->files`, also

@@ -15,7 +15,7 @@ struct fc_pending_records {
         struct fc_record record; /* points into `bytes` */
         struct fc_hash subject;  /* fc_decline_subject */
         bool admission;
-    } * items;
+    } *items;
     size_t count;
 };
 /* Changes no file. The caller finishes `out` either way. FC_E_IO, FC_E_NOMEM. */

@@ -94,15 +94,13 @@ static enum fc_err list_names(const struct fc_home *home, const struct fc_hash *
                               struct fc_buf *names)
 {
     char *path = fc_home_path(home, "keys");
-    if (!path) {
+    if (!path)
         return FC_E_NOMEM;
-    }
     DIR *directory = opendir(path);
     bool absent = !directory && errno == ENOENT;
     free(path);
-    if (!directory) {
+    if (!directory)
         return absent ? FC_OK : FC_E_IO;
-    }
     for (const struct dirent *at = readdir(directory); at; at = readdir(directory)) {
         struct fc_reading_key key;
         if (parse_file_name(at->d_name, &key) &&
@@ -121,9 +119,8 @@ enum fc_err fc_reading_keys_load(const struct fc_home *home, const struct fc_has
     enum fc_err err = list_names(home, participant, &names);
     size_t count = names.len / sizeof *out->list;
     *out = (struct fc_reading_keys){.list = (void *)names.data};
-    if (count > 1) {
+    if (count > 1)
         qsort(out->list, count, sizeof *out->list, by_name);
-    }
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         out->list[out->count] = out->list[i];
         enum fc_err opened = open_named(home, &out->list[out->count]);
@@ -131,17 +128,15 @@ enum fc_err fc_reading_keys_load(const struct fc_home *home, const struct fc_has
         out->unusable += opened != FC_OK && opened != FC_E_MISSING;
         err = opened == FC_E_NOMEM || opened == FC_E_IO ? opened : FC_OK;
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_reading_keys_finish(out);
-    }
     return err;
 }
 
 void fc_reading_keys_finish(struct fc_reading_keys *keys)
 {
-    if (keys->list) {
+    if (keys->list)
         fc_wipe(keys->list, keys->count * sizeof *keys->list);
-    }
     free(keys->list);
     *keys = (struct fc_reading_keys){0};
 }

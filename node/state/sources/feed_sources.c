@@ -18,9 +18,8 @@ static enum fc_err find_key_name(const struct fc_home *home, const struct fc_key
         char *path = NULL;
         err = fc_home_key_path(home, "feed", names[i], &path);
         if (err == FC_OK && fc_keyfile_read(path, &key) == FC_OK) {
-            if (fc_key_eq(&key.public_key, feed_key)) {
+            if (fc_key_eq(&key.public_key, feed_key))
                 (void)snprintf(name, FC_HOME_NAME_BYTES_MAX + 1, "%s", names[i]);
-            }
             fc_keyfile_wipe(&key);
         }
         free(path);
@@ -39,9 +38,8 @@ static enum fc_err keep_own(const struct fc_home *home, struct fc_feed_sources *
         sources->count > 0 ? fc_config_load(home, &config, fault, sizeof fault) : FC_OK;
     for (size_t i = 0; i < sources->count && err == FC_OK; i++) {
         const char *as = sources->list[i].as;
-        if (strcmp(as[0] ? as : config->operator_name, sources->key_name) == 0) {
+        if (strcmp(as[0] ? as : config->operator_name, sources->key_name) == 0)
             memmove(&sources->list[kept++], &sources->list[i], sizeof *sources->list);
-        }
     }
     sources->count = kept;
     fc_config_free(config);
@@ -60,12 +58,10 @@ static enum fc_err read_keys(const struct fc_home *home, struct fc_feed_sources 
     for (size_t i = 0; i < sources->count && err == FC_OK; i++) {
         struct fc_buf *keys = &sources->keys[i];
         err = fc_source_keys(home, sources->list[i].name, keys);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_source_restricted_keys(home, sources->list[i].name, keys);
-        }
-        if (err == FC_OK && keys->len > 0) {
+        if (err == FC_OK && keys->len > 0)
             qsort(keys->data, keys->len / sizeof(struct fc_hash), sizeof(struct fc_hash), by_hash);
-        }
     }
     return err;
 }
@@ -75,26 +71,21 @@ enum fc_err fc_feed_sources_read(const struct fc_home *home, const struct fc_key
 {
     *sources = (struct fc_feed_sources){.count = 0};
     enum fc_err err = find_key_name(home, feed_key, sources->key_name);
-    if (err == FC_OK && sources->key_name[0]) {
+    if (err == FC_OK && sources->key_name[0])
         err = fc_source_list(home, &sources->list, &sources->count);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = keep_own(home, sources);
-    }
-    if (err == FC_OK && with_keys) {
+    if (err == FC_OK && with_keys)
         err = read_keys(home, sources);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_feed_sources_finish(sources);
-    }
     return err;
 }
 
 void fc_feed_sources_finish(struct fc_feed_sources *sources)
 {
-    for (size_t i = 0; sources->keys && i < sources->count; i++) {
+    for (size_t i = 0; sources->keys && i < sources->count; i++)
         fc_buf_finish(&sources->keys[i]);
-    }
     free(sources->keys);
     free(sources->list);
     *sources = (struct fc_feed_sources){.count = 0};

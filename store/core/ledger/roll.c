@@ -164,12 +164,11 @@ enum fc_err fc_roll_pin(struct roll *roll, const struct fc_hash *charter)
         return FC_E_NOMEM;
     roll->pins = pins;
     size_t kept = 0;
-    for (size_t i = 0; i < roll->pin_count; i++) {
+    for (size_t i = 0; i < roll->pin_count; i++)
         if (!fc_hash_eq(&pins[i], charter) && !fc_ledger_rivals(roll, &pins[i], charter))
             pins[kept++] = pins[i];
         else
             set_add_pin(roll, &pins[i], true);
-    }
     pins[kept++] = *charter;
     set_add_pin(roll, charter, false);
     roll->pin_count = kept;

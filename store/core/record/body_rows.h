@@ -6,10 +6,8 @@
 #include "store/core/record/body.h"
 
 #define FIELD(kind, type, member, least, most, ...)                                                \
-    {                                                                                              \
-        kind, offsetof(struct type, member), sizeof(((struct type *)0)->member), least, most,      \
-            __VA_ARGS__                                                                            \
-    }
+    {kind,       offsetof(struct type, member), sizeof(((struct type *)0)->member), least, most,   \
+     __VA_ARGS__}
 #define HASH(type, member)                FIELD(FC_FIELD_HASH, type, member, 0, 0, #member)
 #define HASH_SET(type, member)            HASH_NAMED(type, member, #member)
 #define HASH_NAMED(type, member, name)    FIELD(FC_FIELD_HASH, type, member, 1, 0, name)

@@ -81,12 +81,11 @@ static enum fc_err erase_if_ended(struct fc_replica *replica, uint32_t generatio
 enum fc_err fc_load_write_saved(struct fc_replica *replica)
 {
     enum fc_err err = FC_OK;
-    for (struct fc_load *load = replica->loads; load && err == FC_OK; load = load->next) {
+    for (struct fc_load *load = replica->loads; load && err == FC_OK; load = load->next)
         if (is_resumable(load) && load->touched)
             err = write_one(load);
         else if (!is_resumable(load) && load->saved.since != 0)
             replica->saved_load_ended = true;
-    }
     if (err == FC_OK && replica->saved_load_ended)
         err = fc_replica_generations_annotated(replica, erase_if_ended);
     return err;

@@ -19,10 +19,9 @@ static enum fc_err list_subjects(struct fc_replica *replica, struct fc_buf *out)
     if (err != FC_OK)
         return err;
     struct fc_kv_scan scan = fc_kv_scan(read.txn, FC_TABLE_LOCAL, fc_span_str("T"));
-    while (fc_kv_scan_next(&scan)) {
+    while (fc_kv_scan_next(&scan))
         if (scan.key.len == 65) /* see fc_takedown_key */
             fc_buf_append(out, scan.key.data + 1, 64);
-    }
     err = fc_kv_scan_end(&scan);
     fc_replica_read_end(&read);
     return err == FC_OK ? fc_buf_check(out) : err;

@@ -81,14 +81,13 @@ static void note_imports(struct loader *loader, uint32_t file, const struct fc_r
     const fc_rdf_id scheme =
         fc_rdf_find_iri(graph, "http://www.w3.org/2004/02/skos/core#ConceptScheme");
     const bool vocabulary = loader->rules->files.items[file].role == FC_RULESET_VOCABULARY;
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         if (all[i].p == imports)
             add_iri(loader, &loader->imports, file, fc_rdf_term(graph, all[i].o).text);
         else if (all[i].p == version)
             add_iri(loader, &loader->ontologies, file, fc_rdf_term(graph, all[i].o).text);
         else if (all[i].o == ontology || (vocabulary && all[i].o == scheme))
             add_iri(loader, &loader->ontologies, file, fc_rdf_term(graph, all[i].s).text);
-    }
 }
 
 static bool ends_with_name(struct fc_span iri, struct fc_span name)

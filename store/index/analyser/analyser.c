@@ -358,7 +358,7 @@ static struct fc_span first_url(struct fc_span text)
         return fc_span(NULL, 0);
     while (start > text.data && start[-1] >= 'a' && start[-1] <= 'z')
         start--;
-    while (at<end && * at> ' ')
+    while (at < end && *at > ' ')
         at++;
     return fc_span(start, (size_t)(at - start));
 }

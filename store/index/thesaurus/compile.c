@@ -39,7 +39,8 @@ static const char *const official[] = {"bg", "cs", "da", "de", "el", "en", "es",
 enum { OFFICIAL = sizeof official / sizeof official[0] };
 enum { PAIR_BYTES = FC_STEM_LANGUAGES << FC_PAIR_BITS >> 3 };
 
-struct concept {
+struct concept
+{
     uint32_t name, first, count, file, line;
     uint32_t languages;
     char *see;
@@ -174,9 +175,8 @@ static void add_word(struct table *table, struct concept *concept, int language,
         return;
     }
     add_forms(table, language, text);
-    for (size_t i = 1; i < stems.words; i++) {
+    for (size_t i = 1; i < stems.words; i++)
         add_pair(table, fc_pair(language, stems.halves[i - 1], stems.halves[i]));
-    }
     uint64_t looked_up = fc_concept_hash(fc_span(terms.text, terms.len));
     uint64_t hash = fc_concept_hash(fc_span(stems.text, stems.len));
     bool variant = false;
@@ -274,7 +274,7 @@ static void read_line(struct table *table, struct concept **concept, char *line)
     if (inside)
         read_value(table, *concept, name, trim(colon + 1));
     else
-    *concept = begin_concept(table, name);
+        *concept = begin_concept(table, name);
 }
 
 static void read_file(struct table *table, uint32_t file)

@@ -21,10 +21,7 @@ enum fc_concepts_part {
     FC_CONCEPTS_PAIRS, /* the Bloom filters of store/index/thesaurus/pairs.h (1) */
     FC_CONCEPTS_TEXTS,
 };
-#define FC_CONCEPTS_SIZES                                                                          \
-    {                                                                                              \
-        16, 6, 4, 8, 8, 4, 1, 1                                                                    \
-    }
+#define FC_CONCEPTS_SIZES {16, 6, 4, 8, 8, 4, 1, 1}
 
 /* Incremental hash (FNV-1a with a final mix). One half selects the slot and the other is stored as
  * a fingerprint: together they give a false match once in a billion, where one half alone would

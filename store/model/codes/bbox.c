@@ -24,9 +24,8 @@ static struct fc_span skip(struct fc_span text, size_t len)
 
 static struct fc_span skip_space(struct fc_span text)
 {
-    while (text.len > 0 && fc_ascii_space(text.data[0])) {
+    while (text.len > 0 && fc_ascii_space(text.data[0]))
         text = skip(text, 1);
-    }
     return text;
 }
 
@@ -34,9 +33,8 @@ static struct fc_span skip_space(struct fc_span text)
 static bool seek(struct fc_span *text, const char *word)
 {
     const uint8_t *at = text->len ? memmem(text->data, text->len, word, strlen(word)) : NULL;
-    if (at) {
+    if (at)
         *text = skip(*text, (size_t)(at - text->data) + strlen(word));
-    }
     return at != NULL;
 }
 
@@ -53,9 +51,8 @@ static bool is_one_of(uint8_t c, const char *characters)
 static struct fc_span until(struct fc_span text, const char *stops)
 {
     size_t len = 0;
-    while (len < text.len && !is_one_of(text.data[len], stops)) {
+    while (len < text.len && !is_one_of(text.data[len], stops))
         len++;
-    }
     return fc_span(text.data, len);
 }
 
@@ -86,9 +83,8 @@ static bool read_number(struct fc_span *text, double *out)
         exponent += sign * power;
     }
     double scale = 1;
-    for (int i = exponent < 0 ? -exponent : exponent; i > 0; i--) {
+    for (int i = exponent < 0 ? -exponent : exponent; i > 0; i--)
         scale *= 10;
-    }
     mantissa = exponent < 0 ? mantissa / scale : mantissa * scale;
     *out = text->data[0] == '-' && mantissa > 0 ? -mantissa : mantissa;
     *text = skip(*text, at);
@@ -101,9 +97,8 @@ static void add_position(struct scan *scan, double first, double second)
     double y = scan->axes == LATITUDE_FIRST ? first : second;
     struct fc_bbox *all = &scan->all;
     scan->invalid |= !(fabs(x) <= 180 && fabs(y) <= 90);
-    if (scan->positions++ == 0) {
+    if (scan->positions++ == 0)
         scan->corners = *all = (struct fc_bbox){x, y, x, y};
-    }
     scan->corners.east = x;
     scan->corners.north = y;
     *all = (struct fc_bbox){x < all->west ? x : all->west, y < all->south ? y : all->south,
@@ -120,12 +115,10 @@ static void add_positions(struct scan *scan, struct fc_span text, const char *ot
         uint8_t c = text.data[0];
         if (fc_ascii_digit(c) || is_one_of(c, "+-.")) {
             scan->invalid = !read_number(&text, &number);
-            if (count < 2) {
+            if (count < 2)
                 position[count] = number;
-            }
-            if (++count == 2) {
+            if (++count == 2)
                 add_position(scan, position[0], position[1]);
-            }
             count = count == scan->dimensions ? 0 : count;
             continue;
         }
@@ -144,16 +137,13 @@ static void add_positions(struct scan *scan, struct fc_span text, const char *ot
  * the latitude first; their datums differ from WGS 84 by less than a catalogue needs. */
 static enum axes axes_of(struct fc_span name)
 {
-    if (contains(name, "CRS84") || contains(name, "CRS:84")) {
+    if (contains(name, "CRS84") || contains(name, "CRS:84"))
         return LONGITUDE_FIRST;
-    }
     size_t start = name.len;
-    while (start > 0 && fc_ascii_digit(name.data[start - 1])) {
+    while (start > 0 && fc_ascii_digit(name.data[start - 1]))
         start--;
-    }
-    if (name.len - start != 4 || name.data[start] != '4') {
+    if (name.len - start != 4 || name.data[start] != '4')
         return NOT_DEGREES;
-    }
     return contains(name, "epsg.xml#") ? LONGITUDE_FIRST : LATITUDE_FIRST; /* GML 2's form */
 }
 
@@ -171,9 +161,8 @@ static bool scan_wkt(struct scan *scan, struct fc_span text)
         scan->invalid = !seek(&text, ";");
     }
     text = skip_space(text);
-    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
         known = known || fc_ascii_begins(text, types[i]);
-    }
     bool envelope = fc_ascii_begins(text, "ENVELOPE"), box = fc_ascii_begins(text, "BOX");
     scan->invalid |= !known || !seek(&text, "(");
     if (!envelope) {
@@ -196,17 +185,14 @@ static bool scan_wkt(struct scan *scan, struct fc_span text)
 static bool scan_geojson(struct scan *scan, struct fc_span text)
 {
     struct fc_span rest = text;
-    if (seek(&rest, "\"crs\"") && seek(&rest, "EPSG") &&
-        axes_of(until(rest, "\"")) == NOT_DEGREES) {
+    if (seek(&rest, "\"crs\"") && seek(&rest, "EPSG") && axes_of(until(rest, "\"")) == NOT_DEGREES)
         scan->axes = NOT_DEGREES;
-    }
     rest = text;
     if (seek(&rest, "\"bbox\"") && seek(&rest, "[")) {
         struct fc_span numbers = until(rest, "]");
         size_t commas = 0;
-        for (rest = numbers; seek(&rest, ",");) {
+        for (rest = numbers; seek(&rest, ",");)
             commas++;
-        }
         scan->dimensions = commas == 5 ? 3 : 2;
         add_positions(scan, numbers, "");
         return true;
@@ -225,18 +211,16 @@ static bool scan_geojson(struct scan *scan, struct fc_span text)
 static bool scan_gml(struct scan *scan, struct fc_span text)
 {
     struct fc_span rest = text;
-    if (seek(&rest, "srsName=") && rest.len > 0) {
+    if (seek(&rest, "srsName=") && rest.len > 0)
         scan->axes = axes_of(until(skip(rest, 1), "\"'"));
-    }
     rest = text;
     bool heights = seek(&rest, "srsDimension=") && rest.len > 1 && rest.data[1] == '3';
     scan->dimensions = heights ? 3 : 2;
     for (rest = text; seek(&rest, "<");) {
         struct fc_span name = until(rest, " \t\r\n>");
         (void)seek(&name, ":");
-        if (!seek(&rest, ">")) {
+        if (!seek(&rest, ">"))
             break;
-        }
         if (fc_ascii_begins(name, "pos") || fc_ascii_eq(name, "coordinates") ||
             fc_ascii_eq(name, "lowerCorner") || fc_ascii_eq(name, "upperCorner")) {
             add_positions(scan, until(rest, "<"), "");
@@ -250,9 +234,8 @@ bool fc_bbox_parse(struct fc_span text, struct fc_bbox *out)
     struct scan scan = {0};
     bool corners;
     text = skip_space(text);
-    if (text.len == 0) {
+    if (text.len == 0)
         return false;
-    }
     if (text.data[0] == '{') {
         corners = scan_geojson(&scan, text);
     } else if (fc_ascii_letter(text.data[0]) || fc_ascii_begins(text, "<http") ||
@@ -265,9 +248,8 @@ bool fc_bbox_parse(struct fc_span text, struct fc_bbox *out)
         add_positions(&scan, text, "");
         corners = true;
     }
-    if (scan.invalid || scan.axes == NOT_DEGREES || scan.positions == 0) {
+    if (scan.invalid || scan.axes == NOT_DEGREES || scan.positions == 0)
         return false;
-    }
     /* Only a lower and an upper corner can say that a box crosses the antimeridian. */
     corners = corners && scan.positions == 2 && scan.corners.south <= scan.corners.north &&
               scan.corners.west > 0 && scan.corners.east < 0;

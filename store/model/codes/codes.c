@@ -24,9 +24,8 @@ static const struct fc_code_slot *probe(enum fc_code_list list, uint64_t hash, c
 {
     for (size_t at = fc_code_slot_of(hash, list); slots[at].key; at = (at + 1) % FC_CODE_SLOTS) {
         const char *stored = keys + slots[at].key;
-        if (slots[at].list == list && strncmp(stored, key, len) == 0 && stored[len] == 0) {
+        if (slots[at].list == list && strncmp(stored, key, len) == 0 && stored[len] == 0)
             return &slots[at];
-        }
     }
     return NULL;
 }
@@ -88,9 +87,8 @@ static bool add_phrase(struct reading *reading, const struct fc_code_row *row)
 {
     switch (row->role) {
     case FC_CODE_VALUE:
-        if (!reading->code || narrows(&row->code, reading->code)) {
+        if (!reading->code || narrows(&row->code, reading->code))
             reading->code = &row->code;
-        }
         return reading->code == &row->code || narrows(reading->code, &row->code);
     case FC_CODE_VERSION:
         return agree(&reading->version, row->code.code);
@@ -110,9 +108,8 @@ static bool read_phrases(enum fc_code_list list, const struct fc_code_key *key, 
 {
     for (size_t pos = 0; pos < key->len;) {
         const struct fc_code_row *row = next_phrase(list, key, &pos);
-        if (!row || !add_phrase(out, row)) {
+        if (!row || !add_phrase(out, row))
             return false;
-        }
     }
     return true;
 }
@@ -120,9 +117,8 @@ static bool read_phrases(enum fc_code_list list, const struct fc_code_key *key, 
 static const struct fc_code *find_variant(const struct fc_code *code, const char *suffix)
 {
     char name[64];
-    if (!code || !suffix) {
+    if (!code || !suffix)
         return code;
-    }
     (void)snprintf(name, sizeof name, "%s-%s", code->code, suffix);
     const struct fc_code *variant = find_exact(FC_CODES_LICENSE, fc_span_str(name));
     return variant ? variant : code;
@@ -134,12 +130,10 @@ static const struct fc_code *find_elements(const struct reading *reading)
     const struct fc_code *code = reading->code;
     unsigned elements = reading->elements | (code ? elements_of(code->code) : 0);
     char name[24];
-    if (code && elements == elements_of(code->code)) {
+    if (code && elements == elements_of(code->code))
         return code;
-    }
-    if (!(elements & BY) || (elements == BY && !reading->version)) {
+    if (!(elements & BY) || (elements == BY && !reading->version))
         return NULL; /* "Attribution" alone names no licence */
-    }
     (void)snprintf(name, sizeof name, "CC-BY%s%s%s", elements & NC ? "-NC" : "",
                    elements & ND ? "-ND" : "", elements & SA ? "-SA" : "");
     const struct fc_code *family = find_exact(FC_CODES_LICENSE, fc_span_str(name));
@@ -150,18 +144,16 @@ static const struct fc_code *find_elements(const struct reading *reading)
 static const struct fc_code *license_of(const struct reading *reading)
 {
     const struct fc_code *code = reading->code;
-    if (!code || strncmp(code->code, "CC-BY", 5) == 0) {
+    if (!code || strncmp(code->code, "CC-BY", 5) == 0)
         code = find_elements(reading);
-    } else if (reading->elements & (NC | ND | SA) & ~elements_of(code->code)) {
+    else if (reading->elements & (NC | ND | SA) & ~elements_of(code->code))
         return NULL; /* a restriction that this licence does not have */
-    }
     if (code && reading->version && strchr(code->code, '.') &&
         !strstr(code->code, reading->version)) {
         return NULL; /* two versions */
     }
-    if (code && !code->family) {
+    if (code && !code->family)
         code = find_variant(code, reading->version);
-    }
     return code && code->family ? find_variant(code, reading->port) : code;
 }
 
@@ -169,22 +161,18 @@ static const struct fc_code *license_of(const struct reading *reading)
 static const struct fc_code *find_tag(struct fc_span text)
 {
     size_t primary = 0, end;
-    while (primary < text.len && fc_ascii_letter(text.data[primary])) {
+    while (primary < text.len && fc_ascii_letter(text.data[primary]))
         primary++;
-    }
     if (primary < 2 || primary > 3 || primary == text.len ||
         (text.data[primary] != '-' && text.data[primary] != '_')) {
         return NULL;
     }
-    for (end = primary + 1; end < text.len && fc_ascii_letter(text.data[end]);) {
+    for (end = primary + 1; end < text.len && fc_ascii_letter(text.data[end]);)
         end++;
-    }
-    if (end - primary > sizeof "Latn") {
+    if (end - primary > sizeof "Latn")
         return NULL; /* "no-language" */
-    }
-    for (end = primary; end < text.len && text.data[end] > ' ' && text.data[end] != ',';) {
+    for (end = primary; end < text.len && text.data[end] > ' ' && text.data[end] != ',';)
         end++;
-    }
     return end == text.len ? find_exact(FC_CODES_LANGUAGE, fc_span(text.data, primary)) : NULL;
 }
 
@@ -212,17 +200,14 @@ const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text)
     struct fc_code_key key;
     struct reading reading = {0};
     text = fc_ascii_trim(text);
-    if (text.len == 0) {
+    if (text.len == 0)
         return NULL;
-    }
     const struct fc_code *code = list == FC_CODES_LANGUAGE ? find_tag(text) : NULL;
-    if (code || !fc_code_key_make(without_parameters(list, text), &key)) {
+    if (code || !fc_code_key_make(without_parameters(list, text), &key))
         return code;
-    }
     code = find_key(list, &key);
-    if (code || !read_phrases(list, &key, &reading)) {
+    if (code || !read_phrases(list, &key, &reading))
         return code;
-    }
     return list == FC_CODES_LICENSE ? license_of(&reading) : reading.code;
 }
 
@@ -230,9 +215,8 @@ const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position)
 {
     while (*position < sizeof rows / sizeof rows[0]) {
         const struct fc_code *code = &rows[(*position)++].code;
-        if (code->iri && fc_code_find(list, fc_span_str(code->iri)) == code) {
+        if (code->iri && fc_code_find(list, fc_span_str(code->iri)) == code)
             return code;
-        }
     }
     return NULL;
 }

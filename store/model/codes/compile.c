@@ -44,9 +44,8 @@ static struct fc_code_slot *slot_for(struct compiler *c, const struct fc_code_ke
 static void add_phrase(struct compiler *c, struct fc_span text, bool optional)
 {
     struct fc_code_key key;
-    if (!fc_code_key_make(text, &key) || c->keys.failed) {
+    if (!fc_code_key_make(text, &key) || c->keys.failed)
         return;
-    }
     struct fc_code_slot *slot = slot_for(c, &key);
     if (c->used > FC_CODE_SLOTS / 2 || (slot->key && slot->row != c->row && !optional)) {
         (void)fprintf(stderr, "%s.txt: \"%.*s\": %s\n", files[c->list], (int)text.len, text.data,
@@ -70,9 +69,8 @@ static void add_row(struct compiler *c, enum fc_code_role role, const char *cons
         (void)snprintf(text, sizeof text, "%s%s", relative ? c->base : "", columns[i]);
         (void)fprintf(c->out, text[0] ? "\"%s\", " : "NULL%s, ", text);
         c->hash = fc_fnv(c->hash, fc_span(text, strlen(text) + 1));
-        if (role == FC_CODE_VALUE && i != FAMILY) {
+        if (role == FC_CODE_VALUE && i != FAMILY)
             add_phrase(c, fc_span_str(text), i != CODE);
-        }
     }
     (void)fprintf(c->out, "%s}, %d},\n", columns[OPEN][0] ? "true" : "false", (int)role);
     c->hash = fc_fnv_byte(c->hash, (uint8_t)columns[OPEN][0]);
@@ -83,9 +81,8 @@ static bool select_row(struct compiler *c, const char *code)
     struct fc_code_key key;
     const struct fc_code_slot *slot =
         code && fc_code_key_make(fc_span_str(code), &key) ? slot_for(c, &key) : NULL;
-    if (slot && slot->key) {
+    if (slot && slot->key)
         c->row = slot->row;
-    }
     return slot && slot->key;
 }
 
@@ -93,9 +90,8 @@ static bool select_row(struct compiler *c, const char *code)
 static const char *next_field(char **rest, const char *separator)
 {
     char *field = strsep(rest, separator);
-    if (!field) {
+    if (!field)
         return "";
-    }
     field += strspn(field, " ");
     field[fc_ascii_trim(fc_span_str(field)).len] = 0;
     return field;
@@ -123,14 +119,12 @@ static void read_line(struct compiler *c, char *line)
             }
         }
         char *row = strsep(&line, "=");
-        for (int i = CODE; i < COLUMNS; i++) {
+        for (int i = CODE; i < COLUMNS; i++)
             columns[i] = next_field(&row, "|");
-        }
         add_row(c, role, columns);
     }
-    while (line) {
+    while (line)
         add_phrase(c, fc_span_str(next_field(&line, ",")), false);
-    }
 }
 
 static void read_list(struct compiler *c, const char *folder)
@@ -145,9 +139,8 @@ static void read_list(struct compiler *c, const char *folder)
     }
     while (fgets(line, sizeof line, in)) {
         line[strcspn(line, "\r\n")] = 0;
-        if (line[0] && line[0] != '#') {
+        if (line[0] && line[0] != '#')
             read_line(c, line);
-        }
     }
     (void)fclose(in);
 }
@@ -158,26 +151,22 @@ static void add_languages(struct compiler *c)
     const struct fc_iso639 *language;
     for (size_t i = 0; (language = fc_iso639_at(i)); i++) {
         char upper[4] = "";
-        for (size_t k = 0; k < 3; k++) {
+        for (size_t k = 0; k < 3; k++)
             upper[k] = (char)(language->alpha3[k] & ~0x20);
-        }
         if (language->name) {
             add_row(c, FC_CODE_VALUE,
                     (const char *const[]){language->alpha2, language->name, upper, "", ""});
         }
     }
-    for (size_t i = 0; (language = fc_iso639_at(i)); i++) {
-        if (select_row(c, language->alpha2)) {
+    for (size_t i = 0; (language = fc_iso639_at(i)); i++)
+        if (select_row(c, language->alpha2))
             add_phrase(c, fc_span_str(language->alpha3), false);
-        }
-    }
     const char *names;
     for (size_t i = 0; (names = fc_value_names(i)); i++) {
         for (size_t len; (len = strcspn(++names, "|")) > 0; names += len) {
             /* Shorter names would be mistaken for codes. */
-            if (len > 3 && select_row(c, fc_language_named(fc_span(names, len)))) {
+            if (len > 3 && select_row(c, fc_language_named(fc_span(names, len))))
                 add_phrase(c, fc_span(names, len), true);
-            }
         }
     }
 }
@@ -190,9 +179,8 @@ static void write_table(const struct compiler *c)
         (void)fprintf(c->out, "{%" PRIu32 ", %d, %d},\n", slot->key, slot->row, slot->list);
     }
     (void)fputs("};\nstatic const char keys[] = {\n", c->out);
-    for (size_t i = 0; i < c->keys.len; i++) {
+    for (size_t i = 0; i < c->keys.len; i++)
         (void)fprintf(c->out, c->keys.data[i] ? "'\\%o'," : "%o,\n", c->keys.data[i]);
-    }
     (void)fprintf(c->out, "};\nstatic const uint64_t lists_hash = %" PRIu64 "U;\n", c->hash);
 }
 
@@ -220,9 +208,8 @@ int main(int argc, char **argv)
     (void)fputs("};\n", out);
     write_table(c);
     bool failed = fclose(out) != 0 || c->failed || c->keys.failed;
-    if (failed) {
+    if (failed)
         (void)remove(argv[1]);
-    }
     fc_buf_finish(&c->keys);
     free(c);
     return failed;

@@ -32,14 +32,11 @@ static struct fc_gazetteer_place find_geoname(const char *path)
     unsigned long id = fc_ascii_digit(*path) ? strtoul(path, NULL, 10) : 0;
     const struct named *row =
         bsearch(&id, named, sizeof named / sizeof named[0], sizeof named[0], compare_named);
-    if (row) {
+    if (row)
         return (struct fc_gazetteer_place){row->country, row->name, !row->name};
-    }
-    for (size_t i = 0; i < sizeof blocks / sizeof blocks[0]; i++) {
-        if (id >= blocks[i].first && id <= blocks[i].last) {
+    for (size_t i = 0; i < sizeof blocks / sizeof blocks[0]; i++)
+        if (id >= blocks[i].first && id <= blocks[i].last)
             return (struct fc_gazetteer_place){.country = blocks[i].country};
-        }
-    }
     return (struct fc_gazetteer_place){0};
 }
 
@@ -55,18 +52,15 @@ struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
                      {"//dcat-ap.de/def/politicalGeocoding/", "DE", 0},
                      {"//datos.gob.es/recurso/sector-publico/territorio/", "ES", 0}};
     const char *host = strstr(iri, geonames);
-    if (host) {
+    if (host)
         return find_geoname(host + sizeof geonames - 1);
-    }
     for (size_t i = 0; i < sizeof registers / sizeof registers[0]; i++) {
-        if (!strstr(iri, registers[i].part)) {
+        if (!strstr(iri, registers[i].part))
             continue;
-        }
         const char *code = fc_iri_local(iri);
         const char *country = registers[i].country;
-        if (!country && fc_ascii_upper(code[0]) && fc_ascii_upper(code[1])) {
+        if (!country && fc_ascii_upper(code[0]) && fc_ascii_upper(code[1]))
             country = fc_country_find(fc_span(code, strnlen(code, registers[i].letters)));
-        }
         return (struct fc_gazetteer_place){.country = country};
     }
     return (struct fc_gazetteer_place){0};

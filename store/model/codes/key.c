@@ -4,16 +4,14 @@
 
 static bool append(struct fc_code_key *key, char c)
 {
-    if (key->len + 1 == FC_CODE_KEY_BYTES) {
+    if (key->len + 1 == FC_CODE_KEY_BYTES)
         return false;
-    }
     if (key->len > 0 &&
         fc_ascii_digit((uint8_t)c) != fc_ascii_digit((uint8_t)key->text[key->len - 1])) {
         key->ends[key->len - 1] = true;
     }
-    if (key->len > 1 && fc_ascii_digit((uint8_t)c) && key->text[key->len - 1] == 'v') {
+    if (key->len > 1 && fc_ascii_digit((uint8_t)c) && key->text[key->len - 1] == 'v')
         key->ends[key->len - 2] = true; /* "GPLv3" */
-    }
     key->ends[key->len] = false;
     key->text[key->len++] = c;
     return true;
@@ -21,9 +19,8 @@ static bool append(struct fc_code_key *key, char c)
 
 static void end_word(struct fc_code_key *key)
 {
-    if (key->len > 0) {
+    if (key->len > 0)
         key->ends[key->len - 1] = true;
-    }
 }
 
 /* The length of "http://", "https://" or "www." at `pos`, else 0. */
@@ -32,11 +29,9 @@ static size_t address_start(struct fc_span text, size_t pos)
     static const char *const starts[] = {"http://", "https://", "www."};
     struct fc_span rest = fc_span(text.data + pos, text.len - pos);
     int first = rest.data[0] | 0x20;
-    for (size_t i = 0; (first == 'h' || first == 'w') && i < sizeof starts / sizeof *starts; i++) {
-        if (fc_ascii_begins(rest, starts[i])) {
+    for (size_t i = 0; (first == 'h' || first == 'w') && i < sizeof starts / sizeof *starts; i++)
+        if (fc_ascii_begins(rest, starts[i]))
             return strlen(starts[i]);
-        }
-    }
     return 0;
 }
 
@@ -53,11 +48,9 @@ static bool append_folded(struct fc_code_key *key, struct fc_span text, size_t *
         *pos = word.at;
         return true;
     }
-    for (size_t i = 0; i < word.len; i++) {
-        if (!append(key, word.text[i])) {
+    for (size_t i = 0; i < word.len; i++)
+        if (!append(key, word.text[i]))
             return false;
-        }
-    }
     *pos = word.end;
     return true;
 }
@@ -70,16 +63,13 @@ bool fc_code_key_make(struct fc_span text, struct fc_code_key *key)
         pos += skipped;
         for (; !skipped && pos < text.len; pos++) {
             uint8_t c = text.data[pos];
-            if (!fc_ascii_letter(c) && !fc_ascii_digit(c)) {
+            if (!fc_ascii_letter(c) && !fc_ascii_digit(c))
                 break;
-            }
-            if (!append(key, (char)(c | 0x20))) {
+            if (!append(key, (char)(c | 0x20)))
                 return false;
-            }
         }
-        if (pos < text.len && text.data[pos] >= 0x80 && !append_folded(key, text, &pos)) {
+        if (pos < text.len && text.data[pos] >= 0x80 && !append_folded(key, text, &pos))
             return false;
-        }
         pos += pos == start;
         end_word(key);
     }

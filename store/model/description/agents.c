@@ -22,9 +22,8 @@ static const char *country_within(struct fc_describer *d, const struct fc_desc_n
             struct fc_desc_object *object = &objects.items[i];
             const struct fc_desc_node *inner = levels > 0 ? fc_desc_node_of(d, object) : NULL;
             country = inner ? country_within(d, inner, levels - 1) : NULL;
-            if (!country && inner && *p == FC_PROP_COUNTRY) {
+            if (!country && inner && *p == FC_PROP_COUNTRY)
                 country = country_named(fc_desc_first(d, inner, FC_PROP_TITLE));
-            }
             country = country ? country : country_named(fc_desc_scalar(d, object));
             object->taken = country != NULL;
         }
@@ -51,9 +50,8 @@ static const char *first_checked(struct fc_describer *d, const struct fc_desc_no
 {
     struct fc_desc_objects objects = fc_desc_all(d, node, property);
     const char *found = NULL;
-    for (uint32_t i = 0; !found && i < objects.count; i++) {
+    for (uint32_t i = 0; !found && i < objects.count; i++)
         found = checked(d, fc_desc_scalar(d, &objects.items[i]), check);
-    }
     return found;
 }
 
@@ -79,9 +77,8 @@ static void read_agent_node(struct fc_describer *d, const struct fc_desc_node *n
 static const struct fc_desc_node *agent_node(struct fc_describer *d, struct fc_desc_object *object)
 {
     const struct fc_desc_node *node = fc_desc_node_of(d, object);
-    if (fc_desc_has(node, FC_PROP_TITLE) || fc_desc_has(node, FC_PROP_LEGAL_NAME)) {
+    if (fc_desc_has(node, FC_PROP_TITLE) || fc_desc_has(node, FC_PROP_LEGAL_NAME))
         return node;
-    }
     struct fc_desc_objects inner = fc_desc_all(d, node, FC_PROP_CREDENTIAL_SUBJECT);
     return inner.count == 1 && inner.items[0].node && inner.items[0].node != d->main
                ? inner.items[0].node
@@ -101,11 +98,9 @@ static void read_shared_node(struct fc_describer *d, struct fc_desc_agent *agent
     struct fc_desc_list names = {0};
     fc_desc_add_texts(d, &names, fc_desc_best(d, d->main, FC_PROP_LEGAL_NAME));
     bool legal = names.count > 0;
-    for (uint32_t i = 1; !legal && i < titles.count; i++) {
-        if (titles.items[i].rank != titles.items[0].rank) {
+    for (uint32_t i = 1; !legal && i < titles.count; i++)
+        if (titles.items[i].rank != titles.items[0].rank)
             fc_desc_add_texts(d, &names, (struct fc_desc_objects){&titles.items[i], 1});
-        }
-    }
     agent->names = fc_desc_texts_of(d, &names);
     agent->country = fc_desc_country(d, d->main);
 }
@@ -114,11 +109,10 @@ static struct fc_desc_agent read_agent(struct fc_describer *d, struct fc_desc_ob
 {
     struct fc_desc_agent agent = {.iri = fc_desc_iri(d, object)};
     const struct fc_desc_node *node = agent_node(d, object);
-    if (node == d->main && d->class != FC_CLASS_PARTICIPANT) {
+    if (node == d->main && d->class != FC_CLASS_PARTICIPANT)
         read_shared_node(d, &agent);
-    } else if (node) {
+    else if (node)
         read_agent_node(d, node, &agent);
-    }
     if (object->property == FC_PROP_CONTACT) { /* it may be nothing but an address */
         const char *text = fc_desc_scalar(d, object);
         agent.email = agent.email ? agent.email : checked(d, text, fc_contact_email);
@@ -137,9 +131,8 @@ static struct fc_desc_agent first_agent(struct fc_describer *d, enum fc_property
 {
     struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
     struct fc_desc_agent agent = {0};
-    for (uint32_t i = 0; !is_known(&agent) && i < objects.count; i++) {
+    for (uint32_t i = 0; !is_known(&agent) && i < objects.count; i++)
         agent = read_agent(d, &objects.items[i]);
-    }
     return agent;
 }
 
@@ -179,17 +172,15 @@ static struct fc_desc_agents all_agents(struct fc_describer *d, enum fc_property
     struct fc_desc_list agents = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_agent agent = read_agent(d, &objects.items[i]);
-        if (is_known(&agent)) {
+        if (is_known(&agent))
             fc_desc_append(d, &agents, &agent, sizeof agent);
-        }
     }
     if (property == FC_PROP_CONTACT) { /* the subject's own addresses */
         struct fc_desc_agent own = {
             .email = first_checked(d, d->main, FC_PROP_EMAIL, fc_contact_email),
             .phone = first_checked(d, d->main, FC_PROP_PHONE, fc_contact_phone)};
-        if (is_known(&own)) {
+        if (is_known(&own))
             fc_desc_append(d, &agents, &own, sizeof own);
-        }
     }
     fc_desc_unique(d, &agents, sizeof(struct fc_desc_agent), compare_agents);
     return (struct fc_desc_agents){agents.items, agents.count};
@@ -199,9 +190,8 @@ static const char *address_part(struct fc_describer *d, enum fc_property propert
 {
     struct fc_desc_objects addresses = fc_desc_all(d, d->main, FC_PROP_ADDRESS);
     const char *text = NULL;
-    for (uint32_t i = 0; !text && i < addresses.count; i++) {
+    for (uint32_t i = 0; !text && i < addresses.count; i++)
         text = fc_desc_first(d, fc_desc_node_of(d, &addresses.items[i]), property);
-    }
     return text;
 }
 
@@ -229,17 +219,13 @@ void fc_describe_agents(struct fc_describer *d)
     about->creators = all_agents(d, FC_PROP_CREATOR);
     about->contacts = all_agents(d, FC_PROP_CONTACT);
     about->provider = first_agent(d, FC_PROP_PROVIDER);
-    if (!is_known(&about->provider)) {
+    if (!is_known(&about->provider))
         about->provider = is_known(&about->publisher) ? about->publisher : responsible_party(d);
-    }
-    if (!is_known(&about->provider)) {
+    if (!is_known(&about->provider))
         about->provider = first_agent(d, FC_PROP_OWNER);
-    }
-    if (!is_known(&about->provider) && about->creators.count > 0) {
+    if (!is_known(&about->provider) && about->creators.count > 0)
         about->provider = about->creators.items[0];
-    }
     about->country = fc_desc_country(d, d->main);
-    if (!fc_document_is_offer(fc_span_str(about->kind))) {
+    if (!fc_document_is_offer(fc_span_str(about->kind)))
         describe_participant(d);
-    }
 }

@@ -12,9 +12,8 @@ static inline struct fc_desc_cache_slot *find_slot(struct fc_desc_cache *cache, 
                                                    struct fc_span text, bool *known)
 {
     *known = false;
-    if (!cache || text.len == 0 || text.len > FC_DESC_CACHE_TEXT_BYTES) {
+    if (!cache || text.len == 0 || text.len > FC_DESC_CACHE_TEXT_BYTES)
         return NULL;
-    }
     /* IRIs differ most at their ends. Two texts with one hash share a pair of slots. */
     const size_t tail = text.len < 16 ? text.len : 16;
     const uint64_t hash =
@@ -45,9 +44,8 @@ static struct fc_property_meaning property_by_text(struct fc_desc_cache *cache,
 {
     bool known;
     struct fc_desc_cache_slot *slot = find_name(cache, PROPERTY, name, &known);
-    if (slot && !known) {
+    if (slot && !known)
         slot->property = fc_vocabulary_property(name);
-    }
     return slot ? slot->property : fc_vocabulary_property(name);
 }
 
@@ -55,9 +53,8 @@ static enum fc_class class_by_text(struct fc_desc_cache *cache, const struct fc_
 {
     bool known;
     struct fc_desc_cache_slot *slot = find_name(cache, CLASS, name, &known);
-    if (slot && !known) {
+    if (slot && !known)
         slot->class = fc_vocabulary_class(name);
-    }
     return slot ? slot->class : fc_vocabulary_class(name);
 }
 
@@ -76,27 +73,23 @@ static inline struct fc_desc_cache_serial *find_serial(struct fc_desc_cache *cac
 struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
                                                   const struct fc_stmt_name *name)
 {
-    if (!cache || name->serial == 0) {
+    if (!cache || name->serial == 0)
         return property_by_text(cache, name);
-    }
     bool known;
     struct fc_desc_cache_serial *slot = find_serial(cache, false, name, &known);
-    if (!known) {
+    if (!known)
         slot->property = property_by_text(cache, name);
-    }
     return slot->property;
 }
 
 enum fc_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
 {
-    if (!cache || name->serial == 0) {
+    if (!cache || name->serial == 0)
         return class_by_text(cache, name);
-    }
     bool known;
     struct fc_desc_cache_serial *slot = find_serial(cache, true, name, &known);
-    if (!known) {
+    if (!known)
         slot->class = class_by_text(cache, name);
-    }
     return slot->class;
 }
 
@@ -105,8 +98,7 @@ const struct fc_code *fc_desc_cache_code(struct fc_desc_cache *cache, enum fc_co
 {
     bool known;
     struct fc_desc_cache_slot *slot = find_slot(cache, CODE + (unsigned)list, text, &known);
-    if (slot && !known) {
+    if (slot && !known)
         slot->code = fc_code_find(list, text);
-    }
     return slot ? slot->code : fc_code_find(list, text);
 }

@@ -20,9 +20,8 @@ static const char *from_numbers(struct fc_describer *d, const char *text)
     size_t len = 0;
     for (size_t i = 0; i < 3; i++) {
         len = digits_at(text);
-        if (len == 0 || len > 4 || (i < 2 && (text[len] == '\0' || !strchr("./-", text[len])))) {
+        if (len == 0 || len > 4 || (i < 2 && (text[len] == '\0' || !strchr("./-", text[len]))))
             return NULL;
-        }
         numbers[i] = (unsigned)strtoul(text, NULL, 10);
         text += len + (i < 2);
     }
@@ -43,9 +42,8 @@ static const char *from_numbers(struct fc_describer *d, const char *text)
 static const char *from_unix_time(struct fc_describer *d, const char *text, size_t len)
 {
     char out[FC_DATE_TEXT_BYTES];
-    if (digits_at(text) != len || (len != 10 && len != 13)) {
+    if (digits_at(text) != len || (len != 10 && len != 13))
         return NULL;
-    }
     fc_time_text(strtoll(text, NULL, 10) / (len == 13 ? 1000 : 1), out);
     return fc_desc_copy(d, out, strlen(out));
 }
@@ -54,19 +52,16 @@ const char *fc_desc_date(struct fc_describer *d, const char *text)
 {
     size_t len = text ? strnlen(text, DATE_BYTES) : 0;
     struct fc_date date;
-    if (len < 4 || len == DATE_BYTES) {
+    if (len < 4 || len == DATE_BYTES)
         return NULL;
-    }
     if (!fc_date_parse(fc_span(text, len), FC_DATE_ISO8601, &date)) {
         const char *other = from_numbers(d, text);
         return other ? other : from_unix_time(d, text, len);
     }
-    if (len >= 8 && digits_at(text) >= 8) {
+    if (len >= 8 && digits_at(text) >= 8)
         return fc_desc_printf(d, "%04u-%02u-%02u", date.year, date.month, date.day);
-    }
-    if (date.precision == FC_DATE_TIME && text[10] != 'T') {
+    if (date.precision == FC_DATE_TIME && text[10] != 'T')
         return fc_desc_printf(d, "%.10sT%s", text, text + 11);
-    }
     return text;
 }
 
@@ -93,12 +88,10 @@ const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node 
          i < objects.count && !(best && objects.items[i].rank != objects.items[i - 1].rank); i++) {
         const char *text = date_text(d, &objects.items[i]);
         const char *date = fc_desc_date(d, text);
-        if (text && !date && !d->failed) {
+        if (text && !date && !d->failed)
             warn_no_date(d, text);
-        }
-        if (date && (!best || (strcmp(date, best) > 0) == latest)) {
+        if (date && (!best || (strcmp(date, best) > 0) == latest))
             best = date;
-        }
     }
     return best;
 }
@@ -107,18 +100,15 @@ const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node 
 static struct fc_desc_period parse_period(struct fc_describer *d, const char *text)
 {
     const char *date = fc_desc_date(d, text);
-    if (!text || date) {
+    if (!text || date)
         return (struct fc_desc_period){date, date};
-    }
     const char *split = strstr(text, " - ");
     size_t gap = split ? 3 : 1;
     split = split ? split : strchr(text, '/');
-    if (!split && digits_at(text) == 4 && text[4] == '-') {
+    if (!split && digits_at(text) == 4 && text[4] == '-')
         split = text + 4;
-    }
-    if (!split || split - text >= DATE_BYTES) {
+    if (!split || split - text >= DATE_BYTES)
         return (struct fc_desc_period){0};
-    }
     return (struct fc_desc_period){fc_desc_date(d, fc_desc_copy(d, text, (size_t)(split - text))),
                                    fc_desc_date(d, split + gap)};
 }
@@ -154,9 +144,8 @@ static void describe_periods(struct fc_describer *d, struct fc_desc_period own)
     struct fc_desc_list periods = {0};
     for (uint32_t i = 0; i <= objects.count; i++) {
         struct fc_desc_period period = i < objects.count ? period_of(d, &objects.items[i]) : own;
-        if (period.start || period.end) {
+        if (period.start || period.end)
             fc_desc_append(d, &periods, &period, sizeof period);
-        }
     }
     if (periods.count > 1) {
         qsort(periods.items, periods.count, sizeof own, compare_periods);

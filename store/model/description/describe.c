@@ -14,9 +14,8 @@ static void split_keywords(struct fc_describer *d, struct fc_desc_list *keywords
         struct fc_span word = fc_ascii_trim(fc_span(text, len));
         struct fc_desc_text keyword = {fc_desc_copy(d, (const char *)word.data, word.len),
                                        object->language};
-        if (keyword.text && word.len > 0) {
+        if (keyword.text && word.len > 0)
             fc_desc_append(d, keywords, &keyword, sizeof keyword);
-        }
         text += len;
     }
 }
@@ -28,15 +27,13 @@ static void add_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_object *object = &objects.items[i];
         struct fc_desc_value value;
-        if (object->node && fc_desc_value(d, object, FC_DESC_NO_CODES, &value)) {
-            for (uint32_t k = 0; k < value.labels.count && d->budget-- > 0; k++) {
+        if (object->node && fc_desc_value(d, object, FC_DESC_NO_CODES, &value))
+            for (uint32_t k = 0; k < value.labels.count && d->budget-- > 0; k++)
                 fc_desc_append(d, keywords, &value.labels.items[k], sizeof(struct fc_desc_text));
-            }
-        } else if (property == FC_PROP_KEYWORD_LIST && objects.count == 1) {
+        else if (property == FC_PROP_KEYWORD_LIST && objects.count == 1)
             split_keywords(d, keywords, object);
-        } else {
+        else
             fc_desc_add_texts(d, keywords, (struct fc_desc_objects){object, 1});
-        }
     }
 }
 
@@ -47,9 +44,8 @@ static struct fc_desc_texts titles_of(struct fc_describer *d)
     struct fc_desc_list titles = {0};
     if (legal.count > 0 && fc_document_is_offer(fc_span_str(d->about->kind))) {
         fc_desc_add_texts(d, &titles, fc_desc_best(d, d->main, FC_PROP_TITLE));
-        if (titles.count > 0 || legal.items[0].taken) {
+        if (titles.count > 0 || legal.items[0].taken)
             return fc_desc_texts_of(d, &titles);
-        }
     }
     return fc_desc_names(d, d->main);
 }
@@ -63,13 +59,11 @@ static void describe_texts(struct fc_describer *d)
     about->titles = titles_of(d);
     about->titles = about->titles.count > 0 ? about->titles : fc_desc_names(d, d->credential);
     about->descriptions = fc_desc_descriptions(d, d->main);
-    if (about->descriptions.count == 0) {
+    if (about->descriptions.count == 0)
         about->descriptions = fc_desc_descriptions(d, d->credential);
-    }
     /* The titles come first, so that removing duplicates leaves the other names after them. */
-    for (uint32_t i = 0; i < about->titles.count; i++) {
+    for (uint32_t i = 0; i < about->titles.count; i++)
         fc_desc_append(d, &names, &about->titles.items[i], sizeof(struct fc_desc_text));
-    }
     for (const enum fc_property *p =
              FC_PROPS(FC_PROP_ALTERNATIVE_TITLE, FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL);
          *p; p++) {
@@ -120,9 +114,8 @@ static struct fc_desc_values inherited_values(struct fc_describer *d, enum fc_pr
     bool own = values.count > 0;
     for (uint32_t i = 0; !own && i < d->about->distribution_count; i++) {
         const struct fc_stmt_node *node = d->about->distributions[i].node;
-        if (node) {
+        if (node)
             fc_desc_add_values(d, &values, fc_desc_all(d, &d->nodes[node->number], property), list);
-        }
     }
     return fc_desc_values_of(d, &values);
 }
@@ -140,18 +133,15 @@ static void describe_rights(struct fc_describer *d)
         value.code = value.iri ? fc_desc_cache_code(d->cache, FC_CODES_ACCESS, iri) : NULL;
         const struct fc_code *license =
             value.iri ? fc_desc_cache_code(d->cache, FC_CODES_LICENSE, iri) : NULL;
-        if (value.code) {
+        if (value.code)
             fc_desc_append(d, &access, &value, sizeof value);
-        } else if (!license || about->licenses.count != 1 ||
-                   about->licenses.items[0].code != license) {
+        else if (!license || about->licenses.count != 1 || about->licenses.items[0].code != license)
             fc_desc_append(d, &others, &value, sizeof value);
-        }
     }
     about->rights = fc_desc_values_of(d, &others);
     about->access_rights = inherited_values(d, FC_PROP_ACCESS_RIGHTS, FC_CODES_ACCESS);
-    if (about->access_rights.count == 0) {
+    if (about->access_rights.count == 0)
         about->access_rights = fc_desc_values_of(d, &access);
-    }
 }
 
 static void describe_values(struct fc_describer *d)
@@ -182,9 +172,8 @@ static bool has_language(struct fc_desc_texts texts, const char *code)
     size_t len = strlen(code);
     for (uint32_t i = 0; i < texts.count; i++) {
         const char *tag = texts.items[i].language;
-        if (tag && strncmp(tag, code, len) == 0 && (tag[len] == '\0' || tag[len] == '-')) {
+        if (tag && strncmp(tag, code, len) == 0 && (tag[len] == '\0' || tag[len] == '-'))
             return true;
-        }
     }
     return false;
 }
@@ -197,9 +186,8 @@ static const char *translated_from(struct fc_describer *d)
     for (uint32_t i = 0; i < titles.count; i++) {
         const char *source =
             titles.items[i].language ? strstr(titles.items[i].language, "-t-") : NULL;
-        if (source) {
+        if (source)
             return fc_desc_language_tag(d, fc_desc_copy(d, source + 3, strcspn(source + 3, "-")));
-        }
     }
     return NULL;
 }
@@ -210,9 +198,8 @@ static unsigned likelihood(const char *code)
 {
     static const char official[] =
         "bg cs da de el es et fi fr ga hr hu it lt lv mt nl pl pt ro sk sl sv";
-    if (strcmp(code, "en") == 0) {
+    if (strcmp(code, "en") == 0)
         return 1;
-    }
     return strlen(code) == 2 && strstr(official, code) ? 3 : 2;
 }
 
@@ -221,9 +208,8 @@ static const char *own_language(struct fc_describer *d)
 {
     const struct fc_description *about = d->about;
     struct fc_desc_texts texts = about->titles;
-    if (texts.count == 0 || !texts.items[0].language) {
+    if (texts.count == 0 || !texts.items[0].language)
         texts = about->descriptions;
-    }
     struct fc_desc_objects stated = fc_desc_all(d, d->main, FC_PROP_LANGUAGE);
     bool ordered = stated.count > 0 && stated.items[0].position > 0;
     const char *best = NULL;
@@ -239,9 +225,8 @@ static const char *own_language(struct fc_describer *d)
         }
     }
     const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, "en");
-    if (text && !text->language) {
+    if (text && !text->language)
         text = texts.items;
-    }
     return best || !text ? best : text->language;
 }
 
@@ -255,9 +240,8 @@ static bool ends_with_any(const char *key, struct fc_desc_strings texts)
     size_t len = strlen(key);
     for (uint32_t i = 0; i < texts.count; i++) {
         size_t tail = strlen(texts.items[i]);
-        if (tail <= len && strcmp(key + len - tail, texts.items[i]) == 0) {
+        if (tail <= len && strcmp(key + len - tail, texts.items[i]) == 0)
             return true;
-        }
     }
     return false;
 }
@@ -272,22 +256,20 @@ static bool has_iri(const struct fc_desc_node *node)
 static void warn_of_substitute_key(struct fc_describer *d)
 {
     const char *key = d->statements->key;
-    if (!key || !d->main || has_iri(d->main) || has_iri(d->credential)) {
+    if (!key || !d->main || has_iri(d->main) || has_iri(d->credential))
         return;
-    }
     const char *id = fc_desc_id(d->main);
     const char *source = NULL;
     const bool homepage = ends_with_any(key, d->about->homepages);
     /* The description has no member for "href". */
     const bool href =
         !d->credential && fc_desc_is_web(key) && !fc_statements_find(d->statements, key);
-    if (id && strncmp(key, "urn:uuid:", 9) == 0 && strcmp(key + 9, id) == 0) {
+    if (id && strncmp(key, "urn:uuid:", 9) == 0 && strcmp(key + 9, id) == 0)
         source = "UUID";
-    } else if (!homepage && ends_with_any(key, d->about->identifiers)) {
+    else if (!homepage && ends_with_any(key, d->about->identifiers))
         source = "identifier";
-    } else if (homepage || href) {
+    else if (homepage || href)
         source = "URL";
-    }
     if (source) {
         fc_desc_add_string(d, &d->warnings,
                            fc_desc_printf(d,
@@ -319,18 +301,16 @@ static void finish_warnings(struct fc_describer *d)
             fc_desc_printf(d, "the context %s is unknown, so its terms were read by their names",
                            statements->unknown_contexts[i]));
     }
-    if (warnings->count > 1) {
+    if (warnings->count > 1)
         qsort(warnings->items, warnings->count, sizeof(const char *), compare_warnings);
-    }
     d->about->warnings = fc_desc_strings_of(d, warnings);
 }
 
 void fc_describe(struct fc_describer *d)
 {
     fc_desc_map_nodes(d);
-    if (d->failed) {
+    if (d->failed)
         return;
-    }
     fc_describe_subject(d);
     if (d->main) {
         fc_desc_merge_sections(d, d->main);

@@ -11,12 +11,10 @@ static uint64_t parse_size(const char *text)
 {
     static const char prefixes[] = "kmgtp";
     double size = 0;
-    for (; text && fc_ascii_digit(*text); text++) {
+    for (; text && fc_ascii_digit(*text); text++)
         size = (size * 10) + (*text - '0');
-    }
-    if (!text) {
+    if (!text)
         return 0;
-    }
     if (*text == '.' || *text == ',') {
         double place = 1;
         for (text++; fc_ascii_digit(*text); text++) {
@@ -26,16 +24,14 @@ static uint64_t parse_size(const char *text)
     }
     if ((*text | 0x20) == 'e' && (fc_ascii_digit(text[1]) || text[1] == '+')) {
         char *end;
-        for (unsigned long power = strtoul(text + 1, &end, 10) % 64; power > 0; power--) {
+        for (unsigned long power = strtoul(text + 1, &end, 10) % 64; power > 0; power--)
             size *= 10;
-        }
         text = end;
     }
     text += strspn(text, " ");
     const char *prefix = fc_ascii_letter(*text) ? strchr(prefixes, *text | 0x20) : NULL;
-    for (const char *p = prefixes; prefix && p <= prefix; p++) {
+    for (const char *p = prefixes; prefix && p <= prefix; p++)
         size *= text[1] == 'i' ? 1024 : 1000;
-    }
     bool known = prefix || *text == '\0' || (*text | 0x20) == 'b';
     return known && size < 9e18 ? (uint64_t)((2 * size) + 1) / 2 : 0;
 }
@@ -58,9 +54,8 @@ static struct fc_desc_distribution read_distribution(struct fc_describer *d,
     out.descriptions = fc_desc_descriptions(d, node);
     out.download_urls = addresses(d, node, FC_PROPS(FC_PROP_DOWNLOAD_URL), false);
     out.access_urls = addresses(d, node, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
-    if (out.access_urls.count == 0) {
+    if (out.access_urls.count == 0)
         out.access_urls = addresses(d, node, FC_PROPS(FC_PROP_URL), false);
-    }
     out.documentation = addresses(
         d, node, FC_PROPS(FC_PROP_DOCUMENTATION, FC_PROP_API_DESCRIPTION, FC_PROP_PAGE), true);
     out.formats = fc_desc_formats(d, node);
@@ -84,12 +79,10 @@ static void add_all(struct fc_describer *d, struct fc_desc_list *list,
         struct fc_desc_node *marked = node ? node : objects.items[i].node;
         const char *iri = fc_desc_iri(d, &objects.items[i]);
         objects.items[i].taken = iri != NULL;
-        if (node ? node->listed || node == d->main : !iri || (marked && marked->listed)) {
+        if (node ? node->listed || node == d->main : !iri || (marked && marked->listed))
             continue;
-        }
-        if (marked) {
+        if (marked)
             marked->listed = true;
-        }
         struct fc_desc_distribution one = read_distribution(d, node, iri, service);
         fc_desc_append(d, list, &one, sizeof one);
     }
@@ -117,16 +110,13 @@ static void sort_distributions(struct fc_describer *d, struct fc_desc_list *list
     const struct fc_desc_distribution *items = list->items;
     uint32_t *order = fc_desc_take(d, list->count * sizeof *order);
     struct fc_desc_distribution *sorted = fc_desc_take(d, list->count * sizeof *sorted);
-    if (!order || !sorted) {
+    if (!order || !sorted)
         return;
-    }
-    for (uint32_t i = 0; i < list->count; i++) {
+    for (uint32_t i = 0; i < list->count; i++)
         order[i] = i;
-    }
     qsort_r(order, list->count, sizeof *order, compare_distributions, list->items);
-    for (uint32_t i = 0; i < list->count; i++) {
+    for (uint32_t i = 0; i < list->count; i++)
         sorted[i] = items[order[i]];
-    }
     *list = (struct fc_desc_list){sorted, list->count, list->count};
 }
 
@@ -149,14 +139,12 @@ static void add_serving(struct fc_describer *d, struct fc_desc_list *list,
         struct fc_desc_objects served = fc_desc_all(d, &d->nodes[i], FC_PROP_SERVES);
         for (uint32_t k = 0; k < served.count; k++) {
             struct fc_desc_object service = {.node = &d->nodes[i]};
-            if (served.items[k].node == dataset) {
+            if (served.items[k].node == dataset)
                 add_all(d, &services, (struct fc_desc_objects){&service, 1}, true);
-            }
         }
     }
-    if (services.count > 1) {
+    if (services.count > 1)
         sort_distributions(d, &services);
-    }
     for (uint32_t i = 0; i < services.count; i++) {
         fc_desc_append(d, list, (struct fc_desc_distribution *)services.items + i,
                        sizeof(struct fc_desc_distribution));
@@ -166,9 +154,8 @@ static void add_serving(struct fc_describer *d, struct fc_desc_list *list,
 static void add_values(struct fc_describer *d, struct fc_desc_list *list,
                        struct fc_desc_values values)
 {
-    for (uint32_t i = 0; i < values.count; i++) {
+    for (uint32_t i = 0; i < values.count; i++)
         fc_desc_append(d, list, &values.items[i], sizeof values.items[i]);
-    }
 }
 
 static bool repeats(const struct fc_desc_distribution *service,
@@ -188,9 +175,8 @@ static void add_services_of(struct fc_describer *d, struct fc_desc_list *list, u
 {
     const struct fc_stmt_node *node = ((struct fc_desc_distribution *)list->items)[number].node;
     uint32_t before = list->count;
-    if (node) {
+    if (node)
         add_all(d, list, fc_desc_all(d, &d->nodes[node->number], FC_PROP_SERVICE), true);
-    }
     struct fc_desc_distribution *items = list->items;
     if (list->count == before + 1 && repeats(&items[before], &items[number])) {
         struct fc_desc_list formats = {0};
@@ -224,21 +210,18 @@ static void list_distributions(struct fc_describer *d)
     struct fc_desc_objects files = fc_desc_all(d, dataset, FC_PROP_DISTRIBUTION);
     struct fc_desc_list list = {0};
     add_all(d, &list, files, false);
-    if (list.count > 1 && files.items[0].position == 0) {
+    if (list.count > 1 && files.items[0].position == 0)
         sort_distributions(d, &list);
-    }
     if (list.count == 0 && fc_desc_has(dataset, FC_PROP_DOWNLOAD_URL)) { /* it is its own file */
         struct fc_desc_distribution own = read_distribution(d, dataset, NULL, false);
         own.titles = own.descriptions = (struct fc_desc_texts){0};
         fc_desc_append(d, &list, &own, sizeof own);
     }
     uint32_t file_count = list.count;
-    if (!d->statements->did) {
+    if (!d->statements->did)
         add_all(d, &list, fc_desc_all(d, dataset, FC_PROP_SERVICE), true);
-    }
-    for (uint32_t i = 0; i < file_count; i++) {
+    for (uint32_t i = 0; i < file_count; i++)
         add_services_of(d, &list, i);
-    }
     add_serving(d, &list, dataset);
     d->about->distributions = list.items;
     d->about->distribution_count = list.count;

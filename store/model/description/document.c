@@ -52,19 +52,16 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
     } else if (!d.failed) {
         fc_summary_fill_indexed(&d, out);
     }
-    if (!d.failed && request->summary == WHOLE) {
+    if (!d.failed && request->summary == WHOLE)
         fc_summary_fill_rest(&d, out);
-    }
-    if (!d.failed && request->facts) {
+    if (!d.failed && request->facts)
         fc_summary_facts(&d, out, request->stored);
-    }
     if (d.failed) {
         snprintf(fault->text, sizeof fault->text, "out of memory");
         return fc_arena_fault(&out->arena);
     }
-    if (request->each) {
+    if (request->each)
         fc_search_texts(&out->about, request->each, request->ctx);
-    }
     return FC_OK;
 }
 
@@ -77,15 +74,12 @@ static enum fc_err read_document(const struct request *request, struct fc_span b
     *fault = (struct fc_document_fault){0};
     *out = (struct fc_document){.proof = "none"};
     enum fc_err err = fc_statements_read(bytes, &options, &out->arena, &out->statements, fault);
-    if (err == FC_OK && !request->stored) {
+    if (err == FC_OK && !request->stored)
         err = check_key(&out->statements, fault);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = describe(request, out, fault);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_document_finish(out);
-    }
     return err;
 }
 
@@ -105,15 +99,12 @@ enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
     *fault = (struct fc_document_fault){0};
     *out = (struct fc_document){.proof = "none"};
     enum fc_err err = fc_envelope_open(bytes, true, &out->arena, &envelope, fault);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_envelope_identify(&envelope, &out->arena, &found);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = check_key(&found, fault);
-    }
-    if (err == FC_E_NOMEM) {
+    if (err == FC_E_NOMEM)
         *fault = (struct fc_document_fault){.text = "out of memory"};
-    }
     if (err != FC_OK) {
         fc_document_finish(out);
         return err;

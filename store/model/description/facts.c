@@ -30,9 +30,8 @@ static void add(struct facts *facts, enum fc_document_field field, const char *t
 static void add_strings(struct facts *facts, enum fc_document_field field,
                         struct fc_desc_strings strings)
 {
-    for (uint32_t i = 0; i < strings.count; i++) {
+    for (uint32_t i = 0; i < strings.count; i++)
         add(facts, field, strings.items[i]);
-    }
 }
 
 static struct fc_desc_strings first_of(struct fc_desc_strings strings)
@@ -50,16 +49,13 @@ static int compare_languages(const void *a, const void *b)
 static void add_texts(struct facts *facts, enum fc_document_field field, struct fc_desc_texts texts)
 {
     struct fc_desc_list tagged = {0};
-    for (uint32_t i = 0; i < texts.count; i++) {
-        if (texts.items[i].language) {
+    for (uint32_t i = 0; i < texts.count; i++)
+        if (texts.items[i].language)
             fc_desc_append(facts->d, &tagged, &texts.items[i], sizeof texts.items[i]);
-        }
-    }
     fc_desc_unique(facts->d, &tagged, sizeof *texts.items, compare_languages);
     const struct fc_desc_text *items = tagged.items;
-    for (uint32_t i = 0; i < tagged.count; i++) {
+    for (uint32_t i = 0; i < tagged.count; i++)
         add_tagged(facts, field, items[i].language, items[i].text);
-    }
 }
 
 static const char *local_name(const char *text)
@@ -71,16 +67,14 @@ static const char *name_for(const struct fc_describer *d, enum fc_document_field
                             const struct fc_desc_value *value)
 {
     const char *label = fc_summary_label(d, value);
-    if (value->code) {
+    if (value->code)
         return value->code->code;
-    }
     if (field == FC_FACT_COVERAGE && value->labels.count > 0) {
         const char *first = value->labels.items[0].text;
         return strlen(first) == 2 && fc_country_find(fc_span_str(first)) ? first : label;
     }
-    if (field == FC_FACT_LANGUAGES) {
+    if (field == FC_FACT_LANGUAGES)
         return fc_language_ok(local_name(label)) ? local_name(label) : NULL;
-    }
     bool coded = field == FC_FACT_ACCESS || field == FC_FACT_FORMATS || field == FC_FACT_FREQUENCY;
     return coded ? local_name(label) : label;
 }
@@ -89,9 +83,8 @@ static void add_values(struct facts *facts, enum fc_document_field field,
                        struct fc_desc_values values)
 {
     struct fc_desc_list names = {0};
-    for (uint32_t i = 0; i < values.count; i++) {
+    for (uint32_t i = 0; i < values.count; i++)
         fc_desc_add_string(facts->d, &names, name_for(facts->d, field, &values.items[i]));
-    }
     struct fc_desc_strings strings = fc_desc_strings_of(facts->d, &names);
     add_strings(facts, field,
                 field == FC_FACT_ACCESS || field == FC_FACT_FREQUENCY ? first_of(strings)
@@ -100,9 +93,8 @@ static void add_values(struct facts *facts, enum fc_document_field field,
 
 static void add_flag(struct facts *facts, enum fc_document_field field, enum fc_desc_flag flag)
 {
-    if (flag != FC_DESC_UNKNOWN) {
+    if (flag != FC_DESC_UNKNOWN)
         add(facts, field, flag == FC_DESC_YES ? "true" : "false");
-    }
 }
 
 /* A date that cannot be read is shown as it is written. */
@@ -183,9 +175,8 @@ static void add_themes(struct facts *facts, const struct fc_document *document)
 void fc_summary_facts(struct fc_describer *d, struct fc_document *out, bool stored)
 {
     struct facts facts = {.d = d};
-    if (stored) {
+    if (stored)
         add_strings(&facts, FC_FIELD_STATUS, fc_summary_statuses(d));
-    }
     add_table(&facts, d->about);
     if (stored) {
         add(&facts, FC_FIELD_LICENSE, out->license);

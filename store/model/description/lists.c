@@ -49,12 +49,10 @@ void fc_desc_append(struct fc_describer *d, struct fc_desc_list *list, const voi
     if (list->count == list->room) {
         uint32_t room = list->room ? list->room * 2 : 2;
         void *items = fc_desc_take(d, room * bytes);
-        if (!items) {
+        if (!items)
             return;
-        }
-        if (list->count > 0) {
+        if (list->count > 0)
             memcpy(items, list->items, list->count * bytes);
-        }
         list->items = items;
         list->room = room;
     }
@@ -64,9 +62,8 @@ void fc_desc_append(struct fc_describer *d, struct fc_desc_list *list, const voi
 
 void fc_desc_add_string(struct fc_describer *d, struct fc_desc_list *list, const char *text)
 {
-    if (text) {
+    if (text)
         fc_desc_append(d, list, (const void *)&text, sizeof text);
-    }
 }
 
 struct comparison {
@@ -93,16 +90,13 @@ static bool *find_repeats(struct fc_describer *d, struct comparison *by, uint32_
 {
     uint32_t *order = fc_desc_take(d, count * sizeof *order);
     bool *repeats = fc_desc_take(d, count * sizeof *repeats);
-    if (!order || !repeats) {
+    if (!order || !repeats)
         return NULL;
-    }
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count; i++)
         order[i] = i;
-    }
     qsort_r(order, count, sizeof *order, compare_positions, by);
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count; i++)
         repeats[order[i]] = i > 0 && compare_at(by, order[i - 1], order[i]) == 0;
-    }
     return repeats;
 }
 
@@ -113,18 +107,15 @@ static void remove_repeats(struct fc_describer *d, struct fc_desc_list *list, si
     char *items = list->items;
     struct comparison by = {items, bytes, compare};
     const bool *repeats = list->count > SHORT_LIST ? find_repeats(d, &by, list->count) : NULL;
-    if (d->failed) {
+    if (d->failed)
         return;
-    }
     uint32_t kept = 1;
     for (uint32_t i = 1; i < list->count; i++) {
         bool repeat = repeats && repeats[i];
-        for (uint32_t k = 0; !repeats && !repeat && k < kept; k++) {
+        for (uint32_t k = 0; !repeats && !repeat && k < kept; k++)
             repeat = compare_at(&by, k, i) == 0;
-        }
-        if (!repeat && kept != i) {
+        if (!repeat && kept != i)
             memcpy(items + (kept * bytes), items + (i * bytes), bytes);
-        }
         kept += !repeat;
     }
     list->count = kept;
@@ -133,16 +124,14 @@ static void remove_repeats(struct fc_describer *d, struct fc_desc_list *list, si
 void fc_desc_unique(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
                     int (*compare)(const void *, const void *))
 {
-    if (list->count > 1) {
+    if (list->count > 1)
         remove_repeats(d, list, bytes, compare);
-    }
 }
 
 int fc_desc_compare(const char *a, const char *b)
 {
-    if (a == b) {
+    if (a == b)
         return 0;
-    }
     return a && b ? strcmp(a, b) : (a == NULL) - (b == NULL);
 }
 
@@ -162,9 +151,8 @@ int fc_desc_compare_texts(const void *a, const void *b)
 /* A value is identified by its code, else its IRI, else its first label. */
 static const char *identity_of(const struct fc_desc_value *value)
 {
-    if (value->code) {
+    if (value->code)
         return value->code->code;
-    }
     return value->iri ? value->iri : value->labels.items[0].text;
 }
 
@@ -195,17 +183,14 @@ const char *fc_desc_join(struct fc_describer *d, struct fc_desc_strings strings,
                          const char *separator)
 {
     size_t bytes = 1;
-    if (strings.count < 2) {
+    if (strings.count < 2)
         return strings.count > 0 ? strings.items[0] : NULL;
-    }
-    for (uint32_t i = 0; i < strings.count; i++) {
+    for (uint32_t i = 0; i < strings.count; i++)
         bytes += strlen(strings.items[i]) + strlen(separator);
-    }
     char *text = fc_desc_take(d, bytes);
     char *end = text;
-    for (uint32_t i = 0; text && i < strings.count; i++) {
+    for (uint32_t i = 0; text && i < strings.count; i++)
         end = stpcpy(stpcpy(end, i > 0 ? separator : ""), strings.items[i]);
-    }
     d->budget -= (int64_t)bytes / 16;
     return text;
 }

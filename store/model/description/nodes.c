@@ -38,11 +38,10 @@ static uint64_t hash_values(struct fc_describer *d, uint64_t name,
     uint64_t sum = 0;
     for (; value; value = value->next) {
         uint64_t hash = hash_text(hash_text(name, value->text), value->language);
-        if (value->kind == FC_STMT_LIST) {
+        if (value->kind == FC_STMT_LIST)
             hash += hash_values(d, name, value->items, level);
-        } else if (value->kind == FC_STMT_NODE && (level > 0 || value->node->id)) {
+        else if (value->kind == FC_STMT_NODE && (level > 0 || value->node->id))
             hash += fingerprint(d, value->node, value->node->id ? 0 : level - 1);
-        }
         sum += fc_quick_hash_fold(hash, FC_FNV_BASIS);
     }
     return sum;
@@ -56,9 +55,8 @@ static uint64_t fingerprint(struct fc_describer *d, const struct fc_stmt_node *s
     uint64_t *known = &d->nodes[source->number].fingerprints[level];
     if (*known == 0) {
         uint64_t sum = hash_text(FC_FNV_BASIS, source->id);
-        for (const struct fc_stmt_property *p = source->properties; p && !source->id; p = p->next) {
+        for (const struct fc_stmt_property *p = source->properties; p && !source->id; p = p->next)
             sum += hash_values(d, hash_text(FC_FNV_BASIS, p->name.local), p->values, level);
-        }
         *known = sum | 1;
     }
     return *known;
@@ -68,22 +66,18 @@ static int compare_objects(const void *a, const void *b, void *ctx)
 {
     const struct fc_desc_object *left = a;
     const struct fc_desc_object *right = b;
-    if (left->property != right->property) {
+    if (left->property != right->property)
         return left->property - right->property;
-    }
-    if (left->rank != right->rank || left->property <= FC_PROP_IGNORED) {
+    if (left->rank != right->rank || left->property <= FC_PROP_IGNORED)
         return left->rank - right->rank;
-    }
-    if (left->position != right->position) {
+    if (left->position != right->position)
         return left->position < right->position ? -1 : 1;
-    }
     int order = fc_desc_compare(left->language, right->language);
     order = order ? order
                   : fc_desc_compare(left->node ? left->node->source->id : left->text,
                                     right->node ? right->node->source->id : right->text);
-    if (order != 0 || !left->node || !right->node) {
+    if (order != 0 || !left->node || !right->node)
         return order ? order : (left->node != NULL) - (right->node != NULL);
-    }
     uint64_t first = fingerprint(ctx, left->node->source, FC_DESC_FINGERPRINT_LEVELS - 1);
     uint64_t second = fingerprint(ctx, right->node->source, FC_DESC_FINGERPRINT_LEVELS - 1);
     return (first > second) - (first < second);
@@ -99,9 +93,8 @@ static void sort_objects(struct fc_describer *d, struct fc_desc_objects objects)
     for (uint32_t i = 1; i < objects.count; i++) {
         struct fc_desc_object object = objects.items[i];
         uint32_t at = i;
-        for (; at > 0 && objects.items[at - 1].property > object.property; at--) {
+        for (; at > 0 && objects.items[at - 1].property > object.property; at--)
             objects.items[at] = objects.items[at - 1];
-        }
         for (; at > 0 && objects.items[at - 1].property == object.property &&
                compare_objects(&objects.items[at - 1], &object, d) > 0;
              at--) {
@@ -132,9 +125,8 @@ static bool is_language_map(const struct fc_stmt_node *node)
 /* The values that an attribute of NGSI-LD wraps: {"type": "Property", "value": ...}. */
 static const struct fc_stmt_value *wrapped_values(const struct fc_stmt_node *node)
 {
-    if (node->id || node->type_count != 1 || strcmp(node->types[0].local, "Property") != 0) {
+    if (node->id || node->type_count != 1 || strcmp(node->types[0].local, "Property") != 0)
         return NULL;
-    }
     const struct fc_stmt_value *values = fc_stmt_values_named(node, "value");
     return values ? values : fc_stmt_values_named(node, "hasValue");
 }
@@ -200,24 +192,20 @@ static void warn_misspelt(struct fc_describer *d, const char *iri, enum fc_prope
 static void map_properties(struct fc_describer *d, struct fc_desc_node *node)
 {
     struct mapping m = {.d = d};
-    for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
-        if (p->values->text && !p->values->next) {
+    for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next)
+        if (p->values->text && !p->values->next)
             m.count++;
-        } else {
+        else
             add_objects(&m, p->values, NULL, false);
-        }
-    }
     node->objects.items = m.count ? fc_desc_take(d, m.count * sizeof *node->objects.items) : NULL;
-    if (!node->objects.items) {
+    if (!node->objects.items)
         return;
-    }
     m = (struct mapping){.d = d, .node = node};
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
         m.meaning = fc_desc_cache_property(d->cache, &p->name);
         m.position = 0;
-        if (m.meaning.misspelt) {
+        if (m.meaning.misspelt)
             warn_misspelt(d, p->name.iri, m.meaning.property);
-        }
         add_objects(&m, p->values, NULL, !p->name.iri);
     }
     node->objects.count = m.count;
@@ -234,17 +222,15 @@ static void add_class(struct fc_describer *d, struct fc_desc_node *node,
 static void map_classes(struct fc_describer *d, struct fc_desc_node *node)
 {
     const struct fc_stmt_node *source = node->source;
-    for (uint32_t i = 0; i < source->type_count; i++) {
+    for (uint32_t i = 0; i < source->type_count; i++)
         add_class(d, node, &source->types[i]);
-    }
     struct fc_desc_objects types = fc_desc_all(d, node, FC_PROP_TYPE);
     for (uint32_t i = 0; i < types.count; i++) {
         const char *iri =
             types.items[i].node ? types.items[i].node->source->id : types.items[i].text;
         types.items[i].taken = true;
-        if (iri) {
+        if (iri)
             add_class(d, node, &(struct fc_stmt_name){iri, fc_iri_local(iri)});
-        }
     }
 }
 
@@ -253,9 +239,8 @@ void fc_desc_map_nodes(struct fc_describer *d)
     uint32_t count = d->statements->node_count;
     d->budget = BUDGET_BASE;
     d->nodes = fc_desc_take(d, (count + 1) * sizeof *d->nodes);
-    if (!d->nodes) {
+    if (!d->nodes)
         return;
-    }
     memset(d->nodes, 0, count * sizeof *d->nodes);
     for (uint32_t i = 0; i < count; i++) {
         struct fc_desc_node *node = &d->nodes[i];
@@ -264,16 +249,12 @@ void fc_desc_map_nodes(struct fc_describer *d)
         node->language_map = is_language_map(node->source);
         node->wrapped = wrapped_values(node->source);
     }
-    for (uint32_t i = 0; !d->failed && i < count; i++) {
-        if (d->nodes[i].source->properties) {
+    for (uint32_t i = 0; !d->failed && i < count; i++)
+        if (d->nodes[i].source->properties)
             map_properties(d, &d->nodes[i]);
-        }
-    }
-    for (uint32_t i = 0; !d->failed && i < count; i++) {
-        if (d->nodes[i].source->properties || d->nodes[i].source->type_count > 0) {
+    for (uint32_t i = 0; !d->failed && i < count; i++)
+        if (d->nodes[i].source->properties || d->nodes[i].source->type_count > 0)
             map_classes(d, &d->nodes[i]);
-        }
-    }
 }
 
 /* Moves the objects of `from` to `list`. */
@@ -296,16 +277,14 @@ void fc_desc_merge_sections(struct fc_describer *d, struct fc_desc_node *node)
     enum { SECTION_RANK = 0x4000 }; /* after all of the node's own */
     struct fc_desc_objects sections = fc_desc_all(d, node, FC_PROP_SECTION);
     struct fc_desc_list list = {0};
-    if (sections.count == 0) {
+    if (sections.count == 0)
         return;
-    }
     d->visit++;
     move_objects(d, &list, node, node, 0);
     for (uint32_t i = 0; i < sections.count; i++) {
         struct fc_desc_node *section = sections.items[i].node;
-        if (section && section->visit != d->visit) {
+        if (section && section->visit != d->visit)
             move_objects(d, &list, node, section, SECTION_RANK);
-        }
     }
     node->objects = (struct fc_desc_objects){list.items, list.count};
     sort_objects(d, node->objects);
@@ -319,9 +298,8 @@ struct fc_desc_objects fc_desc_find(struct fc_describer *d, const struct fc_desc
     struct fc_desc_object *items = node->objects.items;
     size_t first = fc_lower_bound(i, node->objects.count, items[i].property < property);
     size_t end = first;
-    while (end < node->objects.count && items[end].property == property && d->budget > 0) {
+    while (end < node->objects.count && items[end].property == property && d->budget > 0)
         d->budget -= cost_of(&items[end++]);
-    }
     return (struct fc_desc_objects){items + first, (uint32_t)(end - first)};
 }
 
@@ -329,23 +307,19 @@ struct fc_desc_objects fc_desc_best(struct fc_describer *d, const struct fc_desc
                                     enum fc_property property)
 {
     struct fc_desc_objects all = fc_desc_all(d, node, property);
-    while (all.count > 0 && !all.items[0].node && all.items[0].len == 0) {
+    while (all.count > 0 && !all.items[0].node && all.items[0].len == 0)
         all = (struct fc_desc_objects){all.items + 1, all.count - 1};
-    }
-    while (all.count > 1 && all.items[all.count - 1].rank != all.items[0].rank) {
+    while (all.count > 1 && all.items[all.count - 1].rank != all.items[0].rank)
         all.count--;
-    }
     return all;
 }
 
 struct fc_desc_node *fc_desc_node_of(struct fc_describer *d, struct fc_desc_object *object)
 {
-    if (object->node) {
+    if (object->node)
         return object->node->source->properties ? object->node : NULL;
-    }
-    if (object->len == 0 || !strchr(object->text, ':')) {
+    if (object->len == 0 || !strchr(object->text, ':'))
         return NULL;
-    }
     const struct fc_stmt_node *found = fc_statements_find(d->statements, object->text);
     return found && found->properties ? &d->nodes[found->number] : NULL;
 }
@@ -354,13 +328,11 @@ struct fc_desc_node *fc_desc_node_of(struct fc_describer *d, struct fc_desc_obje
 static bool search_from(struct fc_describer *d, struct fc_desc_node *node,
                         const struct fc_desc_search *search, unsigned hops)
 {
-    if (!node || node->visit == d->visit) {
+    if (!node || node->visit == d->visit)
         return false;
-    }
     node->visit = d->visit;
-    if (search->read(d, node, search->ctx)) {
+    if (search->read(d, node, search->ctx))
         return true;
-    }
     bool found = false;
     for (const enum fc_property *via = search->via; hops > 0 && *via; via++) {
         struct fc_desc_objects objects = fc_desc_all(d, node, *via);
@@ -381,13 +353,11 @@ bool fc_desc_search(struct fc_describer *d, struct fc_desc_node *node,
 
 void fc_desc_search_resources(struct fc_describer *d, const struct fc_desc_search *search)
 {
-    if (fc_desc_search(d, d->main, search)) {
+    if (fc_desc_search(d, d->main, search))
         return;
-    }
     for (uint32_t i = 0; i < d->statements->subject_count; i++) {
         struct fc_desc_node *node = &d->nodes[d->statements->subjects[i].node->number];
-        if (node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT) {
+        if (node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT)
             search_from(d, node, search, 1);
-        }
     }
 }

@@ -14,9 +14,8 @@ static bool is_code(const char *text)
     size_t letters = 0;
     for (; text[len]; len++) {
         uint8_t c = (uint8_t)text[len];
-        if (c >= 0x80 || (c == ' ' && letters > 0)) {
+        if (c >= 0x80 || (c == ' ' && letters > 0))
             return false;
-        }
         digits += fc_ascii_digit(c);
         letters += fc_ascii_letter(c) && !(digits > 0 && (c == 'T' || c == 'Z'));
     }
@@ -36,9 +35,8 @@ static bool is_prose(const char *text)
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static void hide(struct fc_desc_node *node, unsigned levels)
 {
-    if (!node || node->subject || node->hidden) {
+    if (!node || node->subject || node->hidden)
         return;
-    }
     node->hidden = true;
     for (uint32_t i = 0; levels > 0 && i < node->objects.count; i++) {
         struct fc_desc_node *inner = node->objects.items[i].node;
@@ -54,9 +52,8 @@ static bool is_searched(enum fc_property property)
 
 static void add_prose(struct fc_describer *d, struct fc_desc_list *texts, const char *text)
 {
-    if (text && is_prose(text)) {
+    if (text && is_prose(text))
         fc_desc_append(d, texts, &(struct fc_desc_text){text, NULL}, sizeof(struct fc_desc_text));
-    }
 }
 
 /* Free text in fields that are meant for codes and numbers, which the index does not read as text.
@@ -87,9 +84,8 @@ void fc_describe_other_texts(struct fc_describer *d)
     for (uint32_t i = 0; i < d->statements->node_count; i++) {
         for (const enum fc_property *p = FC_PROPS(FC_PROP_IGNORED, FC_PROP_STATUS); *p; p++) {
             struct fc_desc_objects ignored = fc_desc_all(d, &d->nodes[i], *p);
-            for (uint32_t k = 0; k < ignored.count; k++) {
+            for (uint32_t k = 0; k < ignored.count; k++)
                 hide(ignored.items[k].node, HIDDEN_LEVELS);
-            }
         }
     }
     for (uint32_t i = 0; i < d->statements->node_count; i++) {
@@ -103,8 +99,7 @@ void fc_describe_other_texts(struct fc_describer *d)
         }
     }
     add_free_texts(d, &texts);
-    if (texts.count > 1) {
+    if (texts.count > 1)
         qsort(texts.items, texts.count, sizeof(struct fc_desc_text), fc_desc_compare_texts);
-    }
     d->about->other_texts = fc_desc_texts_of(d, &texts);
 }

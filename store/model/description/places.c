@@ -24,9 +24,8 @@ static double larger(double a, double b)
 static bool extend(struct extent *extent, const char *text)
 {
     struct fc_bbox box;
-    if (!text || !fc_bbox_parse(fc_span_str(text), &box)) {
+    if (!text || !fc_bbox_parse(fc_span_str(text), &box))
         return false;
-    }
     if (extent->known) {
         const struct fc_bbox *old = &extent->box;
         bool one_crosses = (box.west > box.east) != (old->west > old->east);
@@ -49,15 +48,13 @@ static bool extend_by_point(struct fc_describer *d, struct extent *extent, const
 static bool extend_by_corners(struct fc_describer *d, struct extent *extent, const char *text)
 {
     const char *parts[4];
-    if (!text || text[strspn(text, "-.0123456789, ")] != '\0') {
+    if (!text || text[strspn(text, "-.0123456789, ")] != '\0')
         return false;
-    }
     for (size_t i = 0; i < 4; i++) {
         size_t len = strcspn(text, ",");
         parts[i] = fc_desc_copy(d, text, len);
-        if (!parts[i] || (text[len] == '\0') != (i == 3)) {
+        if (!parts[i] || (text[len] == '\0') != (i == 3))
             return false;
-        }
         text += len + 1;
     }
     return extend(extent, fc_desc_printf(d, "%s %s %s %s", parts[1], parts[0], parts[3], parts[2]));
@@ -106,21 +103,18 @@ static void add_country(struct fc_describer *d, struct fc_desc_value *place)
         return;
     }
     const char *code = known.is_country ? known.country : NULL;
-    if (!code && place->iri) {
+    if (!code && place->iri)
         code = fc_country_find(fc_span_str(place->iri));
-    }
     /* With an IRI of another kind, Luxembourg may be the city. */
     bool by_label =
         !place->iri || strstr(place->iri, "geonames.org") || strstr(place->iri, "ountr");
-    if (!code && by_label && place->labels.count > 0) {
+    if (!code && by_label && place->labels.count > 0)
         code = fc_country_find(fc_span_str(place->labels.items[0].text));
-    }
     struct fc_desc_list labels = {0};
     if (code) {
         fc_desc_append(d, &labels, &(struct fc_desc_text){code, NULL}, sizeof(struct fc_desc_text));
-        for (uint32_t i = 0; i < place->labels.count; i++) {
+        for (uint32_t i = 0; i < place->labels.count; i++)
             fc_desc_append(d, &labels, &place->labels.items[i], sizeof(struct fc_desc_text));
-        }
         d->budget -= place->labels.count;
         place->labels = fc_desc_texts_of(d, &labels);
     }
@@ -141,22 +135,18 @@ static void describe_coverage(struct fc_describer *d)
             continue;
         }
         bool drawn = node && extend_by_node(d, &extent, node, 2);
-        if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &place)) {
+        if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &place))
             continue;
-        }
         add_country(d, &place);
         /* The IRI that a portal gives to a mere geometry names no place. */
-        if (place.labels.count > 0 || !drawn) {
+        if (place.labels.count > 0 || !drawn)
             fc_desc_append(d, &places, &place, sizeof place);
-        }
     }
-    if (!extent.known) {
+    if (!extent.known)
         extend_by_node(d, &extent, d->main, 2);
-    }
     struct fc_bbox *box = extent.known ? fc_desc_take(d, sizeof *box) : NULL;
-    if (box) {
+    if (box)
         *box = extent.box;
-    }
     d->about->bbox = box;
     d->about->places = fc_desc_values_of(d, &places);
 }
@@ -170,9 +160,8 @@ static const char *location_of(struct fc_describer *d, struct fc_desc_object *ob
         text = fc_desc_first(d, node, *p);
     }
     const char *code = text ? fc_country_find(fc_span_str(text)) : NULL;
-    if (code || (!node && object->node)) {
+    if (code || (!node && object->node))
         return code; /* a reference that names no country says nothing */
-    }
     return text;
 }
 
@@ -183,9 +172,8 @@ static bool add_locations(struct fc_describer *d, struct fc_desc_node *node, voi
     for (const enum fc_property *p = FC_PROPS(FC_PROP_HOSTING, FC_PROP_LOCATION, FC_PROP_COUNTRY);
          *p && list->count == before; p++) {
         struct fc_desc_objects objects = fc_desc_all(d, node, *p);
-        for (uint32_t i = 0; i < objects.count; i++) {
+        for (uint32_t i = 0; i < objects.count; i++)
             fc_desc_add_string(d, list, location_of(d, &objects.items[i]));
-        }
     }
     return list->count > before;
 }

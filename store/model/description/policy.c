@@ -10,11 +10,10 @@ enum { NESTED_LEVELS = 4 }; /* of duties within duties, and of logical constrain
 static const char *blank_name(const struct fc_desc_object *object)
 {
     const char *label = NULL;
-    if (object->node && !object->node->source->properties) {
+    if (object->node && !object->node->source->properties)
         label = object->node->source->label;
-    } else if (object->text && strncmp(object->text, "_:", 2) == 0) {
+    else if (object->text && strncmp(object->text, "_:", 2) == 0)
         label = object->text + 2;
-    }
     return label && label[0] && !strpbrk(label, "0123456789") ? label : NULL;
 }
 
@@ -23,9 +22,8 @@ static const char *name_of(struct fc_describer *d, struct fc_desc_object *object
 {
     const char *text = blank_name(object);
     text = text ? text : fc_desc_scalar(d, object);
-    if (!text || !fc_iri_ok(text)) {
+    if (!text || !fc_iri_ok(text))
         return text;
-    }
     text = fc_iri_local(text);
     const char *colon = strrchr(text, ':');
     return colon ? colon + 1 : text;
@@ -42,9 +40,8 @@ static const char *right_operand(struct fc_describer *d, const struct fc_desc_no
 {
     struct fc_desc_objects objects = fc_desc_all(d, constraint, FC_PROP_RIGHT_OPERAND);
     struct fc_desc_list names = {0};
-    for (uint32_t i = 0; i < objects.count; i++) {
+    for (uint32_t i = 0; i < objects.count; i++)
         fc_desc_add_string(d, &names, name_of(d, &objects.items[i]));
-    }
     return fc_desc_join(d, fc_desc_strings_of(d, &names), ",");
 }
 
@@ -84,9 +81,8 @@ static void add_rules(struct fc_describer *d, struct fc_desc_list *texts, const 
         for (uint32_t k = 0; k < actions.count && d->budget > 0; k++) {
             struct rule rule = {kind, name_of(d, &actions.items[k]), texts};
             uint32_t before = texts->count;
-            if (!rule.action) {
+            if (!rule.action)
                 continue;
-            }
             add_constraints(d, &rule, node, NESTED_LEVELS);
             add_constraints(d, &rule, actions.items[k].node, NESTED_LEVELS);
             if (texts->count == before) {
@@ -95,25 +91,22 @@ static void add_rules(struct fc_describer *d, struct fc_desc_list *texts, const 
                                    fc_desc_join(d, (struct fc_desc_strings){words, 2}, " "));
             }
         }
-        if (levels > 0) {
+        if (levels > 0)
             add_rules(d, texts, "obligation", fc_desc_all(d, node, FC_PROP_OBLIGATION), levels - 1);
-        }
     }
 }
 
 static struct fc_desc_strings rules_of(struct fc_describer *d, struct fc_desc_node *policy)
 {
     struct fc_desc_list texts = {0};
-    if (policy->conditions) {
+    if (policy->conditions)
         return *policy->conditions;
-    }
     add_rules(d, &texts, "permission", fc_desc_all(d, policy, FC_PROP_PERMISSION), NESTED_LEVELS);
     add_rules(d, &texts, "prohibition", fc_desc_all(d, policy, FC_PROP_PROHIBITION), NESTED_LEVELS);
     add_rules(d, &texts, "obligation", fc_desc_all(d, policy, FC_PROP_OBLIGATION), NESTED_LEVELS);
     struct fc_desc_strings *rules = fc_desc_take(d, sizeof *rules);
-    if (!rules) {
+    if (!rules)
         return (struct fc_desc_strings){0};
-    }
     *rules = fc_desc_strings_of(d, &texts);
     policy->conditions = rules;
     return *rules;
@@ -125,9 +118,8 @@ static struct fc_desc_strings rules_in_text(struct fc_describer *d, const char *
     struct fc_statements statements;
     struct fc_describer inner = {.arena = d->arena, .statements = &statements};
     struct fc_desc_list texts = {0};
-    if (!text || (text[0] != '{' && text[0] != '[')) {
+    if (!text || (text[0] != '{' && text[0] != '['))
         return (struct fc_desc_strings){0};
-    }
     d->budget -= (int64_t)strlen(text) / 4;
     enum fc_err err = fc_statements_read(fc_span_str(text), &(struct fc_statements_options){0},
                                          d->arena, &statements, NULL);
@@ -139,9 +131,8 @@ static struct fc_desc_strings rules_in_text(struct fc_describer *d, const char *
     for (uint32_t i = 0; err == FC_OK && !inner.failed && i < statements.subject_count; i++) {
         struct fc_desc_strings rules =
             rules_of(&inner, &inner.nodes[statements.subjects[i].node->number]);
-        for (uint32_t k = 0; k < rules.count && inner.budget-- > 0; k++) {
+        for (uint32_t k = 0; k < rules.count && inner.budget-- > 0; k++)
             fc_desc_add_string(d, &texts, rules.items[k]);
-        }
     }
     d->budget -= budget - inner.budget;
     d->failed = d->failed || inner.failed || err == FC_E_NOMEM;
@@ -156,9 +147,8 @@ struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, const struct f
         struct fc_desc_node *policy = fc_desc_node_of(d, &policies.items[i]);
         struct fc_desc_strings rules =
             policy ? rules_of(d, policy) : rules_in_text(d, policies.items[i].text);
-        if (policies.count == 1) {
+        if (policies.count == 1)
             return rules;
-        }
         for (uint32_t k = 0; k < rules.count; k++) {
             fc_desc_add_string(d, &texts, rules.items[k]);
             d->budget -= 1 + ((int64_t)strlen(rules.items[k]) / 32);
@@ -176,9 +166,8 @@ static const char *offer_id(struct fc_describer *d)
         id = id ? id : fc_desc_iri(d, policy);
         /* Connectors also make ids of three Base64 words, which are not IRIs. */
         id = id ? id : fc_desc_scalar(d, policy);
-        if (id && strchr(id, ':') && !strpbrk(id, " \n{")) {
+        if (id && strchr(id, ':') && !strpbrk(id, " \n{"))
             return id;
-        }
         policy->taken = false;
     }
     return NULL;
@@ -200,9 +189,8 @@ static struct fc_desc_strings terms_of(struct fc_describer *d, const struct fc_d
         const char *text = ((const char **)stated.items)[i];
         fc_desc_add_string(d, &terms, is_hash(text) ? NULL : text);
     }
-    for (uint32_t i = 0; stated.count == 0 && i < objects.count; i++) {
+    for (uint32_t i = 0; stated.count == 0 && i < objects.count; i++)
         fc_desc_add_string(d, &terms, fc_desc_first(d, objects.items[i].node, FC_PROP_DESCRIPTION));
-    }
     return fc_desc_strings_of(d, &terms);
 }
 

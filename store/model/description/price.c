@@ -59,9 +59,8 @@ static bool find_payment(struct fc_describer *d, struct fc_desc_node *node, void
 {
     struct fc_desc_price *price = ctx;
     const char *left = fc_desc_first(d, node, FC_PROP_LEFT_OPERAND);
-    if (!left || strcmp(fc_iri_local(left), "payAmount") != 0) {
+    if (!left || strcmp(fc_iri_local(left), "payAmount") != 0)
         return false;
-    }
     price->amount = fc_desc_first(d, node, FC_PROP_RIGHT_OPERAND);
     fill(&price->currency, fc_desc_first(d, node, FC_PROP_UNIT));
     return price->amount != NULL;
@@ -92,9 +91,8 @@ static const char *details_of(struct fc_describer *d)
     fc_desc_add_addresses(d, &addresses, d->main, FC_PROPS(FC_PROP_PRICING), false);
     if (addresses.count > 0 && objects.count > 0) {
         const char *address = *(const char **)addresses.items;
-        if (fc_iri_ok(address) || !fc_desc_has(objects.items[0].node, FC_PROP_URL)) {
+        if (fc_iri_ok(address) || !fc_desc_has(objects.items[0].node, FC_PROP_URL))
             return address;
-        }
     }
     return objects.count > 0 ? fc_desc_first(d, objects.items[0].node, FC_PROP_DESCRIPTION) : NULL;
 }

@@ -27,9 +27,8 @@ static bool add_entry(struct fc_describer *d, struct fc_desc_list *texts,
     for (const enum fc_property *p = FC_PROPS(FC_PROP_STATUS_PURPOSE, FC_PROP_STATUS_LIST,
                                               FC_PROP_STATUS_INDEX, FC_PROP_STATUS_SIZE);
          *p; p++) {
-        if (fc_desc_all(d, entry, *p).count > 1) {
+        if (fc_desc_all(d, entry, *p).count > 1)
             return false;
-        }
     }
     const char *purpose = fc_desc_first(d, entry, FC_PROP_STATUS_PURPOSE);
     const char *list = fc_desc_first(d, entry, FC_PROP_STATUS_LIST);
@@ -49,9 +48,8 @@ struct fc_desc_strings fc_summary_statuses(struct fc_describer *d)
     bool complete = true;
     for (uint32_t i = 0; i < d->statements->credential_count; i++) {
         const struct fc_desc_node *credential = &d->nodes[d->statements->credentials[i]->number];
-        if (!fc_desc_has(credential, FC_PROP_STATUS)) {
+        if (!fc_desc_has(credential, FC_PROP_STATUS))
             continue;
-        }
         struct fc_desc_objects entries = fc_desc_all(d, credential, FC_PROP_STATUS);
         const char *issuer = fc_desc_first(d, credential, FC_PROP_ISSUER);
         for (uint32_t k = 0; k < entries.count; k++) {

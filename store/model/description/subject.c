@@ -41,9 +41,8 @@ static unsigned rank_of(const struct fc_describer *d, const struct fc_desc_node 
                         const struct fc_desc_node *credential, enum fc_class class)
 {
     unsigned rank = classes[class].rank;
-    if (!credential && has_key(d, node) && class == FC_CLASS_UNKNOWN) {
+    if (!credential && has_key(d, node) && class == FC_CLASS_UNKNOWN)
         rank = classes[FC_CLASS_PARTICIPANT].rank;
-    }
     return (2 * rank) + !(has_key(d, node) || has_key(d, credential));
 }
 
@@ -52,9 +51,8 @@ void fc_describe_subject(struct fc_describer *d)
     const struct fc_statements *statements = d->statements;
     unsigned best = UINT32_MAX;
     d->class = FC_CLASS_UNKNOWN;
-    for (uint32_t i = 0; i < statements->subject_count; i++) {
+    for (uint32_t i = 0; i < statements->subject_count; i++)
         d->nodes[statements->subjects[i].node->number].subject = true;
-    }
     for (uint32_t i = 0; i < statements->subject_count; i++) {
         const struct fc_stmt_subject *subject = &statements->subjects[i];
         struct fc_desc_node *node = &d->nodes[subject->node->number];
@@ -87,10 +85,8 @@ void fc_describe_subject(struct fc_describer *d)
 bool fc_document_is_offer(struct fc_span kind)
 {
     static const char *const offers[] = {"service", "data service", "dataset", "resource"};
-    for (size_t i = 0; i < sizeof offers / sizeof offers[0]; i++) {
-        if (fc_span_eq(kind, fc_span_str(offers[i]))) {
+    for (size_t i = 0; i < sizeof offers / sizeof offers[0]; i++)
+        if (fc_span_eq(kind, fc_span_str(offers[i])))
             return true;
-        }
-    }
     return false;
 }

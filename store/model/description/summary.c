@@ -6,9 +6,8 @@
 char *fc_summary_text(struct fc_describer *d, const char *text, size_t bytes_max)
 {
     size_t len = text ? strnlen(text, bytes_max + 1) : 0;
-    if (len > bytes_max) {
+    if (len > bytes_max)
         return fc_desc_copy(d, text, fc_utf8_fit(fc_span(text, len), bytes_max));
-    }
     /* NOLINTNEXTLINE(performance-no-int-to-ptr): the summary shares the description's strings */
     return (char *)(uintptr_t)text;
 }
@@ -27,9 +26,8 @@ static const char *own_text(const struct fc_describer *d, struct fc_desc_texts t
 const char *fc_summary_label(const struct fc_describer *d, const struct fc_desc_value *value)
 {
     const struct fc_desc_text *label = fc_desc_text_for(value->labels, "en", d->about->language);
-    if (label || value->iri) {
+    if (label || value->iri)
         return label ? label->text : value->iri;
-    }
     return value->code->code;
 }
 
@@ -52,15 +50,12 @@ static void fill_lists(struct fc_describer *d, struct fc_document *out)
     const struct fc_description *about = d->about;
     struct fc_desc_list themes = {0};
     struct fc_desc_list labels = {0};
-    for (uint32_t i = 0; i < about->themes.count; i++) {
+    for (uint32_t i = 0; i < about->themes.count; i++)
         add_word(d, &themes, fc_summary_label(d, &about->themes.items[i]));
-    }
-    for (uint32_t i = 0; i < about->hvd_categories.count; i++) {
+    for (uint32_t i = 0; i < about->hvd_categories.count; i++)
         add_word(d, &themes, fc_summary_label(d, &about->hvd_categories.items[i]));
-    }
-    for (uint32_t i = 0; i < about->certifications.count; i++) {
+    for (uint32_t i = 0; i < about->certifications.count; i++)
         add_word(d, &labels, fc_summary_label(d, &about->certifications.items[i]));
-    }
     out->themes = finish_words(d, &themes, &out->theme_count);
     out->labels = finish_words(d, &labels, &out->label_count);
 }
@@ -85,9 +80,8 @@ static bool find_address(struct fc_describer *d, struct fc_desc_node *node, void
     const enum fc_property *p =
         FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_API_DESCRIPTION, FC_PROP_ACCESS_URL,
                  FC_PROP_DOWNLOAD_URL, FC_PROP_LANDING_PAGE);
-    for (; *p && list->count == 0; p++) {
+    for (; *p && list->count == 0; p++)
         fc_desc_add_addresses(d, list, node, FC_PROPS(*p), false);
-    }
     return list->count > 0;
 }
 
@@ -113,12 +107,10 @@ static void fill_subjects(struct fc_describer *d, struct fc_document *out)
          i < d->statements->subject_count && out->subject_count < FC_DOCUMENT_SUBJECTS_MAX; i++) {
         const char *iri = iri_of(d, &d->nodes[d->statements->subjects[i].node->number]);
         bool known = !iri || strlen(iri) > FC_KEY_BYTES_MAX;
-        for (uint32_t k = 0; !known && k < out->subject_count; k++) {
+        for (uint32_t k = 0; !known && k < out->subject_count; k++)
             known = strcmp(out->subjects[k], iri) == 0;
-        }
-        if (!known) {
+        if (!known)
             out->subjects[out->subject_count++] = field(d, iri);
-        }
     }
 }
 
@@ -128,12 +120,10 @@ static const char *format_of(const struct fc_describer *d)
     static const bool is_dcat[] = {FC_CLASS_TABLE(IS_DCAT)};
 #undef IS_DCAT
     const struct fc_statements *statements = d->statements;
-    if (statements->did || !d->main) {
+    if (statements->did || !d->main)
         return statements->did ? "did" : "json";
-    }
-    if (d->credential) {
+    if (d->credential)
         return fc_desc_names_context(statements, "2018/credentials/v1") ? "tagus" : "loire";
-    }
     if (is_dcat[d->class] || fc_desc_names_context(statements, "ns/dcat#") ||
         fc_desc_names_context(statements, "w3id.org/dspace")) {
         return "dcat";
@@ -167,9 +157,8 @@ void fc_summary_fill_indexed(struct fc_describer *d, struct fc_document *out)
     const char *country = about->country ? about->country : about->provider.country;
     out->kind = field(d, about->kind);
     out->format = field(d, format_of(d));
-    if (!d->main) {
+    if (!d->main)
         return;
-    }
     out->subject = fc_summary_text(d, iri_of(d, d->main), FC_CONTENT_BYTES_MAX);
     out->name = field(d, own_text(d, about->titles));
     out->language = field(d, about->language);
@@ -190,16 +179,14 @@ void fc_summary_fill_rest(struct fc_describer *d, struct fc_document *out)
     out->media_type = field(d, d->statements->media_type);
     out->proof = d->statements->proof;
     fill_subjects(d, out);
-    if (!d->main) {
+    if (!d->main)
         return;
-    }
     out->description =
         fc_summary_text(d, own_text(d, about->descriptions), FC_SUMMARY_DESCRIPTION_BYTES_MAX);
     out->terms = field(d, about->terms.count > 0 ? about->terms.items[0] : NULL);
     out->endpoint = field(d, endpoint_of(d));
     out->license = field(d, license_of(d));
-    for (uint32_t i = 0; i < about->keywords.count; i++) {
+    for (uint32_t i = 0; i < about->keywords.count; i++)
         add_word(d, &keywords, about->keywords.items[i].text);
-    }
     out->keywords = finish_words(d, &keywords, &out->keyword_count);
 }

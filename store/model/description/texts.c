@@ -9,12 +9,10 @@ enum { INSIDE_LEVELS = 3 }; /* of objects that are searched for a value or an ad
 
 static struct fc_span trim(struct fc_span text)
 {
-    while (text.len > 0 && fc_ascii_space(text.data[0])) {
+    while (text.len > 0 && fc_ascii_space(text.data[0]))
         text = fc_span(text.data + 1, text.len - 1);
-    }
-    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1])) {
+    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1]))
         text.len--;
-    }
     return text;
 }
 
@@ -28,9 +26,8 @@ static const char *plain_text(struct fc_describer *d, const char *text, size_t l
     struct fc_span span = fc_span(text, len);
     if (fc_html_may_be(span) && !fc_iri_ok(text)) {
         char *copy = fc_desc_copy(d, text, len);
-        if (!copy) {
+        if (!copy)
             return "";
-        }
         bool escaped = !memchr(text, '<', len) && memmem(text, len, "&lt;/", 5); /* tags too */
         len = fc_html_read(copy, len);
         span = fc_span(copy, escaped ? fc_html_read(copy, len) : len);
@@ -44,9 +41,8 @@ static const char *plain_text(struct fc_describer *d, const char *text, size_t l
 
 const char *fc_desc_text(struct fc_describer *d, struct fc_desc_object *object)
 {
-    if (!object->text) {
+    if (!object->text)
         return NULL;
-    }
     if (!object->plain) {
         object->text = plain_text(d, object->text, object->len);
         object->language = fc_desc_language_tag(d, object->language);
@@ -61,16 +57,14 @@ const char *fc_desc_language_tag(struct fc_describer *d, const char *tag)
 {
     char out[FC_DOCUMENT_LANGUAGE_BYTES];
     size_t len = 0;
-    if (tag && tag[0] >= 'a' && tag[0] <= 'z' && tag[1] >= 'a' && tag[1] <= 'z' && !tag[2]) {
+    if (tag && tag[0] >= 'a' && tag[0] <= 'z' && tag[1] >= 'a' && tag[1] <= 'z' && !tag[2])
         return tag;
-    }
     while (tag && len < 4 && fc_ascii_letter(tag[len])) {
         out[len] = (char)(tag[len] | 0x20);
         len++;
     }
-    if (len < 2 || len > 3 || (tag[len] != '\0' && tag[len] != '-' && tag[len] != '_')) {
+    if (len < 2 || len > 3 || (tag[len] != '\0' && tag[len] != '-' && tag[len] != '_'))
         return NULL;
-    }
     const char *rest = tag + len;
     out[len] = '\0';
     const char *alpha2 = len == 3 ? fc_iso639_alpha2(out) : NULL;
@@ -88,9 +82,8 @@ const char *fc_desc_language_tag(struct fc_describer *d, const char *tag)
         }
     }
     out[len] = '\0';
-    if (strcmp(out, "und") == 0) {
+    if (strcmp(out, "und") == 0)
         return NULL;
-    }
     return strcmp(out, tag) == 0 ? tag : fc_desc_copy(d, out, len);
 }
 
@@ -104,9 +97,8 @@ const char *fc_desc_iri(struct fc_describer *d, struct fc_desc_object *object)
 {
     const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
     const char *colon = text ? strchr(text, ':') : NULL;
-    if (!colon || !fc_iri_ok(text)) {
+    if (!colon || !fc_iri_ok(text))
         return NULL;
-    }
     const char *expanded =
         colon[1] == '/' ? NULL : fc_statements_iri(d->statements, d->arena, text);
     return expanded ? expanded : text;
@@ -127,9 +119,8 @@ const char *fc_desc_first(struct fc_describer *d, const struct fc_desc_node *nod
 {
     struct fc_desc_objects objects = fc_desc_all(d, node, property);
     const char *text = NULL;
-    for (uint32_t i = 0; !text && i < objects.count; i++) {
+    for (uint32_t i = 0; !text && i < objects.count; i++)
         text = fc_desc_scalar(d, &objects.items[i]);
-    }
     return text;
 }
 
@@ -144,9 +135,8 @@ static void add_literals(struct fc_describer *d, struct fc_desc_list *texts,
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_text text = {.text = fc_desc_text(d, &objects.items[i])};
         text.language = language ? language : objects.items[i].language;
-        if (text.text) {
+        if (text.text)
             fc_desc_append(d, texts, &text, sizeof text);
-        }
     }
 }
 
@@ -168,9 +158,8 @@ struct fc_desc_texts fc_desc_names(struct fc_describer *d, const struct fc_desc_
 {
     static const enum fc_property properties[] = {FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL};
     struct fc_desc_list texts = {0};
-    for (size_t i = 0; texts.count == 0 && i < sizeof properties / sizeof properties[0]; i++) {
+    for (size_t i = 0; texts.count == 0 && i < sizeof properties / sizeof properties[0]; i++)
         fc_desc_add_texts(d, &texts, fc_desc_best(d, node, properties[i]));
-    }
     return fc_desc_texts_of(d, &texts);
 }
 
@@ -193,9 +182,8 @@ static const char *address_of(struct fc_describer *d, struct fc_desc_object *obj
                               unsigned levels)
 {
     const char *address = fc_desc_iri(d, object);
-    if (!object->node) {
+    if (!object->node)
         return address ? address : fc_desc_text(d, object);
-    }
     const enum fc_property *inside =
         FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_URL, FC_PROP_API_DESCRIPTION, FC_PROP_HOST,
                  FC_PROP_ACCESS_URL, FC_PROP_VALUE);
@@ -204,9 +192,8 @@ static const char *address_of(struct fc_describer *d, struct fc_desc_object *obj
     for (; enter && *inside; inside++) {
         struct fc_desc_objects objects = fc_desc_best(d, object->node, *inside);
         const char *found = objects.count > 0 ? address_of(d, objects.items, levels - 1) : NULL;
-        if (found) {
+        if (found)
             return found;
-        }
     }
     return address ? address : fc_desc_id(object->node);
 }
@@ -220,9 +207,8 @@ void fc_desc_add_addresses(struct fc_describer *d, struct fc_desc_list *strings,
         for (uint32_t i = 0; i < objects.count; i++) {
             const char *address = address_of(d, &objects.items[i], INSIDE_LEVELS);
             objects.items[i].taken = !web_only || fc_desc_is_web(address);
-            if (objects.items[i].taken) {
+            if (objects.items[i].taken)
                 fc_desc_add_string(d, strings, address);
-            }
         }
     }
 }
@@ -234,11 +220,9 @@ bool fc_desc_names_context(const struct fc_statements *statements, const char *p
     for (uint32_t i = 0; i < statements->context_url_count; i++) {
         const char *url = statements->context_urls[i];
         const char *last = strnlen(url, len) == len ? strchr(url + len - 1, part[len - 1]) : NULL;
-        for (; last; last = strchr(last + 1, part[len - 1])) {
-            if (*(last + 1 - len) == part[0] && memcmp(last + 1 - len, part, len) == 0) {
+        for (; last; last = strchr(last + 1, part[len - 1]))
+            if (*(last + 1 - len) == part[0] && memcmp(last + 1 - len, part, len) == 0)
                 return true;
-            }
-        }
     }
     return false;
 }
@@ -246,9 +230,8 @@ bool fc_desc_names_context(const struct fc_statements *statements, const char *p
 enum fc_desc_flag fc_desc_flag(const char *text)
 {
     struct fc_span word = fc_span_str(text ? fc_iri_local(text) : "");
-    if (fc_ascii_eq(word, "true") || fc_ascii_eq(word, "yes") || fc_ascii_eq(word, "1")) {
+    if (fc_ascii_eq(word, "true") || fc_ascii_eq(word, "yes") || fc_ascii_eq(word, "1"))
         return FC_DESC_YES;
-    }
     bool no = fc_ascii_eq(word, "false") || fc_ascii_eq(word, "no") || fc_ascii_eq(word, "0");
     return no ? FC_DESC_NO : FC_DESC_UNKNOWN;
 }

@@ -13,9 +13,8 @@ static struct fc_desc_texts one_label(struct fc_describer *d, const char *text,
                                       const char *language)
 {
     struct fc_desc_text *label = text ? fc_desc_take(d, sizeof *label) : NULL;
-    if (label) {
+    if (label)
         *label = (struct fc_desc_text){text, language};
-    }
     return (struct fc_desc_texts){label, label != NULL};
 }
 
@@ -31,17 +30,15 @@ static void read_inside(struct fc_describer *d, const struct fc_desc_node *node,
         struct fc_desc_objects objects = fc_desc_best(d, node, *inside);
         const char *text = objects.count > 0 ? fc_desc_scalar(d, objects.items) : NULL;
         out->code = out->code ? out->code : find_code(d, list, text);
-        if (text && fc_iri_ok(text)) {
+        if (text && fc_iri_ok(text))
             out->iri = out->iri ? out->iri : text;
-        } else if (text && out->labels.count == 0) {
+        else if (text && out->labels.count == 0)
             out->labels = one_label(d, text, objects.items[0].language);
-        } else if (text) {
+        else if (text)
             objects.items[0].taken = false;
-        }
     }
-    if (out->labels.count == 0 && !out->iri) {
+    if (out->labels.count == 0 && !out->iri)
         out->labels = fc_desc_descriptions(d, node);
-    }
 }
 
 /* The code of a frequency that is a duration of OWL-Time, as in Spain's NTI-RISP. */
@@ -74,19 +71,16 @@ static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_ob
 {
     struct fc_desc_value value = {.iri = fc_desc_iri(d, object)};
     value.code = find_code(d, list, value.iri);
-    if (node && node != d->main) {
+    if (node && node != d->main)
         read_inside(d, node, list, &value);
-    }
-    if (!value.code && list == FC_CODES_FREQUENCY) {
+    if (!value.code && list == FC_CODES_FREQUENCY)
         value.code = duration_code(d, node);
-    }
     if (!value.iri && value.labels.count == 0) {
         const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
         value.labels = one_label(d, text, object->language);
     }
-    for (uint32_t i = 0; !value.code && i < value.labels.count; i++) {
+    for (uint32_t i = 0; !value.code && i < value.labels.count; i++)
         value.code = find_code(d, list, value.labels.items[i].text);
-    }
     return value;
 }
 
@@ -116,9 +110,8 @@ static bool add_parts(struct fc_describer *d, struct fc_desc_list *values, const
                       int list)
 {
     uint32_t before = values->count;
-    if (!strpbrk(text, ",;")) {
+    if (!strpbrk(text, ",;"))
         return false;
-    }
     while (*(text += strspn(text, ",; "))) {
         size_t len = strcspn(text, ",;");
         struct fc_desc_value value = {
@@ -150,9 +143,8 @@ void fc_desc_add_values(struct fc_describer *d, struct fc_desc_list *values,
 struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct fc_desc_node *node,
                                           enum fc_property property, int list)
 {
-    if (!fc_desc_has(node, property)) {
+    if (!fc_desc_has(node, property))
         return (struct fc_desc_values){0};
-    }
     struct fc_desc_list values = {0};
     fc_desc_add_values(d, &values, fc_desc_all(d, node, property), list);
     return fc_desc_values_of(d, &values);
@@ -163,9 +155,8 @@ void fc_desc_add_coded(struct fc_describer *d, struct fc_desc_list *values,
 {
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_value value;
-        if (fc_desc_value(d, &objects.items[i], list, &value) && value.code) {
+        if (fc_desc_value(d, &objects.items[i], list, &value) && value.code)
             fc_desc_append(d, values, &value, sizeof value);
-        }
     }
 }
 
@@ -173,9 +164,8 @@ static bool has_code(const struct fc_desc_list *values)
 {
     const struct fc_desc_value *items = values->items;
     uint32_t from = 0;
-    while (from < values->count && !items[from].code) {
+    while (from < values->count && !items[from].code)
         from++;
-    }
     return from < values->count;
 }
 
@@ -186,13 +176,11 @@ static void add_preferred(struct fc_describer *d, struct fc_desc_list *values,
 {
     for (uint32_t i = 0, end = 0; i < objects.count && !has_code(values); i = end) {
         struct fc_desc_list more = {0};
-        while (end < objects.count && objects.items[end].rank == objects.items[i].rank) {
+        while (end < objects.count && objects.items[end].rank == objects.items[i].rank)
             end++;
-        }
         fc_desc_add_values(d, &more, (struct fc_desc_objects){objects.items + i, end - i}, list);
-        if (values->count == 0 || has_code(&more)) {
+        if (values->count == 0 || has_code(&more))
             *values = more;
-        }
     }
 }
 
@@ -201,9 +189,8 @@ struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_d
     struct fc_desc_list values = {0};
     add_preferred(d, &values, fc_desc_all(d, node, FC_PROP_LICENSE), FC_CODES_LICENSE);
     /* Dublin Core's elements have no licence property, and many portals follow them. */
-    if (values.count == 0) {
+    if (values.count == 0)
         fc_desc_add_coded(d, &values, fc_desc_all(d, node, FC_PROP_RIGHTS), FC_CODES_LICENSE);
-    }
     return fc_desc_values_of(d, &values);
 }
 
@@ -216,11 +203,9 @@ struct fc_desc_values fc_desc_formats(struct fc_describer *d, const struct fc_de
         struct fc_desc_list types = {0};
         add_preferred(d, &types, fc_desc_all(d, node, FC_PROP_MEDIA_TYPE), FC_CODES_FORMAT);
         const struct fc_desc_value *items = types.items;
-        for (uint32_t i = 0, named = values.count; i < types.count; i++) {
-            if (named == 0 || items[i].code) {
+        for (uint32_t i = 0, named = values.count; i < types.count; i++)
+            if (named == 0 || items[i].code)
                 fc_desc_append(d, &values, &items[i], sizeof *items);
-            }
-        }
     }
     return fc_desc_values_of(d, &values);
 }

@@ -30,9 +30,8 @@ struct opener {
 __attribute__((format(printf, 3, 4))) static void fail(struct opener *o, enum fc_err err,
                                                        const char *format, ...)
 {
-    if (o->err != FC_OK) {
+    if (o->err != FC_OK)
         return;
-    }
     va_list args;
     va_start(args, format);
     (void)vsnprintf(o->fault->text, sizeof o->fault->text, format, args);
@@ -65,9 +64,8 @@ static const struct fc_json_view *load(struct opener *o, struct fc_span text, co
         o->fault->line = fault.line;
         o->fault->column = fault.column;
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fail(o, err, "%s%s%s", where ? where : "", where ? ": " : "", fault.text);
-    }
     return root;
 }
 
@@ -77,11 +75,10 @@ static const struct fc_json_view *load_encoded(struct opener *o, struct fc_span 
     struct fc_buf bytes = {0};
     const struct fc_json_view *root = NULL;
     enum fc_err err = fc_base64url_decode(part, &bytes);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fail(o, err == FC_E_NOMEM ? err : FC_E_JSON, "%s: not base64url", where);
-    } else {
+    else
         root = load(o, fc_buf_span(&bytes), where);
-    }
     fc_buf_finish(&bytes);
     if (root && !fc_json_view_is_object(root)) {
         fail(o, FC_E_JSON, "%s: not an object", where);
@@ -93,18 +90,16 @@ static const struct fc_json_view *load_encoded(struct opener *o, struct fc_span 
 static void add_claim(struct opener *o, const struct fc_json_view *statement, const char *name,
                       const struct fc_json_view *value)
 {
-    if (fc_member_add(o->arena, statement, name, value) != FC_OK) {
+    if (fc_member_add(o->arena, statement, name, value) != FC_OK)
         fail(o, FC_E_NOMEM, "out of memory");
-    }
 }
 
 static void add_time(struct opener *o, const struct fc_json_view *statement, const char *name,
                      const struct fc_json_view *seconds)
 {
     enum { DIGITS = 19 };
-    if (!seconds || seconds->kind != FC_JSON_INT || seconds->text.len > DIGITS) {
+    if (!seconds || seconds->kind != FC_JSON_INT || seconds->text.len > DIGITS)
         return;
-    }
     char *text = fc_arena_take(o->arena, FC_DATE_TEXT_BYTES);
     if (!text) {
         fail(o, FC_E_NOMEM, "out of memory");
@@ -119,17 +114,14 @@ static void add_time(struct opener *o, const struct fc_json_view *statement, con
 static void merge_claims(struct opener *o, const struct fc_json_view *statement,
                          const struct fc_json_view *header, const struct fc_json_view *payload)
 {
-    if (!fc_member_id(statement)) {
+    if (!fc_member_id(statement))
         add_claim(o, statement, "id", fc_json_view_get(payload, "jti"));
-    }
     add_claim(o, statement, "issuer", fc_json_view_get(payload, "iss"));
     add_claim(o, statement, "issuer", fc_json_view_get(header, "iss"));
-    if (!fc_member_named(statement, "issuanceDate")) {
+    if (!fc_member_named(statement, "issuanceDate"))
         add_time(o, statement, "validFrom", fc_json_view_get(payload, "nbf"));
-    }
-    if (!fc_member_named(statement, "expirationDate")) {
+    if (!fc_member_named(statement, "expirationDate"))
         add_time(o, statement, "validUntil", fc_json_view_get(payload, "exp"));
-    }
 }
 
 static void disclose(struct opener *o, const struct fc_json_view *payload, struct fc_span text)
@@ -161,22 +153,17 @@ static void take_token(struct opener *o, struct fc_span token, unsigned wraps)
     const struct fc_json_view *header = load_encoded(o, jwt.header, "header of a JWT");
     const struct fc_json_view *payload =
         header ? load_encoded(o, jwt.payload, "payload of a JWT") : NULL;
-    if (payload && jwt.disclosures.data) {
+    if (payload && jwt.disclosures.data)
         disclose(o, payload, jwt.disclosures);
-    }
-    if (!payload || o->err != FC_OK) {
+    if (!payload || o->err != FC_OK)
         return;
-    }
     const struct fc_json_view *statement = fc_json_view_get(payload, "vc");
-    if (!fc_json_view_is_object(statement)) {
+    if (!fc_json_view_is_object(statement))
         statement = fc_json_view_get(payload, "vp");
-    }
-    if (!fc_json_view_is_object(statement)) {
+    if (!fc_json_view_is_object(statement))
         statement = payload;
-    }
-    if (!o->envelope->root) {
+    if (!o->envelope->root)
         o->envelope->root = payload;
-    }
     merge_claims(o, statement, header, payload);
     add(o, &o->envelope->texts, statement, NULL);
     take_statement(o, statement, wraps);
@@ -214,18 +201,16 @@ static void take_statement(struct opener *o, const struct fc_json_view *value, u
             take_token(o, value->text, wraps + 1);
         }
     } else if (list) {
-        if (!o->envelope->presentation) {
+        if (!o->envelope->presentation)
             o->envelope->presentation = value;
-        }
         for (const struct fc_json_view *v = fc_json_view_first(list); v && o->err == FC_OK;
              v = fc_json_view_after(list, v)) {
             take_statement(o, v, wraps + 1);
         }
     } else {
         list = fc_member_named(value, "credentialSubject");
-        if (list) {
+        if (list)
             take_credential(o, value, list);
-        }
     }
 }
 
@@ -233,18 +218,16 @@ static void take_statement(struct opener *o, const struct fc_json_view *value, u
 static void take_node(struct opener *o, const struct fc_json_view *node, unsigned depth)
 {
     static const char *const listed[] = {"dataset", "service", "catalog"};
-    if (!fc_json_view_is_object(node) || depth > CATALOGUE_LEVELS || o->err != FC_OK) {
+    if (!fc_json_view_is_object(node) || depth > CATALOGUE_LEVELS || o->err != FC_OK)
         return;
-    }
     add(o, &o->envelope->subjects, node, NULL);
     for (size_t i = 0; i < sizeof listed / sizeof listed[0]; i++) {
         const struct fc_json_view *list = fc_member_named(node, listed[i]);
         for (const struct fc_json_view *v = fc_json_view_first(list); v;
              v = fc_json_view_after(list, v)) {
             const struct fc_key_rank *rank = fc_key_rank_of(v);
-            if (rank && rank->dcat) {
+            if (rank && rank->dcat)
                 take_node(o, v, depth + 1);
-            }
         }
     }
 }
@@ -259,11 +242,10 @@ static void take_list(struct opener *o, const struct fc_json_view *list)
 {
     for (const struct fc_json_view *v = fc_json_view_first(list); v && o->err == FC_OK;
          v = fc_json_view_after(list, v)) {
-        if (is_statement(v)) {
+        if (is_statement(v))
             take_statement(o, v, 0);
-        } else {
+        else
             take_node(o, v, 0);
-        }
     }
 }
 
@@ -295,9 +277,8 @@ static void take_root(struct opener *o, const struct fc_json_view *root)
 static bool is_blank(struct fc_span text)
 {
     size_t i = 0;
-    while (i < text.len && memchr(" \t\r\n", text.data[i], 4)) {
+    while (i < text.len && memchr(" \t\r\n", text.data[i], 4))
         i++;
-    }
     return i == text.len;
 }
 
@@ -317,9 +298,8 @@ enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_are
         take_token(&o, document, 0);
     } else {
         envelope->root = load(&o, document, NULL);
-        if (envelope->root) {
+        if (envelope->root)
             take_root(&o, envelope->root);
-        }
     }
     return o.err;
 }

@@ -29,15 +29,13 @@ static bool is_new(struct fc_stmt_builder *b, struct fc_stmt_table *seen,
         const char *datatype = value->datatype ? value->datatype : "";
         key.len = strlen(value->text) + strlen(language) + strlen(datatype) + 3;
         char *joined = fc_stmt_take(b, key.len);
-        if (joined) {
+        if (joined)
             (void)stpcpy(stpcpy(stpcpy(joined, value->text) + 1, language) + 1, datatype);
-        }
         key.data = (const uint8_t *)joined;
     }
     struct fc_stmt_slot *slot = key.data ? fc_stmt_put(b, seen, value->kind, key) : NULL;
-    if (!slot) {
+    if (!slot)
         return true;
-    }
     const bool fresh = !slot->value;
     slot->value = b;
     return fresh;
@@ -50,9 +48,8 @@ static void merge(struct fc_stmt_builder *b, const struct fc_stmt_value *first)
     for (size_t count = 1; last->next;) {
         const struct fc_stmt_value *value = last->next;
         const struct fc_stmt_value *other = first;
-        for (size_t i = 0; i < count && i < FEW && other; i++) {
+        for (size_t i = 0; i < count && i < FEW && other; i++)
             other = are_equal(other, value) ? NULL : other->next;
-        }
         if (other && (count < FEW || is_new(b, &seen, value))) {
             last = (struct fc_stmt_value *)(uintptr_t)value;
             count++;
@@ -66,10 +63,8 @@ void fc_stmt_merge_values(struct fc_stmt_builder *b)
 {
     for (uint32_t i = 0; i < b->nodes.count; i++) {
         const struct fc_stmt_node *node = b->nodes.items[i];
-        for (const struct fc_stmt_property *p = node->properties; p; p = p->next) {
-            if (p->values->next) {
+        for (const struct fc_stmt_property *p = node->properties; p; p = p->next)
+            if (p->values->next)
                 merge(b, p->values);
-            }
-        }
     }
 }

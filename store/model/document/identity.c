@@ -30,9 +30,8 @@ static const struct fc_envelope_part *main_subject(const struct fc_envelope *env
         }
         /* A credential about compliance is none about the service, though it names one; and
          * before 2022-10 the type was on the credential alone. */
-        if (!rank || (stated && stated->rank == FC_KEY_RANK_COMPLIANCE)) {
+        if (!rank || (stated && stated->rank == FC_KEY_RANK_COMPLIANCE))
             rank = stated;
-        }
         if ((rank ? rank->rank : (unsigned)FC_KEY_RANK_OTHER) < lowest) {
             lowest = rank ? rank->rank : FC_KEY_RANK_OTHER;
             best = s;
@@ -61,9 +60,8 @@ static const char *prefix_in(const struct fc_json_view *object, struct fc_span p
         for (const struct fc_json_view *m = context->kind == FC_JSON_OBJECT ? context->first : NULL;
              m; m = m->next) {
             const char *iri = fc_json_view_text(m);
-            if (iri && fc_span_eq(m->name, prefix) && fc_iri_ok(iri)) {
+            if (iri && fc_span_eq(m->name, prefix) && fc_iri_ok(iri))
                 return iri;
-            }
         }
     }
     return NULL;
@@ -75,20 +73,16 @@ static const char *iri_of(struct chooser *c, const struct fc_envelope_part *subj
 {
     const char *id = fc_json_view_is_object(json) ? fc_member_id(json) : fc_json_view_text(json);
     const char *colon = id ? strchr(id, ':') : NULL;
-    if (!colon || fc_jwt_in_data_url(id).len > 0 || !fc_iri_ok(id)) {
+    if (!colon || fc_jwt_in_data_url(id).len > 0 || !fc_iri_ok(id))
         return NULL;
-    }
-    if (strncmp(colon, "://", 3) == 0) {
+    if (strncmp(colon, "://", 3) == 0)
         return id;
-    }
     const struct fc_span prefix = fc_span(id, (size_t)(colon - id));
     const char *base = subject ? prefix_in(subject->json, prefix) : NULL;
-    if (!base && subject) {
+    if (!base && subject)
         base = prefix_in(subject->credential, prefix);
-    }
-    if (!base) {
+    if (!base)
         base = prefix_in(c->envelope->root, prefix);
-    }
     return base ? join(c, base, colon + 1) : id;
 }
 
@@ -98,23 +92,18 @@ static const char *choose_key(struct chooser *c, const struct fc_envelope_part *
     const struct fc_envelope *envelope = c->envelope;
     const char *key =
         envelope->credentials.count > 1 ? iri_of(c, NULL, envelope->presentation) : NULL;
-    if (!key && main) {
+    if (!key && main)
         key = iri_of(c, main, main->credential);
-    }
-    if (!key && main) {
+    if (!key && main)
         key = iri_of(c, main, main->json);
-    }
-    if (!key) {
+    if (!key)
         key = iri_of(c, NULL, envelope->presentation);
-    }
     const struct fc_envelope_part *part = envelope->credentials.first;
-    for (size_t i = 0; !key && part && i < CREDENTIALS_TRIED; i++, part = part->next) {
+    for (size_t i = 0; !key && part && i < CREDENTIALS_TRIED; i++, part = part->next)
         key = iri_of(c, NULL, part->json);
-    }
     part = envelope->subjects.first;
-    for (size_t i = 0; !key && part && i < SUBJECTS_TRIED; i++, part = part->next) {
+    for (size_t i = 0; !key && part && i < SUBJECTS_TRIED; i++, part = part->next)
         key = iri_of(c, part, part->json);
-    }
     return key ? key : iri_of(c, NULL, envelope->root);
 }
 
@@ -127,12 +116,10 @@ static bool is_uuid(const char *text)
 /* A URL, URN, DID or DOI, as an IRI. Other texts with a colon are local codes. */
 static const char *global_name(struct chooser *c, const char *text)
 {
-    if (!text) {
+    if (!text)
         return NULL;
-    }
-    if (strncmp(text, "10.", 3) == 0 && strspn(text + 3, "0123456789") >= 4 && strchr(text, '/')) {
+    if (strncmp(text, "10.", 3) == 0 && strspn(text + 3, "0123456789") >= 4 && strchr(text, '/'))
         text = join(c, "https://doi.org/", text);
-    }
     const struct fc_span span = fc_span_str(text ? text : "");
     bool global = text && (strstr(text, "://") || fc_ascii_begins(span, "doi:") ||
                            fc_ascii_begins(span, "urn:") || fc_ascii_begins(span, "did:"));
@@ -146,9 +133,8 @@ static const char *global_name_in(struct chooser *c, const struct fc_json_view *
     for (const struct fc_json_view *v = fc_json_view_first(list); v && !name;
          v = fc_json_view_after(list, v)) {
         name = global_name(c, fc_json_view_text(v));
-        for (size_t i = 0; !name && i < sizeof members / sizeof members[0]; i++) {
+        for (size_t i = 0; !name && i < sizeof members / sizeof members[0]; i++)
             name = global_name(c, fc_json_view_text(fc_member_named(v, members[i])));
-        }
     }
     return name;
 }
@@ -158,14 +144,12 @@ static const char *global_name_in(struct chooser *c, const struct fc_json_view *
 static const char *substitute_key(struct chooser *c, const struct fc_json_view *subject)
 {
     static const char *const members[] = {"url", "href", "identifier"};
-    if (!fc_json_view_is_object(subject)) {
+    if (!fc_json_view_is_object(subject))
         return NULL;
-    }
     const char *id = fc_member_id(subject);
     const char *key = id && is_uuid(id) ? join(c, "urn:uuid:", id) : NULL;
-    for (size_t i = 0; !key && i < sizeof members / sizeof members[0]; i++) {
+    for (size_t i = 0; !key && i < sizeof members / sizeof members[0]; i++)
         key = global_name_in(c, fc_member_named(subject, members[i]));
-    }
     return key;
 }
 
@@ -177,9 +161,8 @@ static void shorten_key(struct chooser *c, const struct fc_envelope_part *main,
     enum { DIGITS = 16 };
     char digits[1 + DIGITS + 1];
     const char *subject = main && main->credential ? iri_of(c, main, main->json) : NULL;
-    if (!subject || strlen(subject) + 1 + DIGITS > FC_KEY_BYTES_MAX) {
+    if (!subject || strlen(subject) + 1 + DIGITS > FC_KEY_BYTES_MAX)
         return;
-    }
     const struct fc_hash hash = fc_hash("fedcat.id.1", fc_span_str(out->key));
     digits[0] = strchr(subject, '#') ? '-' : '#';
     fc_hex(hash.b, DIGITS / 2, digits + 1);
@@ -190,42 +173,35 @@ static void shorten_key(struct chooser *c, const struct fc_envelope_part *main,
 static const char *proof_in(const struct fc_json_view *object)
 {
     const struct fc_json_view *proof = fc_json_view_first(fc_member_named(object, "proof"));
-    if (!fc_json_view_is_object(proof)) {
+    if (!fc_json_view_is_object(proof))
         return NULL;
-    }
     return fc_member_has_type(proof, "JsonWebSignature2020") ? "jws-2020" : "data-integrity";
 }
 
 static const char *proof_of(const struct fc_envelope *envelope, const struct fc_envelope_part *main)
 {
-    if (envelope->enveloped && !envelope->bare_jwt) {
+    if (envelope->enveloped && !envelope->bare_jwt)
         return "enveloped";
-    }
-    if (envelope->bare_jwt || envelope->jwt) {
+    if (envelope->bare_jwt || envelope->jwt)
         return "jwt";
-    }
     const char *proof = main ? proof_in(main->credential) : NULL;
-    if (!proof) {
+    if (!proof)
         proof = proof_in(envelope->presentation);
-    }
     const struct fc_envelope_part *part =
         envelope->presentation ? NULL : envelope->credentials.first;
-    for (size_t i = 0; !proof && part && i < CREDENTIALS_TRIED; i++, part = part->next) {
+    for (size_t i = 0; !proof && part && i < CREDENTIALS_TRIED; i++, part = part->next)
         proof = proof_in(part->json);
-    }
     return proof ? proof : "none";
 }
 
 static bool names_did_context(const struct fc_json_view *value, unsigned levels)
 {
-    if (value->kind == FC_JSON_TEXT) {
+    if (value->kind == FC_JSON_TEXT)
         return strstr(fc_json_view_text(value), "ns/did/") != NULL;
-    }
     for (const struct fc_json_view *m = value->kind == FC_JSON_OBJECT ? value->first : NULL;
          m && levels > 0; m = m->next) {
-        if (names_did_context(m, levels - 1)) {
+        if (names_did_context(m, levels - 1))
             return true;
-        }
     }
     return false;
 }
@@ -233,15 +209,13 @@ static bool names_did_context(const struct fc_json_view *value, unsigned levels)
 static bool is_did(const struct fc_json_view *root)
 {
     const char *id = fc_member_id(root);
-    if (!id || strncmp(id, "did:", 4) != 0) {
+    if (!id || strncmp(id, "did:", 4) != 0)
         return false;
-    }
     const struct fc_json_view *list = fc_json_view_get(root, "@context");
     for (const struct fc_json_view *v = fc_json_view_first(list); v;
          v = fc_json_view_after(list, v)) {
-        if (names_did_context(v, 1)) {
+        if (names_did_context(v, 1))
             return true;
-        }
     }
     return fc_member_named(root, "verificationMethod") || fc_member_named(root, "assertionMethod");
 }
@@ -251,9 +225,8 @@ static bool has_keyword(const struct fc_json_view *root)
 {
     const struct fc_json_view *node = fc_json_view_first(root);
     const struct fc_json_view *m = fc_json_view_is_object(node) ? node->first : NULL;
-    while (m && m->name.data[0] != '@') {
+    while (m && m->name.data[0] != '@')
         m = m->next;
-    }
     return m != NULL;
 }
 
@@ -261,15 +234,12 @@ static const char *media_type_of(const struct fc_envelope *envelope, bool did)
 {
     const struct fc_json_view *root = envelope->root;
     const bool context = fc_json_view_get(root, "@context") != NULL;
-    if (envelope->bare_jwt && envelope->selective) {
+    if (envelope->bare_jwt && envelope->selective)
         return envelope->presentation ? "application/vp+sd-jwt" : "application/vc+sd-jwt";
-    }
-    if (envelope->bare_jwt) {
+    if (envelope->bare_jwt)
         return envelope->presentation ? "application/vp+jwt" : "application/vc+jwt";
-    }
-    if (did) {
+    if (did)
         return context ? "application/did+ld+json" : "application/did+json";
-    }
     if (context &&
         (envelope->presentation == root || fc_member_has_type(root, "VerifiablePresentation") ||
          fc_member_has_type(root, "EnvelopedVerifiablePresentation"))) {
@@ -291,11 +261,9 @@ enum fc_err fc_envelope_identify(const struct fc_envelope *envelope, struct fc_a
     out->media_type = media_type_of(envelope, out->did);
     out->proof = proof_of(envelope, main);
     out->key = choose_key(&c, main);
-    if (!out->key) {
+    if (!out->key)
         out->key = substitute_key(&c, main ? main->json : envelope->root);
-    }
-    if (out->key && strlen(out->key) > FC_KEY_BYTES_MAX) {
+    if (out->key && strlen(out->key) > FC_KEY_BYTES_MAX)
         shorten_key(&c, main, out);
-    }
     return c.err;
 }

@@ -65,9 +65,8 @@ const struct fc_key_rank *fc_key_rank_of_type(const char *local)
     for (size_t i = 0; i < sizeof ranks / sizeof ranks[0]; i++) {
         const struct fc_key_rank *rank = &ranks[i];
         const char *start = local;
-        if (rank->suffix && len > strlen(rank->type)) {
+        if (rank->suffix && len > strlen(rank->type))
             start += len - strlen(rank->type);
-        }
         if ((start[0] | 0x20) == (rank->type[0] | 0x20) &&
             (start[1] | 0x20) == (rank->type[1] | 0x20) && strcasecmp(start, rank->type) == 0) {
             return rank;

@@ -7,9 +7,8 @@
 const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statements,
                                               const char *id)
 {
-    if (!id || !statements->tables) {
+    if (!id || !statements->tables)
         return NULL;
-    }
     /* Only the outermost JSON text is searched for a blank node label. */
     const uint32_t scope = id[0] == '_' && id[1] == ':';
     const struct fc_stmt_node *node =
@@ -19,11 +18,9 @@ const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statem
 
 static const char *namespace_of(const struct fc_stmt_tables *tables, struct fc_span prefix)
 {
-    for (uint32_t i = 0; i < tables->first_prefix_count; i++) {
-        if (fc_span_eq(tables->first_prefixes[i]->name, prefix)) {
+    for (uint32_t i = 0; i < tables->first_prefix_count; i++)
+        if (fc_span_eq(tables->first_prefixes[i]->name, prefix))
             return fc_json_view_text(tables->first_prefixes[i]);
-        }
-    }
     return fc_stmt_table_get(&tables->prefixes, 0, prefix);
 }
 
@@ -31,57 +28,46 @@ const char *fc_statements_iri(const struct fc_statements *statements, struct fc_
                               const char *text)
 {
     const char *colon = text && fc_iri_ok(text) ? strchr(text, ':') : NULL;
-    if (!colon) {
+    if (!colon)
         return NULL;
-    }
     const char *base = NULL;
-    if (statements->tables && strncmp(colon, "://", 3) != 0) {
+    if (statements->tables && strncmp(colon, "://", 3) != 0)
         base = namespace_of(statements->tables, fc_span(text, (size_t)(colon - text)));
-    }
-    if (!base || !fc_iri_ok(base)) {
+    if (!base || !fc_iri_ok(base))
         return text;
-    }
     char *iri = fc_arena_take(arena, strlen(base) + strlen(colon));
-    if (iri) {
+    if (iri)
         memcpy(stpcpy(iri, base), colon + 1, strlen(colon));
-    }
     return iri;
 }
 
 const struct fc_stmt_value *fc_stmt_values(const struct fc_stmt_node *node, const char *iri)
 {
-    for (const struct fc_stmt_property *p = node ? node->properties : NULL; p; p = p->next) {
-        if (p->name.iri && strcmp(p->name.iri, iri) == 0) {
+    for (const struct fc_stmt_property *p = node ? node->properties : NULL; p; p = p->next)
+        if (p->name.iri && strcmp(p->name.iri, iri) == 0)
             return p->values;
-        }
-    }
     return NULL;
 }
 
 const struct fc_stmt_value *fc_stmt_values_named(const struct fc_stmt_node *node, const char *local)
 {
-    for (const struct fc_stmt_property *p = node ? node->properties : NULL; p; p = p->next) {
-        if (p->name.local[0] == local[0] && strcmp(p->name.local, local) == 0) {
+    for (const struct fc_stmt_property *p = node ? node->properties : NULL; p; p = p->next)
+        if (p->name.local[0] == local[0] && strcmp(p->name.local, local) == 0)
             return p->values;
-        }
-    }
     return NULL;
 }
 
 bool fc_stmt_has_type_named(const struct fc_stmt_node *node, const char *local)
 {
-    for (uint32_t i = 0; node && i < node->type_count; i++) {
-        if (strcmp(node->types[i].local, local) == 0) {
+    for (uint32_t i = 0; node && i < node->type_count; i++)
+        if (strcmp(node->types[i].local, local) == 0)
             return true;
-        }
-    }
     return false;
 }
 
 const char *fc_stmt_text(const struct fc_stmt_value *value)
 {
-    if (!value) {
+    if (!value)
         return NULL;
-    }
     return value->node ? value->node->id : value->text;
 }

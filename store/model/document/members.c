@@ -13,15 +13,12 @@ const struct fc_json_view *fc_member_named(const struct fc_json_view *object, co
         const char *key = (const char *)m->name.data;
         /* The letter is tested first, because a branch on the length is often mispredicted. */
         const size_t start = (m->name.len > len ? m->name.len : len) - len;
-        if (key[start] != name[0] || m->name.len < len || memcmp(key + start, name, len) != 0) {
+        if (key[start] != name[0] || m->name.len < len || memcmp(key + start, name, len) != 0)
             continue;
-        }
-        if (m->name.len == len) {
+        if (m->name.len == len)
             return m;
-        }
-        if (!found && key[0] != '@' && fc_iri_local(key) == key + start) {
+        if (!found && key[0] != '@' && fc_iri_local(key) == key + start)
             found = m;
-        }
     }
     return found;
 }
@@ -50,9 +47,8 @@ bool fc_member_has_type(const struct fc_json_view *object, const char *local)
     for (const struct fc_json_view *v = fc_json_view_first(types); v;
          v = fc_json_view_after(types, v)) {
         const char *type = fc_json_view_text(v);
-        if (type && strcmp(fc_iri_local(type), local) == 0) {
+        if (type && strcmp(fc_iri_local(type), local) == 0)
             return true;
-        }
     }
     return false;
 }
@@ -60,22 +56,19 @@ bool fc_member_has_type(const struct fc_json_view *object, const char *local)
 enum fc_err fc_member_add(struct fc_arena *arena, const struct fc_json_view *object,
                           const char *name, const struct fc_json_view *value)
 {
-    if (!value || !fc_json_view_is_object(object) || fc_member_named(object, name)) {
+    if (!value || !fc_json_view_is_object(object) || fc_member_named(object, name))
         return FC_OK;
-    }
     struct fc_json_view *member = fc_arena_take(arena, sizeof *member);
-    if (!member) {
+    if (!member)
         return FC_E_NOMEM;
-    }
     *member = *value;
     member->next = NULL;
     member->name = fc_span_str(name);
     member->hash = fc_json_view_hash(member->name);
     struct fc_json_view *owned = (struct fc_json_view *)(uintptr_t)object;
     const struct fc_json_view **link = &owned->first;
-    while (*link) {
+    while (*link)
         link = &((struct fc_json_view *)(uintptr_t)*link)->next;
-    }
     *link = member;
     owned->count++;
     owned->source_len = 0; /* it no longer equals its text */

@@ -23,9 +23,8 @@ struct values {
 
 static inline char *copy_text(struct fc_stmt_builder *b, struct fc_span text)
 {
-    if (text.len > b->copy_bytes && b->err == FC_OK) {
+    if (text.len > b->copy_bytes && b->err == FC_OK)
         b->err = FC_E_BOUND;
-    }
     b->copy_bytes -= b->err == FC_OK ? text.len : 0;
     char *copy = text.data ? fc_stmt_take(b, text.len + 1) : NULL;
     if (copy) {
@@ -44,13 +43,11 @@ char *fc_stmt_copy(struct fc_stmt_builder *b, struct fc_span text)
 static void *with_room(struct fc_stmt_builder *b, const void *items, size_t item_bytes,
                        uint32_t count, uint32_t *cap)
 {
-    if (count < *cap) {
+    if (count < *cap)
         return (void *)(uintptr_t)items;
-    }
     void *larger = fc_stmt_take(b, (4 * (size_t)count + 2) * item_bytes);
-    if (larger && count > 0) {
+    if (larger && count > 0)
         memcpy(larger, items, count * item_bytes);
-    }
     *cap = larger ? 4 * count + 2 : *cap;
     return larger;
 }
@@ -68,9 +65,8 @@ struct fc_stmt_slot *fc_stmt_put(struct fc_stmt_builder *b, struct fc_stmt_table
                                  uint32_t scope, struct fc_span text)
 {
     struct fc_stmt_slot *slot = NULL;
-    if (b->err == FC_OK) {
+    if (b->err == FC_OK)
         b->err = fc_stmt_table_put(table, b->arena, scope, text, &slot);
-    }
     return slot;
 }
 
@@ -83,20 +79,17 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *b, struct fc_span id,
         slot = fc_stmt_put(b, &b->tables->nodes, label || b->wrapper ? b->text : 0,
                            fc_span(text, id.len));
     }
-    if (slot && slot->value) {
+    if (slot && slot->value)
         return slot->value;
-    }
     struct fc_stmt_draft *draft = fc_stmt_take(b, sizeof *draft);
-    if (!draft) {
+    if (!draft)
         return NULL;
-    }
     *draft = (struct fc_stmt_draft){.node = {.id = label ? NULL : text,
                                              .label = label ? text + 2 : NULL,
                                              .number = b->nodes.count}};
     fc_stmt_append(b, &b->nodes, draft);
-    if (slot) {
+    if (slot)
         slot->value = draft;
-    }
     return draft;
 }
 
@@ -120,9 +113,8 @@ static struct fc_stmt_name split_name(const char *text, size_t len)
 /* `memo` may be NULL. */
 static inline struct fc_stmt_name name_of(const char *text, size_t len, struct fc_ld_memo *memo)
 {
-    if (!memo) {
+    if (!memo)
         return split_name(text, len);
-    }
     if (memo->serial == 0) {
         const struct fc_stmt_name name = split_name(text, len);
         *memo = (struct fc_ld_memo){fc_processor_next_serial(), (uint32_t)(name.local - text),
@@ -142,21 +134,17 @@ static void add_type(struct fc_stmt_builder *b, struct fc_stmt_draft *draft, str
 {
     struct fc_stmt_node *node = &draft->node;
     const char *text = fc_stmt_copy(b, iri);
-    if (!text) {
+    if (!text)
         return;
-    }
     const struct fc_stmt_name name = name_of(text, iri.len, memo);
-    for (uint32_t i = 0; i < node->type_count && i < FEW; i++) {
-        if (same_name(node->types[i], name)) {
+    for (uint32_t i = 0; i < node->type_count && i < FEW; i++)
+        if (same_name(node->types[i], name))
             return;
-        }
-    }
     if (node->type_count >= FEW) {
         struct fc_stmt_slot *slot =
             fc_stmt_put(b, &b->names, 2 * node->number + 1, fc_span(text, iri.len));
-        if (!slot || slot->value) {
+        if (!slot || slot->value)
             return;
-        }
         slot->value = draft;
     }
     struct fc_stmt_name *types =
@@ -175,30 +163,26 @@ static struct property *property_of(struct fc_stmt_builder *b, struct fc_stmt_dr
     const struct fc_stmt_property *known = fresh ? NULL : draft->node.properties;
     for (uint32_t i = 0; known && i < FEW; i++, known = known->next) {
         struct property *property = (struct property *)(uintptr_t)known;
-        if (property->hash == from->hash && fc_span_eq(property->name, from->iri)) {
+        if (property->hash == from->hash && fc_span_eq(property->name, from->iri))
             return property;
-        }
     }
     struct fc_stmt_slot *slot = draft->property_count < FEW
                                     ? NULL
                                     : fc_stmt_put(b, &b->names, 2 * draft->node.number, from->iri);
-    if (slot && slot->value) {
+    if (slot && slot->value)
         return slot->value;
-    }
     struct property *property = fc_stmt_take(b, sizeof *property);
     const char *text = copy_text(b, from->iri);
-    if (!property || !text) {
+    if (!property || !text)
         return NULL;
-    }
     *property = (struct property){.is.name = name_of(text, from->iri.len, memo),
                                   .name = fc_span(text, from->iri.len),
                                   .hash = from->hash};
     *(draft->last ? &draft->last->next : &draft->node.properties) = &property->is;
     draft->last = &property->is;
     draft->property_count++;
-    if (slot) {
+    if (slot)
         slot->value = property;
-    }
     return property;
 }
 
@@ -217,15 +201,13 @@ static inline struct fc_stmt_value *new_value(struct fc_stmt_builder *b, struct 
                                               enum fc_stmt_kind kind)
 {
     struct fc_stmt_value *value = fc_stmt_take(b, sizeof *value);
-    if (!value) {
+    if (!value)
         return NULL;
-    }
     *value = (struct fc_stmt_value){.kind = kind};
-    if (values->last) {
+    if (values->last)
         values->last->next = value;
-    } else {
+    else
         values->first = value;
-    }
     values->last = value;
     return value;
 }
@@ -234,18 +216,16 @@ static void add_reference(struct fc_stmt_builder *b, struct values *values,
                           const struct fc_stmt_draft *draft)
 {
     struct fc_stmt_value *value = draft ? new_value(b, values, FC_STMT_NODE) : NULL;
-    if (value) {
+    if (value)
         value->node = &draft->node;
-    }
 }
 
 static const char *json_text(struct fc_stmt_builder *b, const struct fc_json_view *json)
 {
     struct fc_buf text = {0};
     fc_json_view_write(json, &text);
-    if (b->err == FC_OK) {
+    if (b->err == FC_OK)
         b->err = fc_buf_check(&text);
-    }
     const char *copy = fc_stmt_copy(b, fc_buf_span(&text));
     fc_buf_finish(&text);
     return copy;
@@ -256,9 +236,8 @@ static void add_literal(struct fc_stmt_builder *b, struct values *values,
 {
     const struct fc_json_view *json = item->value;
     struct fc_stmt_value *value = new_value(b, values, FC_STMT_STRING);
-    if (!value) {
+    if (!value)
         return;
-    }
     /* An array or object may also have "@json" after another type. */
     if ((item->type.len > 0 && item->type.data[0] == '@') || json->kind == FC_JSON_ARRAY ||
         json->kind == FC_JSON_OBJECT) {
@@ -275,12 +254,10 @@ static void add_literal(struct fc_stmt_builder *b, struct values *values,
         value->kind = FC_STMT_NUMBER;
         value->text = fc_stmt_copy(b, json->text);
     }
-    if (item->language.len > 0) {
+    if (item->language.len > 0)
         value->language = fc_stmt_copy(b, item->language);
-    }
-    if (item->type.len > 0 && !fc_span_eq(item->type, fc_span_str(FC_XSD "string"))) {
+    if (item->type.len > 0 && !fc_span_eq(item->type, fc_span_str(FC_XSD "string")))
         value->datatype = fc_stmt_copy(b, item->type);
-    }
 }
 
 static struct fc_stmt_draft *add_node(struct fc_stmt_builder *b, const struct fc_ld_item *item);
@@ -302,9 +279,8 @@ static void add_items(struct fc_stmt_builder *b, struct values *values,
             struct values list = {0};
             struct fc_stmt_value *value = new_value(b, values, FC_STMT_LIST);
             add_items(b, &list, &item->list);
-            if (value) {
+            if (value)
                 value->items = list.first;
-            }
         } else if (is_container(item) && item->graph.first && !item->included.first) {
             add_items(b, values, &item->graph);
         } else {
@@ -317,9 +293,8 @@ static void add_items(struct fc_stmt_builder *b, struct values *values,
 static bool add_as_types(struct fc_stmt_builder *b, struct fc_stmt_draft *draft,
                          const struct fc_ld_property *property)
 {
-    if (!fc_span_eq(property->iri, fc_span_str(FC_RDF_TYPE))) {
+    if (!fc_span_eq(property->iri, fc_span_str(FC_RDF_TYPE)))
         return false;
-    }
     for (const struct fc_ld_item *item = property->items.first; item; item = item->next) {
         if (item->kind == FC_LD_NODE) {
             add_type(b, draft, item->id, NULL);
@@ -349,9 +324,8 @@ void fc_stmt_add_text(struct fc_stmt_builder *b, const struct fc_ld_items *items
 {
     for (const struct fc_ld_item *item = items->first; item && b->err == FC_OK; item = item->next) {
         const uint32_t position = b->top_nodes.count;
-        if (item->kind != FC_LD_NODE) {
+        if (item->kind != FC_LD_NODE)
             continue;
-        }
         if (is_container(item)) {
             fc_stmt_add_text(b, &item->graph);
             fc_stmt_add_text(b, &item->included);
@@ -359,9 +333,8 @@ void fc_stmt_add_text(struct fc_stmt_builder *b, const struct fc_ld_items *items
         }
         fc_stmt_append(b, &b->top_nodes, NULL); /* it comes before those within it */
         const struct fc_stmt_draft *draft = add_node(b, item);
-        if (draft) {
+        if (draft)
             b->top_nodes.items[position] = draft;
-        }
     }
 }
 
@@ -373,27 +346,23 @@ static struct fc_stmt_draft *node_at(struct fc_stmt_builder *b, const uint8_t *a
     struct fc_stmt_draft **part = b->part_bits & fc_stmt_position_bit(at)
                                       ? fc_stmt_table_get(&b->parts, 0, fc_stmt_position(&at))
                                       : NULL;
-    if (part) {
+    if (part)
         *part = draft;
-    }
     return draft;
 }
 
 static struct fc_stmt_draft *add_node(struct fc_stmt_builder *b, const struct fc_ld_item *item)
 {
     struct fc_stmt_draft *draft = node_at(b, item->at, item->id, item->has_id);
-    if (!draft) {
+    if (!draft)
         return NULL;
-    }
-    for (const struct fc_ld_name *type = item->types; type; type = type->next) {
+    for (const struct fc_ld_name *type = item->types; type; type = type->next)
         add_type(b, draft, type->iri, NULL);
-    }
     uint32_t own = 0; /* properties from this item, which all differ */
     for (const struct fc_ld_property *p = item->properties.first; p; p = p->next) {
         struct values values = {0};
-        if (p->iri.data && !add_as_types(b, draft, p)) {
+        if (p->iri.data && !add_as_types(b, draft, p))
             add_items(b, &values, &p->items);
-        }
         const uint32_t before = draft->property_count;
         add_values(b, draft, p, NULL, values, before == own);
         own += draft->property_count - before;
@@ -425,17 +394,15 @@ static void add_json(struct fc_stmt_builder *b, struct fc_ld *ld, struct values 
     struct fc_ld_item literal;
     struct fc_ld_plain node;
     if (json->kind == FC_JSON_ARRAY) {
-        for (const struct fc_json_view *v = json->first; v && b->err == FC_OK; v = v->next) {
+        for (const struct fc_json_view *v = json->first; v && b->err == FC_OK; v = v->next)
             add_json(b, ld, values, member, v);
-        }
     } else if (fc_ld_plain_literal(member, json, &literal)) {
         add_literal(b, values, &literal);
     } else if (succeeds(b, fc_ld_plain_open(ld, member, json, &node))) {
-        if (node.kind == FC_LD_PLAIN_NODE) {
+        if (node.kind == FC_LD_PLAIN_NODE)
             add_reference(b, values, add_plain(b, ld, json->at, &node));
-        } else {
+        else
             add_items(b, values, &node.items);
-        }
     }
 }
 
@@ -443,9 +410,8 @@ static struct fc_stmt_draft *add_plain(struct fc_stmt_builder *b, struct fc_ld *
                                        const uint8_t *at, const struct fc_ld_plain *node)
 {
     struct fc_stmt_draft *draft = node_at(b, at, node->id, node->has_id);
-    for (uint32_t i = 0; draft && i < node->type_count; i++) {
+    for (uint32_t i = 0; draft && i < node->type_count; i++)
         add_type(b, draft, node->types[i], node->type_memos[i]);
-    }
     uint32_t own = 0;
     for (uint32_t i = 0; draft && i < node->member_count && b->err == FC_OK; i++) {
         const struct fc_ld_member *member = &node->members[i];
@@ -469,14 +435,12 @@ static void add_top(struct fc_stmt_builder *b, struct fc_ld *ld, const struct fc
 {
     struct fc_ld_plain node;
     if (json->kind == FC_JSON_ARRAY) {
-        for (const struct fc_json_view *v = json->first; v && b->err == FC_OK; v = v->next) {
+        for (const struct fc_json_view *v = json->first; v && b->err == FC_OK; v = v->next)
             add_top(b, ld, top, v);
-        }
         return;
     }
-    if (!succeeds(b, fc_ld_plain_open(ld, top, json, &node))) {
+    if (!succeeds(b, fc_ld_plain_open(ld, top, json, &node)))
         return;
-    }
     if (node.kind == FC_LD_PLAIN_OTHER) {
         fc_stmt_add_text(b, &node.items);
     } else if (node.kind == FC_LD_PLAIN_GRAPH) {
@@ -485,9 +449,8 @@ static void add_top(struct fc_stmt_builder *b, struct fc_ld *ld, const struct fc
         const uint32_t position = b->top_nodes.count;
         fc_stmt_append(b, &b->top_nodes, NULL);
         const struct fc_stmt_draft *draft = add_plain(b, ld, json->at, &node);
-        if (draft) {
+        if (draft)
             b->top_nodes.items[position] = draft;
-        }
     }
 }
 

@@ -60,9 +60,8 @@ struct fc_stmt_builder {
 static inline void *fc_stmt_take(struct fc_stmt_builder *b, size_t size)
 {
     void *memory = b->err == FC_OK ? fc_arena_take(b->arena, size) : NULL;
-    if (!memory && b->err == FC_OK) {
+    if (!memory && b->err == FC_OK)
         b->err = FC_E_NOMEM;
-    }
     return memory;
 }
 

@@ -32,15 +32,12 @@ static void create_key(void)
 static enum fc_err guess_gaia_x(struct fc_span url, struct fc_buf *text)
 {
     static const char start[] = "https://w3id.org/gaia-x/";
-    if (!fc_span_begins(url, fc_span_str(start))) {
+    if (!fc_span_begins(url, fc_span_str(start)))
         return FC_E_MISSING;
-    }
     url.len -= url.data[url.len - 1] == '#';
-    for (size_t i = sizeof start - 1; i < url.len; i++) {
-        if (url.data[i] <= ' ' || url.data[i] == '"' || url.data[i] == '\\') {
+    for (size_t i = sizeof start - 1; i < url.len; i++)
+        if (url.data[i] <= ' ' || url.data[i] == '"' || url.data[i] == '\\')
             return FC_E_MISSING;
-        }
-    }
     fc_buf_text(text, "{\"@context\":{\"gx\":\"");
     fc_buf_append(text, url.data, url.len);
     fc_buf_text(text, "#\"}}");
@@ -81,25 +78,22 @@ enum fc_err fc_processor_take(struct fc_ld **ld)
             return FC_E_NOMEM;
         }
     }
-    if (kept && kept->fingerprint == fingerprint) {
+    if (kept && kept->fingerprint == fingerprint)
         *ld = kept->ld;
-    } else if (kept) {
+    else if (kept)
         fc_ld_destroy(kept->ld);
-    }
-    if (kept) {
+    if (kept)
         *kept = (struct kept){NULL, fingerprint};
-    }
     return *ld ? FC_OK : fc_processor_create(NULL, ld);
 }
 
 void fc_processor_give_back(struct fc_ld *ld)
 {
     struct kept *kept = has_key ? pthread_getspecific(key) : NULL;
-    if (kept && fc_ld_lossless_end(ld)) {
+    if (kept && fc_ld_lossless_end(ld))
         kept->ld = ld;
-    } else {
+    else
         fc_ld_destroy(ld);
-    }
 }
 
 uint64_t fc_processor_next_serial(void)

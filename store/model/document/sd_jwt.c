@@ -25,9 +25,8 @@ static enum fc_err append_claim(struct fc_span part, struct fc_buf *all)
     struct fc_strict_fault fault;
     size_t before = all->len;
     enum fc_err err = fc_base64url_decode(part, all);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_strict_check(fc_span(all->data + before, all->len - before), &fault);
-    }
     fc_buf_append(all, ",", 1);
     return err == FC_E_JSON || err == FC_E_FORMAT ? FC_E_DENIED : err;
 }
@@ -38,15 +37,13 @@ static enum fc_err gather(struct disclosures *all, struct fc_span text)
     fc_buf_append(&all->bytes, "[", 1);
     while (text.len > 0) {
         const uint8_t *tilde = memchr(text.data, '~', text.len);
-        if (!tilde) {
+        if (!tilde)
             break;
-        }
         struct fc_span part = fc_span(text.data, (size_t)(tilde - text.data));
         enum fc_err err =
             all->count == DISCLOSURES_MAX ? FC_E_BOUND : append_claim(part, &all->bytes);
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
         all->hashes[all->count++] = fc_sha256(part);
         text = fc_span(tilde + 1, text.len - part.len - 1);
     }
@@ -58,9 +55,8 @@ static enum fc_err gather(struct disclosures *all, struct fc_span text)
 static const struct fc_json_view *take_claim(struct disclosures *all,
                                              const struct fc_json_view *hash, uint32_t elements)
 {
-    if (!fc_json_view_text(hash) || hash->text.len != HASH_CHARACTERS) {
+    if (!fc_json_view_text(hash) || hash->text.len != HASH_CHARACTERS)
         return NULL;
-    }
     fc_buf_clear(&all->bytes);
     enum fc_err err = fc_base64url_decode(hash->text, &all->bytes);
     all->err = err == FC_E_NOMEM ? err : all->err;
@@ -95,9 +91,8 @@ static void place_members(struct disclosures *all, const struct fc_json_view *ob
 static void place(struct disclosures *all, struct fc_json_view *value, unsigned depth)
 {
     const size_t before = all->placed;
-    if (depth > DEPTH_MAX || (value->kind != FC_JSON_OBJECT && value->kind != FC_JSON_ARRAY)) {
+    if (depth > DEPTH_MAX || (value->kind != FC_JSON_OBJECT && value->kind != FC_JSON_ARRAY))
         return;
-    }
     place_members(all, value);
     for (const struct fc_json_view *v = value->first; v; v = v->next) {
         struct fc_json_view *child = (struct fc_json_view *)(uintptr_t)v;
@@ -111,9 +106,8 @@ static void place(struct disclosures *all, struct fc_json_view *value, unsigned 
         }
         place(all, child, depth + 1);
     }
-    if (all->placed > before) {
+    if (all->placed > before)
         value->source_len = 0;
-    }
 }
 
 enum fc_err fc_sd_jwt_disclose(struct fc_arena *arena, const struct fc_json_view *payload,
@@ -131,9 +125,8 @@ enum fc_err fc_sd_jwt_disclose(struct fc_arena *arena, const struct fc_json_view
     }
     if (err == FC_OK && claims) {
         const struct fc_json_view *claim = claims->first;
-        for (size_t i = 0; i < all.count && claim; i++, claim = claim->next) {
+        for (size_t i = 0; i < all.count && claim; i++, claim = claim->next)
             all.claims[i] = claim;
-        }
         place(&all, (struct fc_json_view *)(uintptr_t)payload, 0);
         err = all.err == FC_OK && (all.placed < all.count || all.clash) ? FC_E_DENIED : all.err;
     }

@@ -37,9 +37,8 @@ static void note_url(struct fc_stmt_builder *b, const struct fc_json_view *url)
 
 static bool has_authority(const char *text)
 {
-    while (fc_ascii_letter(*text)) {
+    while (fc_ascii_letter(*text))
         text++;
-    }
     return text[0] == ':' && text[1] == '/' && text[2] == '/';
 }
 
@@ -56,9 +55,8 @@ static void note_term(struct fc_stmt_builder *b, const struct fc_json_view *term
         tables->first_prefixes[tables->first_prefix_count++] = term;
     } else {
         struct fc_stmt_slot *slot = fc_stmt_put(b, &tables->prefixes, 0, term->name);
-        if (slot && !slot->value) {
+        if (slot && !slot->value)
             slot->value = (void *)(uintptr_t)iri;
-        }
     }
     note_url(b, term);
 }
@@ -68,9 +66,8 @@ static enum fc_err note_context(void *builder, const struct fc_json_view *list)
     struct fc_stmt_builder *b = builder;
     for (const struct fc_json_view *context = fc_json_view_first(list); context;
          context = fc_json_view_after(list, context)) {
-        if (context->kind == FC_JSON_TEXT) {
+        if (context->kind == FC_JSON_TEXT)
             note_url(b, context);
-        }
         for (const struct fc_json_view *m = context->kind == FC_JSON_OBJECT ? context->first : NULL;
              m; m = m->next) {
             note_term(b, m);
@@ -105,9 +102,8 @@ static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld
                                 .copy_bytes = COPY_BYTES + COPY_BYTES_EACH * r->bytes};
     struct fc_statements *out = r->out;
     b.tables = fc_stmt_take(&b, sizeof *b.tables);
-    if (!b.tables) {
+    if (!b.tables)
         return b.err;
-    }
     *b.tables = (struct fc_stmt_tables){0};
     *out = (struct fc_statements){.tables = b.tables};
     mode.ctx = &b;
@@ -120,9 +116,8 @@ static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld
         b.text++;
         b.wrapper = is_wrapper(&r->envelope, text);
         fc_stmt_add_json(&b, ld, text->json);
-        if (b.text == 1 && b.top_nodes.count == 1) {
+        if (b.text == 1 && b.top_nodes.count == 1)
             out->root = b.top_nodes.items[0];
-        }
     }
     if (b.err == FC_OK) {
         b.text = 1;
@@ -143,14 +138,12 @@ static enum fc_err build_with_cache(const struct reading *r)
 {
     struct fc_ld *ld;
     enum fc_err err = fc_processor_take(&ld);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = build(r, ld, (struct fc_ld_lossless){.trial = true});
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_processor_give_back(ld);
-    } else {
+    else
         fc_ld_destroy(ld);
-    }
     return err;
 }
 
@@ -159,9 +152,8 @@ static enum fc_err build_afresh(const struct reading *r, const struct fc_context
 {
     struct fc_ld *ld;
     enum fc_err err = fc_processor_create(contexts, &ld);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = build(r, ld, (struct fc_ld_lossless){.ignore_contexts = ignore_contexts});
-    }
     fc_ld_destroy(ld);
     return err;
 }
@@ -172,9 +164,8 @@ static enum fc_err build_afresh(const struct reading *r, const struct fc_context
 static enum fc_err build_statements(const struct reading *r, const struct fc_contexts *contexts)
 {
     enum fc_err err = build_with_cache(r);
-    if (err == FC_E_BOUND || (err == FC_OK && contexts && r->out->unknown_context_count > 0)) {
+    if (err == FC_E_BOUND || (err == FC_OK && contexts && r->out->unknown_context_count > 0))
         err = build_afresh(r, contexts, false);
-    }
     return err == FC_E_BOUND ? build_afresh(r, NULL, true) : err;
 }
 
@@ -195,15 +186,12 @@ enum fc_err fc_statements_read(struct fc_span document, const struct fc_statemen
                            "the document expands to too much data: split it");
         }
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_envelope_identify(&r.envelope, arena, out);
-    }
-    if (err == FC_E_NOMEM) {
+    if (err == FC_E_NOMEM)
         *fault = (struct fc_document_fault){.text = "out of memory"};
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         *out = (struct fc_statements){.proof = "none"};
-    }
     return err;
 }
 
@@ -221,12 +209,10 @@ static enum fc_err build_isolated(const struct reading *r, struct fc_isolated_re
     const struct fc_ld_options options = {
         .ctx = reader->ctx, .load = reader->load, .odd = ignore_warning};
     enum fc_err err = reader->cached ? FC_OK : fc_ld_create(&options, &reader->cached);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = build(r, reader->cached, (struct fc_ld_lossless){.trial = trial});
-    }
-    if (err != FC_OK || !trial || !fc_ld_lossless_end(reader->cached)) {
+    if (err != FC_OK || !trial || !fc_ld_lossless_end(reader->cached))
         fc_isolated_reader_finish(reader);
-    }
     return err;
 }
 
@@ -243,12 +229,10 @@ enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader, struct fc
     struct reading r = {.bytes = document.len, .arena = arena, .out = out};
     *fault = (struct fc_document_fault){0};
     enum fc_err err = fc_envelope_open(document, false, arena, &r.envelope, fault);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     err = build_isolated(&r, reader, true);
-    if (err == FC_E_BOUND) {
+    if (err == FC_E_BOUND)
         err = build_isolated(&r, reader, false);
-    }
     return err == FC_OK ? fc_envelope_identify(&r.envelope, arena, out) : err;
 }

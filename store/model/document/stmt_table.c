@@ -37,20 +37,17 @@ static enum fc_err grow(struct fc_stmt_table *table, struct fc_arena *arena)
 {
     struct fc_stmt_table larger = {NULL, table->count, table->cap ? 4 * table->cap : SLOTS_FIRST};
     larger.slots = fc_arena_take(arena, larger.cap * sizeof *larger.slots);
-    if (!larger.slots) {
+    if (!larger.slots)
         return FC_E_NOMEM;
-    }
     memset(larger.slots, 0, larger.cap * sizeof *larger.slots);
     for (uint32_t i = 0; i < table->cap; i++) {
         const struct fc_stmt_slot *old = &table->slots[i];
-        if (!old->text) {
+        if (!old->text)
             continue;
-        }
         struct fc_stmt_slot *slot =
             probe(&larger, old->scope, fc_span(old->text, old->len), old->hash);
-        if (!slot) {
+        if (!slot)
             return FC_E_BOUND;
-        }
         *slot = *old;
     }
     *table = larger;
@@ -63,9 +60,8 @@ enum fc_err fc_stmt_table_put(struct fc_stmt_table *table, struct fc_arena *aren
     const uint32_t hash = hash_of(scope, text);
     enum fc_err err = table->count == table->cap / 2 ? grow(table, arena) : FC_OK;
     *slot = err == FC_OK ? probe(table, scope, text, hash) : NULL;
-    if (!*slot) {
+    if (!*slot)
         return err == FC_OK ? FC_E_BOUND : err;
-    }
     if (!(*slot)->text) {
         **slot = (struct fc_stmt_slot){text.data, (uint32_t)text.len, scope, hash, NULL};
         table->count++;

@@ -49,9 +49,8 @@ bool fc_jwt_split(struct fc_span text, struct fc_jwt *out)
  * of those: vc+jwt, vp+ld+jwt, vc+ld+json+jwt, dc+sd-jwt. */
 static bool is_jwt_subtype(const char *subtype, size_t len)
 {
-    if (len < 3 || strncasecmp(subtype + len - 3, "jwt", 3) != 0) {
+    if (len < 3 || strncasecmp(subtype + len - 3, "jwt", 3) != 0)
         return false;
-    }
     return len == 3 || strncasecmp(subtype, "vc+", 3) == 0 || strncasecmp(subtype, "vp+", 3) == 0 ||
            strncasecmp(subtype, "dc+", 3) == 0;
 }
@@ -59,14 +58,12 @@ static bool is_jwt_subtype(const char *subtype, size_t len)
 struct fc_span fc_jwt_in_data_url(const char *url)
 {
     static const char prefix[] = "data:application/";
-    if ((url[0] | 0x20) != 'd' || strncasecmp(url, prefix, sizeof prefix - 1) != 0) {
+    if ((url[0] | 0x20) != 'd' || strncasecmp(url, prefix, sizeof prefix - 1) != 0)
         return fc_span(NULL, 0);
-    }
     const char *subtype = url + sizeof prefix - 1;
     size_t len = strcspn(subtype, ",;");
-    if (!subtype[len] || !is_jwt_subtype(subtype, len)) {
+    if (!subtype[len] || !is_jwt_subtype(subtype, len))
         return fc_span(NULL, 0);
-    }
     const char *comma = strchr(subtype + len, ','); /* parameters may stand before it */
     return fc_span_str(comma ? comma + 1 : subtype + len + 1);
 }

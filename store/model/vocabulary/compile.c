@@ -24,12 +24,10 @@ static bool write_rows(struct table *table, const struct fc_vocabulary_row *row,
             size_t len = strcspn(name, " ");
             uint32_t hash = fc_vocabulary_hash(name, len, is_class);
             size_t at = fc_vocabulary_first_slot(hash);
-            if (++table->count > FC_VOCABULARY_SLOTS * 2 / 3) {
+            if (++table->count > FC_VOCABULARY_SLOTS * 2 / 3)
                 return false;
-            }
-            while (table->taken[at]) {
+            while (table->taken[at])
                 at = (at + 1) % FC_VOCABULARY_SLOTS;
-            }
             table->taken[at] = true;
             fprintf(table->out, "    [%zu] = {\"%.*s\", %uU, %zu, %zu, %d, %u},\n", at, (int)len,
                     name, hash, len, vocabulary, row->meaning, position);
@@ -68,12 +66,10 @@ int main(int argc, char **argv)
                write_rows(&table, vocabularies[i]->classes, i, true);
     }
     fputs("};\nconst struct fc_vocabulary_namespace fc_vocabulary_namespaces[] = {\n", table.out);
-    for (size_t i = 0; vocabularies[i]; i++) {
+    for (size_t i = 0; vocabularies[i]; i++)
         write_namespaces(table.out, i);
-    }
     fputs("    {0},\n};\n", table.out);
-    if (!fits) {
+    if (!fits)
         fputs("fc-vocabularies: too many names; double FC_VOCABULARY_SLOTS\n", stderr);
-    }
     return fclose(table.out) == 0 && fits ? 0 : 1;
 }

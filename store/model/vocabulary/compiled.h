@@ -32,11 +32,9 @@ static inline bool fc_vocabulary_is_separator(char c)
 static inline uint32_t fc_vocabulary_hash(const char *name, size_t len, bool is_class)
 {
     uint32_t hash = 0;
-    for (size_t i = 0; i < len; i++) {
-        if (!fc_vocabulary_is_separator(name[i])) {
+    for (size_t i = 0; i < len; i++)
+        if (!fc_vocabulary_is_separator(name[i]))
             hash = (hash * 33) + ((uint8_t)name[i] | 0x20U);
-        }
-    }
     return ((hash * 0x9e3779b1U) & ~1U) | is_class;
 }
 

@@ -19,29 +19,24 @@ static bool is_similar(const struct fc_vocabulary_slot *slot, const char *name)
     const char *own = slot->name;
     const char *end = own + slot->len;
     for (;; own++, name++) {
-        while (own < end && fc_vocabulary_is_separator(*own)) {
+        while (own < end && fc_vocabulary_is_separator(*own))
             own++;
-        }
-        while (fc_vocabulary_is_separator(*name)) {
+        while (fc_vocabulary_is_separator(*name))
             name++;
-        }
-        if (own == end || *name == '\0' || (*own | 0x20) != (*name | 0x20)) {
+        if (own == end || *name == '\0' || (*own | 0x20) != (*name | 0x20))
             return own == end && *name == '\0';
-        }
     }
 }
 
 static unsigned vocabulary_of(const struct fc_stmt_name *name, size_t local_len)
 {
     const char *iri = name->iri;
-    if (!iri || strncmp(iri, "http", 4) != 0) {
+    if (!iri || strncmp(iri, "http", 4) != 0)
         return FALLBACK;
-    }
     iri += iri[4] == 's' ? 5 : 4;
     size_t len = strlen(iri);
-    if (iri[0] != ':' || len <= local_len) {
+    if (iri[0] != ':' || len <= local_len)
         return FALLBACK;
-    }
     iri++;
     len -= local_len + 1;
     for (size_t i = 0; fc_vocabulary_namespaces[i].text; i++) {
@@ -62,19 +57,15 @@ static enum match match_of(const struct fc_vocabulary_slot *slot, unsigned vocab
                            const char *name, size_t len)
 {
     bool own = slot->vocabulary == vocabulary && vocabulary != FALLBACK;
-    if (!own && slot->vocabulary != FALLBACK && !vocabularies[slot->vocabulary]->plain) {
+    if (!own && slot->vocabulary != FALLBACK && !vocabularies[slot->vocabulary]->plain)
         return NO_MATCH;
-    }
     bool exact = slot->len == len && memcmp(slot->name, name, len) == 0;
-    if (!exact && !is_similar(slot, name)) {
+    if (!exact && !is_similar(slot, name))
         return NO_MATCH;
-    }
-    if (own) {
+    if (own)
         return exact ? OWN : OWN_SIMILAR;
-    }
-    if (slot->vocabulary == FALLBACK) {
+    if (slot->vocabulary == FALLBACK)
         return exact ? BY_NAME : BY_SIMILAR_NAME;
-    }
     return BY_PLAIN_NAME;
 }
 
@@ -89,9 +80,8 @@ static const struct fc_vocabulary_slot *find(const struct fc_stmt_name *name, bo
     for (size_t at = fc_vocabulary_first_slot(hash); fc_vocabulary_slots[at].name && best != OWN;
          at = (at + 1) % FC_VOCABULARY_SLOTS) {
         const struct fc_vocabulary_slot *slot = &fc_vocabulary_slots[at];
-        if (slot->hash == hash && vocabulary == VOCABULARIES) {
+        if (slot->hash == hash && vocabulary == VOCABULARIES)
             vocabulary = vocabulary_of(name, len);
-        }
         enum match match =
             slot->hash == hash ? match_of(slot, vocabulary, name->local, len) : NO_MATCH;
         if (match < best) {
@@ -107,9 +97,8 @@ struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *nam
 {
     bool misspelt;
     const struct fc_vocabulary_slot *slot = find(name, false, &misspelt);
-    if (!slot) {
+    if (!slot)
         return (struct fc_property_meaning){.property = FC_PROP_OTHER};
-    }
     /* Names of plain JSON rank after the fallback table, whichever table has them. */
     unsigned group = !name->iri && slot->vocabulary != FALLBACK ? VOCABULARIES : slot->vocabulary;
     return (struct fc_property_meaning){(enum fc_property)slot->meaning,
@@ -127,9 +116,8 @@ enum fc_class fc_vocabulary_class(const struct fc_stmt_name *name)
     };
     bool misspelt;
     const struct fc_vocabulary_slot *slot = find(name, true, &misspelt);
-    if (slot) {
+    if (slot)
         return (enum fc_class)slot->meaning;
-    }
     size_t len = strlen(name->local);
     for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
         size_t ending = strlen(endings[i].names);

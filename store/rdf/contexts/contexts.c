@@ -89,9 +89,8 @@ enum fc_err fc_contexts_find_for_proof(struct fc_span address, struct fc_buf *ou
     const size_t before = out->len;
     *approximate = false;
     enum fc_err err = fc_context_published(address, true, out);
-    if (err != FC_E_MISSING) {
+    if (err != FC_E_MISSING)
         return err;
-    }
     err = find_file(NULL, address, out);
     if (err == FC_OK) {
         const size_t len = out->len - before;

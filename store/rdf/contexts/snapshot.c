@@ -46,9 +46,8 @@ enum fc_err fc_contexts_read_file(const char *path, struct fc_buf *out)
     struct fc_buf bytes = {0}, hold = {0};
     struct fc_span text;
     enum fc_err err = fc_file_read(path, FC_CONTEXT_BYTES_MAX, &bytes);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_decode(fc_buf_span(&bytes), &hold, &text);
-    }
     if (err == FC_OK) {
         fc_buf_append(out, text.data, text.len);
         err = fc_buf_check(out);
@@ -82,9 +81,8 @@ static enum fc_err add_folder(struct snapshot *snapshot, char *path)
 {
     const size_t len = strlen(path);
     DIR *folder = opendir(path);
-    if (!folder) {
+    if (!folder)
         return errno == ENOMEM ? FC_E_NOMEM : FC_OK;
-    }
     enum fc_err err = FC_OK;
     for (const struct dirent *e = readdir(folder); e && err == FC_OK; e = readdir(folder)) {
         struct stat status;
@@ -93,13 +91,12 @@ static enum fc_err add_folder(struct snapshot *snapshot, char *path)
             stat(path, &status) != 0) {
             continue;
         }
-        if (++snapshot->seen > FC_CONTEXT_FILES_MAX) {
+        if (++snapshot->seen > FC_CONTEXT_FILES_MAX)
             err = FC_E_BOUND;
-        } else if (S_ISDIR(status.st_mode)) {
+        else if (S_ISDIR(status.st_mode))
             err = add_folder(snapshot, path);
-        } else if (S_ISREG(status.st_mode)) {
+        else if (S_ISREG(status.st_mode))
             err = add_file(snapshot, path);
-        }
     }
     closedir(folder);
     return err;
@@ -132,12 +129,10 @@ enum fc_err fc_contexts_snapshot_take(const char *folder)
         next.folder = strdup(folder);
         err = next.folder ? add_folder(&next, path) : FC_E_NOMEM;
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         finish(&next);
-    }
-    if (next.count > 0) {
+    if (next.count > 0)
         qsort(next.files, next.count, sizeof *next.files, by_path);
-    }
     pthread_mutex_lock(&mutex);
     finish(&current);
     current = next;
@@ -166,9 +161,8 @@ enum fc_err fc_contexts_snapshot_read(const char *path, struct fc_buf *out)
     const struct file *file =
         current.count > 0 ? bsearch(&wanted, current.files, current.count, sizeof wanted, by_path)
                           : NULL;
-    if (file) {
+    if (file)
         fc_buf_append(out, file->text.data, file->text.len);
-    }
     pthread_mutex_unlock(&mutex);
     return file ? fc_buf_check(out) : FC_E_MISSING;
 }

@@ -22,9 +22,8 @@ static enum fc_err copy_view(struct fc_ld *ld, const struct fc_json_view *from,
                              struct fc_json_view **out)
 {
     struct fc_json_view *to = *out = fc_ld_new(ld, sizeof *to);
-    if (!to) {
+    if (!to)
         return fc_ld_no_memory(ld);
-    }
     *to = *from;
     to->next = NULL;
     to->at = NULL;
@@ -52,9 +51,8 @@ static enum fc_err add(struct fc_ld *ld, struct fc_ld_context *active,
 {
     struct fc_json_view *copy = NULL;
     struct fc_ld_cached *cached = fc_ld_new(ld, sizeof *cached);
-    if (!cached) {
+    if (!cached)
         return fc_ld_no_memory(ld);
-    }
     *cached = *wanted;
     enum fc_err err = scope ? FC_OK : copy_view(ld, wanted->local, &copy);
     if (err == FC_OK && !scope) {
@@ -83,9 +81,8 @@ static enum fc_err add(struct fc_ld *ld, struct fc_ld_context *active,
 
 static bool matches(const struct fc_ld_cached *cached, const struct fc_ld_cached *wanted)
 {
-    if (wanted->source.len == 0) {
+    if (wanted->source.len == 0)
         return cached->local == wanted->local && cached->how == wanted->how;
-    }
     return cached->local->kind == wanted->local->kind && fc_span_eq(cached->source, wanted->source);
 }
 
@@ -94,9 +91,8 @@ static enum fc_err apply(struct fc_ld *ld, const struct fc_ld_cached *wanted,
 {
     const struct fc_ld_cached *cached = (*context)->cached;
     uint64_t steps = 1;
-    for (; cached && !matches(cached, wanted); cached = cached->next) {
+    for (; cached && !matches(cached, wanted); cached = cached->next)
         steps += 1 + (cached->source.len == wanted->source.len ? wanted->source.len / 256 : 0);
-    }
     enum fc_err err = fc_ld_spend(ld, steps);
     if (err == FC_OK && !cached) {
         const struct fc_ld_outside outside = fc_ld_cache_enter(ld);
@@ -104,15 +100,13 @@ static enum fc_err apply(struct fc_ld *ld, const struct fc_ld_cached *wanted,
         fc_ld_cache_leave(ld, outside);
         cached = (*context)->cached;
     }
-    if (err != FC_OK || !cached) {
+    if (err != FC_OK || !cached)
         return err;
-    }
     *context = cached->result;
     for (const struct fc_ld_name *url = cached->unknown; url && err == FC_OK; url = url->next) {
         err = fc_ld_spend(ld, 1 + url->iri.len / 64);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = ld->lossless->unknown(ld->lossless->ctx, url->iri);
-        }
     }
     return err;
 }
@@ -133,15 +127,14 @@ enum fc_err fc_ld_cache_embedded(struct fc_ld *ld, const struct fc_json_view *lo
     for (const struct fc_json_view *one = fc_ld_listed(local, &alone);
          one && err == FC_OK && !ld->lossless->ignore_contexts; one = one->next) {
         struct fc_ld_cached wanted = {.local = one};
-        if (one->kind == FC_JSON_TEXT) {
+        if (one->kind == FC_JSON_TEXT)
             wanted.source = one->text;
-        } else if (one->kind == FC_JSON_OBJECT) {
+        else if (one->kind == FC_JSON_OBJECT)
             wanted.source = fc_span(one->at, one->source_len);
-        } else if (one->kind == FC_JSON_NULL) {
+        else if (one->kind == FC_JSON_NULL)
             wanted.source = fc_span_str("null");
-        } else {
+        else
             continue;
-        }
         err = apply(ld, &wanted, NULL, context);
     }
     return err;

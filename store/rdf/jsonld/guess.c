@@ -4,13 +4,11 @@
 
 static bool is_text_or_texts(const struct fc_json_view *value)
 {
-    if (value->kind != FC_JSON_ARRAY) {
+    if (value->kind != FC_JSON_ARRAY)
         return value->kind == FC_JSON_TEXT;
-    }
     const struct fc_json_view *item = value->first;
-    while (item && item->kind == FC_JSON_TEXT) {
+    while (item && item->kind == FC_JSON_TEXT)
         item = item->next;
-    }
     return item == NULL;
 }
 
@@ -20,14 +18,12 @@ static bool is_given(const struct fc_ld_object *o, const struct fc_json_view *me
 {
     const struct fc_span text = fc_ld_keyword_text(keyword);
     for (const struct fc_json_view *m = o->element->first; m; m = m->next) {
-        if (fc_span_eq(m->name, text)) {
+        if (fc_span_eq(m->name, text))
             return true;
-        }
         if (aliases && m != member && m->name.len <= o->context->aliases) {
             const struct fc_ld_term *term = fc_ld_term_find(o->ld, o->context, m->name, m->hash);
-            if (term && term->iri.keyword == keyword) {
+            if (term && term->iri.keyword == keyword)
                 return true;
-            }
         }
     }
     return false;
@@ -38,15 +34,12 @@ enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *o,
                                        const struct fc_ld_word *word)
 {
     const enum fc_ld_keyword keyword = word->iri.keyword ? word->iri.keyword : word->likely;
-    if (keyword != FC_LD_AT_ID && keyword != FC_LD_AT_TYPE) {
+    if (keyword != FC_LD_AT_ID && keyword != FC_LD_AT_TYPE)
         return keyword;
-    }
-    if (keyword == FC_LD_AT_ID ? member->kind != FC_JSON_TEXT : !is_text_or_texts(member)) {
+    if (keyword == FC_LD_AT_ID ? member->kind != FC_JSON_TEXT : !is_text_or_texts(member))
         return FC_LD_NO_KEYWORD;
-    }
-    if (member->name.data[0] == '@' || (word->term && keyword == FC_LD_AT_TYPE)) {
+    if (member->name.data[0] == '@' || (word->term && keyword == FC_LD_AT_TYPE))
         return keyword;
-    }
     o->ld->steps -= o->element->count < o->ld->steps ? o->element->count : o->ld->steps;
     return is_given(o, member, keyword, !word->term) ? FC_LD_NO_KEYWORD : keyword;
 }
@@ -62,9 +55,8 @@ static bool is_language(struct fc_span tag)
         " hun isl ita lav lit mlt nld nor pol por ron rum rus slk slo slv spa swe ukr ";
     char code[5] = " ";
     size_t len = 0;
-    for (; len < tag.len && len < 3 && fc_ascii_letter(tag.data[len]); len++) {
+    for (; len < tag.len && len < 3 && fc_ascii_letter(tag.data[len]); len++)
         code[len + 1] = (char)(tag.data[len] | 0x20);
-    }
     code[len + 1] = ' ';
     return len >= 2 && (len == tag.len || (tag.data[len] == '-' && tag.len <= 16)) &&
            memcmp(code, " id ", 4) != 0 && memmem(codes, sizeof codes - 1, code, len + 2) != NULL;
@@ -80,9 +72,8 @@ bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *cont
 {
     bool languages = declared;
     for (const struct fc_json_view *m = object->first; m; m = m->next) {
-        if (fc_span_eq(m->name, fc_span_str("@none")) && has_only_texts(m)) {
+        if (fc_span_eq(m->name, fc_span_str("@none")) && has_only_texts(m))
             continue;
-        }
         if (m->name.data[0] == '@' || !(declared || is_language(m->name)) || !has_only_texts(m) ||
             (!declared && fc_ld_term_find(ld, context, m->name, m->hash))) {
             return false;

@@ -20,9 +20,8 @@ static bool note_keyword(struct keywords *found, enum fc_ld_keyword keyword,
                                         : keyword == FC_LD_AT_TYPE  ? &found->type
                                         : keyword == FC_LD_AT_GRAPH ? &found->graph
                                                                     : NULL;
-    if (!place || *place) {
+    if (!place || *place)
         return keyword == FC_LD_AT_CONTEXT;
-    }
     *place = member;
     return true;
 }
@@ -34,11 +33,9 @@ static bool add_member(struct fc_ld_plain *node, const struct fc_json_view *json
 {
     const struct fc_ld_term *term = word->property ? word->term : NULL;
     const uint32_t hash = word->property ? word->iri_hash : json->hash;
-    for (uint32_t i = 0; (*seen >> hash % 64 & 1) && i < node->member_count; i++) {
-        if (node->members[i].hash == hash) {
+    for (uint32_t i = 0; (*seen >> hash % 64 & 1) && i < node->member_count; i++)
+        if (node->members[i].hash == hash)
             return false;
-        }
-    }
     *seen |= (uint64_t)1 << hash % 64;
     node->members[node->member_count++] =
         (struct fc_ld_member){.context = node->context,
@@ -63,9 +60,8 @@ static enum fc_err read_keys(const struct fc_ld_object *o, struct fc_ld_plain *n
     for (const struct fc_json_view *m = o->element->first; m && *plain; m = m->next) {
         struct fc_ld_word *word;
         enum fc_err err = fc_ld_expand_key(o->ld, o->context, m->name, m->hash, &word);
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
         const enum fc_ld_keyword keyword =
             word->iri.keyword || word->likely ? fc_ld_guess_keyword(o, m, word) : FC_LD_NO_KEYWORD;
         if (keyword || word->iri.keyword) {
@@ -89,9 +85,8 @@ static enum fc_err read_types(const struct fc_ld_object *o, const struct fc_json
         struct fc_ld_word *word;
         enum fc_err err =
             fc_ld_expand_key(o->ld, o->type_context, v->text, fc_json_view_hash(v->text), &word);
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
         *scoped |= word->term && word->term->context;
         *plain = node->type_count < FC_LD_PLAIN_TYPES && word->iri.text.data &&
                  !word->iri.keyword &&
@@ -110,14 +105,12 @@ static enum fc_err enter(struct fc_ld_object *o, const struct fc_ld_place *place
 {
     bool scoped = false;
     enum fc_err err = fc_ld_object_enter_untyped(o, place);
-    if (err == FC_OK && !place->key) { /* top-level types, as of credentials, often have contexts */
+    if (err == FC_OK && !place->key) /* top-level types, as of credentials, often have contexts */
         err = fc_ld_object_apply_types(o);
-    }
     err = err == FC_OK ? read_keys(o, node, found, plain) : err;
     err = err == FC_OK ? read_types(o, found->type, node, plain, &scoped) : err;
-    if (err != FC_OK || !place->key || (*plain && !scoped)) {
+    if (err != FC_OK || !place->key || (*plain && !scoped))
         return err;
-    }
     err = fc_ld_object_apply_types(o);
     if (err == FC_OK && o->context != o->type_context) {
         err = read_keys(o, node, found, plain);
@@ -130,9 +123,8 @@ static enum fc_err enter(struct fc_ld_object *o, const struct fc_ld_place *place
 static bool surely_states_something(const struct fc_ld_plain *node)
 {
     bool states = node->type_count > 0;
-    for (uint32_t i = 0; !states && i < node->member_count; i++) {
+    for (uint32_t i = 0; !states && i < node->member_count; i++)
         states = node->members[i].json->kind == FC_JSON_TEXT;
-    }
     return states;
 }
 
@@ -145,9 +137,8 @@ static enum fc_err open_object(struct fc_ld *ld, const struct fc_ld_place *place
     struct keywords found;
     bool plain;
     enum fc_err err = enter(&o, place, out, &found, &plain);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     if (plain && found.graph && !place->key && !found.id && !found.type && out->member_count == 0) {
         out->kind = FC_LD_PLAIN_GRAPH;
         out->graph = found.graph;
@@ -190,9 +181,8 @@ enum fc_err fc_ld_plain_open(struct fc_ld *ld, const struct fc_ld_member *member
         return err;
     }
     out->kind = FC_LD_PLAIN_OTHER;
-    if (may_be_node(ld, &place, value)) {
+    if (may_be_node(ld, &place, value))
         return open_object(ld, &place, value, out);
-    }
     struct fc_ld_result result;
     enum fc_err err = fc_ld_element(ld, &place, value, &result);
     out->items = result.items;

@@ -27,15 +27,13 @@ static void add_included(struct applying *a)
 {
     for (size_t i = 0; i < a->count; i++) {
         const struct fc_shacl_shape *shape = a->list[i];
-        for (size_t k = 0; !shape->path && k < shape->property_count; k++) {
+        for (size_t k = 0; !shape->path && k < shape->property_count; k++)
             add_shape(a, shape->properties[k]);
-        }
         for (size_t k = 0; !shape->path && k < shape->constraint_count; k++) {
             const struct fc_shacl_constraint *c = &shape->constraints[k];
             bool includes = c->component == FC_SHACL_NODE || c->component == FC_SHACL_AND;
-            for (size_t m = 0; includes && m < c->shape_count; m++) {
+            for (size_t m = 0; includes && m < c->shape_count; m++)
                 add_shape(a, c->shapes[m]);
-            }
         }
     }
 }
@@ -57,15 +55,14 @@ static void merge_value_constraint(struct fc_shacl_field *field,
         [FC_SHACL_OR] = &field->alternatives,
         [FC_SHACL_XONE] = &field->alternatives,
     };
-    if (slots[c->component] && !*slots[c->component]) {
+    if (slots[c->component] && !*slots[c->component])
         *slots[c->component] = c;
-    } else if (c->component == FC_SHACL_DATATYPE && !field->datatype) {
+    else if (c->component == FC_SHACL_DATATYPE && !field->datatype)
         field->datatype = text_of(c->parameter);
-    } else if (c->component == FC_SHACL_CLASS && !field->class_iri) {
+    else if (c->component == FC_SHACL_CLASS && !field->class_iri)
         field->class_iri = text_of(c->parameter);
-    } else if (c->component == FC_SHACL_NODE_KIND) {
+    else if (c->component == FC_SHACL_NODE_KIND)
         field->node_kinds &= c->operands->node_kinds;
-    }
 }
 
 static void merge_shape(struct fc_shacl_field *field, const struct fc_shacl_shape *shape)
@@ -73,15 +70,14 @@ static void merge_shape(struct fc_shacl_field *field, const struct fc_shacl_shap
     bool binding = shape->severity == FC_SHACL_VIOLATION;
     for (size_t i = 0; i < shape->constraint_count; i++) {
         const struct fc_shacl_constraint *c = &shape->constraints[i];
-        if (c->component == FC_SHACL_MIN_COUNT && !binding) {
+        if (c->component == FC_SHACL_MIN_COUNT && !binding)
             field->recommended |= c->number > 0;
-        } else if (c->component == FC_SHACL_MIN_COUNT && c->number > field->min_count) {
+        else if (c->component == FC_SHACL_MIN_COUNT && c->number > field->min_count)
             field->min_count = c->number;
-        } else if (c->component == FC_SHACL_MAX_COUNT && binding && c->number < field->max_count) {
+        else if (c->component == FC_SHACL_MAX_COUNT && binding && c->number < field->max_count)
             field->max_count = c->number;
-        } else if (c->component == FC_SHACL_NODE && !field->node) {
+        else if (c->component == FC_SHACL_NODE && !field->node)
             field->node = c->shapes[0];
-        }
         field->unique_language |= c->component == FC_SHACL_UNIQUE_LANG;
         merge_value_constraint(field, c);
     }
@@ -96,16 +92,13 @@ static void merge_shape(struct fc_shacl_field *field, const struct fc_shacl_shap
 /* DCAT-AP, for one, states a date's datatypes as an sh:or within an sh:node. */
 static void merge_nested(struct fc_shacl_field *field)
 {
-    for (size_t i = 0; field->node && !field->node->path && i < field->node->constraint_count;
-         i++) {
+    for (size_t i = 0; field->node && !field->node->path && i < field->node->constraint_count; i++)
         merge_value_constraint(field, &field->node->constraints[i]);
-    }
     struct fc_shacl_field first = {0};
     for (size_t i = 0; field->alternatives && i < field->alternatives->shape_count; i++) {
         const struct fc_shacl_shape *member = field->alternatives->shapes[i];
-        for (size_t k = 0; !member->path && k < member->constraint_count; k++) {
+        for (size_t k = 0; !member->path && k < member->constraint_count; k++)
             merge_value_constraint(&first, &member->constraints[k]);
-        }
     }
     field->datatype = field->datatype ? field->datatype : first.datatype;
     field->class_iri = field->class_iri ? field->class_iri : first.class_iri;
@@ -115,27 +108,22 @@ static int by_predicate(const void *a, const void *b)
 {
     const struct fc_shacl_shape *x = *(const struct fc_shacl_shape *const *)a;
     const struct fc_shacl_shape *y = *(const struct fc_shacl_shape *const *)b;
-    if (x->path->id != y->path->id) {
+    if (x->path->id != y->path->id)
         return x->path->id < y->path->id ? -1 : 1;
-    }
-    if (x->severity != y->severity) {
+    if (x->severity != y->severity)
         return x->severity < y->severity ? -1 : 1;
-    }
     return (x->index > y->index) - (x->index < y->index);
 }
 
 static int by_position(const void *a, const void *b)
 {
     const struct fc_shacl_field *x = a, *y = b;
-    if (x->has_order != y->has_order) {
+    if (x->has_order != y->has_order)
         return x->has_order ? -1 : 1;
-    }
-    if (x->order < y->order || x->order > y->order) {
+    if (x->order < y->order || x->order > y->order)
         return x->order < y->order ? -1 : 1;
-    }
-    if ((x->min_count > 0) != (y->min_count > 0)) {
+    if ((x->min_count > 0) != (y->min_count > 0))
         return x->min_count > 0 ? -1 : 1;
-    }
     return strcmp(x->predicate, y->predicate);
 }
 
@@ -143,16 +131,13 @@ static enum fc_err make_fields(struct applying *a, struct fc_shacl_field **out, 
 {
     size_t kept = 0, count = 0;
     add_included(a);
-    for (size_t i = 0; i < a->count; i++) {
-        if (a->list[i]->path && a->list[i]->path->kind == FC_SHACL_PATH_PREDICATE) {
+    for (size_t i = 0; i < a->count; i++)
+        if (a->list[i]->path && a->list[i]->path->kind == FC_SHACL_PATH_PREDICATE)
             a->list[kept++] = a->list[i];
-        }
-    }
     qsort((void *)a->list, kept, sizeof *a->list, by_predicate);
     struct fc_shacl_field *fields = calloc(kept + 1, sizeof *fields);
-    if (!fields) {
+    if (!fields)
         return FC_E_NOMEM;
-    }
     for (size_t i = 0; i < kept; i++) {
         const struct fc_shacl_shape *shape = a->list[i];
         if (i == 0 || shape->path->id != a->list[i - 1]->path->id) {
@@ -163,9 +148,8 @@ static enum fc_err make_fields(struct applying *a, struct fc_shacl_field **out, 
         }
         merge_shape(&fields[count - 1], shape);
     }
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         merge_nested(&fields[i]);
-    }
     qsort(fields, count, sizeof *fields, by_position);
     *out = fields;
     *out_count = count;
@@ -177,9 +161,8 @@ static void add_targeting(struct applying *a, const struct fc_rdf_term *class_te
     size_t count;
     const struct fc_shacl_target *targets = fc_shacl_targets_of(
         a->shapes, FC_SHACL_TARGET_CLASS, fc_rdf_find(a->shapes->graph, class_term), &count);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         add_shape(a, &a->shapes->list[targets[i].shape]);
-    }
 }
 
 static enum fc_err add_class(struct applying *a, const char *class_iri)
@@ -189,9 +172,8 @@ static enum fc_err add_class(struct applying *a, const char *class_iri)
     fc_rdf_id *classes;
     size_t count;
     add_targeting(a, &term);
-    if (!background->rdf) {
+    if (!background->rdf)
         return FC_OK;
-    }
     enum fc_err err = fc_shacl_graph_classes(background, fc_rdf_find(background->rdf, &term), false,
                                              &classes, &count);
     for (size_t i = 0; i < count; i++) {
@@ -212,14 +194,12 @@ static enum fc_err find_fields(const struct fc_shacl_shapes *shapes, const char 
     enum fc_err err = a.list && a.listed ? FC_OK : FC_E_NOMEM;
     *fields = NULL;
     *count = 0;
-    if (err == FC_OK && shape) {
+    if (err == FC_OK && shape)
         add_shape(&a, shape);
-    } else if (err == FC_OK) {
+    else if (err == FC_OK)
         err = add_class(&a, class_iri);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = make_fields(&a, fields, count);
-    }
     free((void *)a.list);
     free(a.listed);
     return err;

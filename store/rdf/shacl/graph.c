@@ -18,18 +18,16 @@ enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph, const struct fc_r
 {
     size_t terms = fc_rdf_term_count(rdf), at = 0;
     drop_inverse(graph);
-    if (!fc_reserve(graph->starts, graph->starts_cap, terms + 1, 256)) {
+    if (!fc_reserve(graph->starts, graph->starts_cap, terms + 1, 256))
         return FC_E_NOMEM;
-    }
     graph->rdf = rdf;
     graph->terms = (uint32_t)terms;
     graph->all.at = fc_rdf_all(rdf, &graph->all.count);
     graph->type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
     graph->subclass_of = fc_rdf_find_iri(rdf, FC_SHACL_RDFS "subClassOf");
     for (size_t id = 0; id <= terms; id++) {
-        while (at < graph->all.count && graph->all.at[at].s < id) {
+        while (at < graph->all.count && graph->all.at[at].s < id)
             at++;
-        }
         graph->starts[id] = at;
     }
     return FC_OK;
@@ -41,22 +39,18 @@ static void distribute(const struct fc_shacl_graph *graph, const struct fc_rdf_t
 {
     size_t slots = (size_t)graph->terms + 2;
     memset(starts, 0, slots * sizeof *starts);
-    for (size_t i = 0; i < graph->all.count; i++) {
+    for (size_t i = 0; i < graph->all.count; i++)
         starts[(size_t)(by_object ? from[i].o : from[i].p) + 2]++;
-    }
-    for (size_t i = 1; i < slots; i++) {
+    for (size_t i = 1; i < slots; i++)
         starts[i] += starts[i - 1];
-    }
-    for (size_t i = 0; i < graph->all.count; i++) {
+    for (size_t i = 0; i < graph->all.count; i++)
         to[starts[(size_t)(by_object ? from[i].o : from[i].p) + 1]++] = from[i];
-    }
 }
 
 enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph)
 {
-    if (graph->by_object) {
+    if (graph->by_object)
         return FC_OK;
-    }
     struct fc_rdf_triple *by_predicate = calloc(graph->all.count + 1, sizeof *by_predicate);
     graph->by_object = calloc(graph->all.count + 1, sizeof *graph->by_object);
     graph->object_starts = calloc((size_t)graph->terms + 2, sizeof *graph->object_starts);
@@ -80,9 +74,8 @@ void fc_shacl_graph_finish(struct fc_shacl_graph *graph)
 
 struct fc_shacl_range fc_shacl_graph_about(const struct fc_shacl_graph *graph, fc_rdf_id s)
 {
-    if (s >= graph->terms || graph->starts[s] == graph->starts[s + 1]) {
+    if (s >= graph->terms || graph->starts[s] == graph->starts[s + 1])
         return (struct fc_shacl_range){0};
-    }
     return (struct fc_shacl_range){graph->all.at + graph->starts[s],
                                    graph->starts[s + 1] - graph->starts[s]};
 }
@@ -97,29 +90,24 @@ struct fc_shacl_range fc_shacl_graph_from(const struct fc_shacl_graph *graph, fc
 {
     struct fc_shacl_range about = fc_shacl_graph_about(graph, s);
     size_t first = 0;
-    if (p == FC_RDF_NONE || about.count == 0) {
+    if (p == FC_RDF_NONE || about.count == 0)
         return (struct fc_shacl_range){0};
-    }
-    if (about.count > SCANNED) {
+    if (about.count > SCANNED)
         first = fc_lower_bound(i, about.count, sorts_before(graph->rdf, about.at[i].p, p));
-    } else {
-        while (first < about.count && about.at[first].p != p) {
+    else
+        while (first < about.count && about.at[first].p != p)
             first++;
-        }
-    }
     size_t end = first;
-    while (end < about.count && about.at[end].p == p) {
+    while (end < about.count && about.at[end].p == p)
         end++;
-    }
     return (struct fc_shacl_range){about.at + first, end - first};
 }
 
 struct fc_shacl_range fc_shacl_graph_to(const struct fc_shacl_graph *graph, fc_rdf_id o,
                                         fc_rdf_id p)
 {
-    if (o >= graph->terms || p == FC_RDF_NONE) {
+    if (o >= graph->terms || p == FC_RDF_NONE)
         return (struct fc_shacl_range){0};
-    }
     const struct fc_rdf_triple *at = graph->by_object + graph->object_starts[o];
     size_t count = graph->object_starts[o + 1] - graph->object_starts[o];
     size_t first = fc_lower_bound(i, count, at[i].p < p);

@@ -37,12 +37,10 @@ static struct fc_span primary_subtag(struct fc_span tag)
 static unsigned preference(struct fc_span tag, const char *language)
 {
     struct fc_span primary = primary_subtag(tag);
-    if (tag.len == 0) {
+    if (tag.len == 0)
         return 2;
-    }
-    if (language && fc_ascii_eq(tag, language)) {
+    if (language && fc_ascii_eq(tag, language))
         return 5;
-    }
     if (language && primary_subtag(fc_span_str(language)).len == primary.len &&
         strncasecmp(language, (const char *)primary.data, primary.len) == 0) {
         return 4;
@@ -66,12 +64,10 @@ const char *fc_shacl_text(struct fc_shacl_texts texts, const char *language)
 
 void fc_shacl_shapes_destroy(struct fc_shacl_shapes *shapes)
 {
-    if (!shapes) {
+    if (!shapes)
         return;
-    }
-    for (size_t i = 0; i < shapes->regex_count; i++) {
+    for (size_t i = 0; i < shapes->regex_count; i++)
         fc_regex_destroy(shapes->regexes[i]);
-    }
     free(shapes->regexes);
     free(shapes->notices);
     free(shapes->targets);
@@ -109,9 +105,8 @@ const struct fc_shacl_target *fc_shacl_targets_of(const struct fc_shacl_shapes *
     size_t first = fc_lower_bound(i, shapes->target_count,
                                   all[i].kind != kind ? all[i].kind < kind : all[i].term < term);
     size_t end = first;
-    while (end < shapes->target_count && all[end].kind == kind && all[end].term == term) {
+    while (end < shapes->target_count && all[end].kind == kind && all[end].term == term)
         end++;
-    }
     *count = end - first;
     return end > first ? all + first : NULL;
 }
@@ -128,9 +123,8 @@ void fc_shacl_term_put(struct fc_buf *out, const struct fc_rdf_term *term)
         fc_buf_append(out, term->text.data + local, term->text.len - local);
         return;
     }
-    if (term->kind == FC_RDF_LITERAL) {
+    if (term->kind == FC_RDF_LITERAL)
         shown.text.len = fc_utf8_fit(term->text, QUOTED_BYTES);
-    }
     fc_nquads_put(out, &shown);
     fc_buf_text(out, shown.text.len < term->text.len ? "..." : "");
 }

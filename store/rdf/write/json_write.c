@@ -22,10 +22,7 @@ static const struct {
     const char *text;
     size_t len;
 } head[] = {
-#define HEAD_PART(text)                                                                            \
-    {                                                                                              \
-        text, sizeof(text) - 1                                                                     \
-    }
+#define HEAD_PART(text) {text, sizeof(text) - 1}
     HEAD_PART("{\"@context\":{"),
     {members + 1, sizeof members - 2},
     HEAD_PART("},\"@graph\":["),

@@ -29,18 +29,16 @@ void fc_entry_cache_destroy(struct fc_entry_cache *cache)
 
 void fc_entry_cache_prefetch(const struct fc_entry_cache *cache, uint32_t doc)
 {
-    for (size_t at = 0; at < sizeof(struct slot); at += LINE_BYTES) {
+    for (size_t at = 0; at < sizeof(struct slot); at += LINE_BYTES)
         __builtin_prefetch((const uint8_t *)&cache->slots[doc % SLOTS] + at);
-    }
 }
 
 bool fc_entry_cache_find(const struct fc_entry_cache *cache, uint64_t number, uint32_t doc,
                          struct fc_index_doc *place, struct fc_entry *entry)
 {
     const struct slot *slot = &cache->slots[doc % SLOTS];
-    if (slot->number != number || slot->doc != doc) {
+    if (slot->number != number || slot->doc != doc)
         return false;
-    }
     *place = (struct fc_index_doc){.generation = slot->generation, .key_hash = slot->key_hash};
     *entry = (struct fc_entry){.key_hash = slot->key_hash,
                                .version = slot->version,
@@ -56,9 +54,8 @@ void fc_entry_cache_keep(struct fc_entry_cache *cache, uint64_t number, uint32_t
                          uint32_t generation, const struct fc_entry *entry)
 {
     struct slot *slot = &cache->slots[doc % SLOTS];
-    if (entry->key.len == 0 || entry->key.len > KEY_BYTES) {
+    if (entry->key.len == 0 || entry->key.len > KEY_BYTES)
         return;
-    }
     *slot = (struct slot){.number = number,
                           .doc = doc,
                           .generation = generation,

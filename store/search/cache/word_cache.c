@@ -25,9 +25,8 @@ struct fc_word_cache *fc_word_cache_create(void)
 
 static void word_destroy(struct word *word)
 {
-    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+    for (unsigned tier = 0; tier < FC_TIERS; tier++)
         fc_docs_destroy(word->tiers[tier]);
-    }
     free(word);
 }
 
@@ -46,9 +45,8 @@ static void shrink(struct fc_word_cache *cache, size_t bytes)
     while (cache->bytes > bytes) {
         struct word **set = cache->sets[cache->hand++ % SETS];
         size_t way = WAYS - 1;
-        while (way > 0 && !set[way]) {
+        while (way > 0 && !set[way])
             way--;
-        }
         drop(cache, &set[way]);
     }
 }
@@ -77,9 +75,8 @@ static struct word **set_of(struct fc_word_cache *cache, struct fc_span key)
 /* Overwrites `way`. */
 static void put_first(struct word **set, size_t way, struct word *word)
 {
-    for (; way > 0; way--) {
+    for (; way > 0; way--)
         set[way] = set[way - 1];
-    }
     set[0] = word;
 }
 
@@ -99,14 +96,12 @@ void fc_word_cache_keep(struct fc_word_cache *cache, struct fc_span key,
                         struct fc_docs *const tiers[FC_TIERS])
 {
     size_t bytes = sizeof(struct word) + key.len;
-    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+    for (unsigned tier = 0; tier < FC_TIERS; tier++)
         bytes += fc_docs_bytes(tiers[tier]);
-    }
     struct word *word =
         bytes <= FC_WORD_CACHE_BYTES_MAX / 8 ? calloc(1, sizeof *word + key.len) : NULL;
-    if (!word) {
+    if (!word)
         return;
-    }
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {
         word->tiers[tier] = tiers[tier] ? fc_docs_copy(tiers[tier]) : NULL;
         if (tiers[tier] && !word->tiers[tier]) {

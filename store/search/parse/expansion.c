@@ -336,7 +336,7 @@ static void find_others(const struct reading *reading, const struct sense *sense
         const struct candidate *candidate = &sense->candidates[i];
         if ((word->concept == FC_CONCEPT_NONE || candidate->concept == word->broader) &&
             !is_foreign(reading, sense, at, candidate))
-        word->others[count++] = candidate->concept;
+            word->others[count++] = candidate->concept;
     }
     while (count < FC_EXPANSION_OTHERS)
         word->others[count++] = FC_CONCEPT_NONE;

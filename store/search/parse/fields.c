@@ -162,16 +162,11 @@ bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_s
     return !list || named;
 }
 
-#define ONE_OF(list)                                                                               \
-    {                                                                                              \
-        list, "one of " list                                                                       \
-    }
+#define ONE_OF(list) {list, "one of " list}
 #define DATES                                                                                      \
-    {                                                                                              \
-        "2026, 2026-12-31, >=2026-06, 2020..2026",                                                 \
-            "a date such as 2026 or 2026-12-31, optionally after <, <=, > or >=, or a range such " \
-            "as 2020..2026"                                                                        \
-    }
+    {"2026, 2026-12-31, >=2026-06, 2020..2026",                                                    \
+     "a date such as 2026 or 2026-12-31, optionally after <, <=, > or >=, or a range such "        \
+     "as 2020..2026"}
 static const struct {
     const char *values, *advice;
 } accepted[FC_QUERY_FIELDS] = {

@@ -4,13 +4,11 @@
 
 void fc_firsts_add(struct fc_firsts *firsts, uint8_t first)
 {
-    if (!firsts->has[first] && first < 0x80 && firsts->count++ < FC_FIRSTS_VECTORS) {
+    if (!firsts->has[first] && first < 0x80 && firsts->count++ < FC_FIRSTS_VECTORS)
         firsts->letters[firsts->count - 1] = (fc_simd){0} + (uint8_t)(first | 0x20);
-    }
     firsts->has[first] = true;
-    if (first >= 'a' && first <= 'z') {
+    if (first >= 'a' && first <= 'z')
         firsts->has[first - 'a' + 'A'] = true;
-    }
 }
 
 /* What words of ASCII are made of. */
@@ -38,13 +36,11 @@ static size_t skip_blocks(const struct fc_firsts *firsts, struct fc_span text, s
         const fc_simd inside = (fc_simd)((before | 0x20) - 'a' < (fc_simd){0} + 26) |
                                (fc_simd)(before - '0' < (fc_simd){0} + 10);
         fc_simd wanted = {0};
-        for (uint32_t i = 0; i < firsts->count; i++) {
+        for (uint32_t i = 0; i < firsts->count; i++)
             wanted |= (fc_simd)((bytes | 0x20) == firsts->letters[i]);
-        }
         unsigned first = fc_simd_first((wanted & ~inside) | (bytes & 0x80));
-        if (first < 16) {
+        if (first < 16)
             return pos + first;
-        }
     }
     return pos;
 }
@@ -55,23 +51,19 @@ void fc_skip_words(const struct fc_firsts *firsts, int language, struct fc_word_
     size_t pos = reader->pos;
     size_t len = reader->text.len;
     bool between = true;
-    if (!fc_stem_keeps_first(language)) {
+    if (!fc_stem_keeps_first(language))
         return;
-    }
     for (;; pos += 2) {
         while (pos < len && !((text[pos] >> 7) | (between & firsts->has[text[pos]]))) {
             pos++;
-            if (firsts->count <= FC_FIRSTS_VECTORS) {
+            if (firsts->count <= FC_FIRSTS_VECTORS)
                 pos = skip_blocks(firsts, reader->text, pos);
-            }
             between = !is_plain(text[pos - 1]);
         }
-        if (between || !is_accented(text, pos, len)) {
+        if (between || !is_accented(text, pos, len))
             break;
-        }
     }
-    while (pos < len && pos > reader->pos && (is_plain(text[pos - 1]) || text[pos - 1] >> 7)) {
+    while (pos < len && pos > reader->pos && (is_plain(text[pos - 1]) || text[pos - 1] >> 7))
         pos--; /* the word may go on */
-    }
     reader->pos = pos;
 }

@@ -353,7 +353,7 @@ static void loosen_phrases(struct parser *p, size_t at)
 /* "storage OR storage*", as the page asks while the last word is being typed. */
 static bool goes_on(const struct parser *p, size_t start, size_t or, size_t next)
 {
-    size_t len = or -start;
+    size_t len = or - start;
     return p->pos == p->text.len && p->pos - next == len + 1 && p->text.data[p->pos - 1] == '*' &&
            memcmp(p->text.data + start, p->text.data + next, len) == 0;
 }

@@ -60,7 +60,7 @@ void fc_concept_cache_enter(struct fc_concept_cache *cache, uint64_t number)
 const struct fc_concept_docs *fc_concept_cache_find(struct fc_concept_cache *cache,
                                                     uint16_t concept, enum fc_concept_side side)
 {
-    struct kept *kept = cache->places[FC_CONCEPT_SIDES * (size_t) concept + side];
+    struct kept *kept = cache->places[FC_CONCEPT_SIDES * (size_t)concept + side];
     if (kept)
         kept->used = ++cache->clock;
     return kept ? &kept->docs : NULL;
@@ -90,7 +90,7 @@ static void make_room(struct fc_concept_cache *cache, size_t bytes)
 enum fc_err fc_concept_cache_keep(struct fc_concept_cache *cache, uint16_t concept,
                                   enum fc_concept_side side, struct fc_concept_docs *docs)
 {
-    size_t place = FC_CONCEPT_SIDES * (size_t) concept + side;
+    size_t place = FC_CONCEPT_SIDES * (size_t)concept + side;
     struct kept *kept = malloc(sizeof *kept);
     if (!kept)
         return FC_E_NOMEM;

@@ -56,9 +56,8 @@ static void drop(struct fc_facet_cache *cache, struct chunk *chunk)
 
 static void clear(struct fc_facet_cache *cache)
 {
-    while (cache->count > 0) {
+    while (cache->count > 0)
         drop(cache, &cache->chunks[cache->count - 1]);
-    }
 }
 
 void fc_facet_cache_destroy(struct fc_facet_cache *cache)
@@ -90,9 +89,8 @@ static enum fc_err intern(struct column *column, struct fc_span list, uint16_t *
             return FC_OK;
         }
     }
-    if (column->count == 1 && !(column->codes = calloc(FC_DOCS_CHUNK, sizeof *column->codes))) {
+    if (column->count == 1 && !(column->codes = calloc(FC_DOCS_CHUNK, sizeof *column->codes)))
         return FC_E_NOMEM;
-    }
     if (!fc_list_room(column->entries, column->count, column->cap) ||
         fc_hash_table_reserve(&column->table, 1) != FC_OK) {
         return FC_E_NOMEM;
@@ -119,15 +117,13 @@ static enum fc_err load_column(struct column *column, unsigned facet, struct fc_
             enum fc_err err =
                 stored < FC_FACET_COLUMNS_FAR ? FC_OK : fc_facet_columns_list(row, stored, &list);
             err = err == FC_OK ? intern(column, list, &code) : err;
-            if (err != FC_OK) {
+            if (err != FC_OK)
                 return err;
-            }
             previous = stored;
         }
         column->entries[code].total++;
-        if (column->codes) {
+        if (column->codes)
             column->codes[docs[i] % FC_DOCS_CHUNK] = code;
-        }
     }
     return FC_OK;
 }
@@ -138,14 +134,11 @@ static enum fc_err load_page(struct fc_run *run, struct chunk *chunk, const uint
     struct fc_index_key key = fc_facet_columns_key(docs[0]);
     struct fc_span row;
     enum fc_err err = fc_run_get(run, &key, &row);
-    if (err == FC_E_MISSING || (err == FC_OK && !fc_facet_columns_valid(row))) {
+    if (err == FC_E_MISSING || (err == FC_OK && !fc_facet_columns_valid(row)))
         return FC_E_CORRUPT;
-    }
-    for (unsigned facet = 0; facet < FC_FACETS_INDEXED && err == FC_OK; facet++) {
-        if (facet != FC_FACET_STATE) {
+    for (unsigned facet = 0; facet < FC_FACETS_INDEXED && err == FC_OK; facet++)
+        if (facet != FC_FACET_STATE)
             err = load_column(&chunk->columns[facet], facet, row, docs, count);
-        }
-    }
     fc_docs_add_many(chunk->loaded, docs, count);
     run->facet_docs_loaded += (uint32_t)count;
     return err;
@@ -156,13 +149,11 @@ static enum fc_err load(struct fc_run *run, struct chunk *chunk)
 {
     uint32_t docs[FC_FACET_COLUMNS_DOCS], from = chunk->number << FC_DOCS_CHUNK_BITS;
     struct fc_docs *fresh = fc_docs_copy(run->seen);
-    if (!fresh) {
+    if (!fresh)
         return FC_E_NOMEM;
-    }
     fc_docs_minus(fresh, chunk->loaded);
-    for (uint32_t i = 0; i < run->pending_count; i++) {
+    for (uint32_t i = 0; i < run->pending_count; i++)
         fc_docs_remove(fresh, run->pending[i].doc);
-    }
     enum fc_err err = FC_OK;
     while (err == FC_OK) {
         size_t count = fc_docs_up(fresh, from, docs, FC_FACET_COLUMNS_DOCS);
@@ -171,9 +162,8 @@ static enum fc_err load(struct fc_run *run, struct chunk *chunk)
                 docs[count - 1] / FC_FACET_COLUMNS_DOCS != docs[0] / FC_FACET_COLUMNS_DOCS)) {
             count--;
         }
-        if (count == 0) {
+        if (count == 0)
             break;
-        }
         err = load_page(run, chunk, docs, count);
         from = docs[count - 1] + 1;
     }
@@ -201,19 +191,16 @@ static void drop_outdated(struct fc_facet_cache *cache, const struct fc_run *run
 {
     for (size_t i = cache->count; i-- > 0;) {
         struct chunk *chunk = &cache->chunks[i];
-        if (2 * fc_docs_count_chunk(run->seen, chunk->number) < fc_docs_count(chunk->loaded)) {
+        if (2 * fc_docs_count_chunk(run->seen, chunk->number) < fc_docs_count(chunk->loaded))
             drop(cache, chunk);
-        }
     }
 }
 
 static struct chunk *find(struct fc_facet_cache *cache, uint32_t number)
 {
-    for (size_t i = 0; i < cache->count; i++) {
-        if (cache->chunks[i].number == number) {
+    for (size_t i = 0; i < cache->count; i++)
+        if (cache->chunks[i].number == number)
             return &cache->chunks[i];
-        }
-    }
     return NULL;
 }
 
@@ -221,25 +208,21 @@ static struct chunk *find(struct fc_facet_cache *cache, uint32_t number)
 static enum fc_err update(struct fc_facet_cache *cache, struct fc_run *run, uint32_t number,
                           struct chunk **out)
 {
-    if (run->facet_docs_loaded >= FC_FACET_CACHE_STEP_DOCS) {
+    if (run->facet_docs_loaded >= FC_FACET_CACHE_STEP_DOCS)
         return FC_E_MISSING;
-    }
     drop_outdated(cache, run);
-    if (bytes_of(cache) >= BUDGET_BYTES) {
+    if (bytes_of(cache) >= BUDGET_BYTES)
         return FC_E_MISSING;
-    }
     struct chunk *chunk = find(cache, number);
     if (!chunk) {
-        if (!fc_list_room(cache->chunks, cache->count, cache->cap)) {
+        if (!fc_list_room(cache->chunks, cache->count, cache->cap))
             return FC_E_NOMEM;
-        }
         chunk = &cache->chunks[cache->count++];
         *chunk = (struct chunk){.number = number, .loaded = fc_docs_create()};
     }
     enum fc_err err = chunk->loaded ? load(run, chunk) : FC_E_NOMEM;
-    if (err != FC_OK) {
+    if (err != FC_OK)
         drop(cache, chunk);
-    }
     *out = chunk;
     return err;
 }
@@ -259,15 +242,13 @@ static void count_codes(struct counting *counting, const struct fc_docs *docs)
     uint32_t list[BATCH];
     for (uint32_t from = 0;;) {
         size_t count = fc_docs_up(docs, from, list, BATCH);
-        if (count == 0) {
+        if (count == 0)
             return;
-        }
         for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
             const uint16_t *codes = counting->chunk->columns[facet].codes;
             uint32_t *counts = counting->counts[facet];
-            for (size_t i = 0; counts && i < count; i++) {
+            for (size_t i = 0; counts && i < count; i++)
                 counts[codes[list[i] % FC_DOCS_CHUNK]]++;
-            }
         }
         from = list[count - 1] + 1;
     }
@@ -280,9 +261,8 @@ static enum fc_err report(const struct counting *counting, unsigned facet)
     enum fc_err err = FC_OK;
     for (size_t code = 0; code < column->count && err == FC_OK; code++) {
         uint32_t count = counting->hits;
-        if (counts) {
+        if (counts)
             count = counting->inverse ? column->entries[code].total - counts[code] : counts[code];
-        }
         struct fc_span list = list_of(column, code);
         for (size_t i = 0; count > 0 && i < list.len / 4 && err == FC_OK; i++) {
             err = counting->counter->add(counting->counter->ctx, facet,
@@ -306,16 +286,13 @@ static enum fc_err count_chunk(const struct chunk *chunk, const struct fc_docs *
             err = counting.counts[facet] ? FC_OK : FC_E_NOMEM;
         }
     }
-    if (err == FC_OK && counting.inverse) {
+    if (err == FC_OK && counting.inverse)
         fc_docs_minus(read, docs);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         count_codes(&counting, read);
-    }
     for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
-        if (err == FC_OK && counter->facets & 1u << facet) {
+        if (err == FC_OK && counter->facets & 1u << facet)
             err = report(&counting, facet);
-        }
         free(counting.counts[facet]);
     }
     fc_docs_destroy(read);
@@ -328,9 +305,8 @@ enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache, struct fc_run *ru
                                  const struct fc_facet_counter *counter)
 {
     uint32_t hits = (uint32_t)fc_docs_count_chunk(docs, chunk);
-    if (hits <= FEW_HITS || run->number == 0) {
+    if (hits <= FEW_HITS || run->number == 0)
         return FC_E_MISSING;
-    }
     if (cache->epoch != run->index->epoch) {
         clear(cache);
         cache->epoch = run->index->epoch;

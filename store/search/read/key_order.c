@@ -317,12 +317,11 @@ static enum fc_err walk_kept(struct walk *walk, struct fc_docs *kept)
         if (range->kept != whole)
             err = walk_range(walk, range);
     }
-    for (size_t i = 0; err == FC_OK && i < walk->found_count; i++) {
+    for (size_t i = 0; err == FC_OK && i < walk->found_count; i++)
         if (fc_docs_has(kept, walk->found[i]))
             fc_docs_remove(kept, walk->found[i]);
         else
             fc_docs_add(kept, walk->found[i]);
-    }
     return err;
 }
 

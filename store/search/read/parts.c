@@ -18,9 +18,8 @@ static enum fc_err shift(const struct fc_docs *docs, uint32_t from, uint32_t to,
         }
         uint32_t list[FEW];
         count = fc_docs_up(docs, chunk << FC_DOCS_CHUNK_BITS, list, count);
-        for (size_t i = 0; i < count; i++) {
+        for (size_t i = 0; i < count; i++)
             list[i] = list[i] - from + to;
-        }
         fc_docs_add_many(out, list, count);
     }
     return err;
@@ -29,29 +28,25 @@ static enum fc_err shift(const struct fc_docs *docs, uint32_t from, uint32_t to,
 enum fc_err fc_part_lift(const struct fc_run *part, const struct fc_docs *own,
                          struct fc_docs **joint)
 {
-    if (!own) {
+    if (!own)
         return FC_OK;
-    }
     if (!*joint && part->view == 0) {
         *joint = fc_docs_copy(own);
         return *joint ? FC_OK : FC_E_NOMEM;
     }
-    if (!*joint && !(*joint = fc_docs_create())) {
+    if (!*joint && !(*joint = fc_docs_create()))
         return FC_E_NOMEM;
-    }
     if (part->copies) {
         struct fc_docs *rest = fc_docs_copy(own);
-        if (!rest) {
+        if (!rest)
             return FC_E_NOMEM;
-        }
         fc_docs_minus(rest, part->copies);
         enum fc_err err = shift(rest, 0, fc_part_joint_doc(part, 0), *joint);
         fc_docs_destroy(rest);
         return err;
     }
-    if (part->view > 0) {
+    if (part->view > 0)
         return shift(own, 0, fc_part_joint_doc(part, 0), *joint);
-    }
     fc_docs_or(*joint, own);
     return FC_OK;
 }
@@ -71,14 +66,12 @@ enum fc_err fc_part_lift_all(const struct fc_run *part, struct fc_docs **own,
 enum fc_err fc_part_share_found(struct fc_run *part)
 {
     const struct fc_docs *found = part->joint->found;
-    if (part == part->joint) {
+    if (part == part->joint)
         return FC_OK;
-    }
     fc_docs_destroy(part->found);
     part->found = part->view == 0 ? fc_docs_and_of(found, part->seen) : fc_docs_create();
-    if (!part->found) {
+    if (!part->found)
         return FC_E_NOMEM;
-    }
     return part->view == 0 ? FC_OK : shift(found, fc_part_joint_doc(part, 0), 0, part->found);
 }
 
@@ -89,9 +82,8 @@ enum fc_err fc_run_gather(struct fc_run *run, fc_part_finder *find, const void *
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
         struct fc_docs *own = fc_docs_create();
         err = own ? find(run->parts[i], ctx, own) : FC_E_NOMEM;
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_part_lift(run->parts[i], own, &docs);
-        }
         fc_docs_destroy(own);
     }
     return err;
@@ -99,10 +91,8 @@ enum fc_err fc_run_gather(struct fc_run *run, fc_part_finder *find, const void *
 
 bool fc_run_has_pending(const struct fc_run *run)
 {
-    for (uint32_t i = 0; i < run->part_count; i++) {
-        if (run->parts[i]->pending_count > 0) {
+    for (uint32_t i = 0; i < run->part_count; i++)
+        if (run->parts[i]->pending_count > 0)
             return true;
-        }
-    }
     return false;
 }

@@ -31,11 +31,9 @@ struct evidence {
 
 static bool has_subject(const struct fc_run *run)
 {
-    for (uint32_t i = 0; i < run->unit_count; i++) {
-        if (!fc_unit_is_general(&run->units[i])) {
+    for (uint32_t i = 0; i < run->unit_count; i++)
+        if (!fc_unit_is_general(&run->units[i]))
             return true;
-        }
-    }
     return false;
 }
 
@@ -46,13 +44,11 @@ static struct evidence evidence_of(const struct fc_run *run, bool subject, uint3
     uint32_t group = UINT32_MAX;
     for (uint32_t i = 0; i < run->unit_count; i++) {
         const struct fc_unit *unit = &run->units[i];
-        if (subject && fc_unit_is_general(unit)) {
+        if (subject && fc_unit_is_general(unit))
             continue;
-        }
         unsigned place = fc_unit_place(unit, doc);
-        if (place < FC_PLACES && fc_docs_count(unit->tiers[place]) < found.fewest) {
+        if (place < FC_PLACES && fc_docs_count(unit->tiers[place]) < found.fewest)
             found.fewest = fc_docs_count(unit->tiers[place]);
-        }
         found.described = found.described || fc_docs_has(unit->tiers[FC_PLACE_FAR], doc);
         if (place < FC_TIERS + FC_TIER_DETAIL) {
             found.words += unit->group != group;
@@ -77,15 +73,12 @@ static uint64_t percent_needed(const struct evidence *evidence, uint32_t words, 
                                bool titled)
 {
     enum { RARE = 2, ONE_MENTION = 70, TOO_BROAD = 60, ONE_WORD = 55, OTHERS = 30 };
-    if (!stands_out(evidence)) {
+    if (!stands_out(evidence))
         return 100;
-    }
-    if (evidence->words == 0 && !evidence->described && evidence->fewest > RARE) {
+    if (evidence->words == 0 && !evidence->described && evidence->fewest > RARE)
         return ONE_MENTION;
-    }
-    if (evidence->lacks_specific && words <= 2) {
+    if (evidence->lacks_specific && words <= 2)
         return whole > 0 ? 100 : TOO_BROAD;
-    }
     return words == 1 && whole > 0 ? ONE_WORD : titled ? 0 : OTHERS;
 }
 
@@ -94,18 +87,14 @@ uint32_t fc_run_keep_fillers(const struct fc_run *run, struct fc_ranked *page, u
 {
     enum { SHORT_LIST = 4, ANSWERS = 3 };
     uint32_t words = 1, kept = 0, best = 0;
-    if (run->query->loose || fillers == 0) {
+    if (run->query->loose || fillers == 0)
         return fillers;
-    }
-    for (uint32_t i = 1; i < run->unit_count; i++) { /* the words of a phrase count once */
+    for (uint32_t i = 1; i < run->unit_count; i++) /* the words of a phrase count once */
         words += run->units[i].group != run->units[i - 1].group;
-    }
-    if (words == 1 && whole >= ANSWERS && is_named_so(run, page[ANSWERS - 1].doc)) {
+    if (words == 1 && whole >= ANSWERS && is_named_so(run, page[ANSWERS - 1].doc))
         return 0;
-    }
-    for (uint32_t i = 0; i < whole + fillers; i++) {
+    for (uint32_t i = 0; i < whole + fillers; i++)
         best = page[i].score > best ? page[i].score : best;
-    }
     bool subject = has_subject(run), titled = whole > 0 && is_named_so(run, page[0].doc);
     for (uint32_t i = 0; i < fillers && (words > 1 || kept < SHORT_LIST); i++) {
         struct fc_ranked next = page[whole + i];
@@ -121,11 +110,9 @@ uint32_t fc_run_keep_fillers(const struct fc_run *run, struct fc_ranked *page, u
 enum fc_err fc_run_filler_candidates(struct fc_run *run, struct fc_docs *docs)
 {
     enum fc_err err = fc_run_near(run, fc_docs_count(run->found) == 0);
-    for (uint32_t i = 0; i < run->need_count; i++) {
-        if (is_selective(run, run->needs[i])) {
+    for (uint32_t i = 0; i < run->need_count; i++)
+        if (is_selective(run, run->needs[i]))
             fc_docs_or(docs, run->needs[i]);
-        }
-    }
     for (uint32_t i = 0; i < run->unit_count; i++) {
         fc_docs_or(docs, run->units[i].tiers[FC_TIERS + FC_TIER_DETAIL]);
         fc_docs_or(docs, run->units[i].tiers[FC_PLACE_NEAR]);

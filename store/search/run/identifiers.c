@@ -115,13 +115,12 @@ enum fc_err fc_identifiers_with_content(const struct fc_query_matches *matches,
         return *docs ? FC_OK : FC_E_NOMEM;
     const struct fc_index_key key = fc_index_key_column(FC_COLUMN_SHA256, 0);
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(key.b, key.len - 4));
-    while (fc_kv_scan_next(&scan)) {
+    while (fc_kv_scan_next(&scan))
         if (scan.key.len != key.len || scan.value.len != (size_t)4 * FC_COLUMN_PAGE)
             scan.err = FC_E_CORRUPT;
         else
             add_nonzero(scan.value.data, fc_get_be32(scan.key.data + key.len - 4) * FC_COLUMN_PAGE,
                         *docs);
-    }
     for (uint32_t k = 0; k < run->pending_count; k++) {
         uint32_t columns[FC_COLUMNS];
         fc_terms_columns(&run->pending[k].terms, columns);

@@ -6,11 +6,9 @@
 static bool is_short_list(const struct fc_run *run)
 {
     enum { SHORT = 1000 };
-    for (uint32_t i = 0; i < run->need_count; i++) {
-        if (fc_docs_count(run->needs[i]) <= SHORT) {
+    for (uint32_t i = 0; i < run->need_count; i++)
+        if (fc_docs_count(run->needs[i]) <= SHORT)
             return true;
-        }
-    }
     return false;
 }
 
@@ -21,9 +19,8 @@ static enum fc_err count_titled(const struct fc_run *run, uint64_t *count)
     struct fc_docs *titled = NULL;
     for (uint32_t i = 0; i < run->unit_count; i++) {
         const struct fc_unit *unit = &run->units[i];
-        if (!unit->needed) {
+        if (!unit->needed)
             continue;
-        }
         struct fc_docs *named = fc_docs_create();
         if (!named) {
             fc_docs_destroy(titled);
@@ -43,11 +40,9 @@ static enum fc_err count_titled(const struct fc_run *run, uint64_t *count)
 /* Removes the entries that have a word in one of the first `places`. */
 static void remove_places(struct fc_docs *loose, const struct fc_unit *unit, unsigned places)
 {
-    for (unsigned place = 0; place < places; place++) {
-        if (unit->tiers[place]) {
+    for (unsigned place = 0; place < places; place++)
+        if (unit->tiers[place])
             fc_docs_minus(loose, unit->tiers[place]);
-        }
-    }
 }
 
 /* Removes the entries with a typed word inside a compound, which rank among the synonyms. */
@@ -57,9 +52,8 @@ static enum fc_err remove_compounds(struct fc_run *run, struct fc_span typed, st
     struct fc_word word;
     struct fc_unit inside = {0};
     enum fc_err err = FC_OK;
-    while (err == FC_OK && fc_docs_count(loose) > 0 && fc_word_next(&reader, &word)) {
+    while (err == FC_OK && fc_docs_count(loose) > 0 && fc_word_next(&reader, &word))
         err = fc_run_compounds(run, fc_span(word.text, word.len), &inside);
-    }
     remove_places(loose, &inside, FC_PLACES);
     fc_unit_finish(&inside);
     return err;
@@ -69,19 +63,14 @@ static enum fc_err remove_compounds(struct fc_run *run, struct fc_span typed, st
 static enum fc_err keep_loose(struct fc_run *run, struct fc_docs *loose)
 {
     enum fc_err err = FC_OK;
-    for (uint32_t i = 0; i < run->unit_count; i++) {
-        if (run->units[i].needed) {
+    for (uint32_t i = 0; i < run->unit_count; i++)
+        if (run->units[i].needed)
             remove_places(loose, &run->units[i], FC_TIERS + FC_TIER_KEYWORD + 1);
-        }
-    }
-    for (uint32_t i = 0; i < run->property_count; i++) {
+    for (uint32_t i = 0; i < run->property_count; i++)
         fc_docs_minus(loose, run->properties[i].docs);
-    }
-    for (uint32_t i = 0; i < run->unit_count && err == FC_OK; i++) {
-        if (run->units[i].needed) {
+    for (uint32_t i = 0; i < run->unit_count && err == FC_OK; i++)
+        if (run->units[i].needed)
             err = remove_compounds(run, run->units[i].typed, loose);
-        }
-    }
     return err;
 }
 
@@ -94,9 +83,8 @@ enum fc_err fc_run_drop_loose(struct fc_run *run)
         return FC_OK;
     }
     enum fc_err err = count_titled(run, &titled);
-    if (err != FC_OK || titled == 0) {
+    if (err != FC_OK || titled == 0)
         return err;
-    }
     struct fc_docs *loose = fc_docs_copy(run->open ? run->open : run->found);
     err = loose ? keep_loose(run, loose) : FC_E_NOMEM;
     uint64_t count = err == FC_OK ? fc_docs_count_and(loose, run->found) : found;
@@ -104,9 +92,8 @@ enum fc_err fc_run_drop_loose(struct fc_run *run)
         run->result->loose = count;
         fc_docs_minus(run->found, loose);
         fc_docs_minus(run->base, loose);
-        if (run->open) {
+        if (run->open)
             fc_docs_minus(run->open, loose);
-        }
     }
     fc_docs_destroy(loose);
     return err;

@@ -4,9 +4,8 @@
 
 void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1])
 {
-    for (unsigned i = 0; i <= FC_UNITS_MAX; i++) {
+    for (unsigned i = 0; i <= FC_UNITS_MAX; i++)
         fc_docs_destroy(levels[i]);
-    }
 }
 
 /* Raises the documents that have word number `top`, or its phrase, by one level. */
@@ -19,19 +18,16 @@ static enum fc_err add_word(const struct fc_run *run, uint32_t top, struct fc_do
     bool counts = !fc_unit_is_general(first) && (top == 0 || first[-1].group != first->group);
     for (const struct fc_unit *unit = first; counts && unit < end && unit->group == first->group;
          unit++) {
-        for (unsigned place = 0; place < FC_PLACE_NEAR && err == FC_OK; place++) {
-            if (unit->tiers[place]) {
+        for (unsigned place = 0; place < FC_PLACE_NEAR && err == FC_OK; place++)
+            if (unit->tiers[place])
                 fc_docs_or(having, unit->tiers[place]);
-            }
-        }
     }
     for (uint32_t level = top + 1; counts && level > 0 && err == FC_OK; level--) {
         struct fc_docs *raised = fc_docs_and_of(levels[level - 1], having);
-        if (raised) {
+        if (raised)
             fc_docs_or(levels[level], raised);
-        } else {
+        else
             err = FC_E_NOMEM;
-        }
         fc_docs_destroy(raised);
     }
     fc_docs_destroy(having);
@@ -41,13 +37,11 @@ static enum fc_err add_word(const struct fc_run *run, uint32_t top, struct fc_do
 enum fc_err fc_run_by_word_count(const struct fc_run *run, const struct fc_docs *docs,
                                  struct fc_docs *levels[FC_UNITS_MAX + 1])
 {
-    for (unsigned i = 0; i <= FC_UNITS_MAX; i++) {
+    for (unsigned i = 0; i <= FC_UNITS_MAX; i++)
         levels[i] = NULL;
-    }
     levels[0] = fc_docs_copy(docs);
     enum fc_err err = levels[0] ? FC_OK : FC_E_NOMEM;
-    for (uint32_t i = 0; i < run->unit_count && err == FC_OK; i++) {
+    for (uint32_t i = 0; i < run->unit_count && err == FC_OK; i++)
         err = add_word(run, i, levels);
-    }
     return err;
 }

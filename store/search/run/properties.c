@@ -31,9 +31,8 @@ static enum fc_err labelled_docs(struct fc_run *run, const void *ctx, struct fc_
     const uint8_t tag = FC_TAG_FACET + FC_FACET_LABEL;
     const struct fc_span any = fc_span_str("");
     enum fc_err err = FC_OK;
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
+    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
         err = fc_run_prefix_chunk(run, chunk, fc_index_key_item(tag, chunk, any), docs);
-    }
     fc_run_pending(run, tag, any, true, docs);
     return err;
 }
@@ -42,13 +41,11 @@ static enum fc_err add_value(struct fc_run *run, struct fc_span typed, enum fc_q
                              const char *value, struct fc_unit *unit)
 {
     struct fc_docs **matches = &unit->tiers[FC_TIERS + FC_TIER_KEYWORD];
-    if (!*matches && !(*matches = fc_docs_create())) {
+    if (!*matches && !(*matches = fc_docs_create()))
         return FC_E_NOMEM;
-    }
     struct fc_docs *docs = fc_docs_create();
-    if (!docs) {
+    if (!docs)
         return FC_E_NOMEM;
-    }
     enum fc_err err = value[0] ? fc_run_facet(run, field, fc_span_str(value), docs)
                                : fc_run_gather(run, labelled_docs, NULL, docs);
     fc_docs_or(*matches, docs);
@@ -68,9 +65,8 @@ static enum fc_err add_property(struct fc_run *run, struct fc_span typed, enum f
     enum fc_err err = value ? add_value(run, typed, field, value, unit) : FC_OK;
     if (err == FC_OK && value && field == FC_QUERY_COUNTRY) {
         err = add_value(run, typed, FC_QUERY_HOSTING, value, unit);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = add_value(run, typed, FC_QUERY_PLACE, value, unit);
-        }
     }
     return err;
 }
@@ -81,15 +77,13 @@ struct names {
 
 static void find_names(struct fc_span text, struct names *names)
 {
-    if (!fc_may_be_named(text)) {
+    if (!fc_may_be_named(text))
         return;
-    }
     names->country = fc_country_named(text);
     names->theme = fc_theme_find(text);
     names->kind = fc_kind_named(text);
-    if (!names->country) { /* "Suomi" is both */
+    if (!names->country) /* "Suomi" is both */
         names->language = fc_language_named(text);
-    }
 }
 
 /* An inflected name ("w Polsce") is recognised by its concept. */
@@ -104,9 +98,8 @@ enum fc_err fc_run_named(struct fc_run *run, struct fc_span typed, uint16_t conc
         meant.theme = names.theme;
         names = meant;
     }
-    if (names.kind && !fc_document_is_offer(fc_span_str(names.kind))) {
+    if (names.kind && !fc_document_is_offer(fc_span_str(names.kind)))
         names.kind = NULL;
-    }
     const struct {
         enum fc_query_field field;
         const char *value;
@@ -115,14 +108,11 @@ enum fc_err fc_run_named(struct fc_run *run, struct fc_span typed, uint16_t conc
                  {FC_QUERY_LANGUAGE, names.language},
                  {FC_QUERY_KIND, names.kind}};
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < sizeof found / sizeof found[0] && err == FC_OK; i++) {
+    for (size_t i = 0; i < sizeof found / sizeof found[0] && err == FC_OK; i++)
         err = add_property(run, typed, found[i].field, found[i].value, unit);
-    }
-    for (size_t i = 0; i < sizeof meanings / sizeof meanings[0] && err == FC_OK; i++) {
-        if (!names.country && fc_span_eq(name, fc_span_str(meanings[i].concept))) {
+    for (size_t i = 0; i < sizeof meanings / sizeof meanings[0] && err == FC_OK; i++)
+        if (!names.country && fc_span_eq(name, fc_span_str(meanings[i].concept)))
             err = add_property(run, typed, meanings[i].field, meanings[i].value, unit);
-        }
-    }
     return err;
 }
 
@@ -131,12 +121,10 @@ static bool names_filter(const struct fc_run *run, const struct fc_unit *unit)
     struct fc_span name =
         unit->concept != FC_CONCEPT_NONE ? fc_concept(unit->concept).name : fc_span_str("");
     bool names = false;
-    for (size_t i = 0; i < sizeof meanings / sizeof meanings[0]; i++) {
+    for (size_t i = 0; i < sizeof meanings / sizeof meanings[0]; i++)
         names = names || fc_span_eq(name, fc_span_str(meanings[i].concept));
-    }
-    for (uint32_t i = 0; i < run->property_count; i++) {
+    for (uint32_t i = 0; i < run->property_count; i++)
         names = names || run->properties[i].group == unit->group;
-    }
     return names;
 }
 
@@ -145,25 +133,20 @@ struct fc_docs *fc_run_subject_docs(const struct fc_run *run)
     struct fc_docs *docs = fc_docs_create();
     for (uint32_t i = 0; docs && i < run->unit_count; i++) {
         const struct fc_unit *unit = &run->units[i];
-        if (names_filter(run, unit)) {
+        if (names_filter(run, unit))
             continue;
-        }
-        for (unsigned place = 0; place < FC_PLACE_NEAR; place++) {
-            if (unit->tiers[place]) {
+        for (unsigned place = 0; place < FC_PLACE_NEAR; place++)
+            if (unit->tiers[place])
                 fc_docs_or(docs, unit->tiers[place]);
-            }
-        }
     }
     return docs;
 }
 
 static bool is_filtered(const struct fc_query *query, enum fc_query_field field)
 {
-    for (uint16_t i = 0; i < query->term_count; i++) {
-        if (query->terms[i].field == field) {
+    for (uint16_t i = 0; i < query->term_count; i++)
+        if (query->terms[i].field == field)
             return true;
-        }
-    }
     return false;
 }
 
@@ -175,9 +158,8 @@ static void suggest(struct fc_query_result *result, struct fc_query_filter filte
             return;
         }
     }
-    if (filter.count > 0 && result->filter_count < FC_QUERY_FILTERS) {
+    if (filter.count > 0 && result->filter_count < FC_QUERY_FILTERS)
         result->filters[result->filter_count++] = filter;
-    }
 }
 
 /* The hits' most frequent values of a facet, if there are at least `fewest`. */
@@ -188,9 +170,8 @@ static enum fc_err suggest_values(struct fc_run *run, struct fc_span typed, enum
     const struct fc_query *asked = run->query;
     struct fc_query *query = malloc(sizeof *query);
     struct fc_query_result *result = run->result;
-    if (!query) {
+    if (!query)
         return FC_E_NOMEM;
-    }
     *query = *asked;
     query->facets = 1u << facet;
     query->facet_values = VALUES;
@@ -215,9 +196,8 @@ static enum fc_err suggest_properties(struct fc_run *run)
     for (uint32_t i = 0; i < run->property_count && err == FC_OK; i++) {
         const struct fc_run_property *property = &run->properties[i];
         uint64_t count = fc_docs_count_and(property->docs, run->found);
-        if (count == 0 || is_filtered(run->query, property->field)) {
+        if (count == 0 || is_filtered(run->query, property->field))
             continue;
-        }
         if (property->value[0]) {
             struct fc_span value = fc_run_keep(run, fc_span_str(property->value));
             suggest(run->result,
@@ -233,19 +213,16 @@ static enum fc_err suggest_properties(struct fc_run *run)
 enum fc_err fc_run_suggest(struct fc_run *run)
 {
     struct fc_docs *found = run->found, *levels[FC_UNITS_MAX + 1];
-    if (run->result->total > 0 || run->result->hit_count == 0 || !run->base) {
+    if (run->result->total > 0 || run->result->hit_count == 0 || !run->base)
         return suggest_properties(run);
-    }
     enum fc_err err = fc_run_by_word_count(run, run->base, levels);
     uint32_t most = run->unit_count;
-    while (err == FC_OK && most > 0 && fc_docs_count(levels[most]) == 0) {
+    while (err == FC_OK && most > 0 && fc_docs_count(levels[most]) == 0)
         most--;
-    }
     if (err == FC_OK && most > 0) {
         run->found = levels[most > 2 ? most - 1 : most];
-        if (!is_filtered(run->query, FC_QUERY_KIND)) {
+        if (!is_filtered(run->query, FC_QUERY_KIND))
             err = suggest_values(run, run->units[0].typed, FC_FACET_KIND, 2);
-        }
         err = err == FC_OK ? suggest_properties(run) : err;
         run->found = found;
     }

@@ -18,16 +18,13 @@ struct search {
 static bool is_form(const struct fc_run *run, uint32_t i, int language, const struct fc_word *word)
 {
     const struct fc_form *form = &run->forms[i];
-    if (run->origins[i].language >= 0) {
+    if (run->origins[i].language >= 0)
         language = run->origins[i].language;
-    }
-    if (word->text[0] != form->text[0] && fc_stem_keeps_first(language)) {
+    if (word->text[0] != form->text[0] && fc_stem_keeps_first(language))
         return false;
-    }
     struct fc_span text = fc_span(word->text, word->len), wanted = fc_span(form->text, form->len);
-    if (form->prefix) {
+    if (form->prefix)
         return fc_span_begins(text, wanted);
-    }
     return fc_span_eq(text, wanted) ||
            fc_span_eq(fc_stem(run->index->analyser->stemmer, language, text), wanted);
 }
@@ -75,11 +72,9 @@ static bool is_wanted(const struct search *search, const struct fc_origin *origi
 static void find_firsts(struct search *search)
 {
     const struct fc_run *run = search->run;
-    for (uint32_t i = 0; i < run->form_count; i++) {
-        if (is_wanted(search, &run->origins[i])) {
+    for (uint32_t i = 0; i < run->form_count; i++)
+        if (is_wanted(search, &run->origins[i]))
             fc_firsts_add(&search->firsts, (uint8_t)run->forms[i].text[0]);
-        }
-    }
 }
 
 static bool find_in_text(const struct search *search, struct fc_span text, int language)
@@ -88,12 +83,10 @@ static bool find_in_text(const struct search *search, struct fc_span text, int l
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
     for (;;) {
-        if (!search->inside) {
+        if (!search->inside)
             fc_skip_words(&search->firsts, language, &reader);
-        }
-        if (!fc_word_next(&reader, &word)) {
+        if (!fc_word_next(&reader, &word))
             return false;
-        }
         for (uint32_t i = 0; i < run->form_count; i += 1 + run->origins[i].following) {
             const struct fc_origin *origin = &run->origins[i];
             if (!is_wanted(search, origin) ||
@@ -115,18 +108,15 @@ static bool find_in_tier(const struct search *search, const struct fc_cached_hit
     static const char *const fields[FC_TIERS] = {"name", "keyword", "provider", "description",
                                                  "other"};
     search->reason->field = fc_span_str(fields[tier]);
-    if (tier == FC_TIER_NAME && find_in_text(search, hit->name.text, cached->language)) {
+    if (tier == FC_TIER_NAME && find_in_text(search, hit->name.text, cached->language))
         return true; /* the title that is shown goes before its translations */
-    }
     for (uint32_t i = 0; i < cached->text_count; i++) {
         const struct fc_cached_text *text = &cached->texts[i];
-        if (text->tier == tier && find_in_text(search, text->text, text->language)) {
+        if (text->tier == tier && find_in_text(search, text->text, text->language))
             return true;
-        }
     }
-    if (tier == FC_TIER_PROVIDER) { /* its name may come from another entry or a certificate */
+    if (tier == FC_TIER_PROVIDER) /* its name may come from another entry or a certificate */
         return find_in_text(search, hit->provider, cached->language);
-    }
     search->reason->field = fc_span_str("key");
     return tier == FC_TIER_DETAIL && find_in_text(search, hit->key, cached->language);
 }
@@ -155,18 +145,15 @@ static bool find(struct search *search, const struct fc_cached_hit *cached,
     search->literal = place < FC_TIERS;
     search->related = place >= FC_PLACE_NEAR;
     find_firsts(search);
-    if (find_in_tier(search, cached, hit, scored) || find_property(search, doc)) {
+    if (find_in_tier(search, cached, hit, scored) || find_property(search, doc))
         return true;
-    }
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {
         search->inside = false;
-        if (tier != scored && find_in_tier(search, cached, hit, tier)) {
+        if (tier != scored && find_in_tier(search, cached, hit, tier))
             return true;
-        }
         search->inside = true;
-        if (find_in_tier(search, cached, hit, tier)) {
+        if (find_in_tier(search, cached, hit, tier))
             return true;
-        }
     }
     search->inside = false;
     search->apart = true;

@@ -26,9 +26,8 @@ static void move(struct fc_docs **to, struct fc_docs **from)
 
 void fc_tiers_merge(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS])
 {
-    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+    for (unsigned tier = 0; tier < FC_TIERS; tier++)
         move(&to[tier], &from[tier]);
-    }
 }
 
 void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS])
@@ -39,11 +38,9 @@ void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS])
 
 bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS])
 {
-    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
-        if (fc_docs_count(tiers[tier]) > 0) {
+    for (unsigned tier = 0; tier < FC_TIERS; tier++)
+        if (fc_docs_count(tiers[tier]) > 0)
             return false;
-        }
-    }
     return true;
 }
 
@@ -55,20 +52,15 @@ static enum fc_err term_docs(struct fc_run *run, struct fc_span term, unsigned c
     enum fc_err err = fc_run_word_places(run, term, &places);
     for (uint8_t tier = 0; tier < count && err == FC_OK; tier++) {
         bool merged = places.tiers & 1u << tier;
-        if (!merged && run->pending_count == 0) {
+        if (!merged && run->pending_count == 0)
             continue;
-        }
-        if (!tiers[tier] && !(tiers[tier] = fc_docs_create())) {
+        if (!tiers[tier] && !(tiers[tier] = fc_docs_create()))
             return FC_E_NOMEM;
-        }
-        if (merged) {
+        if (merged)
             fc_run_prefetch_item(run, tier, term, places.chunks);
-        }
-        for (uint32_t chunk = 0; merged && chunk < run->chunks && err == FC_OK; chunk++) {
-            if (places.chunks & fc_word_chunk(chunk)) {
+        for (uint32_t chunk = 0; merged && chunk < run->chunks && err == FC_OK; chunk++)
+            if (places.chunks & fc_word_chunk(chunk))
                 err = fc_run_item_chunk(run, tier, chunk, term, tiers[tier]);
-            }
-        }
         fc_run_pending(run, tier, term, false, tiers[tier]);
     }
     return err;
@@ -80,9 +72,8 @@ static enum fc_err keep_prefix(struct fc_run *run, struct fc_span prefix,
 {
     enum fc_err err = FC_OK;
     for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK; tier++) {
-        if (fc_docs_count(tiers[tier]) == 0) {
+        if (fc_docs_count(tiers[tier]) == 0)
             continue;
-        }
         struct fc_docs *having = fc_docs_create();
         err = having ? FC_OK : FC_E_NOMEM;
         for (uint32_t chunk = fc_docs_chunk(tiers[tier], 0); chunk < run->chunks && err == FC_OK;
@@ -103,9 +94,8 @@ static enum fc_err part_term_docs(struct fc_run *run, struct fc_span stem, char 
                                   unsigned count, struct fc_docs *tiers[FC_TIERS])
 {
     char term[FC_WORD_BYTES_MAX + 1];
-    if (stem.len >= sizeof term) {
+    if (stem.len >= sizeof term)
         return FC_OK;
-    }
     memcpy(term, stem.data, stem.len);
     term[stem.len] = marker;
     return term_docs(run, fc_span(term, stem.len + 1), count, tiers);
@@ -117,9 +107,8 @@ static enum fc_err part_docs(struct fc_run *run, struct fc_span stem,
 {
     struct fc_docs *parts[FC_TIERS] = {0};
     enum fc_err err = part_term_docs(run, stem, FC_TERM_PART, FC_TIERS, parts);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = part_term_docs(run, stem, FC_TERM_END, FC_TIER_KEYWORD + 1, parts);
-    }
     fc_tiers_demote(parts);
     fc_tiers_merge(tiers, parts);
     return err;
@@ -138,11 +127,9 @@ static size_t derived_prefix(int language, struct fc_span word, struct fc_span s
 /* Written in capitals, like "TARI". */
 static bool is_abbreviation(struct fc_span text)
 {
-    for (size_t i = 0; i < text.len; i++) {
-        if (text.data[i] < 'A' || text.data[i] > 'Z') {
+    for (size_t i = 0; i < text.len; i++)
+        if (text.data[i] < 'A' || text.data[i] > 'Z')
             return false;
-        }
-    }
     return text.len > 1;
 }
 
@@ -159,13 +146,11 @@ static enum fc_err drop_urls(struct fc_run *run, struct fc_span term,
                              struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_docs *urls[FC_TIERS] = {0};
-    if (fc_docs_count(tiers[FC_TIER_DETAIL]) == 0) {
+    if (fc_docs_count(tiers[FC_TIER_DETAIL]) == 0)
         return FC_OK;
-    }
     enum fc_err err = part_term_docs(run, term, FC_TERM_IN_URL, FC_TIERS, urls);
-    if (urls[FC_TIER_DETAIL]) {
+    if (urls[FC_TIER_DETAIL])
         fc_docs_minus(tiers[FC_TIER_DETAIL], urls[FC_TIER_DETAIL]);
-    }
     fc_tiers_finish(urls);
     return err;
 }
@@ -175,20 +160,17 @@ static enum fc_err word_docs(struct fc_run *run, const struct fc_concept_word *s
 {
     struct fc_word_reader reader = fc_word_reader(synonym->text);
     struct fc_word word;
-    if (!fc_word_next(&reader, &word)) {
+    if (!fc_word_next(&reader, &word))
         return FC_OK;
-    }
     struct fc_span folded = fc_span(word.text, word.len);
     bool unstemmed = is_abbreviation(synonym->text) && !fc_span_eq(folded, term);
     size_t prefix = unstemmed ? 0 : derived_prefix(synonym->language, folded, term);
     enum fc_err err =
         unstemmed ? abbreviation_docs(run, folded, tiers) : term_docs(run, term, FC_TIERS, tiers);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = drop_urls(run, unstemmed ? folded : term, tiers);
-    }
-    if (err == FC_OK && prefix > 0) {
+    if (err == FC_OK && prefix > 0)
         err = keep_prefix(run, fc_span(word.text, prefix), tiers);
-    }
     if (err == FC_OK && !unstemmed && fc_language_compounds(synonym->language)) {
         err = part_docs(run, fc_stem(run->index->analyser->stemmer, synonym->language, folded),
                         tiers);
@@ -228,9 +210,8 @@ static enum fc_err keep_adjacent(struct fc_run *run, int language,
         uint64_t pair = fc_pair(language, phrase->halves[i - 1], phrase->halves[i]);
         uint8_t term[FC_PAIR_TERM_BYTES];
         fc_index_pair_term(pair, term);
-        if (fc_pair_is_indexed(pair)) {
+        if (fc_pair_is_indexed(pair))
             err = keep_prefix(run, fc_span(term, sizeof term), tiers);
-        }
     }
     return err;
 }
@@ -250,20 +231,16 @@ static enum fc_err phrase_docs(struct fc_run *run, int language,
         struct fc_span term = fc_take_term(&terms);
         telling = telling && term.len > 2 && !(fc_small_word(term) & 1u << language);
         err = term_docs(run, term, FC_TIER_DETAIL, i == 0 ? tiers : having);
-        if (err == FC_OK && fc_language_compounds(language)) {
+        if (err == FC_OK && fc_language_compounds(language))
             err = part_term_docs(run, term, FC_TERM_PART, FC_TIER_DETAIL, i == 0 ? tiers : having);
-        }
-        if (i > 0) {
+        if (i > 0)
             intersect(tiers, having);
-        }
         fc_tiers_finish(having);
     }
-    for (unsigned tier = 0; tier < FC_TIER_DETAIL && telling && err == FC_OK; tier++) {
+    for (unsigned tier = 0; tier < FC_TIER_DETAIL && telling && err == FC_OK; tier++)
         fc_docs_or(apart, tiers[tier]);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = keep_adjacent(run, language, phrase, tiers);
-    }
     tiers[FC_TIER_DETAIL] = apart;
     return err;
 }
@@ -273,20 +250,16 @@ static enum fc_err synonym_docs(struct fc_run *run, const struct fc_concept_word
 {
     const struct fc_docs *spoken = NULL;
     enum fc_err err = fc_run_spoken(run, word->language, &spoken);
-    if (err != FC_OK || fc_docs_count(spoken) == 0) {
+    if (err != FC_OK || fc_docs_count(spoken) == 0)
         return err;
-    }
     fc_concept_terms(run->index->analyser->stemmer, word->language, word->text, terms);
-    if (terms->words == 1) {
+    if (terms->words == 1)
         err = word_docs(run, word, fc_span(terms->text, terms->len), tiers);
-    } else if (terms->words > 1) {
+    else if (terms->words > 1)
         err = phrase_docs(run, word->language, terms, tiers);
-    }
-    for (unsigned tier = 0; tier < FC_TIERS && err == FC_OK; tier++) {
-        if (tiers[tier]) {
+    for (unsigned tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
+        if (tiers[tier])
             fc_docs_and(tiers[tier], spoken);
-        }
-    }
     return err;
 }
 
@@ -326,9 +299,8 @@ enum fc_err fc_run_compounds(struct fc_run *run, struct fc_span word, struct fc_
     struct fc_form last = {0}; /* most languages agree on the stem */
     for (; languages && word.len >= SHORTEST && err == FC_OK; languages &= languages - 1) {
         int language = __builtin_ctz(languages);
-        if (!fc_language_compounds(language)) {
+        if (!fc_language_compounds(language))
             continue;
-        }
         struct fc_span stem = fc_stem(run->index->analyser->stemmer, language, word);
         if (stem.len <= sizeof last.text && !fc_span_eq(stem, fc_span(last.text, last.len))) {
             last.len = (uint8_t)stem.len;

@@ -8,12 +8,10 @@ static struct fc_span typed_text(const struct fc_label_match *match, char out[UI
     size_t len = 0;
     for (size_t i = 0; i < match->words; i++) {
         struct fc_span word = match[i].typed;
-        if ((i > 0 && word.data == match[i - 1].typed.data) || len + word.len + 1 > UINT8_MAX) {
+        if ((i > 0 && word.data == match[i - 1].typed.data) || len + word.len + 1 > UINT8_MAX)
             continue;
-        }
-        if (len > 0) {
+        if (len > 0)
             out[len++] = ' ';
-        }
         memcpy(out + len, word.data, word.len);
         len += word.len;
     }
@@ -28,9 +26,8 @@ static enum fc_err add_concept(struct fc_run *run, uint32_t concept, struct fc_s
     for (uint32_t i = 0; err == FC_OK && fc_thesaurus_label(run->thesaurus, concept, i, &label);
          i++) {
         uint32_t languages = run->languages;
-        if (label.language != FC_LABEL_UNTAGGED) {
+        if (label.language != FC_LABEL_UNTAGGED)
             languages &= 1u << label.language;
-        }
         for (; languages && !label.acronym && err == FC_OK; languages &= languages - 1) {
             const struct fc_concept_word word = {.text = label.text,
                                                  .concept = FC_CONCEPT_NONE,
@@ -51,17 +48,15 @@ enum fc_err fc_run_labels(struct fc_run *run, struct fc_run_labels *labels, size
         struct fc_span typed = typed_text(match, text);
         fc_unit_finish(&labels->found);
         labels->end = word + match->words;
-        for (size_t i = 0; i < match->concept_count && err == FC_OK; i++) {
+        for (size_t i = 0; i < match->concept_count && err == FC_OK; i++)
             err = add_concept(run, match->concepts[i], typed, &labels->found);
-        }
     }
     for (unsigned place = 0; place < FC_PLACES && word < labels->end && err == FC_OK; place++) {
         const struct fc_docs *docs = labels->found.tiers[place];
-        if (docs && unit->tiers[place]) {
+        if (docs && unit->tiers[place])
             fc_docs_or(unit->tiers[place], docs);
-        } else if (docs && !(unit->tiers[place] = fc_docs_copy(docs))) {
+        else if (docs && !(unit->tiers[place] = fc_docs_copy(docs)))
             err = FC_E_NOMEM;
-        }
     }
     return err;
 }

@@ -6,9 +6,8 @@
 static uint32_t adjacent_matches(const struct fc_query_text *text)
 {
     uint32_t count = 0;
-    for (uint32_t i = 1; i < text->mark_count; i++) {
+    for (uint32_t i = 1; i < text->mark_count; i++)
         count += text->marks[i].at <= text->marks[i - 1].at + text->marks[i - 1].len + 1u;
-    }
     return count;
 }
 
@@ -16,14 +15,11 @@ static uint32_t adjacent_matches(const struct fc_query_text *text)
 static uint32_t title_percent(const struct fc_query_hit *hit)
 {
     size_t matched = 0;
-    for (uint32_t i = 0; i < hit->name.mark_count; i++) {
+    for (uint32_t i = 0; i < hit->name.mark_count; i++)
         matched += hit->name.marks[i].len;
-    }
-    for (uint32_t i = 0; i < hit->reason_count && hit->name.mark_count == 0; i++) {
-        if (fc_span_eq(hit->reasons[i].field, fc_span_str("name"))) { /* inside a compound */
+    for (uint32_t i = 0; i < hit->reason_count && hit->name.mark_count == 0; i++)
+        if (fc_span_eq(hit->reasons[i].field, fc_span_str("name"))) /* inside a compound */
             matched += hit->reasons[i].word.len;
-        }
-    }
     return hit->name.text.len > 0 ? (uint32_t)(100 * matched / hit->name.text.len) : 0;
 }
 

@@ -48,9 +48,8 @@ static void read_tokens(struct matcher *matcher)
 {
     for (size_t first = 0, end = 0; first < matcher->word_count; first = end) {
         struct fc_span typed = matcher->matches[first].typed;
-        while (end < matcher->word_count && matcher->matches[end].typed.data == typed.data) {
+        while (end < matcher->word_count && matcher->matches[end].typed.data == typed.data)
             end++;
-        }
         struct token *token = &matcher->tokens[matcher->token_count++];
         *token = (struct token){.word = matcher->words[first].word, .first = first, .end = end};
         if (end > first + 1) {
@@ -85,14 +84,11 @@ static bool is_foreign(const struct matcher *matcher, const struct token *token,
         best_score(&matcher->guess, matcher->reader, token->known_in)) {
         return true;
     }
-    if (fc_utf8_length(folded(token)) > SHORT_LETTERS) {
+    if (fc_utf8_length(folded(token)) > SHORT_LETTERS)
         return false;
-    }
-    for (size_t i = 0; i < matcher->token_count; i++) {
-        if (&matcher->tokens[i] != token) {
+    for (size_t i = 0; i < matcher->token_count; i++)
+        if (&matcher->tokens[i] != token)
             fc_language_guess_count(&others, matcher->tokens[i].known_in);
-        }
-    }
     return 2 * best_score(&others, -1, languages) < best_score(&others, -1, ALL_LANGUAGES);
 }
 
@@ -101,11 +97,9 @@ static bool is_foreign(const struct matcher *matcher, const struct token *token,
 /* The next word of a label that is part of its key. */
 static bool next_word(struct fc_word_reader *reader, uint32_t skip_stop_words, struct fc_word *word)
 {
-    while (fc_word_next(reader, word)) {
-        if (!(fc_small_word(fc_span(word->text, word->len)) & skip_stop_words)) {
+    while (fc_word_next(reader, word))
+        if (!(fc_small_word(fc_span(word->text, word->len)) & skip_stop_words))
             return true;
-        }
-    }
     return false;
 }
 
@@ -119,9 +113,8 @@ static bool compare(const struct phrase *phrase, const struct fc_concept_phrase 
     struct fc_word word;
     *exact = true;
     for (const struct token *token = phrase->first; token <= phrase->last; token++) {
-        if (token->stop_word_in & skip) {
+        if (token->stop_word_in & skip)
             continue;
-        }
         if (!next_word(&reader, skip, &word) ||
             !fc_is_inflected(language, folded(token), fc_span(word.text, word.len))) {
             return false;
@@ -134,9 +127,8 @@ static bool compare(const struct phrase *phrase, const struct fc_concept_phrase 
 static void add_candidate(struct phrase *phrase, const struct fc_label *label, bool exact)
 {
     size_t i = 0;
-    while (i < phrase->count && phrase->candidates[i].concept != label->concept) {
+    while (i < phrase->count && phrase->candidates[i].concept != label->concept)
         i++;
-    }
     if (i == CANDIDATES) {
         phrase->overflow = true;
         return;
@@ -161,9 +153,8 @@ static void look_up(const struct matcher *matcher, const struct fc_concept_phras
     for (int language = 0; language < LANGUAGES; language++) {
         struct fc_label label;
         bool exact;
-        if (keys[language].others == 0) {
+        if (keys[language].others == 0)
             continue;
-        }
         struct fc_hash_probe probe =
             fc_thesaurus_probe(matcher->thesaurus, &keys[language], language);
         while (fc_thesaurus_next(matcher->thesaurus, &probe, &label)) {
@@ -187,12 +178,10 @@ static void find_longest(const struct matcher *matcher, size_t from, struct phra
             fc_label_key_add(&keys[__builtin_ctz(rest)], matcher->stemmer, __builtin_ctz(rest),
                              folded(phrase.last), phrase.last->stop_word_in);
         }
-        if (!matcher->words[phrase.last->end - 1].small) {
+        if (!matcher->words[phrase.last->end - 1].small)
             look_up(matcher, keys, &phrase);
-        }
-        if (phrase.count > 0) {
+        if (phrase.count > 0)
             *longest = phrase;
-        }
     }
 }
 
@@ -253,18 +242,14 @@ static bool is_acceptable(const struct matcher *matcher, const struct phrase *ph
     size_t first = phrase->first->first, end = phrase->last->end;
     const struct fc_expansion_word *word = &matcher->words[first];
     bool single = phrase->first == phrase->last;
-    if (single && is_foreign(matcher, phrase->first, candidate->languages)) {
+    if (single && is_foreign(matcher, phrase->first, candidate->languages))
         return false;
-    }
-    if (matcher->words[end - 1].first < end - 1 - first) {
+    if (matcher->words[end - 1].first < end - 1 - first)
         return true; /* it spans several built-in words or phrases */
-    }
-    if (word->first > 0 || (end < matcher->word_count && matcher->words[end].first > 0)) {
+    if (word->first > 0 || (end < matcher->word_count && matcher->words[end].first > 0))
         return false; /* it is a part of a built-in phrase */
-    }
-    if (word->concept != FC_CONCEPT_NONE) {
+    if (word->concept != FC_CONCEPT_NONE)
         return !has_other_meaning(matcher, candidate, word->concept);
-    }
     return !single || !is_ambiguous(matcher, phrase->first, candidate->languages);
 }
 
@@ -277,9 +262,8 @@ enum { DETAIL_BITS = 8 };
 static uint32_t weigh(const struct matcher *matcher, const struct phrase *phrase,
                       const struct candidate *candidate)
 {
-    if (!is_acceptable(matcher, phrase, candidate)) {
+    if (!is_acceptable(matcher, phrase, candidate))
         return 0;
-    }
     return (uint32_t)candidate->exact << 30 |
            best_score(&matcher->guess, matcher->reader, candidate->languages) << DETAIL_BITS |
            (uint32_t)candidate->preferred << (DETAIL_BITS - 1) |
@@ -298,9 +282,8 @@ static void choose(const struct matcher *matcher, const struct phrase *phrase,
     }
     for (size_t i = 0; i < phrase->count && match->concept_count < FC_LABEL_CONCEPTS_MAX; i++) {
         bool wins = weights[i] > 0 && weights[i] >> DETAIL_BITS == best >> DETAIL_BITS;
-        for (size_t k = 0; k < phrase->count && wins; k++) {
+        for (size_t k = 0; k < phrase->count && wins; k++)
             wins = k == i || schemes[k] != schemes[i] || weights[k] < weights[i];
-        }
         if (wins) {
             match->concepts[match->concept_count++] = phrase->candidates[i].concept;
             match->words = (uint8_t)(phrase->last->end - phrase->first->first);
@@ -318,19 +301,16 @@ void fc_label_match(const struct fc_thesaurus *thesaurus, struct fc_stemmer *ste
                               .matches = matches,
                               .word_count = count,
                               .reader = reader};
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         matches[i].words = matches[i].concept_count = 0;
-    }
     read_tokens(&matcher);
     for (size_t i = 0; i < matcher.token_count; i++) {
         struct phrase phrase;
-        if (words[matcher.tokens[i].first].small) {
+        if (words[matcher.tokens[i].first].small)
             continue;
-        }
         find_longest(&matcher, i, &phrase);
-        if (!phrase.overflow) {
+        if (!phrase.overflow)
             choose(&matcher, &phrase, &matches[phrase.first->first]);
-        }
         i += (size_t)(phrase.last - phrase.first);
     }
 }
@@ -338,9 +318,8 @@ void fc_label_match(const struct fc_thesaurus *thesaurus, struct fc_stemmer *ste
 bool fc_label_knows(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
                     struct fc_span word)
 {
-    if (!thesaurus || fc_thesaurus_word(thesaurus, word)) {
+    if (!thesaurus || fc_thesaurus_word(thesaurus, word))
         return thesaurus != NULL;
-    }
     for (uint32_t rest = fc_thesaurus_counts(thesaurus).languages; rest; rest &= rest - 1) {
         struct fc_concept_phrase key = {0};
         struct fc_label label;

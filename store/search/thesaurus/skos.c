@@ -25,9 +25,8 @@ struct reader {
 static struct reader reader_of(struct fc_rdf *rdf)
 {
     struct reader reader = {.rdf = rdf};
-    for (size_t i = 0; i < IRIS; i++) {
+    for (size_t i = 0; i < IRIS; i++)
         reader.ids[i] = fc_rdf_find_iri(rdf, iris[i]);
-    }
     return reader;
 }
 
@@ -35,9 +34,8 @@ static struct reader reader_of(struct fc_rdf *rdf)
 static size_t position_of(const struct reader *reader, fc_rdf_id id)
 {
     size_t at = 0;
-    while (at < IRIS && reader->ids[at] != id) {
+    while (at < IRIS && reader->ids[at] != id)
         at++;
-    }
     return at;
 }
 
@@ -83,9 +81,8 @@ static struct fc_span normalise(struct fc_span text, uint8_t *out, size_t size)
         } else if (c != ' ' || (len > 0 && out[len - 1] != ' ')) {
             out[len++] = c;
         }
-        if (c == '(' || c == ')' || c == ' ') {
+        if (c == '(' || c == ')' || c == ' ')
             open = c == '(' ? len - 1 : SIZE_MAX;
-        }
     }
     return fc_span(out, len - (len > 0 && len < size && out[len - 1] == ' '));
 }
@@ -94,9 +91,8 @@ static enum fc_err add_literal(struct reader *reader, fc_rdf_id id, bool preferr
 {
     uint8_t text[FC_PHRASE_BYTES_MAX + 1];
     struct fc_rdf_term term = fc_rdf_term(reader->rdf, id);
-    if (term.kind != FC_RDF_LITERAL) {
+    if (term.kind != FC_RDF_LITERAL)
         return FC_OK;
-    }
     return fc_thesaurus_add(reader->thesaurus, reader->stemmer,
                             normalise(term.text, text, sizeof text),
                             term.language.len ? (const char *)term.language.data : NULL, preferred);
@@ -105,17 +101,14 @@ static enum fc_err add_literal(struct reader *reader, fc_rdf_id id, bool preferr
 /* `id` is a literal or a SKOS-XL label. */
 static enum fc_err add_label(struct reader *reader, fc_rdf_id id, bool preferred)
 {
-    if (fc_rdf_kind(reader->rdf, id) == FC_RDF_LITERAL) {
+    if (fc_rdf_kind(reader->rdf, id) == FC_RDF_LITERAL)
         return add_literal(reader, id, preferred);
-    }
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_of(reader->rdf, id, &count);
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        if (triples[i].p == reader->ids[LITERAL_FORM]) {
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        if (triples[i].p == reader->ids[LITERAL_FORM])
             err = add_literal(reader, triples[i].o, preferred);
-        }
-    }
     return err;
 }
 
@@ -123,9 +116,8 @@ static enum fc_err add_label(struct reader *reader, fc_rdf_id id, bool preferred
 static struct fc_span namespace_of(struct fc_rdf_term term)
 {
     size_t len = term.kind == FC_RDF_IRI ? term.text.len - 1 : 0;
-    while (len > 0 && !strchr("/#:", term.text.data[len - 1])) {
+    while (len > 0 && !strchr("/#:", term.text.data[len - 1]))
         len--;
-    }
     return fc_span(term.text.data, len);
 }
 
@@ -134,19 +126,15 @@ static enum fc_err add_concept(struct reader *reader, const struct fc_rdf_triple
                                size_t count)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < count; i++) {
-        if (rules_out_concept(reader, &triples[i])) {
+    for (size_t i = 0; i < count; i++)
+        if (rules_out_concept(reader, &triples[i]))
             return FC_OK;
-        }
-    }
     fc_thesaurus_next_concept(reader->thesaurus,
                               namespace_of(fc_rdf_term(reader->rdf, triples[0].s)));
     for (size_t property = 0; property < LITERAL_FORM; property++) {
-        for (size_t i = 0; i < count && err == FC_OK; i++) {
-            if (triples[i].p == reader->ids[property]) {
+        for (size_t i = 0; i < count && err == FC_OK; i++)
+            if (triples[i].p == reader->ids[property])
                 err = add_label(reader, triples[i].o, property < FIRST_ALTERNATIVE);
-            }
-        }
     }
     return err;
 }
@@ -158,19 +146,16 @@ enum fc_err fc_skos_read(struct fc_rdf *rdf, struct fc_thesaurus **thesaurus)
     fc_rdf_sort(rdf);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     enum fc_err err = fc_thesaurus_create(&reader.thesaurus);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_stemmer_create(&reader.stemmer);
-    }
     for (size_t first = 0, end = 0; first < count && err == FC_OK; first = end) {
-        while (end < count && triples[end].s == triples[first].s) {
+        while (end < count && triples[end].s == triples[first].s)
             end++;
-        }
         err = add_concept(&reader, triples + first, end - first);
     }
     fc_stemmer_destroy(reader.stemmer);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_thesaurus_destroy(reader.thesaurus);
-    }
     *thesaurus = err == FC_OK ? reader.thesaurus : NULL;
     return err;
 }

@@ -17,9 +17,8 @@ struct fc_thesaurus_slot {
 enum fc_err fc_thesaurus_slot_create(struct fc_replica *replica, struct fc_thesaurus_slot **slot)
 {
     *slot = malloc(sizeof **slot);
-    if (!*slot) {
+    if (!*slot)
         return FC_E_NOMEM;
-    }
     **slot = (struct fc_thesaurus_slot){.mutex = PTHREAD_MUTEX_INITIALIZER,
                                         .released = PTHREAD_COND_INITIALIZER};
     replica->thesaurus = *slot;
@@ -28,9 +27,8 @@ enum fc_err fc_thesaurus_slot_create(struct fc_replica *replica, struct fc_thesa
 
 void fc_thesaurus_slot_destroy(struct fc_thesaurus_slot *slot)
 {
-    if (!slot) {
+    if (!slot)
         return;
-    }
     fc_thesaurus_destroy(slot->thesaurus);
     pthread_cond_destroy(&slot->released);
     pthread_mutex_destroy(&slot->mutex);
@@ -45,9 +43,8 @@ struct fc_thesaurus *fc_thesaurus_slot_swap(struct fc_thesaurus_slot *slot,
     slot->thesaurus = thesaurus;
     slot->previous_users = slot->users;
     slot->users = 0;
-    while (slot->previous_users > 0) {
+    while (slot->previous_users > 0)
         pthread_cond_wait(&slot->released, &slot->mutex);
-    }
     pthread_mutex_unlock(&slot->mutex);
     return previous;
 }
@@ -61,9 +58,8 @@ void fc_thesaurus_slot_defer(struct fc_thesaurus_slot *slot,
 
 const struct fc_thesaurus *fc_thesaurus_slot_acquire(struct fc_thesaurus_slot *slot)
 {
-    if (!slot) {
+    if (!slot)
         return NULL;
-    }
     if (slot->load) {
         slot->thesaurus = slot->load(slot->ctx);
         slot->load = NULL;
@@ -77,14 +73,12 @@ const struct fc_thesaurus *fc_thesaurus_slot_acquire(struct fc_thesaurus_slot *s
 
 void fc_thesaurus_slot_release(struct fc_thesaurus_slot *slot, const struct fc_thesaurus *thesaurus)
 {
-    if (!thesaurus) {
+    if (!thesaurus)
         return;
-    }
     pthread_mutex_lock(&slot->mutex);
-    if (thesaurus == slot->thesaurus) {
+    if (thesaurus == slot->thesaurus)
         slot->users--;
-    } else if (--slot->previous_users == 0) {
+    else if (--slot->previous_users == 0)
         pthread_cond_signal(&slot->released);
-    }
     pthread_mutex_unlock(&slot->mutex);
 }

@@ -27,9 +27,8 @@ static enum fc_err checksum(struct fc_span body, struct fc_span source, struct f
 {
     struct fc_stemmer *stemmer;
     enum fc_err err = fc_stemmer_create(&stemmer);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     const uint32_t versions[] = {FORMAT, fc_concepts_sum(), fc_stemmer_fingerprint(stemmer),
                                  fc_words_fingerprint()};
     fc_stemmer_destroy(stemmer);
@@ -63,9 +62,8 @@ enum fc_err fc_thesaurus_encode(const struct fc_thesaurus *thesaurus, struct fc_
     table_sizes(&header, sizes);
     fc_buf_append(out, &sum, sizeof sum);
     fc_buf_append(out, &header, sizeof header);
-    for (size_t i = 0; i < TABLES; i++) {
+    for (size_t i = 0; i < TABLES; i++)
         fc_buf_append(out, tables[i], sizes[i]);
-    }
     enum fc_err err = fc_buf_check(out);
     if (err == FC_OK) {
         err = checksum(fc_span(out->data + sizeof sum, out->len - sizeof sum), source, &sum);
@@ -110,9 +108,8 @@ enum fc_err fc_thesaurus_decode(struct fc_span snapshot, struct fc_span source,
     struct header header;
     struct fc_hash sum;
     *thesaurus = NULL;
-    if (snapshot.len < sizeof sum + sizeof header) {
+    if (snapshot.len < sizeof sum + sizeof header)
         return FC_E_STALE;
-    }
     struct fc_span body = fc_span(snapshot.data + sizeof sum, snapshot.len - sizeof sum);
     enum fc_err err = checksum(body, source, &sum);
     if (err == FC_OK) {

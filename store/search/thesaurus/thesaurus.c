@@ -17,9 +17,8 @@ enum fc_err fc_thesaurus_create(struct fc_thesaurus **thesaurus)
 
 void fc_thesaurus_destroy(struct fc_thesaurus *thesaurus)
 {
-    if (!thesaurus) {
+    if (!thesaurus)
         return;
-    }
     fc_buf_finish(&thesaurus->texts);
     free(thesaurus->labels);
     free(thesaurus->concepts);
@@ -59,9 +58,8 @@ bool fc_thesaurus_label(const struct fc_thesaurus *thesaurus, uint32_t concept, 
                         struct fc_label *label)
 {
     uint32_t at = thesaurus->concepts[concept].first + number;
-    if (at >= thesaurus->counts.labels || thesaurus->labels[at].concept != concept) {
+    if (at >= thesaurus->counts.labels || thesaurus->labels[at].concept != concept)
         return false;
-    }
     *label = label_at(thesaurus, at);
     return true;
 }
@@ -100,9 +98,8 @@ struct fc_hash_probe fc_thesaurus_probe(const struct fc_thesaurus *thesaurus,
 bool fc_thesaurus_next(const struct fc_thesaurus *thesaurus, struct fc_hash_probe *probe,
                        struct fc_label *label)
 {
-    if (!fc_hash_probe_next(probe)) {
+    if (!fc_hash_probe_next(probe))
         return false;
-    }
     *label = label_at(thesaurus, probe->value);
     return true;
 }
@@ -125,9 +122,8 @@ static bool analyse(struct fc_stemmer *stemmer, int language, struct fc_span tex
     while (fc_word_next(&reader, &word)) {
         struct fc_span folded = fc_span(word.text, word.len);
         uint8_t others = out->key.others;
-        if (out->words == FC_LABEL_WORDS_MAX) {
+        if (out->words == FC_LABEL_WORDS_MAX)
             return false;
-        }
         out->hashes[out->words++] = (uint32_t)fc_concept_hash(folded);
         fc_label_key_add(&out->key, stemmer, language, folded, fc_small_word(folded));
         searchable = searchable || (out->key.others > others && fc_utf8_length(folded) > 1);
@@ -137,11 +133,9 @@ static bool analyse(struct fc_stemmer *stemmer, int language, struct fc_span tex
 
 static bool is_acronym(struct fc_span text)
 {
-    for (size_t i = 0; i < text.len; i++) {
-        if (text.data[i] < 'A' || text.data[i] > 'Z') {
+    for (size_t i = 0; i < text.len; i++)
+        if (text.data[i] < 'A' || text.data[i] > 'Z')
             return false;
-        }
-    }
     return text.len <= ACRONYM_LETTERS;
 }
 
@@ -161,9 +155,8 @@ static bool is_repeated(const struct fc_thesaurus *thesaurus, const struct analy
 
 static enum fc_err reserve(struct fc_thesaurus *thesaurus, struct fc_span text)
 {
-    if (thesaurus->texts.len + text.len > UINT32_MAX) {
+    if (thesaurus->texts.len + text.len > UINT32_MAX)
         return FC_E_BOUND;
-    }
     if (!fc_list_room(thesaurus->labels, thesaurus->counts.labels, thesaurus->label_cap) ||
         !fc_list_room(thesaurus->concepts, thesaurus->counts.concepts, thesaurus->concept_cap)) {
         return FC_E_NOMEM;
@@ -176,12 +169,10 @@ static void add_words(struct fc_thesaurus *thesaurus, const struct analysis *ana
 {
     for (size_t i = 0; i < analysis->words; i++) {
         uint32_t hash = analysis->hashes[i], before = languages_of(thesaurus, hash);
-        if (before & 1u << language) {
+        if (before & 1u << language)
             continue;
-        }
-        if (before) {
+        if (before)
             fc_hash_table_remove(&thesaurus->words, hash, before);
-        }
         fc_hash_table_add(&thesaurus->words, hash, before | 1u << language);
     }
 }
@@ -203,18 +194,16 @@ enum fc_err fc_thesaurus_add(struct fc_thesaurus *thesaurus, struct fc_stemmer *
         counts->unsearchable += language >= 0;
         return FC_OK;
     }
-    if (is_repeated(thesaurus, &analysis, language, text)) {
+    if (is_repeated(thesaurus, &analysis, language, text))
         return FC_OK;
-    }
     uint32_t at = (uint32_t)thesaurus->texts.len;
     enum fc_err err = reserve(thesaurus, text);
     if (err == FC_OK) {
         fc_buf_append(&thesaurus->texts, text.data, text.len);
         err = fc_buf_check(&thesaurus->texts);
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     if (!thesaurus->concept_open) {
         thesaurus->concepts[counts->concepts++] =
             (struct fc_concept_row){counts->labels, thesaurus->next_scheme};

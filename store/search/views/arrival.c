@@ -27,9 +27,8 @@ static enum fc_err next_mark(struct fc_index *index, const struct fc_index *publ
     *needed = index->next_doc > 0;
     *before = public->next_doc;
     enum fc_err err = fc_kv_cursor_open(index->txn, FC_TABLE_INDEX, &cursor);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     err = fc_kv_seek_before(cursor, fc_span(end.b, 1), &key, &last);
     if (err == FC_OK && is_mark(key)) {
         uint32_t earlier = public_before(last, public);
@@ -46,13 +45,11 @@ enum fc_err fc_query_view_mark(struct fc_replica *view, const struct fc_replica 
     uint8_t row[MARK_BYTES];
     uint32_t before;
     bool needed;
-    if (fc_index_idle(index) || !replica->index) {
+    if (fc_index_idle(index) || !replica->index)
         return FC_OK;
-    }
     enum fc_err err = index->txn ? next_mark(index, replica->index, &needed, &before) : FC_E_ARG;
-    if (err != FC_OK || !needed) {
+    if (err != FC_OK || !needed)
         return err;
-    }
     struct fc_index_key key = fc_index_key_doc(FC_INDEX_ARRIVED, index->next_doc);
     fc_put_be64(row, replica->index->epoch);
     fc_put_be32(row + 8, before);
@@ -89,11 +86,10 @@ enum fc_err fc_part_arrived_from(struct fc_run *part, uint64_t arrival, uint32_t
         uint32_t middle = low + (high - low) / 2;
         uint64_t its;
         err = arrival_in(part, middle, &its);
-        if (its < arrival) {
+        if (its < arrival)
             low = middle + 1;
-        } else {
+        else
             high = middle;
-        }
     }
     *doc = low;
     return err;

@@ -38,19 +38,16 @@ static void overlap_finish(struct overlap *overlap)
 
 void fc_copies_destroy(struct fc_copies *copies)
 {
-    for (size_t i = 0; copies && i < FC_QUERY_VIEWS_MAX; i++) {
+    for (size_t i = 0; copies && i < FC_QUERY_VIEWS_MAX; i++)
         overlap_finish(&copies->overlaps[i]);
-    }
     free(copies);
 }
 
 static struct overlap *overlap_with(struct fc_copies *copies, uint64_t epoch)
 {
-    for (size_t i = 0; i < FC_QUERY_VIEWS_MAX; i++) {
-        if (copies->overlaps[i].sides[OTHER].epoch == epoch) {
+    for (size_t i = 0; i < FC_QUERY_VIEWS_MAX; i++)
+        if (copies->overlaps[i].sides[OTHER].epoch == epoch)
             return &copies->overlaps[i];
-        }
-    }
     struct overlap *oldest = &copies->overlaps[copies->next++ % FC_QUERY_VIEWS_MAX];
     overlap_finish(oldest);
     return oldest;
@@ -63,16 +60,13 @@ static enum fc_err find_copy(struct fc_run *from, uint32_t doc, struct fc_run *t
     struct fc_index_generation of;
     struct fc_replica_row row;
     enum fc_err err = fc_run_doc(from, doc, &place);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_index_generation_get(from->txn, place.generation, &of);
-    }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-    }
     err = fc_replica_row_get(to->replica, &of.participant, &row);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_index_doc_find(to->txn, row.feed.generation, &place.key_hash, copy);
-    }
     return err == FC_OK && !fc_docs_has(to->seen, *copy) ? FC_E_MISSING : err;
 }
 
@@ -83,12 +77,10 @@ static enum fc_err add_pair(struct overlap *overlap, struct fc_run *const parts[
     unsigned opposite = side == OWN ? OTHER : OWN;
     pair.docs[side] = doc;
     enum fc_err err = find_copy(parts[side], doc, parts[opposite], &pair.docs[opposite]);
-    if (err != FC_OK || fc_docs_has(overlap->docs, pair.docs[OWN])) {
+    if (err != FC_OK || fc_docs_has(overlap->docs, pair.docs[OWN]))
         return err == FC_E_MISSING ? FC_OK : err;
-    }
-    if (!fc_list_room(overlap->pairs, overlap->count, overlap->cap)) {
+    if (!fc_list_room(overlap->pairs, overlap->count, overlap->cap))
         return FC_E_NOMEM;
-    }
     overlap->pairs[overlap->count++] = pair;
     fc_docs_add(overlap->docs, pair.docs[OWN]);
     return FC_OK;
@@ -102,13 +94,11 @@ static enum fc_err add_pairs(struct overlap *overlap, struct fc_run *const parts
     uint32_t list[BATCH], from = 0;
     struct fc_docs *fresh = fc_docs_copy(parts[side]->seen);
     enum fc_err err = fresh ? FC_OK : FC_E_NOMEM;
-    if (fresh && overlap->sides[side].seen) {
+    if (fresh && overlap->sides[side].seen)
         fc_docs_minus(fresh, overlap->sides[side].seen);
-    }
     for (size_t count; err == FC_OK && (count = fc_docs_up(fresh, from, list, BATCH)) > 0;) {
-        for (size_t i = 0; i < count && err == FC_OK; i++) {
+        for (size_t i = 0; i < count && err == FC_OK; i++)
             err = add_pair(overlap, parts, side, list[i]);
-        }
         from = list[count - 1] + 1;
     }
     fc_docs_destroy(fresh);
@@ -166,21 +156,18 @@ static enum fc_err add_copies(struct fc_run *part, struct fc_run *other)
 {
     struct fc_run *const parts[SIDES] = {part, other};
     struct fc_copies **copies = &part->memory->copies;
-    if (!*copies && !(*copies = calloc(1, sizeof **copies))) {
+    if (!*copies && !(*copies = calloc(1, sizeof **copies)))
         return FC_E_NOMEM;
-    }
     struct overlap *overlap = overlap_with(*copies, other->index->epoch);
     enum fc_err err = update(overlap, parts);
     if (err != FC_OK) {
         overlap_finish(overlap);
         return err;
     }
-    if (overlap->count == 0) {
+    if (overlap->count == 0)
         return FC_OK;
-    }
-    if (!part->copies && !(part->copies = fc_docs_create())) {
+    if (!part->copies && !(part->copies = fc_docs_create()))
         return FC_E_NOMEM;
-    }
     fc_docs_or(part->copies, overlap->docs);
     return FC_OK;
 }
@@ -191,15 +178,12 @@ enum fc_err fc_run_join_seen(struct fc_run *run)
     enum fc_err err = run->seen ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
         struct fc_run *part = run->parts[i];
-        for (uint32_t earlier = 1; earlier < i && err == FC_OK; earlier++) {
+        for (uint32_t earlier = 1; earlier < i && err == FC_OK; earlier++)
             err = add_copies(part, run->parts[earlier]);
-        }
-        if (err == FC_OK) {
+        if (err == FC_OK)
             err = fc_part_lift(part, part->seen, &part->shown);
-        }
-        if (err == FC_OK) {
+        if (err == FC_OK)
             fc_docs_or(run->seen, part->shown);
-        }
     }
     return err;
 }

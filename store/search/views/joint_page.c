@@ -30,9 +30,8 @@ static int compare(const void *a, const void *b, void *ctx)
         order = fc_span_cmp(fc_span(merge->keys.data + left->key_at, left->key_len),
                             fc_span(merge->keys.data + right->key_at, right->key_len));
     }
-    if (order == 0) {
+    if (order == 0)
         order = (left->arrival > right->arrival) - (left->arrival < right->arrival);
-    }
     return fc_sort_ascends(merge->run->query->sort) ? order : -order;
 }
 
@@ -42,12 +41,10 @@ static enum fc_err add_name_key(struct merge *merge, uint32_t doc)
     struct fc_index_doc row;
     enum fc_err err =
         merge->collation ? fc_run_written_name(part, doc, &row.name) : fc_run_doc(part, doc, &row);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-    }
-    if (merge->collation) {
+    if (merge->collation)
         return fc_collation_key(merge->collation, row.name, &merge->keys);
-    }
     fc_buf_append(&merge->keys, row.name.data, row.name.len);
     return fc_buf_check(&merge->keys);
 }
@@ -100,9 +97,8 @@ static enum fc_err add_part(struct merge *merge, struct fc_run *part, fc_page_fi
     bool ranks = merge->run->query->sort == FC_QUERY_BEST;
     uint32_t count = 0;
     enum fc_err err = start.given ? start_in(merge, part, &start) : FC_OK;
-    if (err == FC_OK && !ranks) {
+    if (err == FC_OK && !ranks)
         err = fc_part_share_found(part);
-    }
     if (err == FC_OK) {
         err = ranks ? rank_part(part, find, start, wanted, list, &count)
                     : find(part, &start, wanted, list, &count);
@@ -118,28 +114,24 @@ enum fc_err fc_run_joint_page(struct fc_run *run, fc_page_finder *find,
                               const struct fc_page_start *start, uint32_t wanted,
                               struct fc_ranked *list, uint32_t *count)
 {
-    if (!fc_run_is_joint(run)) {
+    if (!fc_run_is_joint(run))
         return find(run, start, wanted, list, count);
-    }
     enum fc_query_sort sort = run->query->sort;
     struct merge merge = {.run = run,
                           .by_name = sort == FC_QUERY_NAME_UP || sort == FC_QUERY_NAME_DOWN,
                           .list = malloc((size_t)run->part_count * wanted * sizeof *merge.list)};
     enum fc_err err = merge.list ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && merge.by_name && !fc_run_sorts_folded(run)) {
+    if (err == FC_OK && merge.by_name && !fc_run_sorts_folded(run))
         err = fc_collation_create(run->query->language, &merge.collation);
-    }
-    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++)
         err = add_part(&merge, run->parts[i], find, *start, wanted, list);
-    }
     *count = 0;
     if (err == FC_OK) {
         qsort_r(merge.list, merge.count, sizeof *merge.list, compare, &merge);
         *count = merge.count < wanted ? (uint32_t)merge.count : wanted;
     }
-    for (uint32_t i = 0; i < *count; i++) {
+    for (uint32_t i = 0; i < *count; i++)
         list[i] = merge.list[i].ranked;
-    }
     fc_collation_destroy(merge.collation);
     fc_buf_finish(&merge.keys);
     free(merge.list);

@@ -10,9 +10,8 @@ enum { OWN = 0x1000, COMMON = 0x2000 }; /* keys of options without a letter */
 static size_t count(const struct fc_option *options)
 {
     size_t at = 0;
-    while (options && options[at].kind != FC_OPTION_NONE) {
+    while (options && options[at].kind != FC_OPTION_NONE)
         at++;
-    }
     return at;
 }
 
@@ -38,21 +37,17 @@ static struct argp_option *convert(const struct fc_option *options, int first,
 
 static const struct fc_option *find(const struct fc_option *options, int key, int first)
 {
-    for (size_t i = 0; i < count(options); i++) {
-        if (options[i].name && key_of(options, i, first) == key) {
+    for (size_t i = 0; i < count(options); i++)
+        if (options[i].name && key_of(options, i, first) == key)
             return &options[i];
-        }
-    }
     return NULL;
 }
 
 static const struct fc_option *argument(const struct fc_option *options, unsigned turn)
 {
-    for (size_t i = 0; i < count(options); i++) {
-        if (!options[i].name && turn-- == 0) {
+    for (size_t i = 0; i < count(options); i++)
+        if (!options[i].name && turn-- == 0)
             return &options[i];
-        }
-    }
     return NULL;
 }
 
@@ -64,9 +59,8 @@ static void take_quantity(const struct fc_option *option, const char *arg, uint6
                                                                   : FC_QUANTITY_OFFSET;
     const char *dashes = option->name ? "--" : "", *name = option->name ? option->name : "argument";
     enum fc_err err = fc_quantity_read(kind, FC_QUANTITY_INTEGER, arg, option->max, value);
-    if (err == FC_OK && *value >= option->min) {
+    if (err == FC_OK && *value >= option->min)
         return;
-    }
     if (kind == FC_QUANTITY_COUNT) {
         argp_error(state, "%s%s must be a number from %" PRIu64 " to %" PRIu64 ", not '%s'", dashes,
                    name, option->min, option->max, arg);
@@ -116,9 +110,8 @@ static error_t take(const struct fc_option *option, char *arg, char *input,
 static error_t take_rest(const struct fc_options *options, struct argp_state *state)
 {
     const struct fc_option *option = argument(options->own, state->arg_num);
-    if (!option || option->kind != FC_OPTION_REST) {
+    if (!option || option->kind != FC_OPTION_REST)
         return ARGP_ERR_UNKNOWN;
-    }
     *(char ***)(void *)((char *)options->input + option->place) = state->argv + state->next;
     *(int *)(void *)((char *)options->input + option->count_place) = state->argc - state->next;
     return 0;
@@ -127,11 +120,9 @@ static error_t take_rest(const struct fc_options *options, struct argp_state *st
 static error_t end(const struct fc_options *options, struct argp_state *state)
 {
     const struct fc_option *missing;
-    for (unsigned turn = state->arg_num; (missing = argument(options->own, turn)); turn++) {
-        if (missing->doc) {
+    for (unsigned turn = state->arg_num; (missing = argument(options->own, turn)); turn++)
+        if (missing->doc)
             argp_error(state, "%s", missing->doc);
-        }
-    }
     if (options->check) {
         state->input = options->input;
         options->check(state);
@@ -151,9 +142,8 @@ static error_t parse(int key, char *arg, struct argp_state *state)
         return end(options, state);
     } else if (key == ARGP_KEY_ARG) {
         option = argument(options->own, state->arg_num);
-        if (!option) {
+        if (!option)
             argp_error(state, "unexpected argument '%s'", arg);
-        }
     } else if (!(option = find(options->own, key, OWN)) &&
                (option = find(options->common, key, COMMON))) {
         return take(option, arg, options->common_input, state);
@@ -165,9 +155,8 @@ error_t fc_options_read(struct fc_options *options, int argc, char **argv)
 {
     struct argp_option *list =
         calloc(count(options->own) + count(options->common) + 3, sizeof *list);
-    if (!list) {
+    if (!list)
         return ENOMEM;
-    }
     struct argp_option *at = convert(options->own, OWN, list);
     if (options->common) {
         *at++ = (struct argp_option){.doc = options->common_title ? options->common_title

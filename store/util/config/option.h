@@ -47,15 +47,10 @@ struct fc_option {
 #define FC_TEXTS(member, count)                                                                    \
     FC_OPTION_TEXTS, offsetof(struct input, member), FC_PLACE(uint32_t, count),                    \
         sizeof(((struct input *)0)->member) / sizeof(char *)
-#define FC_ARGUMENT(member, missing)                                                               \
-    {                                                                                              \
-        NULL, 0, NULL, missing, FC_TEXT(member)                                                    \
-    }
+#define FC_ARGUMENT(member, missing) {NULL, 0, NULL, missing, FC_TEXT(member)}
 /* `member` points into argv. */
 #define FC_ARGUMENTS(member, count, missing)                                                       \
-    {                                                                                              \
-        NULL, 0, NULL, missing, FC_OPTION_REST, FC_PLACE(char **, member), FC_PLACE(int, count)    \
-    }
+    {NULL, 0, NULL, missing, FC_OPTION_REST, FC_PLACE(char **, member), FC_PLACE(int, count)}
 
 enum { FC_OPTION_GROUP_COMMON = 90 };
 /* A command's syntax. Each table ends with {0}, or is NULL. */

@@ -21,9 +21,8 @@ static void new_line(int depth, struct fc_buf *out)
 {
     if (depth != FLAT) {
         put("\n", out);
-        for (int i = 0; i < depth * INDENT; i++) {
+        for (int i = 0; i < depth * INDENT; i++)
             put(" ", out);
-        }
     }
 }
 

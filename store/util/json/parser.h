@@ -38,8 +38,8 @@ static inline bool fc_json_parser_fail(struct fc_json_parser *parser)
 /* Skips white space and returns the next byte without consuming it; 0 at the end. */
 static inline uint8_t fc_json_parser_peek(struct fc_json_parser *parser)
 {
-    return parser->at<parser->end && * parser->at> ' ' ? *parser->at
-                                                       : fc_json_parser_skip_space(parser);
+    return parser->at < parser->end && *parser->at > ' ' ? *parser->at
+                                                         : fc_json_parser_skip_space(parser);
 }
 
 /* Consumes the next byte if it is this punctuation mark. */

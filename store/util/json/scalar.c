@@ -68,11 +68,9 @@ static void round_to(double value, int count, struct digits *out)
     char text[64];
     out->count = 0;
     snprintf(text, sizeof text, "%.*e", count - 1, value);
-    for (const char *c = text; *c != 'e'; c++) {
-        if (*c >= '0' && *c <= '9') {
+    for (const char *c = text; *c != 'e'; c++)
+        if (*c >= '0' && *c <= '9')
             out->text[out->count++] = *c;
-        }
-    }
     out->text[out->count] = 0;
     out->point = atoi(strchr(text, 'e') + 1) + 1;
 }
@@ -88,9 +86,8 @@ static bool reads_as(const struct digits *digits, double value)
 static void step_up(struct digits *digits)
 {
     int i = digits->count - 1;
-    while (i >= 0 && digits->text[i] == '9') {
+    while (i >= 0 && digits->text[i] == '9')
         digits->text[i--] = '0';
-    }
     if (i >= 0) {
         digits->text[i]++;
     } else {
@@ -105,9 +102,8 @@ static void step_up(struct digits *digits)
 static bool fits(double value, int count, struct digits *out)
 {
     round_to(value, count, out);
-    if (reads_as(out, value)) {
+    if (reads_as(out, value))
         return true;
-    }
     step_up(out);
     return reads_as(out, value);
 }
@@ -119,17 +115,15 @@ static void shortest(double value, struct digits *out)
     int low = value < DBL_MIN ? 1 : DBL_DIG, high = DIGITS_MAX;
     while (low < high) {
         int middle = value < DBL_MIN ? (low + high) / 2 : low;
-        if (fits(value, middle, out)) {
+        if (fits(value, middle, out))
             high = middle;
-        } else {
+        else
             low = middle + 1;
-        }
     }
     bool found = fits(value, low, out);
     assert(found);
-    while (out->count > 1 && out->text[out->count - 1] == '0') {
+    while (out->count > 1 && out->text[out->count - 1] == '0')
         out->text[--out->count] = 0;
-    }
 }
 
 char *fc_jcs_number(double value, char out[FC_JCS_NUMBER_BYTES])

@@ -26,17 +26,15 @@ static void terminate(const struct loader *loader, struct fc_span *text)
 {
     char *string = (char *)(uintptr_t)text->data;
     string[text->len] = '\0';
-    if (loader->parser.seen & FC_JSON_SEEN_IRREGULAR) {
+    if (loader->parser.seen & FC_JSON_SEEN_IRREGULAR)
         text->len = strlen(string);
-    }
 }
 
 static bool has_member(const struct fc_json_view *object, const struct fc_json_view *member)
 {
     const struct fc_json_view *other = object->first;
-    while (other && !(other->hash == member->hash && fc_span_eq(other->name, member->name))) {
+    while (other && !(other->hash == member->hash && fc_span_eq(other->name, member->name)))
         other = other->next;
-    }
     return other != NULL;
 }
 
@@ -53,12 +51,10 @@ static bool drop_duplicates(struct loader *loader, struct fc_json_view *object)
     const size_t size = sizeof(struct fc_json_view *);
     struct fc_json_view **members = fc_arena_take(loader->parser.arena, object->count * size);
     size_t count = 0;
-    if (!members) {
+    if (!members)
         return fail(loader, FC_E_NOMEM);
-    }
-    for (const struct fc_json_view *m = object->first; m; m = m->next) {
+    for (const struct fc_json_view *m = object->first; m; m = m->next)
         members[count++] = (struct fc_json_view *)(uintptr_t)m;
-    }
     qsort(members, count, size, by_name_and_position);
     for (size_t i = 1; i < count; i++) {
         if (fc_span_eq(members[i]->name, members[i - 1]->name)) {
@@ -88,23 +84,20 @@ static bool read_elements(struct loader *loader, struct fc_json_view *parent, un
     while (fc_json_parser_more(parser, object, parent->count)) {
         struct fc_json_view *value = fc_arena_take(parser->arena, sizeof *value);
         bool duplicate = false;
-        if (!value) {
+        if (!value)
             return fail(loader, FC_E_NOMEM);
-        }
         *value = (struct fc_json_view){0};
         if (object) {
-            if (!fc_json_parser_name(parser, &value->name)) {
+            if (!fc_json_parser_name(parser, &value->name))
                 return false;
-            }
             terminate(loader, &value->name);
             value->hash = fc_json_view_hash(value->name);
             duplicate = (names >> value->hash % 64 & 1) && parent->count < FEW_MEMBERS &&
                         has_member(parent, value);
             names |= (uint64_t)1 << value->hash % 64;
         }
-        if (!read_value(loader, value, depth)) {
+        if (!read_value(loader, value, depth))
             return false;
-        }
         loader->duplicates |= duplicate;
         if (!duplicate) {
             *link = value;
@@ -124,12 +117,10 @@ __attribute__((always_inline)) static inline bool read_value(struct loader *load
     (void)fc_json_parser_peek(&loader->parser);
     value->at = loader->parser.at;
     value->kind = fc_json_parser_value(&loader->parser, &value->text);
-    if (value->kind == FC_JSON_NONE) {
+    if (value->kind == FC_JSON_NONE)
         return false;
-    }
-    if (++loader->values > FC_JSON_LOAD_VALUES_MAX) {
+    if (++loader->values > FC_JSON_LOAD_VALUES_MAX)
         return fail(loader, FC_E_BOUND);
-    }
     if (value->kind == FC_JSON_TEXT) {
         terminate(loader, &value->text);
     } else if (value->kind == FC_JSON_ARRAY || value->kind == FC_JSON_OBJECT) {
@@ -148,14 +139,11 @@ static size_t utf8_shaped_len(struct fc_span text)
     for (size_t at = 0, len; at < text.len; at += len) {
         uint8_t c = text.data[at];
         len = c < 0x80 ? 1 : c < 0xc0 || c >= 0xf8 ? 0 : 2 + (c >= 0xe0) + (c >= 0xf0);
-        for (size_t i = 1; i < len; i++) {
-            if (at + i == text.len || (text.data[at + i] & 0xc0) != 0x80) {
+        for (size_t i = 1; i < len; i++)
+            if (at + i == text.len || (text.data[at + i] & 0xc0) != 0x80)
                 return at;
-            }
-        }
-        if (len == 0) {
+        if (len == 0)
             return at;
-        }
     }
     return text.len;
 }
@@ -166,9 +154,8 @@ static bool at_end(struct fc_json_parser parser)
 {
     struct fc_span text;
     uint8_t next = fc_json_parser_peek(&parser);
-    if (next == '"') {
+    if (next == '"')
         return !fc_json_parser_string(&parser, &text) && parser.at == parser.end;
-    }
     return parser.at == parser.end || (next == 0 && !(parser.seen & FC_JSON_SEEN_IRREGULAR));
 }
 
@@ -177,9 +164,8 @@ static enum fc_err build(struct fc_arena *arena, struct fc_span text,
                          const struct fc_json_view **value, bool *doubtful)
 {
     struct fc_json_view *top = fc_arena_take(arena, sizeof *top + text.len);
-    if (!top) {
+    if (!top)
         return FC_E_NOMEM;
-    }
     *top = (struct fc_json_view){0};
     const uint8_t *copy = memcpy(top + 1, text.len ? text.data : (const uint8_t *)"", text.len);
     const bool utf8 = fc_utf8_valid(text);
@@ -212,9 +198,8 @@ static enum fc_err check_strictly(struct fc_span text, struct fc_strict_fault *f
     size_t deepest = 0;
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
-        if (c == '"') {
+        if (c == '"')
             i = (size_t)(fc_json_closing_quote(text.data + i, text.data + text.len) - text.data);
-        }
         values += c == '{' || c == '[' || c == ',';
         depth += c == '{' || c == '[';
         depth -= (c == '}' || c == ']') && depth > 0;
@@ -247,21 +232,18 @@ enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool 
         (void)snprintf(fault->text, sizeof fault->text,
                        "not JSON, or neither an object nor an array");
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         *value = NULL;
-    }
     return err;
 }
 
 struct fc_span fc_json_view_source(const struct fc_json_view *root, struct fc_span text,
                                    const struct fc_json_view *value)
 {
-    if (!root || (!fc_json_view_is_object(value) && !fc_json_view_is_array(value))) {
+    if (!root || (!fc_json_view_is_object(value) && !fc_json_view_is_array(value)))
         return fc_span(NULL, 0);
-    }
     const uintptr_t offset = (uintptr_t)value->at - (uintptr_t)(root + 1); /* see build */
-    if (offset >= text.len || value->source_len == 0 || value->source_len > text.len - offset) {
+    if (offset >= text.len || value->source_len == 0 || value->source_len > text.len - offset)
         return fc_span(NULL, 0);
-    }
     return fc_span(text.data + offset, value->source_len);
 }

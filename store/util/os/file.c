@@ -12,12 +12,10 @@
 
 enum fc_err fc_file_error(int error)
 {
-    if (error == ENOSPC || error == EDQUOT) {
+    if (error == ENOSPC || error == EDQUOT)
         return FC_E_FULL;
-    }
-    if (error == EEXIST) {
+    if (error == EEXIST)
         return FC_E_KNOWN;
-    }
     return error == ENOENT ? FC_E_MISSING : FC_E_IO;
 }
 
@@ -26,9 +24,8 @@ static _Thread_local size_t exceeded; /* as errno: the limit of the last read, i
 const char *fc_file_err_text(enum fc_err err)
 {
     static _Thread_local char text[80];
-    if (err != FC_E_BOUND || exceeded == 0) {
+    if (err != FC_E_BOUND || exceeded == 0)
         return fc_err_text(err);
-    }
     snprintf(text, sizeof text, "larger than the limit of %zu bytes for such a file", exceeded);
     return text;
 }
@@ -40,24 +37,20 @@ static enum fc_err read_all(int fd, size_t bytes_max, struct fc_buf *out)
         size_t room = bytes_max - (out->len - start);
         size_t want = room < 65536 ? room + 1 : 65536;
         uint8_t *at = fc_buf_extend(out, want);
-        if (!at) {
+        if (!at)
             return FC_E_NOMEM;
-        }
         ssize_t got = read(fd, at, want);
         out->len -= want;
-        if (got < 0 && errno == EINTR) {
+        if (got < 0 && errno == EINTR)
             continue;
-        }
-        if (got < 0) {
+        if (got < 0)
             return FC_E_IO;
-        }
         if ((size_t)got > room) {
             exceeded = bytes_max;
             return FC_E_BOUND;
         }
-        if (got == 0) {
+        if (got == 0)
             return FC_OK;
-        }
         out->len += (size_t)got;
     }
 }
@@ -65,13 +58,11 @@ static enum fc_err read_all(int fd, size_t bytes_max, struct fc_buf *out)
 enum fc_err fc_file_read(const char *path, size_t bytes_max, struct fc_buf *out)
 {
     exceeded = 0;
-    if (strcmp(path, "-") == 0) {
+    if (strcmp(path, "-") == 0)
         return read_all(STDIN_FILENO, bytes_max, out);
-    }
     int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) {
+    if (fd < 0)
         return fc_file_error(errno);
-    }
     enum fc_err err = read_all(fd, bytes_max, out);
     int saved = errno;
     close(fd);
@@ -83,12 +74,10 @@ enum fc_err fc_file_write_all(int fd, struct fc_span bytes)
 {
     while (bytes.len > 0) {
         ssize_t put = write(fd, bytes.data, bytes.len);
-        if (put < 0 && errno == EINTR) {
+        if (put < 0 && errno == EINTR)
             continue;
-        }
-        if (put < 0) {
+        if (put < 0)
             return fc_file_error(errno);
-        }
         bytes = fc_span(bytes.data + put, bytes.len - (size_t)put);
     }
     return FC_OK;
@@ -102,14 +91,12 @@ enum fc_err fc_file_remove(const char *path)
 enum fc_err fc_file_sync_directory(const char *path)
 {
     char *copy = strdup(path);
-    if (!copy) {
+    if (!copy)
         return FC_E_NOMEM;
-    }
     int fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     free(copy);
-    if (fd < 0) {
+    if (fd < 0)
         return fc_file_error(errno);
-    }
     enum fc_err err = fsync(fd) == 0 ? FC_OK : fc_file_error(errno);
     close(fd);
     return err;
@@ -134,9 +121,8 @@ static enum fc_err open_beside(const char *path, bool exclusive, struct fc_file_
     }
     draft->beside = beside;
     draft->path = real ? real : strdup(path);
-    if (!draft->path) {
+    if (!draft->path)
         return FC_E_NOMEM;
-    }
     draft->fd = mkostemp(beside, O_CLOEXEC);
     return draft->fd < 0 ? fc_file_error(errno) : FC_OK;
 }
@@ -180,13 +166,11 @@ static enum fc_err draft_close(struct fc_file_draft *draft, unsigned mode, bool 
         err = fc_file_error(errno);
         saved = errno;
     }
-    if (beside && (err != FC_OK || exclusive)) {
+    if (beside && (err != FC_OK || exclusive))
         unlink(beside);
-    }
     errno = saved;
-    if (err == FC_OK && beside) {
+    if (err == FC_OK && beside)
         err = fc_file_sync_directory(path);
-    }
     free(draft->path);
     free(draft->beside);
     return err;
@@ -213,9 +197,8 @@ enum fc_err fc_file_draft_open(const char *path, struct fc_file_draft *draft)
 enum fc_err fc_file_draft_close(struct fc_file_draft *draft, unsigned mode, bool whole)
 {
     enum fc_err err = fflush(draft->stream) == 0 ? FC_OK : fc_file_error(errno);
-    if (err == FC_OK && ferror(draft->stream)) {
+    if (err == FC_OK && ferror(draft->stream))
         err = FC_E_IO;
-    }
     enum fc_err closed = draft_close(draft, mode, false, whole ? err : FC_E_CLOSED);
     return whole ? closed : FC_OK;
 }
@@ -224,14 +207,12 @@ enum fc_err fc_file_trickle(int fd, uint64_t *sent)
 {
     enum { PIECE_BYTES = 4 * 1024 * 1024 };
     off_t end = lseek(fd, 0, SEEK_CUR);
-    if (end < (off_t)*sent + PIECE_BYTES) {
+    if (end < (off_t)*sent + PIECE_BYTES)
         return FC_OK;
-    }
     *sent = (uint64_t)end;
     /* The piece before is there when this one leaves. */
-    if (sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE) == 0) {
+    if (sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE) == 0)
         return FC_OK;
-    }
     return errno == EIO || errno == ENOSPC || errno == EDQUOT ? fc_file_error(errno) : FC_OK;
 }
 

@@ -211,7 +211,7 @@ static bool goes_on(const struct source *in, size_t at)
 static size_t end_of_tag(struct source *in, size_t at)
 {
     char quote = '\0';
-    for (; at < in->len && in->looks > 0; at++, in->looks--) {
+    for (; at < in->len && in->looks > 0; at++, in->looks--)
         if (quote != '\0' && in->text[at] == quote)
             quote = '\0';
         else if (quote != '\0')
@@ -220,7 +220,6 @@ static size_t end_of_tag(struct source *in, size_t at)
             return at + 1;
         else if ((in->text[at] == '"' || in->text[at] == '\'') && in->text[at - 1] == '=')
             quote = in->text[at];
-    }
     return 0;
 }
 

@@ -62,24 +62,18 @@ static void check(struct argp_state *state)
                    "unknown format \"%s\": expected ndjson, dcat-turtle, dcat-jsonld, csv or xlsx",
                    format);
     }
-    if (input->out && input->directory) {
+    if (input->out && input->directory)
         argp_error(state, "--out and --dir are mutually exclusive");
-    }
-    if ((input->dcat || input->is_sheet) && input->directory) {
+    if ((input->dcat || input->is_sheet) && input->directory)
         argp_error(state, "--dir writes documents unchanged and cannot be combined with --format");
-    }
-    if (input->restricted && (input->dcat || input->is_sheet || input->directory)) {
+    if (input->restricted && (input->dcat || input->is_sheet || input->directory))
         argp_error(state, "--restricted writes only NDJSON, to one file or to standard output");
-    }
-    if (input->as && (!input->restricted || input->participant)) {
+    if (input->as && (!input->restricted || input->participant))
         argp_error(state, "--as requires --restricted and cannot be combined with --participant");
-    }
-    if (input->language && !input->is_sheet) {
+    if (input->language && !input->is_sheet)
         argp_error(state, "--language requires --format csv or xlsx");
-    }
-    if (input->profile && !input->dcat) {
+    if (input->profile && !input->dcat)
         argp_error(state, "--profile requires --format dcat-turtle or dcat-jsonld");
-    }
 }
 
 struct export
@@ -132,9 +126,8 @@ static enum fc_err write_line(void *ctx, const struct fc_export_document *docume
     const struct made *made = given;
     enum fc_err err = made->err;
     (void)document;
-    if (err == FC_OK && fwrite(made->text.data, 1, made->text.len, export->out) != made->text.len) {
+    if (err == FC_OK && fwrite(made->text.data, 1, made->text.len, export->out) != made->text.len)
         err = FC_E_IO;
-    }
     export->written += err == FC_OK;
     export->unwritten = err != FC_OK;
     return err;
@@ -149,15 +142,13 @@ static enum fc_err write_file(const struct export *export, const struct fc_messa
     bool is_json = memmem(entry->entry.media_type.data, entry->entry.media_type.len, json, 4);
     fc_hex(entry->participant.b, 8, feed);
     fc_hex(entry->entry.key_hash.b, 16, name);
-    if (asprintf(&path, "%s/%s", export->input->directory, feed) < 0) {
+    if (asprintf(&path, "%s/%s", export->input->directory, feed) < 0)
         return FC_E_NOMEM;
-    }
     bool made = (mkdir(export->input->directory, 0777) == 0 || errno == EEXIST) &&
                 (mkdir(path, 0777) == 0 || errno == EEXIST);
     free(path);
-    if (!made) {
+    if (!made)
         return FC_E_IO;
-    }
     if (asprintf(&path, "%s/%s/%s.%s", export->input->directory, feed, name,
                  is_json ? json : "jwt") < 0) {
         return FC_E_NOMEM;
@@ -172,12 +163,10 @@ static enum fc_err export_entry(void *ctx, const struct fc_message_entry *entry,
 {
     struct export *export = ctx;
     fc_progress_show(&export->progress, export->written, 0);
-    if (held != FC_OK) {
+    if (held != FC_OK)
         return fc_export_is_absent(&export->absent, held) ? FC_OK : held;
-    }
-    if (!export->input->directory) {
+    if (!export->input->directory)
         return fc_export_line_add(export->line, entry, content);
-    }
     enum fc_err err = write_file(export, entry, content);
     export->written += err == FC_OK;
     export->unwritten = err != FC_OK;
@@ -204,9 +193,8 @@ static enum fc_exit export_all(struct export *export)
     struct fc_cli *cli = export->cli;
     struct fc_hash id;
     enum fc_err err = fc_export_line_create(&plan, &export->line);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_cli_fail(cli, err, "export");
-    }
     fc_progress_start(&export->progress, cli, "documents:");
     if (export->input->participant) {
         if (fc_client_find_participant(cli, export->client, export->input->participant, &id) !=
@@ -247,9 +235,8 @@ static enum fc_exit export_dcat(struct export *export)
         }
         how.participant = &id;
     }
-    if (fc_context_folder(cli, &folder) != FC_OK) {
+    if (fc_context_folder(cli, &folder) != FC_OK)
         return cli->status;
-    }
     how.contexts = folder;
     enum fc_exit status = fc_export_dcat_run(cli, export->client, &how);
     free(folder);
@@ -263,9 +250,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct fc_file_draft draft;
     static char room[256 * 1024]; /* else the kernel is called for every page */
     enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &export.client);
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
-    }
     const char *path = input.out ? input.out : "-";
     enum fc_err err = fc_output_keep(cli, NULL, path, fc_span_str(""));
     if (err == FC_OK)
@@ -282,9 +268,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         bool whole = status == FC_EXIT_OK || (input.restricted && status == FC_EXIT_PARTLY);
         err = fc_file_draft_close(&draft, input.restricted ? 0600 : 0644, whole);
     }
-    if (err != FC_OK) {
+    if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s", path);
-    }
     fc_export_line_destroy(export.line);
     fc_client_close(export.client);
     return status;

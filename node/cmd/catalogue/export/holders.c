@@ -49,12 +49,11 @@ static enum fc_err learn(struct fc_holders *holders)
     enum fc_err err = fc_client_participants(holders->client, add_feed, holders);
     if (holders->count > 1)
         qsort(holders->list, holders->count, sizeof *holders->list, by_key);
-    for (size_t i = 0; i < holders->count; i++) {
+    for (size_t i = 0; i < holders->count; i++)
         if (kept > 0 && by_key(&holders->list[kept - 1], &holders->list[i]) == 0)
             holders->list[kept - 1].feed = SEVERAL;
         else
             holders->list[kept++] = holders->list[i];
-    }
     holders->count = kept;
     return err;
 }

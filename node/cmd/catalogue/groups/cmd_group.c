@@ -44,16 +44,13 @@ static void check(struct argp_state *state)
                  {1, false, "show NAME"}};
     struct input *input = state->input;
     fc_cli_check_subcommand(state, input->word, verbs);
-    while (input->verb < SHOW && strcmp(input->word, verbs[input->verb]) != 0) {
+    while (input->verb < SHOW && strcmp(input->word, verbs[input->verb]) != 0)
         input->verb++;
-    }
     int more = input->argument_count - forms[input->verb].least;
-    if (more < 0 || (more > 0 && !forms[input->verb].takes_members)) {
+    if (more < 0 || (more > 0 && !forms[input->verb].takes_members))
         argp_error(state, "expected %s", forms[input->verb].usage);
-    }
-    if (input->all && (input->verb != CONFIRM || input->key.as || input->key.key_file)) {
+    if (input->all && (input->verb != CONFIRM || input->key.as || input->key.key_file))
         argp_error(state, "--all is only valid with confirm, and without --as or --key");
-    }
     struct fc_span name = fc_span_str(input->argument_count > 0 ? input->arguments[0] : "");
     if (name.len > FC_RESTRICTED_NAME_BYTES_MAX || !fc_utf8_valid(name)) {
         argp_error(state, "a group's name has at most %d bytes of UTF-8",
@@ -81,11 +78,9 @@ static enum fc_exit find_members(struct fc_publisher *publisher, const struct in
     }
     qsort(ids, count, sizeof *ids, by_id);
     audience->members = ids;
-    for (size_t i = 0; i < count; i++) {
-        if (i == 0 || !fc_hash_eq(&ids[i], &ids[i - 1])) {
+    for (size_t i = 0; i < count; i++)
+        if (i == 0 || !fc_hash_eq(&ids[i], &ids[i - 1]))
             ids[audience->member_count++] = ids[i];
-        }
-    }
     return FC_EXIT_OK;
 }
 
@@ -114,15 +109,13 @@ static enum fc_exit change(struct fc_publisher *publisher, const struct input *i
     struct fc_hash *ids = calloc((size_t)input->argument_count, sizeof *ids);
     struct fc_key key;
     bool has_signed;
-    if (!ids) {
+    if (!ids)
         return fc_cli_fail(publisher->cli, FC_E_NOMEM, "members");
-    }
     bool had_key =
         fc_provider_reading_key(publisher->client, &publisher->participant, &key) == FC_OK;
     enum fc_exit status = find_members(publisher, input, ids, &audience);
-    if (status == FC_EXIT_OK) {
+    if (status == FC_EXIT_OK)
         status = fc_provider_send(publisher, &audience, &has_signed);
-    }
     free(ids);
     if (status == FC_EXIT_OK && !had_key && input->verb != DELETE) {
         fc_cli_note(publisher->cli, "made a reading key. Backups leave it out, and your groups are "
@@ -154,9 +147,8 @@ static enum fc_exit confirm(struct fc_cli *cli, struct fc_client *client,
         return fc_cli_exit(err);
     }
     err = fc_mark_clear(&cli->home, FC_MARK_UNCONFIRMED, provider->b);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/marks", cli->home.path);
-    }
     fc_cli_note(cli, "participant %.12s can publish to its groups", id);
     return FC_EXIT_OK;
 }
@@ -166,11 +158,9 @@ static enum fc_exit confirm_all(struct fc_cli *cli, struct fc_client *client)
     struct fc_buf ids = {0};
     fc_gap_report_ids(client, FC_GAP_GROUPS_UNCONFIRMED, &ids);
     enum fc_exit status = ids.failed ? fc_cli_fail(cli, FC_E_NOMEM, "participants") : FC_EXIT_OK;
-    for (size_t at = 0; at < ids.len; at += sizeof(struct fc_hash)) {
-        if (confirm(cli, client, (const void *)(ids.data + at)) != FC_EXIT_OK) {
+    for (size_t at = 0; at < ids.len; at += sizeof(struct fc_hash))
+        if (confirm(cli, client, (const void *)(ids.data + at)) != FC_EXIT_OK)
             status = FC_EXIT_PARTLY;
-        }
-    }
     fc_buf_finish(&ids);
     return status;
 }
@@ -180,21 +170,18 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     const struct input *input = ctx;
     struct fc_publisher publisher;
     struct fc_hash provider;
-    if (input->all) {
+    if (input->all)
         return confirm_all(cli, client);
-    }
     if (input->verb >= CONFIRM) {
         enum fc_exit status = fc_provider_find(cli, client, &input->key, &provider);
-        if (status != FC_EXIT_OK || input->verb == CONFIRM) {
+        if (status != FC_EXIT_OK || input->verb == CONFIRM)
             return status == FC_EXIT_OK ? confirm(cli, client, &provider) : status;
-        }
         return input->verb == LIST
                    ? fc_group_report_list(cli, client, &provider)
                    : fc_group_report_show(cli, client, &provider, input->arguments[0], true);
     }
-    if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK) {
+    if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;
-    }
     enum fc_exit status = input->verb == REFRESH ? refresh(&publisher) : change(&publisher, input);
     fc_publisher_close(&publisher);
     return status;

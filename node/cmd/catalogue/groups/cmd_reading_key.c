@@ -84,9 +84,8 @@ static enum fc_exit publish_new(struct fc_publisher *publisher, const struct inp
     struct fc_cli *cli = publisher->cli;
     struct fc_key key;
     enum fc_exit status = fc_provider_new_reading_key(publisher, &key);
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
-    }
     fc_cli_note(
         cli, "backups leave reading keys out: save this one with fedcat reading-key export FILE");
     if (input->replace) {
@@ -102,9 +101,8 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
     struct fc_key published;
     uint64_t deltas;
     enum fc_exit status = FC_EXIT_OK;
-    if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK) {
+    if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;
-    }
     if (!input->replace &&
         fc_provider_reading_key(client, &publisher.participant, &published) != FC_E_MISSING) {
         fc_cli_warn(cli, "the participant has a reading key already: copy it here with export and "
@@ -112,13 +110,11 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
         status = FC_EXIT_USAGE;
     } else if (input->discard_groups) {
         status = fc_provider_repeat(&publisher, FC_GROUP_DISCARD, &deltas);
-        if (status == FC_EXIT_OK) { /* nothing is left to confirm */
+        if (status == FC_EXIT_OK) /* nothing is left to confirm */
             (void)!fc_mark_clear(&cli->home, FC_MARK_UNCONFIRMED, publisher.participant.b);
-        }
     }
-    if (status == FC_EXIT_OK) {
+    if (status == FC_EXIT_OK)
         status = publish_new(&publisher, input);
-    }
     fc_publisher_close(&publisher);
     return status;
 }
@@ -147,9 +143,8 @@ static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
         return FC_EXIT_USAGE;
     }
     enum fc_err err = fc_reading_key_remove(&cli->home, &found->participant, &found->public_key);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot delete the key");
-    }
     err = fc_private_views_sweep(&cli->home);
     return err == FC_OK ? FC_EXIT_OK
                         : fc_cli_fail(cli, err, "cannot delete the offers that it opened");
@@ -179,25 +174,20 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     const struct input *input = ctx;
     struct fc_reading_keys keys;
     struct fc_hash participant;
-    if (is_verb(input, "new")) {
+    if (is_verb(input, "new"))
         return run_new(cli, client, input);
-    }
-    if (is_verb(input, "import")) {
+    if (is_verb(input, "import"))
         return fc_reading_key_import(cli, client, input->argument);
-    }
     bool is_of_one = is_verb(input, "export") || input->key.as || input->key.key_file;
     enum fc_exit status =
         is_of_one ? fc_provider_find(cli, client, &input->key, &participant) : FC_EXIT_OK;
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
-    }
-    if (is_verb(input, "export")) {
+    if (is_verb(input, "export"))
         return fc_reading_key_export(cli, client, &participant, input->argument);
-    }
     enum fc_err err = fc_reading_keys_load(&cli->home, is_of_one ? &participant : NULL, &keys);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
-    }
     status = is_verb(input, "list") ? run_list(cli, client, &keys)
                                     : run_delete(cli, client, input, &keys);
     fc_reading_keys_finish(&keys);

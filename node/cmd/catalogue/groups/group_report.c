@@ -26,9 +26,8 @@ static enum fc_err ask_group(struct fc_client *client, const struct fc_hash *pro
     fc_message_put_hash(&arguments, provider);
     fc_pack_str(&arguments, name);
     enum fc_err err = fc_client_call(client, FC_VERB_GROUP, &arguments, in);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     fc_unpack_array(in, 2, 2);
     *keys = fc_unpack_uint(in, UINT32_MAX);
     *count = fc_unpack_array(in, 0, UINT32_MAX);
@@ -80,9 +79,8 @@ static enum fc_err show_offer(void *ctx, const struct fc_own_offer *offer)
 {
     const struct offers *offers = ctx;
     const struct fc_entry *entry = &offer->entry.entry;
-    if (!fc_span_eq(offer->group, offers->group) || fc_part_is(entry->key)) {
+    if (!fc_span_eq(offer->group, offers->group) || fc_part_is(entry->key))
         return FC_OK;
-    }
     if (offers->json) {
         fc_json_object(offers->json, NULL);
         fc_json_span(offers->json, "key", entry->key);
@@ -140,12 +138,10 @@ static enum fc_err list_group(struct fc_cli *cli, struct fc_client *client,
     uint64_t keys = 0;
     uint32_t count = 0, readers = 0;
     enum fc_err err = ask_group(client, provider, name, &in, &keys, &count);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count; i++)
         readers += read_member(&in).state == FC_READER_READS;
-    }
     if (!cli->json) {
         fc_terminal_put(stdout, name, FC_TEXT_BYTES_MAX, false);
         printf(": %" PRIu32 " %s, %" PRIu32 " can read\n", count, count == 1 ? "member" : "members",
@@ -183,9 +179,8 @@ static enum fc_err each_group(struct fc_cli *cli, struct fc_client *client,
     fc_unpack_array(&in, 1, 1);
     for (uint32_t left = fc_unpack_array(&in, 0, UINT16_MAX); left > 0 && err == FC_OK; left--) {
         struct fc_span name = fc_unpack_str(&in, FC_TEXT_BYTES_MAX);
-        if (!fc_span_eq(name, fc_span_str(FC_GROUP_OF_MEMBERS))) {
+        if (!fc_span_eq(name, fc_span_str(FC_GROUP_OF_MEMBERS)))
             err = each(cli, client, provider, name);
-        }
     }
     fc_buf_finish(&names);
     return err;
@@ -211,9 +206,8 @@ static enum fc_err list_members(struct fc_cli *cli, struct fc_client *client,
     enum fc_err err = fc_client_participant(client, provider, &owner);
     err = err == FC_OK ? fc_record_parse(owner.certificate, &record) : err;
     err = err == FC_OK ? fc_certificate_parse(&record, &certificate) : err;
-    if (err != FC_OK || cli->json) {
+    if (err != FC_OK || cli->json)
         return err;
-    }
     printf("group   ");
     fc_terminal_put(stdout, name, FC_TEXT_BYTES_MAX, false);
     printf(" of ");
@@ -268,9 +262,8 @@ void fc_group_report_status(struct fc_client *client, struct fc_json *json)
         }
         printf("%-12sthis node cannot update the groups of ", i == 0 ? "groups" : "");
         fc_terminal_put(stdout, name, FC_TEXT_BYTES_MAX, false);
-        if (stale > 0) {
+        if (stale > 0)
             printf(" (%" PRIu64 " out of date)", stale);
-        }
         printf(": %s\n", reasons[reason].text);
     }
     fc_json_end(json);

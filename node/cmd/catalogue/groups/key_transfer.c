@@ -126,16 +126,13 @@ static void normalise(struct fc_buf *text)
     size_t len = 0;
     for (size_t i = 0; i < text->len; i++) {
         uint8_t byte = text->data[i];
-        while (byte == '\n' && len > 0 && isspace(text->data[len - 1])) {
+        while (byte == '\n' && len > 0 && isspace(text->data[len - 1]))
             len--;
-        }
-        if (byte != 0 && byte < 0x80) {
+        if (byte != 0 && byte < 0x80)
             text->data[len++] = byte;
-        }
     }
-    while (len > 0 && isspace(text->data[len - 1])) {
+    while (len > 0 && isspace(text->data[len - 1]))
         len--;
-    }
     text->len = len;
     fc_buf_append(text, "\n", 1);
 }

@@ -33,13 +33,12 @@ enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
     }
     enum fc_exit status = FC_EXIT_OK;
     enum fc_err err = fc_keyfile_read(path, &key);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s", path);
-    } else if ((err = fc_client_by_feed_key(client, &key.public_key, &found)) != FC_OK) {
+    else if ((err = fc_client_by_feed_key(client, &key.public_key, &found)) != FC_OK)
         status = fc_cli_fail(cli, err, "the participant of %s", path);
-    } else {
+    else
         *participant = found.id;
-    }
     free(path);
     return status;
 }
@@ -51,9 +50,8 @@ enum fc_err fc_provider_reading_key(struct fc_client *client, const struct fc_ha
     struct fc_buf document = {0};
     *key = (struct fc_key){0};
     enum fc_err err = fc_client_content(client, participant, &key_hash, &document);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_reading_key_entry_parse(fc_buf_span(&document), key, NULL);
-    }
     fc_buf_finish(&document);
     return err;
 }
@@ -80,9 +78,8 @@ enum fc_exit fc_provider_send(struct fc_publisher *publisher, const struct fc_au
     *has_signed = false;
     publisher->audience = *audience;
     enum fc_err err = fc_publisher_send(publisher, NULL, 0, NULL, 0, &changed);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_provider_fail(publisher->cli, publisher->client, err);
-    }
     *has_signed = stored_version(publisher) > before;
     return FC_EXIT_OK;
 }
@@ -93,9 +90,8 @@ enum fc_exit fc_provider_repeat(struct fc_publisher *publisher, enum fc_group_ac
     const struct fc_audience audience = {.action = action};
     enum fc_exit status = FC_EXIT_OK;
     *deltas = 0;
-    for (bool has_signed = true; has_signed && status == FC_EXIT_OK; *deltas += has_signed) {
+    for (bool has_signed = true; has_signed && status == FC_EXIT_OK; *deltas += has_signed)
         status = fc_provider_send(publisher, &audience, &has_signed);
-    }
     return status;
 }
 
@@ -105,9 +101,8 @@ enum fc_exit fc_provider_new_reading_key(struct fc_publisher *publisher, struct 
     uint64_t deltas;
     bool has_signed;
     enum fc_err err = fc_reading_key_create(&cli->home, &publisher->participant, key);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
-    }
     fc_home_give_back(&cli->home); /* the node has to read it now */
     const struct fc_audience audience = {.action = FC_GROUP_READING_KEY, .reading_key = *key};
     fc_version before = publisher->version;
@@ -117,9 +112,8 @@ enum fc_exit fc_provider_new_reading_key(struct fc_publisher *publisher, struct 
         fc_reading_key_remove(&cli->home, &publisher->participant, key) != FC_OK) {
         fc_cli_warn(cli, "the unused key remains: see fedcat reading-key list");
     }
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
-    }
     /* A mark that stays has no effect while a key is published. */
     (void)!fc_mark_clear(&cli->home, FC_MARK_STOLEN, publisher->participant.b);
     return fc_provider_repeat(publisher, FC_GROUP_REFRESH, &deltas);

@@ -51,18 +51,16 @@ static enum fc_err read_bootstrap(struct fc_unpack *in, struct fc_bootfile *boot
         fc_unpack_array(in, 2, 2);
         fc_unpack_fixed(in, key.b, sizeof key.b);
         uint32_t endpoints = fc_unpack_array(in, 0, FC_ENDPOINTS_MAX);
-        for (uint32_t j = 0; j < endpoints && in->err == FC_OK && err == FC_OK; j++) {
+        for (uint32_t j = 0; j < endpoints && in->err == FC_OK && err == FC_OK; j++)
             err = fc_bootfile_add(boot, &key, fc_unpack_str(in, FC_TEXT_BYTES_MAX));
-        }
     }
     uint32_t records = fc_unpack_array(in, 0, 1);
     if (records == 1) {
         struct fc_span charter = fc_unpack_bin(in, FC_RECORD_BYTES_MAX);
         fc_buf_append(&boot->charter, charter.data, charter.len);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_unpack_end(in);
-    }
     return err == FC_OK ? fc_buf_check(&boot->charter) : err;
 }
 

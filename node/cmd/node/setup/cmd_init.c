@@ -43,12 +43,10 @@ static void check_endpoints(struct argp_state *state, const struct fc_config_for
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    if (input->listen_count == 1 && fc_address_is_none(input->listen[0])) {
+    if (input->listen_count == 1 && fc_address_is_none(input->listen[0]))
         input->listen_count = 0;
-    }
-    if (input->announce_count == 1 && fc_address_is_none(input->announce[0])) {
+    if (input->announce_count == 1 && fc_address_is_none(input->announce[0]))
         input->announce_count = 0;
-    }
     check_endpoints(state, &fc_config_form_listen, input->listen, input->listen_count);
     check_endpoints(state, &fc_config_form_announce, input->announce, input->announce_count);
 }
@@ -86,13 +84,11 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_json_text(json, "home", cli->home.path);
-        for (int i = 0; i < 3; i++) {
-            if (is_absent(shown[i].key)) {
+        for (int i = 0; i < 3; i++)
+            if (is_absent(shown[i].key))
                 fc_json_null(json, shown[i].name);
-            } else {
+            else
                 fc_json_key(json, shown[i].name, shown[i].key);
-            }
-        }
         participant_json(cli, json, keys);
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
@@ -115,9 +111,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct input input = {.operator_name = "operator"};
     struct fc_new_node_keys keys;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
-    }
     const struct fc_new_node plan = {
         .listen = input.listen,
         .listen_count = input.listen_count,

@@ -13,13 +13,11 @@
 static enum fc_err add_charter(struct fc_replica *replica, struct fc_span charter)
 {
     enum fc_err err = fc_replica_begin(replica);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     err = fc_replica_add_record(replica, charter);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         return fc_replica_commit(replica);
-    }
     fc_replica_abort(replica);
     return err == FC_E_KNOWN || err == FC_E_STALE ? FC_OK : err;
 }
@@ -44,26 +42,20 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
                                        .observer = &fc_search_index};
     struct fc_replica *replica = NULL;
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_kv_lmdb_open(&kv_config, &config.kv);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_replica_open(&config, &replica);
-    }
-    if (err == FC_OK && boot->charter.len > 0) {
+    if (err == FC_OK && boot->charter.len > 0)
         err = add_charter(replica, fc_buf_span(&boot->charter));
-    }
     fc_replica_close(replica);
     free(path);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         return FC_EXIT_OK;
-    }
-    if (fc_journal_error_print(cli, err, &damage)) {
+    if (fc_journal_error_print(cli, err, &damage))
         return cli->status;
-    }
-    if (err == FC_E_FEDERATION) {
+    if (err == FC_E_FEDERATION)
         return refuse_other_federation(cli);
-    }
     if (err == FC_E_QUORUM) {
         fc_cli_warn(cli,
                     "%s: not enough valid signatures from governors: have more of them sign it "
@@ -92,26 +84,22 @@ static enum fc_exit update(struct fc_cli *cli, struct fc_client *client, struct 
 {
     struct fc_unpack in;
     enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_client_fail(cli, client, err, "cannot ask the running node");
-    }
     fc_unpack_array(&in, 3, 3);
     struct fc_hash federation = fc_message_get_hash(&in);
-    if (!fc_hash_eq(&federation, &boot->federation)) {
+    if (!fc_hash_eq(&federation, &boot->federation))
         return refuse_other_federation(cli);
-    }
-    if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, NULL) == FC_E_FORMAT) {
+    if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, NULL) == FC_E_FORMAT)
         fc_cli_note(cli, "The node runs an older release: restart it to use new peers.");
-    }
     return save(cli, boot);
 }
 
 enum fc_exit fc_enter_or_update(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
 {
     struct fc_client *client = NULL;
-    if (!fc_client_node_runs(cli)) {
+    if (!fc_client_node_runs(cli))
         return fc_enter(cli, source, boot);
-    }
     enum fc_exit status =
         fc_client_open(cli, &client) == FC_OK ? update(cli, client, boot) : cli->status;
     fc_client_close(client);

@@ -12,9 +12,8 @@
 static char **copy_list(const char *const *list, uint32_t count)
 {
     char **copy = calloc(count ? count : 1, sizeof *copy);
-    for (uint32_t i = 0; copy && i < count; i++) {
+    for (uint32_t i = 0; copy && i < count; i++)
         copy[i] = strdup(list[i]);
-    }
     return copy;
 }
 
@@ -37,15 +36,13 @@ static enum fc_exit write_config(struct fc_cli *cli, const struct fc_new_node *p
         config->operator_name = strdup(plan->operator_name);
         err = fc_config_write(config, &text);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&text), 0600, true);
-    }
     enum fc_exit status = FC_EXIT_OK;
-    if (err == FC_E_KNOWN) {
+    if (err == FC_E_KNOWN)
         fc_cli_note(cli, "%s already exists and was not changed", path);
-    } else if (err != FC_OK) {
+    else if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s", path);
-    }
     fc_config_free(config);
     fc_buf_finish(&text);
     free(path);
@@ -61,9 +58,8 @@ enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const ch
         struct fc_keyfile key;
         enum fc_err err = fc_keyfile_read(path, &key);
         *public_key = key.public_key;
-        if (err != FC_OK) {
+        if (err != FC_OK)
             status = fc_cli_fail(cli, err, "%s", path);
-        }
     } else if (status == FC_EXIT_OK) {
         enum fc_err err = fc_passphrase_create_key(cli, path, kind, sealed, public_key, &status);
         status = err == FC_OK ? FC_EXIT_OK : status;
@@ -79,12 +75,10 @@ static bool had_keys(const struct fc_home *home, const char *name)
     char fault[200], *path = fc_home_path(home, "fedcat.yaml");
     bool configured = path && access(path, F_OK) == 0;
     free(path);
-    if (!configured) {
+    if (!configured)
         return false;
-    }
-    if (fc_identity_has_key(home, "feed", name) || fc_identity_has_key(home, "recovery", name)) {
+    if (fc_identity_has_key(home, "feed", name) || fc_identity_has_key(home, "recovery", name))
         return true;
-    }
     bool same = fc_home_exists(home) &&
                 fc_config_load(home, &config, fault, sizeof fault) == FC_OK &&
                 strcmp(config->operator_name, name) == 0;
@@ -100,18 +94,14 @@ enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan
     enum fc_exit status = FC_EXIT_OK;
     *keys = (struct fc_new_node_keys){0};
     enum fc_err err = fc_home_create(&cli->home);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", cli->home.path);
-    }
     /* First the key that may need a passphrase: if that fails, no half identity is left. */
-    if ((fresh && !plan->recovery_elsewhere) || fc_identity_has_key(&cli->home, "recovery", name)) {
+    if ((fresh && !plan->recovery_elsewhere) || fc_identity_has_key(&cli->home, "recovery", name))
         status = fc_new_node_key(cli, FC_KEY_RECOVERY, name, plan->sealed, &keys->recovery);
-    }
-    if (status == FC_EXIT_OK && (fresh || fc_identity_has_key(&cli->home, "feed", name))) {
+    if (status == FC_EXIT_OK && (fresh || fc_identity_has_key(&cli->home, "feed", name)))
         status = fc_new_node_key(cli, FC_KEY_FEED, name, false, &keys->feed);
-    }
-    if (status == FC_EXIT_OK) {
+    if (status == FC_EXIT_OK)
         status = fc_new_node_key(cli, FC_KEY_NODE, "", false, &keys->node);
-    }
     return status == FC_EXIT_OK ? write_config(cli, plan) : status;
 }

@@ -14,10 +14,8 @@ struct fc_admission {
                          continue it */
 };
 #define FC_ADMISSION_DEFAULT                                                                       \
-    {                                                                                              \
-        FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE,                    \
-            FC_ADMISSION_AS_BEFORE, FC_ADMISSION_DAYS, 0                                           \
-    }
+    {FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE,                       \
+     FC_ADMISSION_AS_BEFORE, FC_ADMISSION_DAYS,      0}
 
 /* Appends the unsigned certificate for an application. Rejects the application, printing the reason
  * after `from`, if the keys it names did not sign it, it is for another federation, or its recovery

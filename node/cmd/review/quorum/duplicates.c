@@ -71,12 +71,11 @@ void fc_duplicates_fold_url(struct fc_span url, struct fc_buf *out)
     char folded[4 * FC_TEXT_BYTES_MAX], *text = folded;
     folded[fc_fold(url, folded, sizeof folded - 1)] = 0;
     text[strcspn(text, "#")] = 0;
-    if (skip(&text, "did:web:")) {
+    if (skip(&text, "did:web:"))
         for (char *colon = strchr(text, ':'); colon; colon = strchr(colon, ':'))
             *colon = '/';
-    } else if (!skip(&text, "https://")) {
+    else if (!skip(&text, "https://"))
         skip(&text, "http://");
-    }
     skip(&text, "www.");
     size_t host = strcspn(text, "/?"), path = strlen(text + host);
     size_t bare = without_suffix(text, without_suffix(text, host, ":443"), ":80");

@@ -455,9 +455,8 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
         for (size_t i = 0; i < batch.file.count && status == FC_EXIT_OK; i++)
             if (batch.chosen[i] && !fc_entry_preview_allows(cli, &batch.file.records[i]))
                 status = FC_EXIT_REFUSED;
-        if (status == FC_EXIT_OK) {
+        if (status == FC_EXIT_OK)
             status = sign_and_write(cli, input, ledger, &batch, input->out ? input->out : path);
-        }
         status = status == FC_EXIT_OK && skipped ? FC_EXIT_PARTLY : status;
     }
     batch_finish(&batch);

@@ -45,13 +45,12 @@ static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
         sscanf(fc_xml_text(node, "UpperCorner"), "%39s %39s", b[0], b[1]) != 2) {
         return;
     }
-    if (!strstr(fc_xml_text(node, "@crs"), "4326")) {
+    if (!strstr(fc_xml_text(node, "@crs"), "4326"))
         fc_iso_add_box(map, subject, (const char *[]){a[0], a[1], b[0], b[1]});
-    } else if (strtod(a[0], NULL) > strtod(b[0], NULL)) {
+    else if (strtod(a[0], NULL) > strtod(b[0], NULL))
         fc_iso_add_box(map, subject, (const char *[]){b[0], a[1], a[0], b[1]});
-    } else {
+    else
         fc_iso_add_box(map, subject, (const char *[]){a[1], a[0], b[1], b[0]});
-    }
 }
 
 const struct fc_xml_rule fc_iso_dublin_core_rules[] = {

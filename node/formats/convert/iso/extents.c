@@ -8,9 +8,8 @@ static const char *degrees(struct fc_xml_map *map, const char *text, double most
 {
     const char *comma = strchr(text, ',');
     char *end;
-    if (comma) {
+    if (comma)
         text = fc_xml_format(map, "%.*s.%s", (int)(comma - text), text, comma + 1);
-    }
     double value = strtod(text, &end);
     bool decimal = text[strspn(text, "+-.0123456789eE")] == 0;
     return decimal && end != text && !*end && value >= -most && value <= most ? text : NULL;

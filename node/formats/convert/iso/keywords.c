@@ -104,9 +104,8 @@ static const char *theme_named(const char *name)
     for (size_t i = 0; i < sizeof themes / sizeof themes[0]; i++) {
         for (const char *at = themes[i][1]; *at;) {
             size_t len = strcspn(at, "|");
-            if (fc_ascii_eq(fc_span(at, len), name)) {
+            if (fc_ascii_eq(fc_span(at, len), name))
                 return themes[i][0];
-            }
             at += len + (at[len] != 0);
         }
     }
@@ -115,12 +114,10 @@ static const char *theme_named(const char *name)
 
 static const char *property_of(const char *concept)
 {
-    if (strstr(concept, "data.europa.eu/bna/")) {
+    if (strstr(concept, "data.europa.eu/bna/"))
         return DCAT_AP "hvdCategory";
-    }
-    if (strstr(concept, "data.europa.eu/eli/")) {
+    if (strstr(concept, "data.europa.eu/eli/"))
         return DCAT_AP "applicableLegislation";
-    }
     bool theme = strstr(concept, "inspire.ec.europa.eu/theme/") || strstr(concept, "/data-theme/");
     return theme ? FC_DCAT "theme" : FC_DCT "subject";
 }
@@ -133,12 +130,10 @@ void fc_iso_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "keyword"); *at; at++) {
         const char *concept =
             fc_xml_is_url(fc_iso_value(*at)) ? fc_iso_value(*at) : fc_iso_href(*at);
-        if (concept != fc_iso_value(*at)) {
+        if (concept != fc_iso_value(*at))
             fc_iso_add_texts(map, subject, FC_DCAT "keyword", *at);
-        }
-        if (fc_xml_is_url(concept)) {
+        if (fc_xml_is_url(concept))
             fc_xml_add_iri(map, subject, property_of(concept), concept);
-        }
         const char *in_gemet = strstr(concept, "/inspire-theme/");
         if (in_gemet && strlen(in_gemet) == strlen("/inspire-theme/xx")) {
             fc_xml_add_iri(map, subject, FC_DCAT "theme",

@@ -37,9 +37,8 @@ static void add_frequency(struct fc_xml_map *map, struct fc_xml_subject *subject
 {
     struct fc_xml_subject other = {
         .type = FC_DCT "Frequency", .parent = subject, .property = rule->property};
-    if (!fc_iso_add_code(map, subject, rule->property, FC_CODES_FREQUENCY, fc_iso_value(node))) {
+    if (!fc_iso_add_code(map, subject, rule->property, FC_CODES_FREQUENCY, fc_iso_value(node)))
         fc_xml_add_text(map, &other, FC_ISO_LABEL, fc_xml_text(node, "*,*/@codeListValue"), NULL);
-    }
 }
 
 static void add_status(struct fc_xml_map *map, struct fc_xml_subject *subject,
@@ -85,19 +84,17 @@ static void add_standard(struct fc_xml_map *map, struct fc_xml_subject *subject,
     struct fc_xml_subject standard = {
         .type = FC_DCT "Standard", .parent = subject, .property = rule->property};
     const char *href = fc_xml_text(node, "*/title/Anchor/@href,@href");
-    if (fc_xml_is_url(href)) {
+    if (fc_xml_is_url(href))
         fc_xml_add_iri(map, subject, rule->property, href);
-    } else {
+    else
         fc_iso_add_texts(map, &standard, FC_DCT "title", fc_xml_first(node, "*/title"));
-    }
 }
 
 static void add_scale(struct fc_xml_map *map, struct fc_xml_subject *subject,
                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    if (node->text[0]) {
+    if (node->text[0])
         fc_xml_add_text(map, subject, rule->property, fc_xml_format(map, "1:%s", node->text), NULL);
-    }
 }
 
 static const struct fc_xml_rule citation[] = {

@@ -24,9 +24,8 @@ static const struct role *role_of(const struct fc_xml_node *party)
 {
     const char *code = fc_iso_value_at(party, "role");
     const struct role *role = roles;
-    while (role->code && strcasecmp(role->code, code) != 0) {
+    while (role->code && strcasecmp(role->code, code) != 0)
         role++;
-    }
     return role;
 }
 
@@ -77,9 +76,8 @@ static void add_agent(struct fc_xml_map *map, struct fc_xml_subject *subject, co
 {
     struct fc_xml_subject node = {.type = FC_FOAF "Agent", .parent = subject, .property = property};
     fc_iso_add_texts(map, &node, FC_FOAF "name", name_of(party));
-    if (node.added) {
+    if (node.added)
         fc_xml_map(map, &node, party, agent);
-    }
 }
 
 static void add_contact(struct fc_xml_map *map, struct fc_xml_subject *subject,
@@ -110,19 +108,16 @@ void fc_iso_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
         } else if (role == roles) { /* DCAT-AP allows only one publisher */
             add_agent(map, subject, FC_DCT "contributor", *parties);
         }
-        if (role->property) {
+        if (role->property)
             add_agent(map, subject, role->property, *parties);
-        } else if (role != roles) {
+        else if (role != roles)
             add_contact(map, subject, *parties);
-        }
-        if (!reachable && fc_xml_text(*parties, "**/electronicMailAddress/*")[0]) {
+        if (!reachable && fc_xml_text(*parties, "**/electronicMailAddress/*")[0])
             reachable = *parties;
-        }
     }
     /* The contact for the record itself is the last resort. */
     const struct fc_xml_node *keeper = fc_xml_first(node, "contact/*");
     add_agent(map, subject, FC_DCT "publisher", publisher ? publisher : keeper);
-    if (!fc_xml_has(subject, FC_DCAT "contactPoint")) {
+    if (!fc_xml_has(subject, FC_DCAT "contactPoint"))
         add_contact(map, subject, reachable ? reachable : keeper);
-    }
 }

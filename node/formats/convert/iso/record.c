@@ -28,15 +28,12 @@ static const char *class_of(const struct fc_iso_record *record, bool dublin_core
         {"featureCatalog", FC_DCAT "Resource"}};
     const char *level = fc_iso_value_at(
         record->root, dublin_core ? "type" : "hierarchyLevel,metadataScope/*/resourceScope");
-    if (record->resource && strstr(record->resource->name, "ServiceIdentification")) {
+    if (record->resource && strstr(record->resource->name, "ServiceIdentification"))
         return FC_DCAT "DataService";
-    }
     level = strrchr(level, '/') ? strrchr(level, '/') + 1 : level;
-    for (size_t i = 0; i < sizeof classes / sizeof classes[0]; i++) {
-        if (strcasecmp(level, classes[i][0]) == 0) {
+    for (size_t i = 0; i < sizeof classes / sizeof classes[0]; i++)
+        if (strcasecmp(level, classes[i][0]) == 0)
             return classes[i][1];
-        }
-    }
     return FC_DCAT "Dataset";
 }
 
@@ -68,14 +65,12 @@ static bool is_repeated(struct fc_xml_map *map, const char *key)
     char label[24];
     fc_rdf_id id;
     map->err = fc_rdf_intern_iri(map->rdf, key, &id);
-    if (map->err != FC_OK) {
+    if (map->err != FC_OK)
         return false;
-    }
     fc_rdf_format(label, sizeof label, "iso/%u", id);
     const struct fc_rdf_term mark = fc_rdf_blank(label);
-    if (fc_rdf_find(map->rdf, &mark) != FC_RDF_NONE) {
+    if (fc_rdf_find(map->rdf, &mark) != FC_RDF_NONE)
         return true;
-    }
     map->err = fc_rdf_intern(map->rdf, &mark, &id);
     return false;
 }
@@ -109,27 +104,24 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
     bool dublin_core = is_dublin_core(record->name);
     const char *id = identifier_of(record, dublin_core), *problem = NULL;
     const char *key = origin->key ? origin->key : fc_iso_key(&map, id);
-    if (!dublin_core && !fc_iso_is_record(record->name)) {
+    if (!dublin_core && !fc_iso_is_record(record->name))
         problem = "skipped: it is neither an ISO 19115 record nor a Dublin Core record";
-    } else if (!dublin_core && !context.resource) {
+    else if (!dublin_core && !context.resource)
         problem = "skipped: the record has no identificationInfo";
-    } else if (key && !origin->key &&
-               (strlen(key) > KEY_BYTES || !fc_rdf_iri_ok(fc_span_str(key)))) {
+    else if (key && !origin->key && (strlen(key) > KEY_BYTES || !fc_rdf_iri_ok(fc_span_str(key))))
         problem = "skipped: the record's identifier is too long or not valid";
-    } else if (!key || !is_repeated(&map, key)) {
+    else if (!key || !is_repeated(&map, key))
         describe(&map, key, id, dublin_core);
-    } else if (!origin->service) { /* pages of a service may overlap */
+    else if (!origin->service) /* pages of a service may overlap */
         problem = "skipped: an earlier record has the same identifier";
-    }
     if (problem) {
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str(id[0] ? id : record->name), fc_span_str(problem));
     }
-    if (origin->service && id[0]) {
+    if (origin->service && id[0])
         fc_inventory_record(&catalogue->inventory, id, problem ? NULL : key);
-    } else if (problem && !origin->key) {
+    else if (problem && !origin->key)
         catalogue->inventory.unidentified++;
-    }
     return fc_xml_map_finish(&map);
 }
 
@@ -143,12 +135,10 @@ static bool is_record(void *ctx, const char *name, const char **attributes, unsi
 {
     struct reading *reading = ctx;
     (void)attributes;
-    if (depth < reading->results_depth) {
+    if (depth < reading->results_depth)
         reading->results_depth = 0;
-    }
-    if (strcmp(name, "SearchResults") == 0) {
+    if (strcmp(name, "SearchResults") == 0)
         reading->results_depth = depth + 1;
-    }
     return (depth > 0 && depth == reading->results_depth) || fc_iso_is_record(name) ||
            is_dublin_core(name);
 }
@@ -190,12 +180,10 @@ static bool is_iso(struct fc_span text)
         return false;
     }
     while (fc_xml_next_name(&rest, name)) {
-        if (fc_iso_is_record(name) || (csw && is_dublin_core(name))) {
+        if (fc_iso_is_record(name) || (csw && is_dublin_core(name)))
             return true;
-        }
-        if (strcmp(name, "RDF") == 0 || strcmp(name, "OAI-PMH") == 0 || strcmp(name, "html") == 0) {
+        if (strcmp(name, "RDF") == 0 || strcmp(name, "OAI-PMH") == 0 || strcmp(name, "html") == 0)
             break;
-        }
     }
     return false;
 }

@@ -19,11 +19,9 @@ static const char *const protocols[][2] = {{"wmts", "WMTS_SRVC"},
 
 static const char *service_format(const char *protocol)
 {
-    for (size_t i = 0; i < sizeof protocols / sizeof protocols[0]; i++) {
-        if (strcasestr(protocol, protocols[i][0])) {
+    for (size_t i = 0; i < sizeof protocols / sizeof protocols[0]; i++)
+        if (strcasestr(protocol, protocols[i][0]))
             return protocols[i][1];
-        }
-    }
     return NULL;
 }
 
@@ -33,9 +31,8 @@ static const char *file_format(const char *url)
     const char *path = strchr(strstr(url, "://") + 3, '/');
     size_t len = path ? strcspn(path, "?#") : 0;
     const char *dot = len > 0 ? memrchr(path, '.', len) : NULL;
-    if (!dot || memchr(dot, '/', (size_t)(path + len - dot))) {
+    if (!dot || memchr(dot, '/', (size_t)(path + len - dot)))
         return NULL;
-    }
     const struct fc_code *code =
         fc_code_find(FC_CODES_FORMAT, fc_span(dot + 1, (size_t)(path + len - dot - 1)));
     return code && !strstr(code->code, "HTML") ? code->code : NULL;
@@ -45,9 +42,8 @@ static void add_format(struct fc_xml_map *map, struct fc_xml_subject *subject, c
 {
     struct fc_xml_subject other = {
         .type = FC_DCT "MediaTypeOrExtent", .parent = subject, .property = FC_DCT "format"};
-    if (!fc_iso_add_code(map, subject, FC_DCT "format", FC_CODES_FORMAT, name)) {
+    if (!fc_iso_add_code(map, subject, FC_DCT "format", FC_CODES_FORMAT, name))
         fc_xml_add_text(map, &other, FC_ISO_LABEL, name, NULL);
-    }
 }
 
 static const char *format_name(const struct fc_xml_node *format)
@@ -66,13 +62,11 @@ void fc_iso_format(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_endpoint(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *url)
 {
     const char *request = fc_iso_parameter(map, url, "request");
-    if (strcasecmp(request, "GetCapabilities") == 0) {
+    if (strcasecmp(request, "GetCapabilities") == 0)
         fc_xml_add_iri(map, subject, FC_DCAT "endpointDescription", url);
-    }
     /* MapServer needs its parameter to find the service. */
-    if (request[0] && !fc_iso_parameter(map, url, "map")[0]) {
+    if (request[0] && !fc_iso_parameter(map, url, "map")[0])
         url = fc_xml_format(map, "%.*s", (int)strcspn(url, "?"), url);
-    }
     fc_xml_add_iri(map, subject, FC_DCAT "endpointURL", url);
 }
 
@@ -81,9 +75,8 @@ void fc_iso_operation(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     const char *url = fc_iso_value_at(node, "connectPoint/*/linkage");
     (void)rule;
-    if (fc_xml_is_url(url)) {
+    if (fc_xml_is_url(url))
         add_endpoint(map, subject, url);
-    }
 }
 
 static void add_page(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *url,
@@ -113,9 +106,8 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     const struct fc_iso_record *record = map->ctx;
     const char *url = link->url;
-    if (strncasecmp(url, "www.", 4) == 0) {
+    if (strncasecmp(url, "www.", 4) == 0)
         url = fc_xml_format(map, "http://%s", url);
-    }
     if (!is_link(url)) {
         if (url[0]) {
             (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(url),
@@ -131,9 +123,8 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
                               link->function) ||
                    strcasestr(link->protocol, "WWW:LINK");
     if (record->is_service && service) {
-        if (!fc_xml_has(subject, FC_DCAT "endpointURL")) {
+        if (!fc_xml_has(subject, FC_DCAT "endpointURL"))
             add_endpoint(map, subject, url);
-        }
         add_format(map, subject, service);
     } else if (record->is_service ||
                !(service || download || (file && !informs) ||
@@ -174,9 +165,8 @@ void fc_iso_online(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_iso_add_link(map, subject, &link);
     }
     /* INSPIRE gives a service's endpoint as its resource locator, often without a protocol. */
-    for (; record->is_service && *links && !fc_xml_has(subject, FC_DCAT "endpointURL"); links++) {
+    for (; record->is_service && *links && !fc_xml_has(subject, FC_DCAT "endpointURL"); links++)
         add_endpoint(map, subject, fc_iso_value_at(*links, "linkage"));
-    }
 }
 
 /* A dataset that a service operates on: the key of its record where that can be told. */
@@ -184,8 +174,7 @@ void fc_iso_coupled(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const char *href = fc_xml_text(node, "@href"), *id = fc_iso_parameter(map, href, "id");
-    if (!id[0] && (!fc_xml_is_url(href) || strstr(href, "/srv/"))) { /* GeoNetwork's own links */
+    if (!id[0] && (!fc_xml_is_url(href) || strstr(href, "/srv/"))) /* GeoNetwork's own links */
         id = fc_xml_text(node, "@uuidref");
-    }
     fc_xml_add_iri(map, subject, rule->property, id[0] ? fc_iso_key(map, id) : href);
 }

@@ -31,12 +31,10 @@ static const char *find_license(struct fc_xml_map *map, const struct fc_xml_node
         const char *href = fc_xml_text(*at, "@href");
         bool is_code = fc_xml_first(*at, "@codeListValue") && strstr((*at)->name, "Code");
         const char *iri = href[0] ? license_named(fc_span_str(href)) : NULL;
-        if (!iri && (*at)->text[0] && !is_code) {
+        if (!iri && (*at)->text[0] && !is_code)
             iri = fc_iso_license_in((*at)->text);
-        }
-        if (iri) {
+        if (iri)
             return iri;
-        }
     }
     at = fc_xml_select(
         map, resource,
@@ -44,11 +42,9 @@ static const char *find_license(struct fc_xml_map *map, const struct fc_xml_node
         "@href,"
         "resourceConstraints/*[./useConstraints]/otherConstraints|useLimitation/Anchor/@href,"
         "resourceConstraints/*/reference/*/onlineResource/*/linkage/*");
-    for (; *at; at++) {
-        if (fc_xml_is_url((*at)->text) && !strstr((*at)->text, "inspire.ec.europa.eu/")) {
+    for (; *at; at++)
+        if (fc_xml_is_url((*at)->text) && !strstr((*at)->text, "inspire.ec.europa.eu/"))
             return (*at)->text;
-        }
-    }
     return NULL;
 }
 
@@ -65,12 +61,10 @@ static const char *find_access(struct fc_xml_map *map, const struct fc_xml_node 
         const char *href = fc_iso_href(*at), *text = fc_iso_value(*at);
         const struct fc_code *code =
             fc_code_find(FC_CODES_ACCESS, fc_span_str(href[0] ? href : text));
-        if (strstr(href, "INSPIRE_Directive_Article13")) {
+        if (strstr(href, "INSPIRE_Directive_Article13"))
             return "RESTRICTED";
-        }
-        if (code && strcmp(code->code, "PUBLIC") != 0) {
+        if (code && strcmp(code->code, "PUBLIC") != 0)
             return code->code;
-        }
         access = code || strcasecmp(text, "no limitation") == 0 ? "PUBLIC" : access;
     }
     bool restricted = fc_xml_first(

@@ -34,14 +34,11 @@ static const char *language_of(const struct fc_xml_map *map, const struct fc_xml
     const char *id = fc_xml_text(translation, "@locale");
     const struct fc_code *code = NULL;
     id += id[0] == '#';
-    for (size_t i = 0; i < LOCALES_SEARCHED && record->locales[i] && !code; i++) {
-        if (strcmp(fc_xml_text(record->locales[i], "@id"), id) == 0) {
+    for (size_t i = 0; i < LOCALES_SEARCHED && record->locales[i] && !code; i++)
+        if (strcmp(fc_xml_text(record->locales[i], "@id"), id) == 0)
             code = fc_iso_language(fc_iso_value_at(record->locales[i], "languageCode|language"));
-        }
-    }
-    if (!code) {
+    if (!code)
         code = fc_iso_language(fc_ascii_begins(fc_span_str(id), "locale-") ? id + 7 : id);
-    }
     return code ? code->code : NULL;
 }
 
@@ -57,9 +54,8 @@ void fc_iso_add_texts(struct fc_xml_map *map, struct fc_xml_subject *subject, co
         translated = translated || (own && (*at)->text[0]);
         fc_xml_add_text(map, subject, property, (*at)->text, language);
     }
-    if (!translated) {
+    if (!translated)
         fc_xml_add_text(map, subject, property, text, map->language);
-    }
 }
 
 bool fc_iso_add_code(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
@@ -93,9 +89,8 @@ static bool is_uuid(const char *text)
 {
     static const char shape[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
     size_t i = 0;
-    while (shape[i] && (shape[i] == '-' ? text[i] == '-' : fc_ascii_hex((uint8_t)text[i]) >= 0)) {
+    while (shape[i] && (shape[i] == '-' ? text[i] == '-' : fc_ascii_hex((uint8_t)text[i]) >= 0))
         i++;
-    }
     return !shape[i] && !text[i];
 }
 
@@ -103,16 +98,13 @@ const char *fc_iso_key(struct fc_xml_map *map, const char *id)
 {
     const char *service = ((const struct fc_iso_record *)map->ctx)->origin->service;
     struct fc_span text = fc_span_str(id);
-    if (!id[0]) {
+    if (!id[0])
         return NULL;
-    }
-    if (is_uuid(id)) {
+    if (is_uuid(id))
         return fc_xml_format(map, "urn:uuid:%s", id);
-    }
     bool urn = fc_ascii_begins(text, "urn:") && !fc_ascii_begins(text, "urn:fedcat:");
-    if ((urn || fc_xml_is_url(id)) && fc_iri_ok(id)) {
+    if ((urn || fc_xml_is_url(id)) && fc_iri_ok(id))
         return id;
-    }
     id = fc_xml_escape(map, id, true);
     return service ? fc_xml_format(map, "%s#%s", service, id)
                    : fc_xml_format(map, FC_ISO_KEY_PREFIX "%s", id);
@@ -124,11 +116,10 @@ void fc_iso_texts(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     struct fc_xml_subject inner = {
         .type = rule->type, .parent = subject, .property = rule->property};
-    if (rule->type) {
+    if (rule->type)
         fc_iso_add_texts(map, &inner, FC_ISO_LABEL, node);
-    } else {
+    else
         fc_iso_add_texts(map, subject, rule->property, node);
-    }
 }
 
 void fc_iso_plain(struct fc_xml_map *map, struct fc_xml_subject *subject,
@@ -152,11 +143,10 @@ void fc_iso_language_iri(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const struct fc_code *code = fc_iso_language(fc_iso_value(node));
-    if (code && code->iri) {
+    if (code && code->iri)
         fc_xml_add_iri(map, subject, rule->property, code->iri);
-    } else {
+    else
         fc_xml_add_text(map, subject, rule->property, fc_iso_value(node), NULL);
-    }
 }
 
 /* The identifier of another record. */

@@ -26,9 +26,8 @@ void fc_coverage_period(struct fc_json_map *map, fc_rdf_id dataset, const char *
     const char *start = slash ? fc_json_map_format(map, "%.*s", (int)(slash - from), from) : from;
     const char *end = slash ? slash + 1 : from;
     bool starts = is_date(start), ends = is_date(end);
-    if (is_open(start) && is_open(end)) {
+    if (is_open(start) && is_open(end))
         return;
-    }
     fc_rdf_id period = fc_json_map_node(map, NULL);
     fc_json_map_link(map, dataset, FC_DCT "temporal", period);
     fc_json_map_add(map, period, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "PeriodOfTime");

@@ -23,18 +23,16 @@ static void add_literal(const struct slot *slot, const char *text, const char *d
 {
     struct fc_rdf_term term = {
         .kind = FC_RDF_LITERAL, .text = fc_span_str(text), .datatype = fc_span_str(datatype)};
-    if (language && fc_rdf_language_ok(fc_span_str(language))) {
+    if (language && fc_rdf_language_ok(fc_span_str(language)))
         term.language = fc_span_str(language);
-    }
     fc_json_map_term(slot->map, slot->subject, slot->property, &term);
 }
 
 static void complain(const struct slot *slot, const char *text, const char *problem)
 {
     const char *name = slot->property + strlen(slot->property);
-    while (name > slot->property && name[-1] != '/' && name[-1] != '#') {
+    while (name > slot->property && name[-1] != '/' && name[-1] != '#')
         name--;
-    }
     int len = (int)fc_utf8_fit(fc_span_str(text), 60);
     fc_json_map_report(slot->map,
                        fc_json_map_format(slot->map, "%s \"%.*s\" %s", name, len, text, problem));
@@ -45,22 +43,19 @@ static void add_iri(const struct slot *slot, const char *text)
     struct fc_buf whole = {0}, iri = {0};
     const struct fc_span given = fc_span_str(text);
     const char *base = slot->map->base;
-    if (fc_iri_is_absolute(given)) {
+    if (fc_iri_is_absolute(given))
         fc_buf_append(&whole, given.data, given.len);
-    } else if (!fc_iri_typed(given, &whole) && base && strchr("/.?", text[0])) {
+    else if (!fc_iri_typed(given, &whole) && base && strchr("/.?", text[0]))
         fc_iri_resolve(fc_span_str(base), given, &whole);
-    }
-    if (whole.len > 0) {
+    if (whole.len > 0)
         fc_iri_mend(fc_buf_span(&whole), &iri);
-    }
     const struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = fc_buf_span(&iri)};
-    if (whole.failed || iri.failed) {
+    if (whole.failed || iri.failed)
         slot->map->err = FC_E_NOMEM;
-    } else if (iri.len > 0 && fc_rdf_iri_ok(term.text)) {
+    else if (iri.len > 0 && fc_rdf_iri_ok(term.text))
         fc_json_map_term(slot->map, slot->subject, slot->property, &term);
-    } else {
+    else
         complain(slot, text, "is not a URL: skipped");
-    }
     fc_buf_finish(&whole);
     fc_buf_finish(&iri);
 }
@@ -72,11 +67,10 @@ static void add_mailto(const struct slot *slot, const char *text)
         size_t len = strcspn(text, ",;");
         const struct fc_span address = fc_ascii_trim(fc_span(text, len));
         const char *iri = fc_json_map_format(slot->map, "mailto:%.*s", (int)address.len, text);
-        if (strchr(iri, '@') && !strchr(iri, ' ')) {
+        if (strchr(iri, '@') && !strchr(iri, ' '))
             add_iri(slot, iri);
-        } else {
+        else
             complain(slot, text, "is not an email address: skipped");
-        }
         text += len;
     }
 }
@@ -87,9 +81,8 @@ static bool add_fitted(const struct slot *slot, enum fc_dcat_value kind, const c
     char room[FC_DCAT_ROOM_BYTES];
     const struct fc_rdf_term given = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
     struct fc_rdf_term fitted = given;
-    if (fc_dcat_value_fit(kind, &given, &fitted, room) == FC_DCAT_UNFIT) {
+    if (fc_dcat_value_fit(kind, &given, &fitted, room) == FC_DCAT_UNFIT)
         return false;
-    }
     fc_json_map_term(slot->map, slot->subject, slot->property, &fitted);
     return true;
 }
@@ -135,9 +128,8 @@ static void add_theme(const struct slot *slot, const char *text)
         add_iri(slot, text);
     } else if (code) {
         char upper[16] = "";
-        for (size_t i = 0; code[i] && i + 1 < sizeof upper; i++) {
+        for (size_t i = 0; code[i] && i + 1 < sizeof upper; i++)
             upper[i] = (char)(fc_ascii_letter((uint8_t)code[i]) ? code[i] & ~0x20 : code[i]);
-        }
         add_iri(slot, fc_json_map_format(slot->map, THEMES "%s", upper));
     } else {
         const struct slot keyword = {slot->map, slot->subject, FC_DCAT "keyword"};
@@ -195,9 +187,8 @@ static void add_form(const struct slot *slot, enum fc_json_form form, const char
         add_code(slot, FC_CODES_FORMAT, text);
         break;
     case FC_JSON_AS_MEDIA_TYPE:
-        if (!add_fitted(slot, FC_DCAT_MEDIA, text)) {
+        if (!add_fitted(slot, FC_DCAT_MEDIA, text))
             add_resource(slot, text);
-        }
         break;
     case FC_JSON_AS_LANGUAGE:
         add_code(slot, FC_CODES_LANGUAGE, text);
@@ -224,15 +215,12 @@ void fc_json_map_add(struct fc_json_map *map, fc_rdf_id subject, const char *pro
                      enum fc_json_form form, const char *text)
 {
     const struct slot slot = {map, subject, property};
-    if (!text || map->err != FC_OK) {
+    if (!text || map->err != FC_OK)
         return;
-    }
     text += strspn(text, " \t\r\n");
     size_t len = strlen(text);
-    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1])) {
+    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1]))
         len--;
-    }
-    if (len > 0) {
+    if (len > 0)
         add_form(&slot, form, text[len] ? fc_json_map_format(map, "%.*s", (int)len, text) : text);
-    }
 }

@@ -17,9 +17,8 @@ static bool is_blank(const struct fc_json_view *value)
     const char *text = fc_json_view_text(value);
     if (fc_json_view_is_array(value) || fc_json_view_is_object(value)) {
         const struct fc_json_view *item = value->first;
-        while (item && is_blank(item)) {
+        while (item && is_blank(item))
             item = item->next;
-        }
         return !item;
     }
     return !value || value->kind == FC_JSON_NULL || (text && !text[strspn(text, " \t\r\n")]);
@@ -37,9 +36,8 @@ static const char *scalar_text(struct fc_json_map *map, const struct fc_json_vie
 static const struct fc_json_view *member(const struct fc_json_view *object, struct fc_span name)
 {
     const struct fc_json_view *item = fc_json_view_is_object(object) ? object->first : NULL;
-    while (item && !fc_span_eq(item->name, name)) {
+    while (item && !fc_span_eq(item->name, name))
         item = item->next;
-    }
     return item;
 }
 
@@ -47,9 +45,8 @@ static const struct fc_json_view *member(const struct fc_json_view *object, stru
 static bool passes(const struct fc_json_view *value, struct fc_span filter)
 {
     const uint8_t *equals = filter.len ? memchr(filter.data, '=', filter.len) : NULL;
-    if (!equals) {
+    if (!equals)
         return true;
-    }
     size_t len = (size_t)(equals - filter.data);
     value = member(value, fc_span(filter.data, len));
     return fc_json_view_text(value) &&
@@ -60,23 +57,19 @@ static void add_node(const struct walk *walk, const struct fc_json_view *value)
 {
     struct fc_json_map *map = walk->map;
     const struct fc_json_shape *shape = walk->rule->shape;
-    for (const struct fc_json_rule *rule = shape->rules; rule->path; rule++) {
-        if (rule->flags & FC_JSON_RULE_REQUIRED && !fc_json_map_find(map, value, rule->path)) {
+    for (const struct fc_json_rule *rule = shape->rules; rule->path; rule++)
+        if (rule->flags & FC_JSON_RULE_REQUIRED && !fc_json_map_find(map, value, rule->path))
             return;
-        }
-    }
     const struct fc_json_shape untyped = {.rules = shape->rules};
     fc_rdf_id node =
         fc_json_map_node(map, shape->iri ? fc_json_map_text(map, value, shape->iri) : NULL);
     uint64_t before = map->statements;
     fc_json_map_describe(map, node, &untyped, value);
     bool described = map->statements > before;
-    if (described) {
+    if (described)
         fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, shape->type);
-    }
-    if (map->err == FC_OK && (described || fc_rdf_kind(map->catalogue->rdf, node) == FC_RDF_IRI)) {
+    if (map->err == FC_OK && (described || fc_rdf_kind(map->catalogue->rdf, node) == FC_RDF_IRI))
         fc_json_map_link(map, walk->subject, walk->rule->property, node);
-    }
 }
 
 static void add_text(const struct walk *walk, const char *text)
@@ -95,9 +88,8 @@ static const char *language_tag(struct fc_json_map *map, struct fc_span name)
 {
     const char *text = (const char *)name.data;
     size_t len = strcspn(text, "_-");
-    if (len < 2 || len > 3 || fc_ascii_eq(name, "url") || fc_ascii_eq(name, "uri")) {
+    if (len < 2 || len > 3 || fc_ascii_eq(name, "url") || fc_ascii_eq(name, "uri"))
         return NULL;
-    }
     text = text[len] ? fc_json_map_format(map, "%.*s-%s", (int)len, text, text + len + 1) : text;
     return fc_rdf_language_ok(fc_span_str(text)) ? text : NULL;
 }
@@ -106,11 +98,9 @@ static bool add_language_map(const struct walk *walk, const struct fc_json_view 
 {
     struct fc_json_map *map = walk->map;
     const char *language = map->language;
-    for (const struct fc_json_view *list = object->first; list; list = list->next) {
-        if (!language_tag(map, list->name)) {
+    for (const struct fc_json_view *list = object->first; list; list = list->next)
+        if (!language_tag(map, list->name))
             return false;
-        }
-    }
     for (const struct fc_json_view *list = object->first; list; list = list->next) {
         map->language = language_tag(map, list->name);
         for (const struct fc_json_view *item = fc_json_view_first(list); item;
@@ -128,9 +118,8 @@ static void add_geojson(const struct walk *walk, const struct fc_json_view *obje
     struct fc_buf text = {0};
     fc_json_view_write(object, &text);
     fc_buf_append(&text, "", 1);
-    if (text.failed) {
+    if (text.failed)
         walk->map->err = FC_E_NOMEM;
-    }
     fc_json_map_add(walk->map, walk->subject, walk->rule->property, FC_JSON_AS_GEOMETRY,
                     (const char *)text.data);
     fc_buf_finish(&text);
@@ -162,13 +151,11 @@ static const struct fc_json_view *decoded(struct fc_json_map *map, const struct 
     const char *text = fc_json_view_text(value);
     const struct fc_json_view *inner = NULL;
     struct fc_strict_fault fault;
-    if (!text || (text[0] != '[' && text[0] != '{')) {
+    if (!text || (text[0] != '[' && text[0] != '{'))
         return value;
-    }
     enum fc_err err = fc_json_view_load(&map->arena, value->text, false, &inner, &fault);
-    if (err == FC_E_NOMEM) {
+    if (err == FC_E_NOMEM)
         map->err = err;
-    }
     return err == FC_OK ? inner : value;
 }
 
@@ -177,27 +164,23 @@ static void follow(struct walk *walk, const struct fc_json_view *value, struct f
                    const char *path)
 {
     const struct fc_json_rule *rule = walk->rule;
-    if (walk->map->err != FC_OK || (walk->first && (!rule || rule->flags & FC_JSON_RULE_ONE))) {
+    if (walk->map->err != FC_OK || (walk->first && (!rule || rule->flags & FC_JSON_RULE_ONE)))
         return;
-    }
     value = rule && rule->flags & FC_JSON_RULE_ENCODED ? decoded(walk->map, value) : value;
     if (fc_json_view_is_array(value)) {
-        for (const struct fc_json_view *item = value->first; item; item = item->next) {
+        for (const struct fc_json_view *item = value->first; item; item = item->next)
             follow(walk, item, filter, path);
-        }
     } else if (is_blank(value) || !passes(value, filter)) {
         return;
     } else if (!*path || *path == '|') {
         walk->first = walk->first ? walk->first : value;
-        if (rule) {
+        if (rule)
             add_value(walk, value);
-        }
     } else {
         const struct fc_span name = fc_span(path, strcspn(path, ".[|"));
         const struct fc_json_view *next = member(value, name);
-        if (is_blank(next) && walk->map->fallback && fc_json_view_is_object(value)) {
+        if (is_blank(next) && walk->map->fallback && fc_json_view_is_object(value))
             next = walk->map->fallback(value, name);
-        }
         path += name.len;
         filter = *path == '[' ? fc_span(path + 1, strcspn(path + 1, "]")) : fc_span(NULL, 0);
         path += *path == '[' ? filter.len + 2 : 0;

@@ -55,23 +55,20 @@ struct fc_json_rule {
 };
 /* Rows of a table. */
 #define FC_JSON_RULE(path_, property_, form_, flags_)                                              \
-    {                                                                                              \
-        .path = (path_), .property = (property_), .form = FC_JSON_AS_##form_, .flags = (flags_)    \
-    }
+    {.path = (path_), .property = (property_), .form = FC_JSON_AS_##form_, .flags = (flags_)}
 #define FC_JSON_NODE(path_, property_, shape_, flags_)                                             \
-    {                                                                                              \
-        .path = (path_), .property = (property_), .form = FC_JSON_AS_NODE, .flags = (flags_),      \
-        .shape = (shape_)                                                                          \
-    }
+    {.path = (path_),                                                                              \
+     .property = (property_),                                                                      \
+     .form = FC_JSON_AS_NODE,                                                                      \
+     .flags = (flags_),                                                                            \
+     .shape = (shape_)}
 #define FC_JSON_CUSTOM(path_, property_, convert_, flags_)                                         \
-    {                                                                                              \
-        .path = (path_), .property = (property_), .form = FC_JSON_AS_CUSTOM, .flags = (flags_),    \
-        .convert = (convert_)                                                                      \
-    }
-#define FC_JSON_END                                                                                \
-    {                                                                                              \
-        .path = NULL                                                                               \
-    }
+    {.path = (path_),                                                                              \
+     .property = (property_),                                                                      \
+     .form = FC_JSON_AS_CUSTOM,                                                                    \
+     .flags = (flags_),                                                                            \
+     .convert = (convert_)}
+#define FC_JSON_END {.path = NULL}
 
 struct fc_json_shape {
     const char *type; /* a full IRI; may be NULL */

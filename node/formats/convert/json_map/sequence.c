@@ -34,9 +34,8 @@ static size_t value_len(struct fc_span text)
     struct fc_json_skim skim;
     struct fc_span item;
     bool more = fc_json_skim_open(&skim, text);
-    while (more) {
+    while (more)
         more = fc_json_skim_next(&skim, NULL, &item);
-    }
     return skim.broken ? 0 : (size_t)(skim.at - text.data);
 }
 
@@ -59,9 +58,8 @@ enum fc_err fc_json_sequence_convert(
     for (size_t at = 0, len; at < all.len && map.err == FC_OK; at += len) {
         struct fc_span rest = fc_span(all.data + at, all.len - at);
         len = 1;
-        if (fc_ascii_space(rest.data[0])) {
+        if (fc_ascii_space(rest.data[0]))
             continue;
-        }
         rest = lines ? first_line(rest) : rest;
         len = value_len(rest);
         if (len > 0) {

@@ -6,9 +6,8 @@
 
 static uint8_t peek(struct fc_json_skim *skim)
 {
-    while (skim->at < skim->end && fc_ascii_space(*skim->at)) {
+    while (skim->at < skim->end && fc_ascii_space(*skim->at))
         skim->at++;
-    }
     return skim->at < skim->end ? *skim->at : 0;
 }
 
@@ -18,12 +17,10 @@ static struct fc_span skip_value(struct fc_json_skim *skim)
     size_t depth = 0;
     for (; at < skim->end; at++) {
         bool closes = *at == '}' || *at == ']';
-        if (depth == 0 && (closes || *at == ',' || *at == ':' || fc_ascii_space(*at))) {
+        if (depth == 0 && (closes || *at == ',' || *at == ':' || fc_ascii_space(*at)))
             break;
-        }
-        if (*at == '"' && (at = fc_json_closing_quote(at, skim->end)) == skim->end) {
+        if (*at == '"' && (at = fc_json_closing_quote(at, skim->end)) == skim->end)
             break;
-        }
         depth += *at == '{' || *at == '[';
         depth -= closes;
     }
@@ -35,9 +32,8 @@ static struct fc_span skip_value(struct fc_json_skim *skim)
 bool fc_json_skim_open(struct fc_json_skim *skim, struct fc_span text)
 {
     *skim = (struct fc_json_skim){.broken = true};
-    if (text.len == 0) {
+    if (text.len == 0)
         return false;
-    }
     skim->at = text.data;
     skim->end = text.data + text.len;
     uint8_t first = peek(skim);
@@ -51,9 +47,8 @@ bool fc_json_skim_next(struct fc_json_skim *skim, struct fc_span *name, struct f
 {
     const uint8_t close = skim->object ? '}' : ']';
     struct fc_span quoted = fc_span_str("\"\"");
-    if (skim->broken) {
+    if (skim->broken)
         return false;
-    }
     if (peek(skim) == close) {
         skim->at++;
         return false;
@@ -67,15 +62,13 @@ bool fc_json_skim_next(struct fc_json_skim *skim, struct fc_span *name, struct f
         skim->at++;
         (void)peek(skim);
     }
-    if (name) {
+    if (name)
         *name = fc_span(quoted.data + 1, quoted.len - 2);
-    }
     *value = skip_value(skim);
-    if (peek(skim) == ',') {
+    if (peek(skim) == ',')
         skim->at++;
-    } else if (peek(skim) != close) {
+    else if (peek(skim) != close)
         skim->broken = true;
-    }
     return value->len > 0;
 }
 
@@ -84,11 +77,9 @@ struct fc_span fc_json_skim_member(struct fc_span object, const char *name)
     struct fc_json_skim skim;
     struct fc_span found, value;
     if (fc_json_skim_open(&skim, object) && skim.object) {
-        while (fc_json_skim_next(&skim, &found, &value)) {
-            if (fc_span_eq(found, fc_span_str(name))) {
+        while (fc_json_skim_next(&skim, &found, &value))
+            if (fc_span_eq(found, fc_span_str(name)))
                 return value;
-            }
-        }
     }
     return fc_span(NULL, 0);
 }
@@ -98,25 +89,21 @@ bool fc_json_skim_is_whole(struct fc_span text)
     struct fc_json_skim skim;
     struct fc_span value;
     bool more = fc_json_skim_open(&skim, text);
-    while (more) {
+    while (more)
         more = fc_json_skim_next(&skim, NULL, &value);
-    }
     return !skim.broken && peek(&skim) == 0 && skim.at == skim.end;
 }
 
 bool fc_json_skim_count(struct fc_span value, uint64_t *count)
 {
     uint64_t number = 0;
-    if (value.len > 2 && value.data[0] == '"') {
+    if (value.len > 2 && value.data[0] == '"')
         value = fc_span(value.data + 1, value.len - 2);
-    }
-    if (value.len == 0 || value.len > 18) {
+    if (value.len == 0 || value.len > 18)
         return false;
-    }
     for (size_t i = 0; i < value.len; i++) {
-        if (!fc_ascii_digit(value.data[i])) {
+        if (!fc_ascii_digit(value.data[i]))
             return false;
-        }
         number = number * 10 + (uint64_t)(value.data[i] - '0');
     }
     *count = number;
@@ -128,9 +115,8 @@ void fc_json_skim_text(struct fc_span value, char *out, size_t size)
     struct fc_arena arena = {0};
     struct fc_span text;
     out[0] = 0;
-    if (value.len == 0) {
+    if (value.len == 0)
         return;
-    }
     struct fc_json_parser parser = {
         .at = value.data, .end = value.data + value.len, .arena = &arena};
     if (fc_json_parser_string(&parser, &text) && text.len < size && fc_utf8_valid(text)) {

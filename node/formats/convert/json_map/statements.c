@@ -8,9 +8,8 @@
 
 static bool is_ready(struct fc_json_map *map)
 {
-    if (map->err == FC_OK && !map->catalogue->rdf) {
+    if (map->err == FC_OK && !map->catalogue->rdf)
         map->err = fc_rdf_create(&map->catalogue->rdf);
-    }
     return map->err == FC_OK;
 }
 
@@ -44,9 +43,8 @@ const char *fc_json_map_escape(struct fc_json_map *map, const char *text)
     struct fc_buf escaped = {0};
     fc_percent_encode(fc_span_str(text), &escaped);
     fc_buf_append(&escaped, "", 1);
-    if (escaped.failed) {
+    if (escaped.failed)
         map->err = FC_E_NOMEM;
-    }
     text = escaped.failed ? "" : fc_json_map_format(map, "%s", (const char *)escaped.data);
     fc_buf_finish(&escaped);
     return text;
@@ -66,19 +64,17 @@ const struct fc_json_view *fc_json_map_load(struct fc_json_map *map, struct fc_s
     struct fc_strict_fault fault = {0};
     fc_arena_clear(&map->arena);
     map->record = fc_json_map_format(map, "%s", place);
-    if (!is_ready(map)) {
+    if (!is_ready(map))
         return NULL;
-    }
     enum fc_err err = fc_json_view_load(&map->arena, text, false, &record, &fault);
-    if (err == FC_E_NOMEM) {
+    if (err == FC_E_NOMEM)
         map->err = err;
-    } else if (err != FC_OK) {
+    else if (err != FC_OK)
         fc_json_map_report(map, fc_json_map_format(map, "the record is skipped: %s", fault.text));
-    } else if (!fc_json_view_is_object(record)) {
+    else if (!fc_json_view_is_object(record))
         fc_json_map_report(map, "the record is skipped: it is not a JSON object");
-    } else {
+    else
         return record;
-    }
     return NULL;
 }
 
@@ -86,9 +82,8 @@ fc_rdf_id fc_json_map_node(struct fc_json_map *map, const char *iri)
 {
     char label[24];
     fc_rdf_id node = FC_RDF_NONE;
-    if (!is_ready(map)) {
+    if (!is_ready(map))
         return node;
-    }
     struct fc_rdf *rdf = map->catalogue->rdf;
     const struct fc_span text = fc_span_str(iri ? iri : "");
     bool named =
@@ -103,9 +98,8 @@ void fc_json_map_link(struct fc_json_map *map, fc_rdf_id subject, const char *pr
                       fc_rdf_id object)
 {
     fc_rdf_id predicate = FC_RDF_NONE;
-    if (is_ready(map)) {
+    if (is_ready(map))
         map->err = fc_rdf_intern_iri(map->catalogue->rdf, property, &predicate);
-    }
     if (map->err == FC_OK) {
         map->err = fc_rdf_add_ids(map->catalogue->rdf, subject, predicate, object);
         map->statements++;
@@ -116,9 +110,8 @@ void fc_json_map_term(struct fc_json_map *map, fc_rdf_id subject, const char *pr
                       const struct fc_rdf_term *value)
 {
     fc_rdf_id object = FC_RDF_NONE;
-    if (!is_ready(map)) {
+    if (!is_ready(map))
         return;
-    }
     bool fits = value->text.len + value->datatype.len + value->language.len < FC_RDF_TERM_BYTES_MAX;
     enum fc_err err = fits ? fc_rdf_intern(map->catalogue->rdf, value, &object) : FC_E_FORMAT;
     if (err == FC_E_FORMAT) {

@@ -16,9 +16,8 @@ struct fc_xml_used { /* a property that a subject has */
 static void *allocate(struct fc_xml_map *map, size_t bytes)
 {
     void *memory = map->err == FC_OK ? fc_arena_take(&map->arena, bytes) : NULL;
-    if (!memory && map->err == FC_OK) {
+    if (!memory && map->err == FC_OK)
         map->err = fc_arena_fault(&map->arena);
-    }
     return memory;
 }
 
@@ -29,9 +28,8 @@ const char *fc_xml_format(struct fc_xml_map *map, const char *format, ...)
     int len = vsnprintf(NULL, 0, format, arguments);
     va_end(arguments);
     char *text = len > 0 ? allocate(map, (size_t)len + 1) : NULL;
-    if (!text) {
+    if (!text)
         return "";
-    }
     va_start(arguments, format);
     (void)vsnprintf(text, (size_t)len + 1, format, arguments);
     va_end(arguments);
@@ -41,18 +39,16 @@ const char *fc_xml_format(struct fc_xml_map *map, const char *format, ...)
 const char *fc_xml_escape(struct fc_xml_map *map, const char *text, bool all)
 {
     char *out = allocate(map, (3 * strlen(text)) + 1), *at = out;
-    if (!out) {
+    if (!out)
         return "";
-    }
     for (; *text; text++) {
         uint8_t c = (uint8_t)*text;
         bool plain = all ? fc_ascii_letter(c) || fc_ascii_digit(c) || strchr("-._~", c)
                          : c > ' ' && c != 0x7f && !strchr("<>\"{}|\\^`", c);
-        if (plain) {
+        if (plain)
             *at++ = *text;
-        } else {
+        else
             at += snprintf(at, 4, "%%%02X", c);
-        }
     }
     *at = 0;
     return out;
@@ -66,9 +62,8 @@ struct selection {
 static bool collect(void *ctx, const struct fc_xml_node *node)
 {
     struct selection *selection = ctx;
-    if (selection->nodes) {
+    if (selection->nodes)
         selection->nodes[selection->count] = node;
-    }
     selection->count++;
     return true;
 }
@@ -83,9 +78,8 @@ const struct fc_xml_node *const *fc_xml_select(struct fc_xml_map *map,
         selection.nodes =
             (const struct fc_xml_node **)allocate(map, (selection.count + 1) * sizeof(void *));
     }
-    if (!selection.nodes) {
+    if (!selection.nodes)
         return none;
-    }
     selection.count = 0;
     (void)fc_xml_each(node, path, collect, &selection);
     selection.nodes[selection.count] = NULL;
@@ -95,18 +89,16 @@ const struct fc_xml_node *const *fc_xml_select(struct fc_xml_map *map,
 bool fc_xml_has(const struct fc_xml_subject *subject, const char *property)
 {
     const struct fc_xml_used *used = subject->used;
-    while (used && strcmp(used->property, property) != 0) {
+    while (used && strcmp(used->property, property) != 0)
         used = used->next;
-    }
     return used != NULL;
 }
 
 /* A value that the graph refuses is reported and skipped. */
 static bool intern(struct fc_xml_map *map, const struct fc_rdf_term *term, fc_rdf_id *id)
 {
-    if (map->err != FC_OK) {
+    if (map->err != FC_OK)
         return false;
-    }
     bool large = term->text.len > FC_RDF_TERM_BYTES_MAX;
     enum fc_err err = large ? FC_E_FORMAT : fc_rdf_intern(map->rdf, term, id);
     if (err == FC_E_FORMAT) {
@@ -128,12 +120,10 @@ static bool add_subject(struct fc_xml_map *map, struct fc_xml_subject *subject)
     fc_rdf_format(label, sizeof label, "xml/%u", fc_rdf_term_count(map->rdf));
     const struct fc_rdf_term term = subject->iri ? fc_rdf_iri(subject->iri) : fc_rdf_blank(label);
     subject->added = intern(map, &term, &subject->id);
-    if (subject->added) {
+    if (subject->added)
         fc_xml_add_iri(map, subject, FC_RDF_TYPE, subject->type);
-    }
-    if (subject->added && subject->parent) {
+    if (subject->added && subject->parent)
         add_id(map, subject->parent, subject->property, subject->id);
-    }
     return subject->added;
 }
 
@@ -142,9 +132,8 @@ static void add_id(struct fc_xml_map *map, struct fc_xml_subject *subject, const
 {
     const struct fc_rdf_term term = fc_rdf_iri(property);
     fc_rdf_id predicate;
-    if ((!subject->added && !add_subject(map, subject)) || !intern(map, &term, &predicate)) {
+    if ((!subject->added && !add_subject(map, subject)) || !intern(map, &term, &predicate))
         return;
-    }
     map->err = fc_rdf_add_ids(map->rdf, subject->id, predicate, object);
     struct fc_xml_used *used = fc_xml_has(subject, property) ? NULL : allocate(map, sizeof *used);
     if (used) {
@@ -157,18 +146,16 @@ static void add_term(struct fc_xml_map *map, struct fc_xml_subject *subject, con
                      const struct fc_rdf_term *term)
 {
     fc_rdf_id object;
-    if (term->text.len > 0 && intern(map, term, &object)) {
+    if (term->text.len > 0 && intern(map, term, &object))
         add_id(map, subject, property, object);
-    }
 }
 
 void fc_xml_add_text(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                      const char *text, const char *language)
 {
     struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
-    if (language && language[0] && fc_rdf_language_ok(fc_span_str(language))) {
+    if (language && language[0] && fc_rdf_language_ok(fc_span_str(language)))
         term.language = fc_span_str(language);
-    }
     add_term(map, subject, property, &term);
 }
 
@@ -176,9 +163,8 @@ void fc_xml_add_typed(struct fc_xml_map *map, struct fc_xml_subject *subject, co
                       const char *text, const char *datatype)
 {
     struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
-    if (datatype) {
+    if (datatype)
         term.datatype = fc_span_str(datatype);
-    }
     add_term(map, subject, property, &term);
 }
 
@@ -190,9 +176,8 @@ void fc_xml_add_date(struct fc_xml_map *map, struct fc_xml_subject *subject, con
     if (fc_date_parse(fc_span_str(text), FC_DATE_XSD, &date)) {
         datatype = date.precision == FC_DATE_TIME ? FC_XSD "dateTime" : FC_XSD "date";
     } else if (fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date)) {
-        if (date.precision == FC_DATE_DAY) {
+        if (date.precision == FC_DATE_DAY)
             text = fc_xml_format(map, "%04u-%02u-%02u", date.year, date.month, date.day);
-        }
         static const char *const by_precision[] = {FC_XSD "gYear", FC_XSD "gYearMonth",
                                                    FC_XSD "date", NULL};
         datatype = by_precision[date.precision];
@@ -203,9 +188,8 @@ void fc_xml_add_date(struct fc_xml_map *map, struct fc_xml_subject *subject, con
 void fc_xml_add_iri(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                     const char *iri)
 {
-    if (iri && !fc_iri_ok(iri) && fc_xml_is_url(iri)) {
+    if (iri && !fc_iri_ok(iri) && fc_xml_is_url(iri))
         iri = fc_xml_escape(map, iri, false);
-    }
     if (iri && fc_iri_ok(iri)) {
         const struct fc_rdf_term term = fc_rdf_iri(iri);
         add_term(map, subject, property, &term);
@@ -215,11 +199,9 @@ void fc_xml_add_iri(struct fc_xml_map *map, struct fc_xml_subject *subject, cons
 bool fc_xml_is_url(const char *text)
 {
     static const char *const schemes[] = {"https://", "http://", "ftp://", "ftps://", "sftp://"};
-    for (size_t i = 0; i < sizeof schemes / sizeof schemes[0]; i++) {
-        if (fc_ascii_begins(fc_span_str(text), schemes[i])) {
+    for (size_t i = 0; i < sizeof schemes / sizeof schemes[0]; i++)
+        if (fc_ascii_begins(fc_span_str(text), schemes[i]))
             return text[strlen(schemes[i])] != 0;
-        }
-    }
     return false;
 }
 
@@ -232,11 +214,10 @@ static void apply(struct fc_xml_map *map, struct fc_xml_subject *subject,
     switch (rule->form) {
     case FC_XML_LINK:
     case FC_XML_TEXT:
-        if (rule->form == FC_XML_LINK && fc_xml_is_url(text) && fc_iri_ok(text)) {
+        if (rule->form == FC_XML_LINK && fc_xml_is_url(text) && fc_iri_ok(text))
             fc_xml_add_iri(map, subject, rule->property, text);
-        } else {
+        else
             fc_xml_add_text(map, subject, rule->property, text, language);
-        }
         break;
     case FC_XML_PLAIN:
         fc_xml_add_typed(map, subject, rule->property, text, rule->type);
@@ -245,9 +226,8 @@ static void apply(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_xml_add_date(map, subject, rule->property, text);
         break;
     case FC_XML_IRI:
-        if (rule->type && text[0] && !fc_ascii_begins(fc_span_str(text), rule->type)) {
+        if (rule->type && text[0] && !fc_ascii_begins(fc_span_str(text), rule->type))
             text = fc_xml_format(map, "%s%s", rule->type, text);
-        }
         fc_xml_add_iri(map, subject, rule->property, text);
         break;
     case FC_XML_AGENT:
@@ -269,9 +249,8 @@ void fc_xml_map(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     for (const struct fc_xml_rule *rule = rules; rule->path; rule++) {
         const struct fc_xml_node *const *match = fc_xml_select(map, node, rule->path);
-        for (; *match && !(rule->once && fc_xml_has(subject, rule->property)); match++) {
+        for (; *match && !(rule->once && fc_xml_has(subject, rule->property)); match++)
             apply(map, subject, *match, rule);
-        }
     }
 }
 

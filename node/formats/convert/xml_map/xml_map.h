@@ -45,14 +45,8 @@ struct fc_xml_rule { /* a table ends with a NULL path */
     fc_xml_call *call;
 };
 /* Rows, for example FC_XML_RULE("title", FC_DCT "title", FC_XML_TEXT, .once = true). */
-#define FC_XML_RULE(from, to, ...)                                                                 \
-    {                                                                                              \
-        .path = (from), .property = (to), .form = __VA_ARGS__                                      \
-    }
-#define FC_XML_END                                                                                 \
-    {                                                                                              \
-        .path = NULL                                                                               \
-    }
+#define FC_XML_RULE(from, to, ...) {.path = (from), .property = (to), .form = __VA_ARGS__}
+#define FC_XML_END                 {.path = NULL}
 
 struct fc_xml_map { /* for one record; set the first four members, the rest is zero */
     struct fc_rdf *rdf;

@@ -11,9 +11,8 @@ struct visitor {
 static struct fc_span cut(struct fc_span *text, uint8_t mark)
 {
     size_t len = 0;
-    for (int open = 0; len < text->len && (open > 0 || text->data[len] != mark); len++) {
+    for (int open = 0; len < text->len && (open > 0 || text->data[len] != mark); len++)
         open += (text->data[len] == '[') - (text->data[len] == ']');
-    }
     struct fc_span head = fc_span(text->data, len);
     len += len < text->len;
     *text = fc_span(text->data + len, text->len - len);
@@ -24,9 +23,8 @@ static bool is_among(const char *word, struct fc_span words, bool any_case)
 {
     while (words.len > 0) {
         struct fc_span one = cut(&words, '|');
-        if (any_case ? fc_ascii_eq(one, word) : fc_span_eq(one, fc_span_str(word))) {
+        if (any_case ? fc_ascii_eq(one, word) : fc_span_eq(one, fc_span_str(word)))
             return true;
-        }
     }
     return false;
 }
@@ -45,12 +43,10 @@ static bool holds(const struct fc_xml_node *node, struct fc_span condition)
     struct fc_span values = fc_span(condition.data + negated, condition.len - negated);
     struct fc_span operand = cut(&values, '=');
     bool found = false;
-    if (memchr(operand.data, '/', operand.len)) {
+    if (memchr(operand.data, '/', operand.len))
         found = !walk(node, operand, &(struct visitor){differs, &values});
-    }
-    for (const struct fc_xml_node *at = node->attributes; at && !found; at = at->next) {
+    for (const struct fc_xml_node *at = node->attributes; at && !found; at = at->next)
         found = is_among(at->name, operand, false) && !differs(&values, at);
-    }
     return found != negated;
 }
 
@@ -58,9 +54,8 @@ static bool holds(const struct fc_xml_node *node, struct fc_span condition)
 static bool all_hold(const struct fc_xml_node *node, struct fc_span conditions)
 {
     while (conditions.len > 0) {
-        if (!holds(node, cut(&conditions, ']'))) {
+        if (!holds(node, cut(&conditions, ']')))
             return false;
-        }
         (void)cut(&conditions, '[');
     }
     return true;
@@ -68,16 +63,14 @@ static bool all_hold(const struct fc_xml_node *node, struct fc_span conditions)
 
 static bool walk(const struct fc_xml_node *node, struct fc_span path, const struct visitor *to)
 {
-    if (path.len == 0) {
+    if (path.len == 0)
         return to->visit(to->ctx, node);
-    }
     struct fc_span rest = path, conditions = cut(&rest, '/'), names = cut(&conditions, '[');
     bool deep = fc_ascii_eq(names, "**"), any = fc_ascii_eq(names, "*");
     if (deep || fc_ascii_eq(names, ".")) {
         bool going = !all_hold(node, conditions) || walk(node, rest, to);
-        for (const struct fc_xml_node *at = node->children; deep && going && at; at = at->next) {
+        for (const struct fc_xml_node *at = node->children; deep && going && at; at = at->next)
             going = walk(at, path, to);
-        }
         return going;
     }
     bool attribute = names.len > 0 && names.data[0] == '@';
@@ -97,9 +90,8 @@ bool fc_xml_each(const struct fc_xml_node *node, const char *path,
 {
     const struct visitor to = {visit, ctx};
     bool going = true;
-    for (struct fc_span paths = fc_span_str(path); node && going && paths.len > 0;) {
+    for (struct fc_span paths = fc_span_str(path); node && going && paths.len > 0;)
         going = walk(node, cut(&paths, ','), &to);
-    }
     return going;
 }
 

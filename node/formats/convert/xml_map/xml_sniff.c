@@ -5,16 +5,13 @@
 bool fc_xml_begins(struct fc_span text)
 {
     size_t at = fc_ascii_begins(text, "\xef\xbb\xbf") ? 3 : 0;
-    while (at < text.len && fc_ascii_space(text.data[at])) {
+    while (at < text.len && fc_ascii_space(text.data[at]))
         at++;
-    }
-    if (at == text.len || text.data[at] != '<') {
+    if (at == text.len || text.data[at] != '<')
         return false;
-    }
     while (at < text.len && text.data[at] != '>' && !fc_ascii_space(text.data[at])) {
-        if (fc_ascii_begins(fc_span(text.data + at, text.len - at), "://")) {
+        if (fc_ascii_begins(fc_span(text.data + at, text.len - at), "://"))
             return false;
-        }
         at++;
     }
     return true;

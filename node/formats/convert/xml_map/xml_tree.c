@@ -28,15 +28,12 @@ static const char *local_name(const char *name)
 
 static const char *copy_trimmed(struct reading *r, struct fc_span text)
 {
-    while (text.len > 0 && fc_ascii_space(text.data[0])) {
+    while (text.len > 0 && fc_ascii_space(text.data[0]))
         text = fc_span(text.data + 1, text.len - 1);
-    }
-    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1])) {
+    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1]))
         text.len--;
-    }
-    if (text.len == 0) {
+    if (text.len == 0)
         return "";
-    }
     char *copy = fc_arena_take(&r->arena, text.len + 1);
     if (copy) {
         memcpy(copy, text.data, text.len);
@@ -49,9 +46,8 @@ static struct fc_xml_node *new_node(struct reading *r, const char *name, const c
                                     struct fc_xml_node *parent)
 {
     struct fc_xml_node *node = fc_arena_take(&r->arena, sizeof *node);
-    if (!node) {
+    if (!node)
         return NULL;
-    }
     *node = (struct fc_xml_node){.parent = parent};
     node->name = copy_trimmed(r, fc_span_str(local_name(name)));
     node->text = copy_trimmed(r, fc_span_str(text));
@@ -68,17 +64,14 @@ static enum fc_err open_element(struct reading *r, const char *name, const char 
 {
     unsigned at = r->depth - 1;
     struct fc_xml_node *node = new_node(r, name, "", at > 0 ? r->open[at - 1].node : NULL);
-    if (!node) {
+    if (!node)
         return allocation_failed(r);
-    }
     for (struct fc_xml_node **link = &node->attributes; attributes[0]; attributes += 2) {
-        if (strncmp(attributes[0], "xmlns", 5) == 0) {
+        if (strncmp(attributes[0], "xmlns", 5) == 0)
             continue;
-        }
         *link = new_node(r, attributes[0], attributes[1], node);
-        if (!*link) {
+        if (!*link)
             return allocation_failed(r);
-        }
         link = &(*link)->next;
     }
     if (at > 0) {

@@ -37,15 +37,12 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
     struct fc_oai_step step;
     char fault[FC_OAI_TEXT_BYTES];
     (void)catalogue;
-    if (fc_oai_step(page, &step, fault, sizeof fault) != FC_OK) {
+    if (fc_oai_step(page, &step, fault, sizeof fault) != FC_OK)
         return;
-    }
-    if (step.sets[0]) {
+    if (step.sets[0])
         leads->add(leads->ctx, step.sets);
-    }
-    if (step.next[0]) {
+    if (step.next[0])
         leads->add(leads->ctx, step.next);
-    }
 }
 
 static bool is_finished(const struct fc_source_page *page)
@@ -78,25 +75,22 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     struct fc_rdf_fault found = {0};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     err = err == FC_OK ? fc_oai_step(page, &step, fault, fault_bytes) : err;
-    if (err != FC_OK) {
+    if (err != FC_OK)
         return err;
-    }
     catalogue->odds.file = page->url;
     if (step.set_unlisted) {
         (void)fc_rdf_diagnostics_add(
             &catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(step.set),
             fc_span_str("the repository lists no such set, and may have sent all of its records"));
     }
-    if (!step.counts) {
+    if (!step.counts)
         return FC_OK;
-    }
     if (step.answer.error[0] && !step.request.from[0] &&
         fc_oai_parameter(page->url, "resumptionToken").len > 0) {
         catalogue->inventory.broke_off = true;
     }
-    if (step.answer.total > 0 && !step.request.from[0]) {
+    if (step.answer.total > 0 && !step.request.from[0])
         fc_inventory_total(&catalogue->inventory, step.answer.total);
-    }
     return fc_oai_response_read(page->body, &answer, &catalogue->odds, &found);
 }
 

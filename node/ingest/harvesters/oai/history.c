@@ -35,9 +35,8 @@ bool fc_oai_history_address(const char *url, const char *key, char out[FC_FETCH_
 {
     size_t base = strcspn(url, "?#");
     struct fc_buf id = {0};
-    if (strncmp(key, "oai:", 4) == 0) {
+    if (strncmp(key, "oai:", 4) == 0)
         return fc_oai_record_url(url, "oai_dc", key, out);
-    }
     bool found = strncmp(key, url, base) == 0 && key[base] == '#' &&
                  fc_percent_decode(fc_span_str(key + base + 1), false, &id) == FC_OK;
     fc_buf_append(&id, "", 1);
@@ -55,9 +54,8 @@ static enum fc_err put_pieces(struct fc_rdf *rdf, struct fc_span content, struct
         char number[16];
         fc_rdf_id id;
         enum fc_err err = len > 0 ? fc_rdf_intern(rdf, &piece, &id) : FC_E_FORMAT;
-        if (err != FC_OK) {
+        if (err != FC_OK)
             return err;
-        }
         fc_rdf_format(number, sizeof number, " %u", id);
         fc_buf_append(version, number, strlen(number));
         content = fc_span(content.data + len, content.len - len);
@@ -86,13 +84,11 @@ static enum fc_err put_version(struct fc_rdf *rdf, const struct fc_oai_request *
     fc_buf_append(&version, url, strlen(url));
     fc_buf_append(&version, "\n", 1);
     enum fc_err err = large ? put_pieces(rdf, content, &version) : FC_OK;
-    if (!large && content.len > 0 && letters[0] != DELETED) {
+    if (!large && content.len > 0 && letters[0] != DELETED)
         fc_buf_append(&version, content.data, content.len);
-    }
     err = err == FC_OK ? fc_buf_check(&version) : err;
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_newest_put(rdf, key, fc_buf_span(&version));
-    }
     fc_buf_finish(&version);
     return err;
 }
@@ -107,9 +103,8 @@ enum fc_err fc_oai_history_add(struct fc_catalogue *catalogue, const struct fc_o
                   (const char *)token.data);
     put_key(&key, request->url, record->id[0] ? record->id : place);
     enum fc_err err = fc_buf_check(&key);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = put_version(catalogue->rdf, request, (const char *)key.data, record);
-    }
     if (err == FC_E_FORMAT) {
         const struct fc_oai_record unusable = {.problem = "it is not text"};
         err = put_version(catalogue->rdf, request, (const char *)key.data, &unusable);
@@ -137,9 +132,8 @@ static enum fc_err add_pieces(const struct settling *settling, const char *key, 
         fc_buf_append(&metadata, piece.data, piece.len);
     }
     enum fc_err err = fc_buf_check(&metadata);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_oai_record_add(settling->catalogue, key, url, fc_buf_span(&metadata));
-    }
     fc_buf_finish(&metadata);
     return err;
 }
@@ -156,9 +150,8 @@ static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version
         return fc_oai_record_add(catalogue, key, url,
                                  fc_span(text + len + 1, version.len - len - 1));
     }
-    if (text[0] == LIVE_IN_PIECES) {
+    if (text[0] == LIVE_IN_PIECES)
         return add_pieces(settling, key, url, text + len + 1);
-    }
     if (text[0] == DELETED) {
         fc_inventory_deleted(&catalogue->inventory, key);
     } else {

@@ -102,9 +102,8 @@ static enum fc_err judge_format(struct planning *p, bool *useless)
     }
     enum fc_err err = fc_catalogue_close(&p->sample);
     *useless = err == FC_OK && fc_dcat_count(p->sample.rdf) == 0;
-    if (!*useless) {
+    if (!*useless)
         p->next.spares[0] = 0;
-    }
     return err;
 }
 
@@ -116,23 +115,19 @@ static void verify_set(struct planning *p)
     struct fc_oai_step *step = p->step;
     struct fc_oai_request request = {.url = step->request.url};
     memcpy(request.selection, step->request.selection, sizeof request.selection);
-    if (step->answer.records == 0) {
+    if (step->answer.records == 0)
         memcpy(request.spares, empty_set, sizeof empty_set);
-    }
-    if (step->set[0] && !step->answer.has_set) {
+    if (step->set[0] && !step->answer.has_set)
         (void)fc_oai_request_url(&request, "ListSets", "", step->sets);
-    }
 }
 
 static enum fc_err follow_sets(struct planning *p)
 {
     struct fc_oai_step *step = p->step;
-    if (step->answer.has_set || (step->answer.error[0] && !has_error(step, "noSetHierarchy"))) {
+    if (step->answer.has_set || (step->answer.error[0] && !has_error(step, "noSetHierarchy")))
         return FC_OK;
-    }
-    if (step->answer.token[0]) {
+    if (step->answer.token[0])
         return ask(p, "ListSets", step->answer.token);
-    }
     if (strcmp(step->request.spares, empty_set) != 0) {
         step->set_unlisted = true;
         return FC_OK;
@@ -149,9 +144,8 @@ static enum fc_err follow_sets(struct planning *p)
 static enum fc_err rephrase(struct planning *p, struct fc_span token)
 {
     struct fc_buf decoded = {0};
-    if (token.len > 0 ? p->next.repeats : p->next.seconds || !p->next.from[0]) {
+    if (token.len > 0 ? p->next.repeats : p->next.seconds || !p->next.from[0])
         return report_error(p);
-    }
     p->next.repeats |= token.len > 0;
     p->next.seconds |= token.len == 0;
     enum fc_err err = fc_percent_decode(token, false, &decoded);
@@ -167,9 +161,8 @@ static void day_before(const char *date, char out[FC_OAI_DAY_BYTES])
 {
     uint64_t ms;
     char text[FC_DATE_TEXT_BYTES];
-    if (fc_time_read(date, &ms) && ms > DAY_MS) {
+    if (fc_time_read(date, &ms) && ms > DAY_MS)
         fc_rdf_format(out, FC_OAI_DAY_BYTES, "%.10s", fc_date_text(ms - DAY_MS, text));
-    }
 }
 
 /* A page is final once the start day of the next list is over. */
@@ -187,9 +180,8 @@ static enum fc_err follow_list(struct planning *p, bool continued)
     bool ended = !answer->token[0] ||
                  (strcmp(answer->token, "0") == 0 &&
                   (p->next.repeats || (answer->total > 0 && answer->records >= answer->total)));
-    if (!p->next.next[0]) {
+    if (!p->next.next[0])
         day_before(answer->date, p->next.next);
-    }
     step->counts = true;
     step->final = is_past(&p->next) && (continued || answer->records > 0);
     if (!ended) {
@@ -199,9 +191,8 @@ static enum fc_err follow_list(struct planning *p, bool continued)
                             "the repository repeats its resumption token, so its list has no end")
                    : err;
     }
-    if (!p->next.history || !p->next.next[0] || (!continued && answer->records == 0)) {
+    if (!p->next.history || !p->next.next[0] || (!continued && answer->records == 0))
         return FC_OK;
-    }
     memcpy(p->next.from, p->next.next, sizeof p->next.from);
     p->next.next[0] = p->next.spares[0] = 0;
     return ask(p, "ListRecords", "");
@@ -221,15 +212,12 @@ static enum fc_err follow_records(struct planning *p)
         step->final = token.len > 0 && is_past(&step->request);
         return rephrase(p, token);
     }
-    if (step->answer.error[0] && !has_error(step, "noRecordsMatch")) {
+    if (step->answer.error[0] && !has_error(step, "noRecordsMatch"))
         return report_error(p);
-    }
-    if (!step->answer.error[0] && strcmp(step->answer.verb, "ListRecords") != 0) {
+    if (!step->answer.error[0] && strcmp(step->answer.verb, "ListRecords") != 0)
         return refuse(p, "the response has neither a list of records nor an error");
-    }
-    if (token.len == 0 && !step->request.from[0]) {
+    if (token.len == 0 && !step->request.from[0])
         verify_set(p);
-    }
     return follow_list(p, token.len > 0);
 }
 
@@ -243,21 +231,16 @@ static enum fc_err plan(struct planning *p)
         fc_oai_parameter(request->url, "verb").len == 0) {
         return follow_list(p, false); /* a saved response */
     }
-    if (request->first && strcmp(step->answer.verb, "Identify") != 0) {
+    if (request->first && strcmp(step->answer.verb, "Identify") != 0)
         return ask(p, "Identify", "");
-    }
-    if (fc_oai_request_is(request, "ListRecords") && !request->first) {
+    if (fc_oai_request_is(request, "ListRecords") && !request->first)
         return follow_records(p);
-    }
-    if (fc_oai_request_is(request, "ListSets")) {
+    if (fc_oai_request_is(request, "ListSets"))
         return follow_sets(p);
-    }
-    if (step->answer.error[0]) {
+    if (step->answer.error[0])
         return report_error(p);
-    }
-    if (fc_oai_request_is(request, "ListMetadataFormats")) {
+    if (fc_oai_request_is(request, "ListMetadataFormats"))
         return choose_format(p);
-    }
     /* Changes move records out of a range of dates without notice. */
     p->next.history = strcmp(step->answer.deleted, "persistent") == 0 &&
                       fc_oai_parameter(request->selection, "from").len == 0 &&
@@ -269,9 +252,8 @@ static void decode_set(struct fc_oai_step *step)
 {
     struct fc_buf decoded = {0};
     struct fc_span set = fc_oai_parameter(step->request.selection, "set");
-    if (set.len > 0 && fc_percent_decode(set, true, &decoded) == FC_OK) {
+    if (set.len > 0 && fc_percent_decode(set, true, &decoded) == FC_OK)
         set = fc_buf_span(&decoded);
-    }
     fc_rdf_format(step->set, sizeof step->set, "%.*s", (int)set.len, (const char *)set.data);
     fc_buf_finish(&decoded);
 }

@@ -30,11 +30,9 @@ struct fc_span fc_oai_parameter(const char *url, const char *name)
 {
     const char *query = url[0] == '&' ? url : url + strcspn(url, "?#");
     size_t skip = strlen(name) + 1;
-    for (struct fc_span pair = next_pair(&query); pair.len > 0; pair = next_pair(&query)) {
-        if (is_named(pair, name)) {
+    for (struct fc_span pair = next_pair(&query); pair.len > 0; pair = next_pair(&query))
+        if (is_named(pair, name))
             return fc_span(pair.data + skip, pair.len - skip);
-        }
-    }
     return fc_span("", 0);
 }
 
@@ -94,9 +92,8 @@ void fc_oai_request_read(const char *url, struct fc_oai_request *request)
     mark = strchr(mark, ',');
     for (size_t i = 0; mark && i < sizeof fields / sizeof fields[0]; i++) {
         size_t len = strcspn(mark + 1, ",");
-        if (len < fields[i].size) {
+        if (len < fields[i].size)
             memcpy(fields[i].out, mark + 1, len); /* the rest is zero */
-        }
         mark = strchr(mark + 1, ',');
     }
     request->repeats = strchr(habits, 'r') != NULL;
@@ -113,9 +110,8 @@ static void put_base(struct fc_buf *out, const char *url, const char *verb)
     put(out, "?");
     for (struct fc_span pair = next_pair(&query); pair.len > 0; pair = next_pair(&query)) {
         bool keep = true;
-        for (size_t i = 0; i < sizeof own / sizeof own[0]; i++) {
+        for (size_t i = 0; i < sizeof own / sizeof own[0]; i++)
             keep = keep && !is_named(pair, own[i]);
-        }
         if (keep) {
             fc_buf_append(out, pair.data, pair.len);
             put(out, "&");
@@ -158,9 +154,8 @@ static void put_state(struct fc_buf *out, const struct fc_oai_request *request)
 static bool finish_url(struct fc_buf *url, char out[FC_FETCH_URL_BYTES])
 {
     bool fits = !url->failed && url->len < FC_FETCH_URL_BYTES;
-    if (fits) {
+    if (fits)
         memcpy(out, url->data, url->len);
-    }
     out[fits ? url->len : 0] = 0;
     fc_buf_finish(url);
     return fits;
@@ -171,9 +166,8 @@ bool fc_oai_request_url(const struct fc_oai_request *request, const char *verb, 
 {
     struct fc_buf url = {0};
     put_base(&url, request->url, verb);
-    if (strcmp(verb, "ListRecords") == 0 && (!token[0] || request->repeats)) {
+    if (strcmp(verb, "ListRecords") == 0 && (!token[0] || request->repeats))
         put_list_arguments(&url, request);
-    }
     if (token[0]) {
         put(&url, "&resumptionToken=");
         fc_percent_encode(fc_span_str(token), &url);

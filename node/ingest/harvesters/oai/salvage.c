@@ -14,9 +14,8 @@ static bool is_tag(const uint8_t *at, const uint8_t *end, const char *name)
 {
     bool closing = end - at > 1 && at[1] == '/';
     const uint8_t *word = at + 1 + closing, *stop = word;
-    for (; stop < end && !strchr(" \t\r\n/<>", *stop); stop++) {
+    for (; stop < end && !strchr(" \t\r\n/<>", *stop); stop++)
         word = *stop == ':' ? stop + 1 : word;
-    }
     return closing == (name[0] == '/') &&
            fc_span_eq(between(word, stop), fc_span_str(name + closing));
 }
@@ -24,11 +23,9 @@ static bool is_tag(const uint8_t *at, const uint8_t *end, const char *name)
 /* The first such tag; `end` if there is none. NULL asks for any tag. */
 static const uint8_t *find_tag(const uint8_t *at, const uint8_t *end, const char *name)
 {
-    for (; at < end; at++) {
-        if (*at == '<' && (!name || is_tag(at, end, name))) {
+    for (; at < end; at++)
+        if (*at == '<' && (!name || is_tag(at, end, name)))
             return at;
-        }
-    }
     return end;
 }
 
@@ -42,9 +39,8 @@ static const uint8_t *after_tag(const uint8_t *at, const uint8_t *end)
 static const uint8_t *after_last(const uint8_t *at, const uint8_t *end, const char *name)
 {
     const uint8_t *after = NULL;
-    for (at = find_tag(at, end, name); at < end; at = find_tag(after, end, name)) {
+    for (at = find_tag(at, end, name); at < end; at = find_tag(after, end, name))
         after = after_tag(at, end);
-    }
     return after;
 }
 
@@ -53,9 +49,8 @@ static const uint8_t *find_record(const uint8_t *at, const uint8_t *end)
 {
     for (at = find_tag(at, end, "record"); at < end; at = find_tag(at + 1, end, "record")) {
         const uint8_t *child = find_tag(at + 1, end, NULL);
-        if (child < end && is_tag(child, end, "header")) {
+        if (child < end && is_tag(child, end, "header"))
             break;
-        }
     }
     return at;
 }
@@ -106,20 +101,17 @@ static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end
     struct fc_rdf_fault fault = {0};
     size_t start = out->len;
     put_without_declarations(out, at, end);
-    if (out->failed || is_well_formed(fc_span(out->data + start, out->len - start), &fault)) {
+    if (out->failed || is_well_formed(fc_span(out->data + start, out->len - start), &fault))
         return;
-    }
     out->len = start;
     put(out, fc_span_str("<record malformed=\""));
-    for (const char *c = fault.text; *c; c++) {
+    for (const char *c = fault.text; *c; c++)
         fc_buf_append(out, *c < ' ' || *c > '~' || strchr("\"<&", *c) ? "'" : c, 1);
-    }
     put(out, fc_span_str("\">"));
     at = find_tag(at, end, "header");
     struct fc_span header = between(at, after_tag(find_tag(at, end, "/header"), end));
-    if (is_well_formed(header, &fault)) {
+    if (is_well_formed(header, &fault))
         put(out, header);
-    }
     put(out, fc_span_str("</record>"));
 }
 
@@ -127,18 +119,16 @@ enum fc_err fc_oai_salvage(struct fc_span response, struct fc_buf *out)
 {
     const uint8_t *at = find_tag(response.data, response.data + response.len, "OAI-PMH");
     const uint8_t *end = after_last(at, response.data + response.len, "/OAI-PMH");
-    if (!end) {
+    if (!end)
         return FC_E_FORMAT;
-    }
     const uint8_t *record = find_record(at, end);
     put(out, between(at, record));
     at = record;
     while (record < end) {
         record = find_record(at + 1, end);
         const uint8_t *stop = record < end ? record : after_last(at, end, "/record");
-        if (!stop) {
+        if (!stop)
             return FC_E_FORMAT;
-        }
         put_record(out, at, stop);
         at = stop;
     }

@@ -15,13 +15,11 @@ enum { PAGES = 20, TIMEOUT_MS = 60 * 1000, PAGE_BYTES = 16 * 1024 * 1024 };
 static char *copy_line(const char *text)
 {
     char *copy = strdup(text);
-    for (unsigned char *c = (unsigned char *)copy; c && *c; c++) {
-        if (c[0] == 0xc2 && c[1] >= 0x80 && c[1] < 0xa0) {
+    for (unsigned char *c = (unsigned char *)copy; c && *c; c++)
+        if (c[0] == 0xc2 && c[1] >= 0x80 && c[1] < 0xa0)
             c[0] = c[1] = ' ';
-        } else if (*c < ' ' || *c == 0x7f) {
+        else if (*c < ' ' || *c == 0x7f)
             *c = ' ';
-        }
-    }
     return copy;
 }
 
@@ -69,13 +67,11 @@ void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *
                                          .public_only = !source->any_address};
     struct fc_oai_response answer = {.records = 0};
     struct fc_fetch *fetch = NULL;
-    if (source->kind != &fc_oai_harvester || fc_fetch_create(&setup, &fetch) != FC_OK) {
+    if (source->kind != &fc_oai_harvester || fc_fetch_create(&setup, &fetch) != FC_OK)
         return;
-    }
     for (unsigned page = 0; page == 0 || (sets->more && page < PAGES); page++) {
-        if (!fetch_page(source, fetch, sets, &answer)) {
+        if (!fetch_page(source, fetch, sets, &answer))
             break;
-        }
         sets->more = answer.token[0] != 0;
     }
     fc_fetch_destroy(fetch);
@@ -87,16 +83,14 @@ void fc_oai_sets_print(const struct fc_oai_sets *sets)
         (void)fprintf(stderr, "%s (to harvest only one, add set=NAME to the URL's query):\n",
                       sets->more ? "its first sets" : "its sets");
     }
-    for (size_t i = 0; i < sets->count; i++) {
+    for (size_t i = 0; i < sets->count; i++)
         (void)fprintf(stderr, "  %-24s %s\n", sets->list[i].spec, sets->list[i].name);
-    }
 }
 
 void fc_oai_sets_json(const struct fc_oai_sets *sets, struct fc_json *json)
 {
-    if (sets->count == 0) {
+    if (sets->count == 0)
         return;
-    }
     fc_json_array(json, "sets");
     for (size_t i = 0; i < sets->count; i++) {
         fc_json_object(json, NULL);

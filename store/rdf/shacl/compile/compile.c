@@ -14,9 +14,8 @@ static bool put_iri_value(const struct fc_shacl_reader *reader, fc_rdf_id id, in
                           const char *label, struct fc_buf *out)
 {
     struct fc_shacl_range values = fc_shacl_read_all(reader, id, word);
-    if (values.count == 0 || fc_rdf_kind(reader->graph.rdf, values.at[0].o) != FC_RDF_IRI) {
+    if (values.count == 0 || fc_rdf_kind(reader->graph.rdf, values.at[0].o) != FC_RDF_IRI)
         return false;
-    }
     struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, values.at[0].o);
     fc_buf_text(out, label);
     fc_shacl_term_put(out, &term);
@@ -132,19 +131,17 @@ static void read_severity(struct fc_shacl_reader *reader, struct fc_shacl_shape 
     const struct fc_rdf *rdf = reader->graph.rdf;
     fc_rdf_id id = fc_shacl_read_one(reader, shape->id, FC_SH_SEVERITY);
     shape->severity_iri = FC_SHACL_NS "Violation";
-    if (id == FC_RDF_NONE) {
+    if (id == FC_RDF_NONE)
         return;
-    }
     if (fc_rdf_kind(rdf, id) != FC_RDF_IRI) {
         fc_shacl_reader_reject(reader, FC_SH_SEVERITY, "must be an IRI such as sh:Warning", id);
         return;
     }
     shape->severity_iri = (const char *)fc_rdf_term(rdf, id).text.data;
-    if (fc_rdf_is(rdf, id, FC_SHACL_NS "Warning")) {
+    if (fc_rdf_is(rdf, id, FC_SHACL_NS "Warning"))
         shape->severity = FC_SHACL_WARNING;
-    } else if (fc_rdf_is(rdf, id, FC_SHACL_NS "Info")) {
+    else if (fc_rdf_is(rdf, id, FC_SHACL_NS "Info"))
         shape->severity = FC_SHACL_INFO;
-    }
 }
 
 static void read_shape_path(struct fc_shacl_reader *reader, struct fc_shacl_shape *shape)
@@ -170,14 +167,12 @@ static void read_properties(struct fc_shacl_reader *reader, struct fc_shacl_shap
 {
     struct fc_shacl_range values = fc_shacl_read_all(reader, shape->id, FC_SH_PROPERTY);
     const struct fc_shacl_shape **list = fc_shacl_reader_take(reader, values.count, sizeof *list);
-    if (!list) {
+    if (!list)
         return;
-    }
     for (size_t i = 0; i < values.count; i++) {
         list[i] = fc_shacl_read_reference(reader, FC_SH_PROPERTY, values.at[i].o);
-        if (!list[i]) {
+        if (!list[i])
             return;
-        }
     }
     qsort((void *)list, values.count, sizeof *list, by_index);
     shape->properties = list;
@@ -187,11 +182,10 @@ static void read_properties(struct fc_shacl_reader *reader, struct fc_shacl_shap
 static void add_target(struct fc_shacl_reader *reader, struct fc_shacl_target target)
 {
     struct fc_shacl_shapes *shapes = reader->shapes;
-    if (fc_list_room_of(shapes->targets, shapes->target_count)) {
+    if (fc_list_room_of(shapes->targets, shapes->target_count))
         shapes->targets[shapes->target_count++] = target;
-    } else {
+    else
         reader->failed = true;
-    }
 }
 
 /* Returns whether the shape has a target. */
@@ -228,9 +222,8 @@ static void read_shape(struct fc_shacl_reader *reader, struct fc_shacl_shape *sh
     read_annotations(reader, shape);
     read_severity(reader, shape);
     read_shape_path(reader, shape);
-    if (shape->deactivated) {
+    if (shape->deactivated)
         return;
-    }
     bool targeted = read_targets(reader, shape);
     read_properties(reader, shape);
     fc_shacl_read_constraints(reader, shape);
@@ -248,12 +241,10 @@ static void read_shape(struct fc_shacl_reader *reader, struct fc_shacl_shape *sh
 static int by_target(const void *a, const void *b)
 {
     const struct fc_shacl_target *x = a, *y = b;
-    if (x->kind != y->kind) {
+    if (x->kind != y->kind)
         return x->kind < y->kind ? -1 : 1;
-    }
-    if (x->term != y->term) {
+    if (x->term != y->term)
         return x->term < y->term ? -1 : 1;
-    }
     return (x->shape > y->shape) - (x->shape < y->shape);
 }
 
@@ -267,9 +258,8 @@ static void index_targets(struct fc_shacl_reader *reader)
     struct fc_shacl_shapes *shapes = reader->shapes;
     fc_rdf_id last = FC_RDF_NONE;
     shapes->classes = fc_shacl_reader_take(reader, shapes->target_count, sizeof *shapes->classes);
-    if (!shapes->classes || shapes->target_count == 0) {
+    if (!shapes->classes || shapes->target_count == 0)
         return;
-    }
     qsort(shapes->targets, shapes->target_count, sizeof *shapes->targets, by_target);
     for (size_t i = 0; i < shapes->target_count; i++) {
         const struct fc_shacl_target *target = &shapes->targets[i];
@@ -289,9 +279,8 @@ static enum fc_err read_shapes(struct fc_shacl_shapes *shapes)
     enum fc_err err = fc_shacl_reader_init(&reader, shapes);
     if (err == FC_OK) {
         fc_shacl_discover(&reader);
-        for (size_t i = 0; i < shapes->count && !reader.failed; i++) {
+        for (size_t i = 0; i < shapes->count && !reader.failed; i++)
             read_shape(&reader, &shapes->list[i]);
-        }
         index_targets(&reader);
         err = reader.failed ? FC_E_NOMEM : fc_shacl_find_cycles(shapes);
     }
@@ -304,17 +293,14 @@ enum fc_err fc_shacl_compile(const struct fc_rdf *graph, const struct fc_rdf *ba
 {
     struct fc_shacl_shapes *shapes = calloc(1, sizeof *shapes);
     *out = NULL;
-    if (!shapes) {
+    if (!shapes)
         return FC_E_NOMEM;
-    }
     shapes->graph = graph;
     enum fc_err err = read_shapes(shapes);
-    if (err == FC_OK && background) {
+    if (err == FC_OK && background)
         err = fc_shacl_graph_index(&shapes->background, background);
-    }
-    if (err == FC_OK && background) {
+    if (err == FC_OK && background)
         err = fc_shacl_graph_invert(&shapes->background);
-    }
     if (err != FC_OK) {
         fc_shacl_shapes_destroy(shapes);
         return err;

@@ -62,11 +62,9 @@ static bool read_node_kind(const struct draft *d)
         [FC_SHACL_KIND_BLANK | FC_SHACL_KIND_LITERAL] = FC_SHACL_NS "BlankNodeOrLiteral",
         [FC_SHACL_KIND_IRI | FC_SHACL_KIND_LITERAL] = FC_SHACL_NS "IRIOrLiteral",
     };
-    for (unsigned bits = 1; bits < sizeof kinds / sizeof *kinds; bits++) {
-        if (fc_rdf_is(d->reader->graph.rdf, d->value, kinds[bits])) {
+    for (unsigned bits = 1; bits < sizeof kinds / sizeof *kinds; bits++)
+        if (fc_rdf_is(d->reader->graph.rdf, d->value, kinds[bits]))
             d->operands->node_kinds = bits;
-        }
-    }
     return require(d, d->operands->node_kinds != 0,
                    "must be sh:IRI, sh:BlankNode, sh:Literal or a pair such as sh:BlankNodeOrIRI");
 }
@@ -86,16 +84,13 @@ static bool read_pattern(const struct draft *d)
     struct fc_rdf_term pattern = d->constraint->parameter;
     fc_rdf_id flags = fc_shacl_read_one(reader, d->shape->id, FC_SH_FLAGS);
     const char *problem = NULL;
-    if (!require(d, pattern.kind == FC_RDF_LITERAL, "must be a string")) {
+    if (!require(d, pattern.kind == FC_RDF_LITERAL, "must be a string"))
         return false;
-    }
-    if (flags != FC_RDF_NONE) {
+    if (flags != FC_RDF_NONE)
         d->constraint->flags = (const char *)fc_rdf_term(shapes->graph, flags).text.data;
-    }
     uint64_t cost = fc_regex_compile_cost((const char *)pattern.text.data, d->constraint->flags);
-    if (!fc_shacl_reader_spend(reader, d->word, cost)) {
+    if (!fc_shacl_reader_spend(reader, d->word, cost))
         return false;
-    }
     enum fc_err err = FC_E_NOMEM;
     if (fc_list_room_of(shapes->regexes, shapes->regex_count)) {
         err = fc_regex_create((const char *)pattern.text.data, d->constraint->flags,
@@ -118,9 +113,8 @@ static bool set_members(const struct draft *d, struct fc_shacl_list list)
 {
     struct fc_rdf_term *values = fc_shacl_reader_take(d->reader, list.count, sizeof *values);
     fc_rdf_id *sorted = fc_shacl_reader_take(d->reader, list.count, sizeof *sorted);
-    if (!values || !sorted) {
+    if (!values || !sorted)
         return false;
-    }
     for (size_t i = 0; i < list.count; i++) {
         values[i] = fc_rdf_term(d->reader->graph.rdf, list.ids[i]);
         sorted[i] = list.ids[i];
@@ -140,9 +134,8 @@ static bool read_in(const struct draft *d)
         *d->constraint = *head->in;
         return true;
     }
-    if (!fc_shacl_read_list(d->reader, d->word, d->value, &list) || !set_members(d, list)) {
+    if (!fc_shacl_read_list(d->reader, d->word, d->value, &list) || !set_members(d, list))
         return false;
-    }
     head->in = d->constraint;
     return true;
 }
@@ -150,14 +143,11 @@ static bool read_in(const struct draft *d)
 static bool read_languages(const struct draft *d)
 {
     struct fc_shacl_list list;
-    if (!fc_shacl_read_list(d->reader, d->word, d->value, &list)) {
+    if (!fc_shacl_read_list(d->reader, d->word, d->value, &list))
         return false;
-    }
-    for (size_t i = 0; i < list.count; i++) {
-        if (!is_string(fc_rdf_term(d->reader->graph.rdf, list.ids[i]))) {
+    for (size_t i = 0; i < list.count; i++)
+        if (!is_string(fc_rdf_term(d->reader->graph.rdf, list.ids[i])))
             return fc_shacl_reader_reject(d->reader, d->word, "must list strings", list.ids[i]);
-        }
-    }
     return set_members(d, list);
 }
 
@@ -168,35 +158,28 @@ static bool read_closed(const struct draft *d)
     struct fc_shacl_range properties = fc_shacl_read_all(reader, d->shape->id, FC_SH_PROPERTY);
     struct fc_shacl_range lists = fc_shacl_read_all(reader, d->shape->id, FC_SH_IGNORED_PROPERTIES);
     struct fc_buf allowed = {0};
-    if (!fc_shacl_read_flag(reader, d->word, d->value)) {
+    if (!fc_shacl_read_flag(reader, d->word, d->value))
         return false;
-    }
     for (size_t i = 0; i < properties.count; i++) {
         struct fc_shacl_range paths = fc_shacl_read_all(reader, properties.at[i].o, FC_SH_PATH);
         bool affordable = fc_shacl_reader_spend(reader, FC_SH_PROPERTY, paths.count);
-        for (size_t k = 0; affordable && k < paths.count; k++) {
-            if (fc_rdf_kind(reader->graph.rdf, paths.at[k].o) == FC_RDF_IRI) {
+        for (size_t k = 0; affordable && k < paths.count; k++)
+            if (fc_rdf_kind(reader->graph.rdf, paths.at[k].o) == FC_RDF_IRI)
                 fc_buf_append(&allowed, &paths.at[k].o, sizeof(fc_rdf_id));
-            }
-        }
     }
     for (size_t i = 0; i < lists.count; i++) {
         struct fc_shacl_list ignored;
-        if (fc_shacl_read_list(reader, FC_SH_IGNORED_PROPERTIES, lists.at[i].o, &ignored)) {
+        if (fc_shacl_read_list(reader, FC_SH_IGNORED_PROPERTIES, lists.at[i].o, &ignored))
             fc_buf_append(&allowed, ignored.ids, ignored.count * sizeof(fc_rdf_id));
-        }
     }
     reader->failed |= allowed.failed;
     fc_rdf_id *ids = (fc_rdf_id *)(void *)allowed.data;
     size_t count = allowed.len / sizeof *ids, distinct = 0;
-    if (count > 0) {
+    if (count > 0)
         qsort(ids, count, sizeof *ids, fc_compare_u32);
-    }
-    for (size_t i = 0; i < count; i++) {
-        if (distinct == 0 || ids[distinct - 1] != ids[i]) {
+    for (size_t i = 0; i < count; i++)
+        if (distinct == 0 || ids[distinct - 1] != ids[i])
             ids[distinct++] = ids[i];
-        }
-    }
     bool read = set_members(d, (struct fc_shacl_list){ids, distinct});
     fc_buf_finish(&allowed);
     return read;
@@ -208,9 +191,8 @@ static bool set_shapes(const struct draft *d, int word, struct fc_shacl_list lis
         fc_shacl_reader_take(d->reader, list.count, sizeof *shapes);
     for (size_t i = 0; shapes && i < list.count; i++) {
         shapes[i] = fc_shacl_read_reference(d->reader, word, list.ids[i]);
-        if (!shapes[i]) {
+        if (!shapes[i])
             return false;
-        }
     }
     d->constraint->shapes = shapes;
     d->constraint->shape_count = list.count;
@@ -230,12 +212,10 @@ static bool read_siblings(const struct draft *d, fc_rdf_id own)
     struct fc_shacl_range parents =
         fc_shacl_graph_to(&reader->graph, d->shape->id, reader->words[FC_SH_PROPERTY]);
     size_t room = 0;
-    for (size_t i = 0; i < parents.count; i++) {
+    for (size_t i = 0; i < parents.count; i++)
         room += fc_shacl_read_all(reader, parents.at[i].s, FC_SH_PROPERTY).count;
-    }
-    if (!fc_shacl_reader_spend(reader, FC_SH_QUALIFIED_DISJOINT, room)) {
+    if (!fc_shacl_reader_spend(reader, FC_SH_QUALIFIED_DISJOINT, room))
         return false;
-    }
     const struct fc_shacl_shape **siblings = fc_shacl_reader_take(reader, room, sizeof *siblings);
     for (size_t i = 0; siblings && i < parents.count; i++) {
         struct fc_shacl_range others = fc_shacl_read_all(reader, parents.at[i].s, FC_SH_PROPERTY);
@@ -317,9 +297,8 @@ static bool read_constraint(const struct draft *d)
 void fc_shacl_read_constraints(struct fc_shacl_reader *reader, struct fc_shacl_shape *shape)
 {
     size_t room = 0;
-    for (int word = 0; word <= FC_SH_LAST_COMPONENT; word++) {
+    for (int word = 0; word <= FC_SH_LAST_COMPONENT; word++)
         room += fc_shacl_read_all(reader, shape->id, word).count;
-    }
     struct fc_shacl_constraint *list = fc_shacl_reader_take(reader, room, sizeof *list);
     struct fc_shacl_operands *operands = fc_shacl_reader_take(reader, room, sizeof *operands);
     shape->constraints = list;

@@ -20,9 +20,8 @@ struct search {
 static bool add_edges(struct search *s, const struct fc_shacl_shape *const *to, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        if (!fc_list_room(s->edges, s->edge_count, s->edge_cap)) {
+        if (!fc_list_room(s->edges, s->edge_count, s->edge_cap))
             return false;
-        }
         s->edges[s->edge_count++] = to[i]->index;
     }
     return true;
@@ -76,9 +75,8 @@ static void search_from(struct search *s, uint32_t at)
     while (at != UINT32_MAX) {
         struct vertex *vertex = &s->vertices[at];
         if (vertex->next == vertex->end) {
-            if (vertex->low == vertex->order) {
+            if (vertex->low == vertex->order)
                 finish_component(s, at);
-            }
             at = vertex->caller;
             continue;
         }
@@ -89,9 +87,8 @@ static void search_from(struct search *s, uint32_t at)
             at = to;
             continue;
         }
-        if (!target->finished && target->low < vertex->low) {
+        if (!target->finished && target->low < vertex->low)
             vertex->low = target->low;
-        }
         vertex->next++;
     }
 }
@@ -104,14 +101,11 @@ enum fc_err fc_shacl_find_cycles(struct fc_shacl_shapes *shapes)
                        .edge_cap = 1,
                        .top = UINT32_MAX};
     bool built = s.vertices && s.edges;
-    for (size_t i = 0; built && i < shapes->count; i++) {
+    for (size_t i = 0; built && i < shapes->count; i++)
         built = add_shape(&s, &shapes->list[i]);
-    }
-    for (uint32_t i = 0; built && i < shapes->count; i++) {
-        if (s.vertices[i].order == 0) {
+    for (uint32_t i = 0; built && i < shapes->count; i++)
+        if (s.vertices[i].order == 0)
             search_from(&s, i);
-        }
-    }
     free(s.vertices);
     free(s.edges);
     return built ? FC_OK : FC_E_NOMEM;

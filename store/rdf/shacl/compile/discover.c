@@ -27,9 +27,8 @@ static void mark_component(struct fc_shacl_reader *reader, fc_rdf_id id)
             fc_shacl_read_all(reader, parameters.at[i].o, FC_SH_OPTIONAL);
         bool is_optional =
             optional.count > 0 && fc_shacl_read_flag(reader, FC_SH_OPTIONAL, optional.at[0].o);
-        if (path.count == 1 && !is_optional && !in_shacl_namespace(reader, path.at[0].o)) {
+        if (path.count == 1 && !is_optional && !in_shacl_namespace(reader, path.at[0].o))
             reader->terms[path.at[0].o].component = id;
-        }
     }
 }
 
@@ -43,9 +42,8 @@ static void mark_instances(struct fc_shacl_reader *reader, const char *class_iri
                                              &classes, &count) != FC_OK;
     for (size_t i = 0; i < count; i++) {
         struct fc_shacl_range instances = fc_shacl_graph_to(graph, classes[i], graph->type);
-        for (size_t k = 0; k < instances.count; k++) {
+        for (size_t k = 0; k < instances.count; k++)
             mark(reader, instances.at[k].s);
-        }
     }
     free(classes);
 }
@@ -53,9 +51,8 @@ static void mark_instances(struct fc_shacl_reader *reader, const char *class_iri
 static void mark_child(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_id child)
 {
     mark_shape(reader, child);
-    if (reader->terms[child].parent == FC_RDF_NONE) {
+    if (reader->terms[child].parent == FC_RDF_NONE)
         reader->terms[child].parent = parent;
-    }
 }
 
 static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_id cell)
@@ -75,12 +72,10 @@ static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rd
 static void mark_statement(struct fc_shacl_reader *reader, const struct fc_rdf_triple *statement)
 {
     int word = 0;
-    while (word <= FC_SH_QUALIFIED_VALUE_SHAPE && reader->words[word] != statement->p) {
+    while (word <= FC_SH_QUALIFIED_VALUE_SHAPE && reader->words[word] != statement->p)
         word++;
-    }
-    if (word <= FC_SH_QUALIFIED_VALUE_SHAPE) {
+    if (word <= FC_SH_QUALIFIED_VALUE_SHAPE)
         mark_shape(reader, statement->s);
-    }
     if (word == FC_SHACL_AND || word == FC_SHACL_OR || word == FC_SHACL_XONE) {
         mark_members(reader, statement->s, statement->o);
     } else if (word == FC_SHACL_NOT || word == FC_SHACL_NODE || word == FC_SH_PROPERTY ||
@@ -97,12 +92,10 @@ void fc_shacl_discover(struct fc_shacl_reader *reader)
     mark_instances(reader, FC_SHACL_NS "PropertyShape", mark_shape);
     mark_instances(reader, FC_SHACL_RDFS "Class", mark_class);
     mark_instances(reader, FC_SHACL_NS "ConstraintComponent", mark_component);
-    for (size_t i = 0; i < reader->graph.all.count; i++) {
+    for (size_t i = 0; i < reader->graph.all.count; i++)
         mark_statement(reader, &reader->graph.all.at[i]);
-    }
-    for (fc_rdf_id id = 0; id < reader->graph.terms; id++) {
+    for (fc_rdf_id id = 0; id < reader->graph.terms; id++)
         count += reader->terms[id].is_shape;
-    }
     shapes->list = fc_shacl_reader_take(reader, count, sizeof *shapes->list);
     shapes->traits = fc_shacl_reader_take(reader, count, sizeof *shapes->traits);
     for (fc_rdf_id id = 0; shapes->list && shapes->traits && id < reader->graph.terms; id++) {

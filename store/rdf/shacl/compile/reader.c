@@ -21,15 +21,12 @@ enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader, struct fc_shacl
                                        .first = fc_rdf_find_iri(rdf, FC_RDF_NS "first"),
                                        .rest = fc_rdf_find_iri(rdf, FC_RDF_NS "rest"),
                                        .nil = fc_rdf_find_iri(rdf, FC_RDF_NS "nil")};
-    if (!reader->terms || fc_shacl_graph_index(&reader->graph, rdf) != FC_OK) {
+    if (!reader->terms || fc_shacl_graph_index(&reader->graph, rdf) != FC_OK)
         return FC_E_NOMEM;
-    }
-    for (size_t i = 0; i < terms; i++) {
+    for (size_t i = 0; i < terms; i++)
         reader->terms[i].parent = reader->terms[i].component = FC_RDF_NONE;
-    }
-    for (size_t i = 0; i < FC_SH_WORDS; i++) {
+    for (size_t i = 0; i < FC_SH_WORDS; i++)
         reader->words[i] = fc_rdf_find_iri(rdf, word_iris[i]);
-    }
     reader->items_left = ITEMS + ITEMS_PER_STATEMENT * reader->graph.all.count;
     return fc_shacl_graph_invert(&reader->graph);
 }
@@ -52,9 +49,8 @@ bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int word, const char
                             fc_rdf_id value)
 {
     struct fc_buf *out = &reader->problem;
-    if (out->len > 0) {
+    if (out->len > 0)
         return false;
-    }
     fc_buf_text(out, "sh:");
     fc_buf_text(out, word_iris[word] + strlen(FC_SHACL_NS));
     fc_buf_text(out, " ");
@@ -62,9 +58,8 @@ bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int word, const char
     if (value != FC_RDF_NONE) {
         struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, value);
         fc_buf_text(out, term.kind == FC_RDF_BLANK ? ", not a blank node" : ", not ");
-        if (term.kind != FC_RDF_BLANK) {
+        if (term.kind != FC_RDF_BLANK)
             fc_shacl_term_put(out, &term);
-        }
     }
     reader->failed |= out->failed;
     return false;
@@ -89,9 +84,8 @@ struct fc_shacl_range fc_shacl_read_all(const struct fc_shacl_reader *reader, fc
 fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, int word)
 {
     struct fc_shacl_range values = fc_shacl_read_all(reader, subject, word);
-    if (values.count > 1) {
+    if (values.count > 1)
         fc_shacl_reader_reject(reader, word, "must not have several values", FC_RDF_NONE);
-    }
     return values.count == 1 ? values.at[0].o : FC_RDF_NONE;
 }
 
@@ -99,13 +93,11 @@ fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, i
 bool fc_shacl_read_flag(struct fc_shacl_reader *reader, int word, fc_rdf_id value)
 {
     struct fc_xsd_value parsed;
-    if (value == FC_RDF_NONE) {
+    if (value == FC_RDF_NONE)
         return false;
-    }
     struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, value);
-    if (!fc_xsd_parse(&term, &parsed) || parsed.kind != FC_XSD_BOOLEAN) {
+    if (!fc_xsd_parse(&term, &parsed) || parsed.kind != FC_XSD_BOOLEAN)
         return fc_shacl_reader_reject(reader, word, "must be true or false without quotes", value);
-    }
     return term.text.data[0] == 't';
 }
 
@@ -131,14 +123,12 @@ bool fc_shacl_read_list(struct fc_shacl_reader *reader, int word, fc_rdf_id head
             return fc_shacl_reader_reject(reader, word, "must be a well-formed RDF list",
                                           named && cell == FC_RDF_NONE ? head : FC_RDF_NONE);
         }
-        if (!fc_shacl_reader_spend(reader, word, 1)) {
+        if (!fc_shacl_reader_spend(reader, word, 1))
             return false;
-        }
     }
     fc_rdf_id *ids = fc_shacl_reader_take(reader, count, sizeof *ids);
-    for (size_t i = 0; ids && i < count; i++, head = list_rest(reader, head)) {
+    for (size_t i = 0; ids && i < count; i++, head = list_rest(reader, head))
         ids[i] = fc_shacl_graph_from(&reader->graph, head, reader->first).at[0].o;
-    }
     *list = (struct fc_shacl_list){ids, ids ? count : 0};
     return ids != NULL;
 }
@@ -183,9 +173,8 @@ static bool read_part(struct fc_shacl_reader *reader, fc_rdf_id node, unsigned d
     struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, node);
     struct fc_shacl_list parts = {0};
     *path = (struct fc_shacl_path){.kind = FC_SHACL_PATH_PREDICATE, .id = node};
-    if (term.kind == FC_RDF_LITERAL || node == reader->nil) {
+    if (term.kind == FC_RDF_LITERAL || node == reader->nil)
         return fc_shacl_reader_reject(reader, FC_SH_PATH, "must be an IRI or a path", node);
-    }
     if (term.kind == FC_RDF_IRI) {
         path->predicate = term;
         return true;
@@ -202,15 +191,12 @@ static bool read_part(struct fc_shacl_reader *reader, fc_rdf_id node, unsigned d
                                       "contains itself, or has over 32 levels or 1,024 parts",
                                       FC_RDF_NONE);
     }
-    if (parts.count == 0) {
+    if (parts.count == 0)
         return fc_shacl_reader_reject(reader, FC_SH_PATH, "has an empty list", FC_RDF_NONE);
-    }
     struct fc_shacl_path *read = fc_shacl_reader_take(reader, parts.count, sizeof *read);
-    for (size_t i = 0; read && i < parts.count; i++) {
-        if (!read_part(reader, parts.ids[i], depth + 1, total, &read[i])) {
+    for (size_t i = 0; read && i < parts.count; i++)
+        if (!read_part(reader, parts.ids[i], depth + 1, total, &read[i]))
             return false;
-        }
-    }
     path->parts = read;
     path->part_count = parts.count;
     return read != NULL;

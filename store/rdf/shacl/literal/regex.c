@@ -26,9 +26,8 @@ static int32_t convert(struct fc_regex *regex, struct fc_span text)
 {
     UErrorCode status = U_ZERO_ERROR;
     int32_t len = 0;
-    if (!fc_reserve(regex->text, regex->text_cap, text.len + 1, 128)) {
+    if (!fc_reserve(regex->text, regex->text_cap, text.len + 1, 128))
         return -1;
-    }
     u_strFromUTF8WithSub(regex->text, (int32_t)text.len + 1, &len, (const char *)text.data,
                          (int32_t)text.len, 0xfffd, NULL, &status);
     return U_FAILURE(status) ? -1 : len;
@@ -47,21 +46,17 @@ static const char *describe(UErrorCode status)
         {U_REGEX_INVALID_BACK_REF, "a back-reference has no group"},
         {U_REGEX_PROPERTY_SYNTAX, "it names an unknown category or block"},
     };
-    for (size_t i = 0; i < sizeof problems / sizeof *problems; i++) {
-        if (problems[i].status == status) {
+    for (size_t i = 0; i < sizeof problems / sizeof *problems; i++)
+        if (problems[i].status == status)
             return problems[i].text;
-        }
-    }
     return "it has a syntax error";
 }
 
 static bool has_back_reference(const char *pattern)
 {
-    for (const char *at = strchr(pattern, '\\'); at && at[1]; at = strchr(at + 2, '\\')) {
-        if (at[1] >= '1' && at[1] <= '9') {
+    for (const char *at = strchr(pattern, '\\'); at && at[1]; at = strchr(at + 2, '\\'))
+        if (at[1] >= '1' && at[1] <= '9')
             return true;
-        }
-    }
     return false;
 }
 
@@ -70,13 +65,11 @@ static enum fc_err open_translated(struct fc_regex *regex, struct fc_span source
 {
     UErrorCode status = U_ZERO_ERROR;
     int32_t len = convert(regex, source);
-    if (len < 0) {
+    if (len < 0)
         return FC_E_NOMEM;
-    }
     regex->icu = uregex_open(regex->text, len, 0, NULL, &status);
-    if (U_SUCCESS(status)) {
+    if (U_SUCCESS(status))
         return FC_OK;
-    }
     *problem = describe(status);
     return status == U_MEMORY_ALLOCATION_ERROR ? FC_E_NOMEM : FC_E_FORMAT;
 }
@@ -99,9 +92,8 @@ enum fc_err fc_regex_create(const char *pattern, const char *flags, struct fc_re
         err = open_translated(regex, fc_buf_span(&source), problem);
     }
     fc_buf_finish(&source);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fc_regex_destroy(regex);
-    }
     *out = err == FC_OK ? regex : NULL;
     return err;
 }
@@ -111,9 +103,8 @@ enum fc_err fc_regex_copy(const struct fc_regex *regex, struct fc_regex **out)
     UErrorCode status = U_ZERO_ERROR;
     struct fc_regex *copy = calloc(1, sizeof *copy);
     *out = NULL;
-    if (!copy) {
+    if (!copy)
         return FC_E_NOMEM;
-    }
     copy->pattern_bytes = regex->pattern_bytes;
     copy->has_back_reference = regex->has_back_reference;
     copy->icu = uregex_clone(regex->icu, &status);
@@ -163,18 +154,15 @@ enum fc_err fc_regex_find(struct fc_regex *regex, struct fc_span text, uint64_t 
         return FC_E_BOUND;
     }
     int32_t len = convert(regex, text);
-    if (len < 0) {
+    if (len < 0)
         return FC_E_NOMEM;
-    }
-    if (uregex_getStackLimit(regex->icu, &status) != FC_REGEX_STACK_BYTES_MAX) {
+    if (uregex_getStackLimit(regex->icu, &status) != FC_REGEX_STACK_BYTES_MAX)
         uregex_setStackLimit(regex->icu, FC_REGEX_STACK_BYTES_MAX, &status);
-    }
     uregex_setMatchCallback(regex->icu, on_progress, (const void *)&regex, &status);
     uregex_setText(regex->icu, regex->text, len, &status);
     *found = uregex_find(regex->icu, 0, &status) != 0;
     *steps_left = regex->steps_left;
-    if (status == U_MEMORY_ALLOCATION_ERROR) {
+    if (status == U_MEMORY_ALLOCATION_ERROR)
         return FC_E_NOMEM;
-    }
     return U_FAILURE(status) ? FC_E_BOUND : FC_OK;
 }

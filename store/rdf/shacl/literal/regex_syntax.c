@@ -112,13 +112,12 @@ static void put_members(struct translation *t)
         char c = *t->at++;
         bool is_set = c == '\\' && is_set_escape(*t->at);
         bool is_dash = c == '-' && may_start_range && *t->at != ']';
-        if (is_dash) {
+        if (is_dash)
             fc_buf_text(t->out, "-");
-        } else if (c == '\\') {
+        else if (c == '\\')
             put_escape(t);
-        } else {
+        else
             put_literal(t->out, c);
-        }
         if (((uint8_t)c & 0xc0) != 0x80) { /* not a continuation byte */
             may_start_range = !is_set && !is_dash && !in_range;
             in_range = is_dash;
@@ -168,21 +167,19 @@ static void put_next(struct translation *t)
     char c = *t->at++;
     bool exact = t->ignore_case && (c == '.' || (c == '\\' && is_set_escape(*t->at)));
     fc_buf_text(t->out, exact ? "(?-i:" : "");
-    if (c == '\\') {
+    if (c == '\\')
         put_escape(t);
-    } else if (c == '[') {
+    else if (c == '[')
         put_class(t, 0);
-    } else if (c == '.') {
+    else if (c == '.')
         fc_buf_text(t->out, t->dot_all ? "[\\x00-\\U0010FFFF]" : "[^\\n\\r]");
-    } else if (c == '$') {
+    else if (c == '$')
         fc_buf_text(t->out, t->multiline ? "$" : "\\z");
-    } else if (!t->extended || !fc_ascii_space((uint8_t)c)) {
+    else if (!t->extended || !fc_ascii_space((uint8_t)c))
         fc_buf_append(t->out, &c, 1);
-    }
     fc_buf_text(t->out, exact ? ")" : "");
-    if (c == '(') {
+    if (c == '(')
         note_inline_flags(t);
-    }
 }
 
 const char *fc_regex_translate(const char *pattern, const char *flags, struct fc_buf *out)
@@ -194,19 +191,16 @@ const char *fc_regex_translate(const char *pattern, const char *flags, struct fc
                             .ignore_case = strchr(flags, 'i') != NULL,
                             .extended = strchr(flags, 'x') != NULL};
     bool quoted = strchr(flags, 'q') != NULL;
-    if (flags[strspn(flags, "smixq")] != '\0') {
+    if (flags[strspn(flags, "smixq")] != '\0')
         return "sh:flags may only contain s, m, i, x and q";
-    }
     fc_buf_text(out, "(?d"); /* only \n ends a line */
     fc_buf_text(out, t.ignore_case ? "i" : "");
     fc_buf_text(out, t.multiline ? "m)" : ")");
-    while (*t.at && !t.problem) {
-        if (quoted) {
+    while (*t.at && !t.problem)
+        if (quoted)
             put_literal(out, *t.at++);
-        } else {
+        else
             put_next(&t);
-        }
-    }
     return t.problem;
 }
 
@@ -217,11 +211,10 @@ uint64_t fc_regex_compile_cost(const char *pattern, const char *flags)
     uint64_t cost = strlen(pattern);
     while (*t.at) {
         char c = *t.at++;
-        if (c == '\\' && *t.at) {
+        if (c == '\\' && *t.at)
             cost += is_set_escape(*t.at++) ? CATEGORY : 0;
-        } else if (c == '(') {
+        else if (c == '(')
             note_inline_flags(&t);
-        }
         cost += c == '[' && t.ignore_case ? FOLDED_CLASS : 0;
     }
     return cost;

@@ -21,13 +21,11 @@ static const char *read_decimal(const char *text, struct decimal *out)
     size_t whole = strspn(text, DIGITS), zeros = strspn(text, "0"), fraction = 0;
     out->whole = fc_span(text + zeros, whole - zeros);
     text += whole;
-    if (*text == '.') {
+    if (*text == '.')
         fraction = strspn(++text, DIGITS);
-    }
     out->fraction = fc_span(text, fraction);
-    while (out->fraction.len > 0 && text[out->fraction.len - 1] == '0') {
+    while (out->fraction.len > 0 && text[out->fraction.len - 1] == '0')
         out->fraction.len--;
-    }
     out->negative &= out->whole.len + out->fraction.len > 0;
     return whole + fraction > 0 ? text + fraction : NULL;
 }
@@ -37,9 +35,8 @@ static int compare_decimals(const char *left, const char *right)
     struct decimal a, b;
     read_decimal(left, &a);
     read_decimal(right, &b);
-    if (a.negative != b.negative) {
+    if (a.negative != b.negative)
         return a.negative ? -1 : 1;
-    }
     int order = (a.whole.len > b.whole.len) - (a.whole.len < b.whole.len);
     order = order ? order : fc_span_cmp(a.whole, b.whole);
     order = order ? order : fc_span_cmp(a.fraction, b.fraction);
@@ -97,9 +94,8 @@ static bool is_name_token(const char *text)
     struct fc_span rest = fc_span_str(text);
     for (unsigned len; rest.len > 0; rest = fc_span(rest.data + len, rest.len - len)) {
         uint32_t code = fc_rdf_code(rest, &len);
-        if (!fc_rdf_in_name(code) && code != '.' && code != ':') {
+        if (!fc_rdf_in_name(code) && code != '.' && code != ':')
             return false;
-        }
     }
     return *text != '\0';
 }
@@ -192,26 +188,21 @@ static const struct datatype {
 static const struct datatype *find_datatype(struct fc_span iri)
 {
     size_t prefix = sizeof FC_XSD - 1;
-    if (!fc_span_begins(iri, fc_span(FC_XSD, prefix))) {
+    if (!fc_span_begins(iri, fc_span(FC_XSD, prefix)))
         return NULL;
-    }
     struct fc_span name = fc_span(iri.data + prefix, iri.len - prefix);
-    for (size_t i = 0; i < sizeof datatypes / sizeof *datatypes; i++) {
-        if (fc_span_eq(name, fc_span_str(datatypes[i].name))) {
+    for (size_t i = 0; i < sizeof datatypes / sizeof *datatypes; i++)
+        if (fc_span_eq(name, fc_span_str(datatypes[i].name)))
             return &datatypes[i];
-        }
-    }
     return NULL;
 }
 
 static bool is_lexical(const struct datatype *type, const char *text, struct fc_xsd_time *parsed)
 {
-    if (type->kind == FC_XSD_INSTANT) {
+    if (type->kind == FC_XSD_INSTANT)
         return fc_xsd_instant_parse(text, type->parts, parsed);
-    }
-    if (type->kind == FC_XSD_DURATION) {
+    if (type->kind == FC_XSD_DURATION)
         return fc_xsd_duration_parse(text, type->parts, parsed);
-    }
     return type->valid(text) && (!type->low || compare_decimals(text, type->low) >= 0) &&
            (!type->high || compare_decimals(text, type->high) <= 0);
 }
@@ -219,20 +210,17 @@ static bool is_lexical(const struct datatype *type, const char *text, struct fc_
 bool fc_xsd_parse(const struct fc_rdf_term *term, struct fc_xsd_value *value)
 {
     *value = (struct fc_xsd_value){.text = term->text};
-    if (term->kind != FC_RDF_LITERAL || term->language.len > 0) {
+    if (term->kind != FC_RDF_LITERAL || term->language.len > 0)
         return true;
-    }
     if (term->datatype.len == 0) {
         value->kind = FC_XSD_STRING;
         return true;
     }
     const struct datatype *type = find_datatype(term->datatype);
-    if (!type) {
+    if (!type)
         return !fc_span_eq(term->datatype, fc_span_str(FC_RDF_NS "langString"));
-    }
-    if (!is_lexical(type, (const char *)term->text.data, &value->time)) {
+    if (!is_lexical(type, (const char *)term->text.data, &value->time))
         return false;
-    }
     value->kind = type->kind;
     value->parts = type->parts & ~(unsigned)FC_XSD_ZONE;
     return true;
@@ -240,9 +228,8 @@ bool fc_xsd_parse(const struct fc_rdf_term *term, struct fc_xsd_value *value)
 
 static enum fc_xsd_order order_of(int sign)
 {
-    if (sign == 0) {
+    if (sign == 0)
         return FC_XSD_EQUAL;
-    }
     return sign < 0 ? FC_XSD_LESS : FC_XSD_GREATER;
 }
 
@@ -256,9 +243,8 @@ static double promote(const struct fc_xsd_value *value, enum fc_xsd_kind to)
 static enum fc_xsd_order compare_numbers(const struct fc_xsd_value *a, const struct fc_xsd_value *b)
 {
     enum fc_xsd_kind wider = a->kind > b->kind ? a->kind : b->kind;
-    if (wider <= FC_XSD_DECIMAL) {
+    if (wider <= FC_XSD_DECIMAL)
         return order_of(compare_decimals((const char *)a->text.data, (const char *)b->text.data));
-    }
     double x = promote(a, wider), y = promote(b, wider);
     return __builtin_isunordered(x, y) ? FC_XSD_UNORDERED : order_of((x > y) - (x < y));
 }
@@ -270,17 +256,13 @@ static int truth(const struct fc_xsd_value *value)
 
 enum fc_xsd_order fc_xsd_compare(const struct fc_xsd_value *a, const struct fc_xsd_value *b)
 {
-    if (a->kind >= FC_XSD_INTEGER && b->kind >= FC_XSD_INTEGER) {
+    if (a->kind >= FC_XSD_INTEGER && b->kind >= FC_XSD_INTEGER)
         return compare_numbers(a, b);
-    }
-    if (a->kind != b->kind || a->kind == FC_XSD_OTHER) {
+    if (a->kind != b->kind || a->kind == FC_XSD_OTHER)
         return FC_XSD_UNORDERED;
-    }
-    if (a->kind == FC_XSD_INSTANT) {
+    if (a->kind == FC_XSD_INSTANT)
         return a->parts == b->parts ? fc_xsd_instant_compare(&a->time, &b->time) : FC_XSD_UNORDERED;
-    }
-    if (a->kind == FC_XSD_DURATION) {
+    if (a->kind == FC_XSD_DURATION)
         return fc_xsd_duration_compare(&a->time, &b->time);
-    }
     return order_of(a->kind == FC_XSD_STRING ? fc_span_cmp(a->text, b->text) : truth(a) - truth(b));
 }

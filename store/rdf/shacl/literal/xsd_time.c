@@ -17,9 +17,8 @@ static bool accept(const char **at, char c)
 static int two_digits(const char **at, int low, int high)
 {
     const char *text = *at;
-    if (!fc_ascii_digit((uint8_t)text[0]) || !fc_ascii_digit((uint8_t)text[1])) {
+    if (!fc_ascii_digit((uint8_t)text[0]) || !fc_ascii_digit((uint8_t)text[1]))
         return -1;
-    }
     int value = (text[0] - '0') * 10 + (text[1] - '0');
     *at += 2;
     return value >= low && value <= high ? value : -1;
@@ -29,7 +28,7 @@ static int two_digits(const char **at, int low, int high)
 static int64_t read_number(const char **at, struct fc_xsd_time *out)
 {
     int64_t value = 0;
-    for (; fc_ascii_digit((uint8_t) * *at); ++*at) {
+    for (; fc_ascii_digit((uint8_t)**at); ++*at) {
         value = value * 10 + (**at - '0');
         out->huge |= value >= huge_number;
         value %= huge_number;
@@ -40,13 +39,11 @@ static int64_t read_number(const char **at, struct fc_xsd_time *out)
 /* False: a point without digits. */
 static bool read_fraction(const char **at, struct fc_xsd_time *out)
 {
-    if (!accept(at, '.')) {
+    if (!accept(at, '.'))
         return true;
-    }
     const char *start = *at;
-    for (int64_t unit = second_attoseconds / 10; fc_ascii_digit((uint8_t) * *at); unit /= 10) {
+    for (int64_t unit = second_attoseconds / 10; fc_ascii_digit((uint8_t)**at); unit /= 10)
         out->attoseconds += unit * (*(*at)++ - '0');
-    }
     return *at > start;
 }
 
@@ -72,15 +69,13 @@ static bool read_date(const char **at, unsigned parts, struct fc_xsd_time *out)
         bool negative = accept(at, '-');
         const char *start = *at;
         year = read_number(at, out) * (negative ? -1 : 1);
-        if (*at - start < 4 || (*at - start > 4 && *start == '0')) {
+        if (*at - start < 4 || (*at - start > 4 && *start == '0'))
             return false;
-        }
     } else if (!accept(at, '-') || (!(parts & FC_XSD_MONTH) && !accept(at, '-'))) {
         return false;
     }
-    if (parts & FC_XSD_MONTH) {
+    if (parts & FC_XSD_MONTH)
         month = accept(at, '-') ? two_digits(at, 1, 12) : -1;
-    }
     int64_t months = year * 12 + month - 1;
     if (parts & FC_XSD_DAY) {
         int days = (int)(first_day(months + 1) - first_day(months));
@@ -95,9 +90,8 @@ static bool read_clock(const char **at, bool has_date, struct fc_xsd_time *out)
     int hour = two_digits(at, 0, 24);
     int minute = accept(at, ':') ? two_digits(at, 0, 59) : -1;
     int second = accept(at, ':') ? two_digits(at, 0, 59) : -1;
-    if (hour < 0 || minute < 0 || second < 0 || !read_fraction(at, out)) {
+    if (hour < 0 || minute < 0 || second < 0 || !read_fraction(at, out))
         return false;
-    }
     out->seconds += (has_date ? hour : hour % 24) * 3600 + minute * 60 + second;
     return hour < 24 || (minute == 0 && second == 0 && out->attoseconds == 0);
 }
@@ -105,9 +99,8 @@ static bool read_clock(const char **at, bool has_date, struct fc_xsd_time *out)
 static bool read_zone(const char **at, struct fc_xsd_time *out)
 {
     out->has_zone = **at != '\0';
-    if (!out->has_zone || accept(at, 'Z')) {
+    if (!out->has_zone || accept(at, 'Z'))
         return true;
-    }
     bool west = accept(at, '-');
     int hour = west || accept(at, '+') ? two_digits(at, 0, 14) : -1;
     int minute = accept(at, ':') ? two_digits(at, 0, hour == 14 ? 0 : 59) : -1;
@@ -119,9 +112,8 @@ bool fc_xsd_instant_parse(const char *text, unsigned parts, struct fc_xsd_time *
 {
     bool has_date = parts & (FC_XSD_YEAR | FC_XSD_MONTH | FC_XSD_DAY);
     *out = (struct fc_xsd_time){0};
-    if (has_date && !read_date(&text, parts, out)) {
+    if (has_date && !read_date(&text, parts, out))
         return false;
-    }
     if ((parts & FC_XSD_CLOCK) &&
         ((has_date && !accept(&text, 'T')) || !read_clock(&text, has_date, out))) {
         return false;
@@ -149,9 +141,8 @@ bool fc_xsd_duration_parse(const char *text, unsigned parts, struct fc_xsd_time 
 {
     int64_t sign = accept(&text, '-') ? -1 : 1, months = 0, seconds = 0;
     *out = (struct fc_xsd_time){0};
-    if (!accept(&text, 'P')) {
+    if (!accept(&text, 'P'))
         return false;
-    }
     if (parts & FC_XSD_MONTH) {
         months = read_unit(&text, 'Y', out) * 12;
         months += read_unit(&text, 'M', out);
@@ -177,9 +168,8 @@ static enum fc_xsd_order compare_shifted(const struct fc_xsd_time *a, int64_t sh
     __extension__ typedef __int128 wide;
     wide difference = ((wide)a->seconds + shift_s - b->seconds) * second_attoseconds +
                       a->attoseconds - b->attoseconds;
-    if (difference == 0) {
+    if (difference == 0)
         return FC_XSD_EQUAL;
-    }
     return difference < 0 ? FC_XSD_LESS : FC_XSD_GREATER;
 }
 
@@ -200,9 +190,8 @@ enum fc_xsd_order fc_xsd_duration_compare(const struct fc_xsd_time *a, const str
     for (size_t i = 0; i < 4 && !a->huge && !b->huge; i++) {
         int64_t days = first_day(starts[i] + a->months) - first_day(starts[i] + b->months);
         enum fc_xsd_order here = compare_shifted(a, days * DAY_S, b);
-        if (i > 0 && here != order) {
+        if (i > 0 && here != order)
             return FC_XSD_UNORDERED;
-        }
         order = here;
     }
     return order;

@@ -15,13 +15,11 @@ struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_sha
     struct fc_shacl_run *run = check->run;
     struct fc_shacl_results *results = check->results;
     check->failed = true;
-    if (!results || !fc_shacl_run_spend(run, RESULT_STEPS)) {
+    if (!results || !fc_shacl_run_spend(run, RESULT_STEPS))
         return NULL;
-    }
     results->counts[check->shape->severity]++;
-    if (results->count >= results->most) {
+    if (results->count >= results->most)
         return NULL;
-    }
     fc_shacl_nodes_push(run, &results->values, value);
     if (run->failed || !fc_list_room(results->at, results->count, results->cap)) {
         fc_shacl_run_allocated(run, false);
@@ -35,9 +33,8 @@ struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_sha
                                        .focus_id = fc_shacl_node_in_data(check->focus),
                                        .value_id = fc_shacl_node_in_data(value),
                                        .found = found};
-    if (value != FC_SHACL_NO_NODE) {
+    if (value != FC_SHACL_NO_NODE)
         result->value = fc_shacl_node_term(run, value);
-    }
     return result;
 }
 
@@ -60,9 +57,8 @@ static bool has_datatype(const struct fc_shacl_check *check, const struct fc_rdf
 {
     struct fc_span datatype = term->datatype;
     struct fc_xsd_value value;
-    if (datatype.len == 0) {
+    if (datatype.len == 0)
         datatype = fc_span_str(term->language.len > 0 ? FC_RDF_NS "langString" : FC_XSD "string");
-    }
     return term->kind == FC_RDF_LITERAL &&
            fc_span_eq(datatype, check->constraint->parameter.text) &&
            fc_shacl_run_scan(check->run, term->datatype.len > 0 ? term->text.len : 0) &&
@@ -93,9 +89,8 @@ static bool is_in_range(const struct fc_shacl_check *check, const struct fc_rdf_
 
 static bool has_length(const struct fc_shacl_check *check, const struct fc_rdf_term *term)
 {
-    if (term->kind == FC_RDF_BLANK || !fc_shacl_run_scan(check->run, term->text.len)) {
+    if (term->kind == FC_RDF_BLANK || !fc_shacl_run_scan(check->run, term->text.len))
         return false;
-    }
     size_t length = fc_utf8_length(term->text);
     return check->constraint->component == FC_SHACL_MIN_LENGTH
                ? length >= check->constraint->number
@@ -108,16 +103,13 @@ static bool matches_pattern(const struct fc_shacl_check *check, const struct fc_
     size_t index = check->constraint->operands->regex;
     struct fc_regex **own = &run->regexes[index];
     bool found = false;
-    if (term->kind == FC_RDF_BLANK) {
+    if (term->kind == FC_RDF_BLANK)
         return false;
-    }
     enum fc_err err = *own ? FC_OK : fc_regex_copy(run->shapes->regexes[index], own);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_regex_find(*own, term->text, &run->steps_left, &found);
-    }
-    if (err == FC_E_BOUND) {
+    if (err == FC_E_BOUND)
         fc_shacl_run_stop(run, "the work limit was reached while matching sh:pattern");
-    }
     fc_shacl_run_allocated(run, err != FC_E_NOMEM);
     return found;
 }
@@ -148,27 +140,23 @@ static void check_terms(struct fc_shacl_check *check,
 {
     for (size_t i = 0; i < check->values.count && fc_shacl_run_spend(check->run, 1); i++) {
         struct fc_rdf_term term = fc_shacl_node_term(check->run, fc_shacl_check_value(check, i));
-        if (!accepts(check, &term)) {
+        if (!accepts(check, &term))
             fc_shacl_check_fail(check, fc_shacl_check_value(check, i), 0);
-        }
     }
 }
 
 static void check_nodes(struct fc_shacl_check *check,
                         bool (*accepts)(const struct fc_shacl_check *, fc_shacl_node))
 {
-    for (size_t i = 0; i < check->values.count && fc_shacl_run_spend(check->run, 1); i++) {
-        if (!accepts(check, fc_shacl_check_value(check, i))) {
+    for (size_t i = 0; i < check->values.count && fc_shacl_run_spend(check->run, 1); i++)
+        if (!accepts(check, fc_shacl_check_value(check, i)))
             fc_shacl_check_fail(check, fc_shacl_check_value(check, i), 0);
-        }
-    }
 }
 
 static void check_count(struct fc_shacl_check *check, bool valid)
 {
-    if (!valid) {
+    if (!valid)
         fc_shacl_check_fail(check, FC_SHACL_NO_NODE, check->values.count);
-    }
 }
 
 static void check_has_value(struct fc_shacl_check *check)
@@ -176,10 +164,8 @@ static void check_has_value(struct fc_shacl_check *check)
     fc_shacl_node wanted =
         fc_shacl_node_of_shapes(check->run, check->constraint->operands->parameter);
     bool found = false;
-    for (size_t i = 0; i < check->values.count && !found && fc_shacl_run_spend(check->run, 1);
-         i++) {
+    for (size_t i = 0; i < check->values.count && !found && fc_shacl_run_spend(check->run, 1); i++)
         found = fc_shacl_check_value(check, i) == wanted;
-    }
     check_count(check, found);
 }
 
@@ -202,24 +188,20 @@ static void check_unique_languages(struct fc_shacl_check *check)
 {
     struct fc_shacl_run *run = check->run;
     size_t first = run->stack.count;
-    for (size_t i = 0; i < check->values.count && fc_shacl_run_spend(run, 8); i++) {
-        if (fc_shacl_node_term(run, fc_shacl_check_value(check, i)).language.len > 0) {
+    for (size_t i = 0; i < check->values.count && fc_shacl_run_spend(run, 8); i++)
+        if (fc_shacl_node_term(run, fc_shacl_check_value(check, i)).language.len > 0)
             fc_shacl_nodes_push(run, &run->stack, fc_shacl_check_value(check, i));
-        }
-    }
     size_t count = run->stack.count - first;
     if (count > 1) {
         fc_shacl_node *tagged = run->stack.at + first;
         qsort_r(tagged, count, sizeof *tagged, by_language_and_node, run);
         for (size_t i = 0, end = 1; i < count; i = end++) {
-            while (end < count && by_language(&tagged[i], &tagged[end], run) == 0) {
+            while (end < count && by_language(&tagged[i], &tagged[end], run) == 0)
                 end++;
-            }
             struct fc_shacl_result *result =
                 end - i > 1 ? fc_shacl_check_fail(check, FC_SHACL_NO_NODE, end - i) : NULL;
-            if (result) {
+            if (result)
                 result->language = fc_shacl_node_term(run, tagged[i]).language;
-            }
         }
     }
     run->stack.count = first;
@@ -241,9 +223,8 @@ static void fail_by_membership(struct fc_shacl_check *check, struct fc_shacl_set
     for (size_t i = 0; i < nodes.count && fc_shacl_run_spend(check->run, 2); i++) {
         fc_shacl_node node = stack[nodes.first + i];
         size_t at = fc_lower_bound(k, sorted.count, stack[sorted.first + k] < node);
-        if ((at < sorted.count && stack[sorted.first + at] == node) == shared) {
+        if ((at < sorted.count && stack[sorted.first + at] == node) == shared)
             fc_shacl_check_fail(check, node, 0);
-        }
     }
 }
 
@@ -254,9 +235,8 @@ static void check_sets(struct fc_shacl_check *check, bool equal)
     fail_by_membership(check, check->values, others, !equal);
     if (equal) {
         size_t first = run->stack.count;
-        for (size_t i = 0; i < check->values.count; i++) {
+        for (size_t i = 0; i < check->values.count; i++)
             fc_shacl_nodes_push(run, &run->stack, fc_shacl_check_value(check, i));
-        }
         fail_by_membership(check, others, fc_shacl_sort_top(run, first), false);
     }
     run->stack.count = others.first;
@@ -272,9 +252,8 @@ static void check_less_than(struct fc_shacl_check *check, bool or_equal)
         fc_xsd_parse(&other, &bound); /* an ill-formed value is not ordered */
         for (size_t i = 0; i < check->values.count && !run->stopped; i++) {
             struct fc_rdf_term term = fc_shacl_node_term(run, fc_shacl_check_value(check, i));
-            if (!is_ordered(run, &term, &bound, FC_XSD_LESS, or_equal)) {
+            if (!is_ordered(run, &term, &bound, FC_XSD_LESS, or_equal))
                 fc_shacl_check_fail(check, fc_shacl_check_value(check, i), 0);
-            }
         }
     }
     run->stack.count = others.first;
@@ -303,12 +282,10 @@ static void check_closed(struct fc_shacl_check *check)
             fc_shacl_graph_about(&run->data, fc_shacl_node_in_data(fc_shacl_check_value(check, i)));
         bool allowed = false;
         for (size_t k = 0; k < about.count && fc_shacl_run_spend(run, 1); k++) {
-            if (k == 0 || about.at[k].p != about.at[k - 1].p) {
+            if (k == 0 || about.at[k].p != about.at[k - 1].p)
                 allowed = is_member(check, about.at[k].p);
-            }
-            if (!allowed) {
+            if (!allowed)
                 fail_closed(check, &about.at[k]);
-            }
         }
     }
 }
@@ -324,23 +301,22 @@ void fc_shacl_check_simple(struct fc_shacl_check *check)
         [FC_SHACL_PATTERN] = matches_pattern,   [FC_SHACL_LANGUAGE_IN] = has_language,
     };
     enum fc_shacl_component component = check->constraint->component;
-    if (term_tests[component]) {
+    if (term_tests[component])
         check_terms(check, term_tests[component]);
-    } else if (component == FC_SHACL_MIN_COUNT) {
+    else if (component == FC_SHACL_MIN_COUNT)
         check_count(check, check->values.count >= check->constraint->number);
-    } else if (component == FC_SHACL_MAX_COUNT) {
+    else if (component == FC_SHACL_MAX_COUNT)
         check_count(check, check->values.count <= check->constraint->number);
-    } else if (component == FC_SHACL_CLASS || component == FC_SHACL_IN) {
+    else if (component == FC_SHACL_CLASS || component == FC_SHACL_IN)
         check_nodes(check, component == FC_SHACL_IN ? is_member : is_instance);
-    } else if (component == FC_SHACL_HAS_VALUE) {
+    else if (component == FC_SHACL_HAS_VALUE)
         check_has_value(check);
-    } else if (component == FC_SHACL_UNIQUE_LANG) {
+    else if (component == FC_SHACL_UNIQUE_LANG)
         check_unique_languages(check);
-    } else if (component == FC_SHACL_EQUALS || component == FC_SHACL_DISJOINT) {
+    else if (component == FC_SHACL_EQUALS || component == FC_SHACL_DISJOINT)
         check_sets(check, component == FC_SHACL_EQUALS);
-    } else if (component == FC_SHACL_CLOSED) {
+    else if (component == FC_SHACL_CLOSED)
         check_closed(check);
-    } else {
+    else
         check_less_than(check, component == FC_SHACL_LESS_THAN_OR_EQUALS);
-    }
 }

@@ -69,9 +69,8 @@ static void check_logical(struct fc_shacl_evaluator *e, struct fc_shacl_check *c
         bool needs_all = c->component == FC_SHACL_AND || c->component == FC_SHACL_NODE;
         valid = needs_all ? passed == c->shape_count : passed > 0 && certain <= 1;
     }
-    if (!valid) {
+    if (!valid)
         fc_shacl_check_fail(check, value, passed);
-    }
 }
 
 static void check_qualified(struct fc_shacl_evaluator *e, struct fc_shacl_check *check)
@@ -88,9 +87,8 @@ static void check_qualified(struct fc_shacl_evaluator *e, struct fc_shacl_check 
         }
         count += counts;
     }
-    if (is_minimum ? count < c->number : count > c->number) {
+    if (is_minimum ? count < c->number : count > c->number)
         fc_shacl_check_fail(check, FC_SHACL_NO_NODE, count);
-    }
 }
 
 /* A property shape that contains itself reports each node once for a target. */
@@ -98,9 +96,8 @@ static bool is_first_report(struct fc_shacl_evaluator *e, const struct fc_shacl_
                             fc_shacl_node node)
 {
     uint32_t memo = fc_shacl_memo_find(e->run, FC_SHACL_ASK_CONFORMS, node, shape->index);
-    if (traits_of(e, shape)->cycle == 0 || memo == FC_SHACL_NO_MEMO) {
+    if (traits_of(e, shape)->cycle == 0 || memo == FC_SHACL_NO_MEMO)
         return true;
-    }
     bool first = e->run->memos[memo].reported != e->reports;
     e->run->memos[memo].reported = e->reports;
     return first;
@@ -120,15 +117,13 @@ static void check_property(struct fc_shacl_evaluator *e, struct fc_shacl_check *
 
 static void check_constraint(struct fc_shacl_evaluator *e, struct fc_shacl_check *check)
 {
-    if (check->constraint->component < FC_SHACL_NOT) {
+    if (check->constraint->component < FC_SHACL_NOT)
         fc_shacl_check_simple(check);
-    } else if (check->constraint->component >= FC_SHACL_QUALIFIED_MIN_COUNT) {
+    else if (check->constraint->component >= FC_SHACL_QUALIFIED_MIN_COUNT)
         check_qualified(e, check);
-    } else {
-        for (size_t i = 0; i < check->values.count && !is_decided(e, check); i++) {
+    else
+        for (size_t i = 0; i < check->values.count && !is_decided(e, check); i++)
             check_logical(e, check, fc_shacl_check_value(check, i));
-        }
-    }
 }
 
 static bool evaluate(struct fc_shacl_evaluator *e, const struct fc_shacl_shape *shape,
@@ -137,9 +132,8 @@ static bool evaluate(struct fc_shacl_evaluator *e, const struct fc_shacl_shape *
     struct fc_shacl_run *run = e->run;
     struct fc_shacl_check check = {.run = run, .shape = shape, .focus = focus, .results = results};
     run->unchecked += traits_of(e, shape)->noticed;
-    if (shape->constraint_count + shape->property_count == 0) {
+    if (shape->constraint_count + shape->property_count == 0)
         return true;
-    }
     _Static_assert(FC_SHACL_NESTING_MAX == 128, "the message states the limit");
     if (e->depth >= FC_SHACL_NESTING_MAX) {
         fc_shacl_run_stop(run, "shapes are nested more than 128 levels deep");
@@ -151,11 +145,9 @@ static bool evaluate(struct fc_shacl_evaluator *e, const struct fc_shacl_shape *
         check.constraint = &shape->constraints[i];
         check_constraint(e, &check);
     }
-    for (size_t i = 0; i < check.values.count && shape->property_count > 0; i++) {
-        for (size_t k = 0; k < shape->property_count && !is_decided(e, &check); k++) {
+    for (size_t i = 0; i < check.values.count && shape->property_count > 0; i++)
+        for (size_t k = 0; k < shape->property_count && !is_decided(e, &check); k++)
             check_property(e, &check, shape->properties[k], fc_shacl_check_value(&check, i));
-        }
-    }
     run->stack.count = check.values.first;
     e->depth--;
     return !check.failed;
@@ -202,12 +194,10 @@ static void advance(struct fc_shacl_evaluator *e, struct fc_shacl_solver *solver
     run->memos[index].started = true;
     if (!pair.settled && pair.holds) {
         bool holds = evaluate(e, &run->shapes->list[pair.about], pair.node, NULL);
-        if (solver->waiting) {
+        if (solver->waiting)
             return;
-        }
-        if (!holds) {
+        if (!holds)
             retract(e, index);
-        }
     }
     run->memos[index].settled = true;
     solver->stack.count--;
@@ -241,27 +231,22 @@ static bool conforms(struct fc_shacl_evaluator *e, const struct fc_shacl_shape *
 {
     struct fc_shacl_run *run = e->run;
     uint32_t cycle = traits_of(e, shape)->cycle;
-    if (!fc_shacl_run_spend(run, 2)) {
+    if (!fc_shacl_run_spend(run, 2))
         return true;
-    }
     uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_ASK_CONFORMS, node, shape->index);
     if (cycle == 0 && memo == FC_SHACL_NO_MEMO) {
         uint64_t before = run->steps_left;
         bool holds = evaluate(e, shape, node, NULL);
-        if (before - run->steps_left > MEMO_WORTH_STEPS) {
+        if (before - run->steps_left > MEMO_WORTH_STEPS)
             fc_shacl_memo_add(run, FC_SHACL_ASK_CONFORMS, node, shape->index, holds);
-        }
         return holds;
     }
-    if (memo == FC_SHACL_NO_MEMO) {
+    if (memo == FC_SHACL_NO_MEMO)
         memo = fc_shacl_memo_add(run, FC_SHACL_ASK_CONFORMS, node, shape->index, true);
-    }
-    if (memo == FC_SHACL_NO_MEMO) {
+    if (memo == FC_SHACL_NO_MEMO)
         return true;
-    }
-    if (e->solver && e->solver->cycle == cycle) {
+    if (e->solver && e->solver->cycle == cycle)
         return assume(e, memo);
-    }
     return cycle == 0 || run->memos[memo].settled ? run->memos[memo].holds : solve(e, cycle, memo);
 }
 
@@ -269,8 +254,7 @@ void fc_shacl_evaluate(struct fc_shacl_evaluator *e, const struct fc_shacl_shape
                        fc_shacl_node focus, struct fc_shacl_results *results)
 {
     e->reports++;
-    if (shape->path && traits_of(e, shape)->cycle != 0 && !conforms(e, shape, focus)) {
+    if (shape->path && traits_of(e, shape)->cycle != 0 && !conforms(e, shape, focus))
         is_first_report(e, shape, focus);
-    }
     evaluate(e, shape, focus, results);
 }

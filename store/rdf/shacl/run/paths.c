@@ -28,11 +28,9 @@ struct fc_shacl_set fc_shacl_sort_top(struct fc_shacl_run *run, size_t first)
     if (count > 1 && fc_shacl_run_spend(run, 4 * count)) {
         fc_shacl_node *nodes = run->stack.at + first;
         qsort(nodes, count, sizeof *nodes, by_node);
-        for (size_t i = 1; i < count; i++) {
-            if (nodes[i] != nodes[kept - 1]) {
+        for (size_t i = 1; i < count; i++)
+            if (nodes[i] != nodes[kept - 1])
                 nodes[kept++] = nodes[i];
-            }
-        }
         run->stack.count = first + kept;
     }
     return top_from(run, first);
@@ -40,9 +38,8 @@ struct fc_shacl_set fc_shacl_sort_top(struct fc_shacl_run *run, size_t first)
 
 static void push_set(struct fc_shacl_run *run, struct fc_shacl_set set)
 {
-    for (size_t i = 0; i < set.count && fc_shacl_run_spend(run, 1); i++) {
+    for (size_t i = 0; i < set.count && fc_shacl_run_spend(run, 1); i++)
         fc_shacl_nodes_push(run, &run->stack, run->stack.at[set.first + i]);
-    }
 }
 
 /* Moves the set on top of the stack down to `first`. */
@@ -62,9 +59,8 @@ static bool push_linked(struct fc_shacl_run *run, const struct fc_shacl_graph *g
 {
     struct fc_shacl_range links = inverse ? fc_shacl_graph_to(graph, id, predicate)
                                           : fc_shacl_graph_from(graph, id, predicate);
-    if (!fc_shacl_run_spend(run, 1 + links.count)) {
+    if (!fc_shacl_run_spend(run, 1 + links.count))
         return false;
-    }
     for (size_t i = 0; i < links.count; i++) {
         fc_rdf_id next = inverse ? links.at[i].s : links.at[i].o;
         fc_shacl_nodes_push(run, &run->stack,
@@ -77,9 +73,8 @@ static struct fc_shacl_set follow_predicate(struct fc_shacl_run *run, struct fc_
                                             bool inverse, struct fc_shacl_set from)
 {
     size_t first = run->stack.count, sources = 0;
-    if (inverse && predicate.data != FC_RDF_NONE) {
+    if (inverse && predicate.data != FC_RDF_NONE)
         fc_shacl_run_allocated(run, fc_shacl_graph_invert(&run->data) == FC_OK);
-    }
     for (size_t i = 0; i < from.count && !run->stopped; i++) {
         fc_shacl_node node = run->stack.at[from.first + i];
         sources +=
@@ -102,14 +97,11 @@ static bool is_new(struct fc_shacl_run *run, struct fc_hash_table *seen, size_t 
     fc_shacl_node node = run->stack.at[position];
     uint32_t hash = (uint32_t)fc_quick_hash(0, fc_span(&node, sizeof node));
     struct fc_hash_probe probe = fc_hash_table_probe(seen, hash);
-    while (fc_hash_probe_next(&probe)) {
-        if (run->stack.at[first + probe.value] == node) {
+    while (fc_hash_probe_next(&probe))
+        if (run->stack.at[first + probe.value] == node)
             return false;
-        }
-    }
-    if (!fc_shacl_run_allocated(run, fc_hash_table_reserve(seen, 1) == FC_OK)) {
+    if (!fc_shacl_run_allocated(run, fc_hash_table_reserve(seen, 1) == FC_OK))
         return false;
-    }
     fc_hash_table_add(seen, hash, (uint32_t)(position - first));
     return true;
 }
@@ -142,9 +134,8 @@ static struct fc_shacl_set follow(struct fc_shacl_run *run, const struct fc_shac
 {
     const struct step repeated = {.path = path->parts, .inverse = inverse};
     size_t first = run->stack.count;
-    if (from.count == 0 || !fc_shacl_run_spend(run, 1)) {
+    if (from.count == 0 || !fc_shacl_run_spend(run, 1))
         return top_from(run, first);
-    }
     switch (path->kind) {
     case FC_SHACL_PATH_PREDICATE:
         return follow_predicate(run, fc_shacl_run_bind(run, path->id), inverse, from);
@@ -157,11 +148,9 @@ static struct fc_shacl_set follow(struct fc_shacl_run *run, const struct fc_shac
         }
         break;
     case FC_SHACL_PATH_ALTERNATIVE:
-        for (size_t i = 0; i < path->part_count; i++) {
-            if (follow(run, &path->parts[i], inverse, from).count > 0) {
+        for (size_t i = 0; i < path->part_count; i++)
+            if (follow(run, &path->parts[i], inverse, from).count > 0)
                 fc_shacl_sort_top(run, first);
-            }
-        }
         break;
     case FC_SHACL_PATH_ZERO_OR_ONE:
         push_set(run, from);
@@ -208,14 +197,12 @@ static bool is_subclass(struct fc_shacl_run *run, fc_shacl_node type, fc_shacl_n
                         fc_rdf_id wanted_term)
 {
     uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_ASK_SUBCLASS, type, wanted_term);
-    if (memo != FC_SHACL_NO_MEMO) {
+    if (memo != FC_SHACL_NO_MEMO)
         return run->memos[memo].holds;
-    }
     struct fc_shacl_set classes = fc_shacl_superclasses(run, type);
     bool found = false;
-    for (size_t i = 0; i < classes.count; i++) {
+    for (size_t i = 0; i < classes.count; i++)
         found |= run->stack.at[classes.first + i] == wanted;
-    }
     run->stack.count = classes.first;
     fc_shacl_memo_add(run, FC_SHACL_ASK_SUBCLASS, type, wanted_term, found);
     return found;

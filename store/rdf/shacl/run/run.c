@@ -15,26 +15,23 @@ void fc_shacl_run_stop(struct fc_shacl_run *run, const char *limit)
 
 bool fc_shacl_run_allocated(struct fc_shacl_run *run, bool allocated)
 {
-    if (!allocated) {
+    if (!allocated)
         run->stopped = run->failed = true;
-    }
     return allocated;
 }
 
 void fc_shacl_nodes_push(struct fc_shacl_run *run, struct fc_shacl_nodes *nodes, uint64_t node)
 {
-    if (fc_list_room(nodes->at, nodes->count, nodes->cap)) {
+    if (fc_list_room(nodes->at, nodes->count, nodes->cap))
         nodes->at[nodes->count++] = node;
-    } else {
+    else
         fc_shacl_run_allocated(run, false);
-    }
 }
 
 static const struct fc_rdf *graph_of(const struct fc_shacl_run *run, fc_shacl_node node)
 {
-    if (node >> 32 == FC_SHACL_IN_DATA) {
+    if (node >> 32 == FC_SHACL_IN_DATA)
         return run->data.rdf;
-    }
     return node >> 32 == FC_SHACL_IN_SHAPES ? run->shapes->graph : run->shapes->background.rdf;
 }
 
@@ -47,9 +44,8 @@ struct fc_rdf_term fc_shacl_node_term(const struct fc_shacl_run *run, fc_shacl_n
 static fc_rdf_id translate(struct fc_shacl_run *run, const struct fc_rdf *from, fc_rdf_id id,
                            const struct fc_rdf *to, bool by_label)
 {
-    if (from == to) {
+    if (from == to)
         return id;
-    }
     struct fc_rdf_term term = fc_rdf_term(from, id);
     fc_shacl_run_scan(run, term.text.len + term.datatype.len);
     return term.kind != FC_RDF_BLANK || by_label ? fc_rdf_find(to, &term) : FC_RDF_NONE;
@@ -57,9 +53,8 @@ static fc_rdf_id translate(struct fc_shacl_run *run, const struct fc_rdf *from, 
 
 fc_rdf_id fc_shacl_node_in_background(struct fc_shacl_run *run, fc_shacl_node node)
 {
-    if (!run->background || node >> 32 == FC_SHACL_IN_SHAPES) {
+    if (!run->background || node >> 32 == FC_SHACL_IN_SHAPES)
         return FC_RDF_NONE;
-    }
     return translate(run, graph_of(run, node), (fc_rdf_id)node, run->background->rdf, false);
 }
 
@@ -93,9 +88,8 @@ struct fc_shacl_ids fc_shacl_run_bind(struct fc_shacl_run *run, fc_rdf_id term)
 fc_shacl_node fc_shacl_node_of_shapes(struct fc_shacl_run *run, fc_rdf_id term)
 {
     struct fc_shacl_ids ids = fc_shacl_run_bind(run, term);
-    if (ids.data != FC_RDF_NONE) {
+    if (ids.data != FC_RDF_NONE)
         return ids.data;
-    }
     return ids.background != FC_RDF_NONE ? (uint64_t)FC_SHACL_IN_BACKGROUND << 32 | ids.background
                                          : (uint64_t)FC_SHACL_IN_SHAPES << 32 | term;
 }
@@ -112,9 +106,8 @@ uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_questi
         fc_hash_table_probe(&run->memo_table, memo_hash(question, node, about));
     while (fc_hash_probe_next(&probe)) {
         const struct fc_shacl_memo *memo = &run->memos[probe.value];
-        if (memo->node == node && memo->about == about && memo->question == question) {
+        if (memo->node == node && memo->about == about && memo->question == question)
             return probe.value;
-        }
     }
     return FC_SHACL_NO_MEMO;
 }
@@ -122,9 +115,8 @@ uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_questi
 uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_question question,
                            fc_shacl_node node, uint32_t about, bool holds)
 {
-    if (!fc_shacl_run_spend(run, MEMO_STEPS)) {
+    if (!fc_shacl_run_spend(run, MEMO_STEPS))
         return FC_SHACL_NO_MEMO;
-    }
     if (!fc_list_room(run->memos, run->memo_count, run->memo_cap) ||
         fc_hash_table_reserve(&run->memo_table, 1) != FC_OK) {
         fc_shacl_run_allocated(run, false);

@@ -23,9 +23,8 @@ enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
 {
     struct fc_shacl_validator *validator = calloc(1, sizeof *validator);
     *out = NULL;
-    if (!validator) {
+    if (!validator)
         return FC_E_NOMEM;
-    }
     struct fc_shacl_run *run = &validator->run;
     validator->evaluator.run = run;
     run->shapes = shapes;
@@ -42,13 +41,11 @@ enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
 
 void fc_shacl_validator_destroy(struct fc_shacl_validator *validator)
 {
-    if (!validator) {
+    if (!validator)
         return;
-    }
     struct fc_shacl_run *run = &validator->run;
-    for (size_t i = 0; i < run->regex_count; i++) {
+    for (size_t i = 0; i < run->regex_count; i++)
         fc_regex_destroy(run->regexes[i]);
-    }
     free(run->regexes);
     free(run->bindings);
     free(run->stack.at);
@@ -83,9 +80,8 @@ static enum fc_err start(struct fc_shacl_validator *validator, const struct fc_r
     run->stopped = run->failed = false;
     run->limit = NULL;
     run->stack.count = run->memo_count = validator->evaluator.dependents.count = 0;
-    if (run->memo_table.cap > REUSED_MEMO_SLOTS) {
+    if (run->memo_table.cap > REUSED_MEMO_SLOTS)
         fc_hash_table_finish(&run->memo_table);
-    }
     fc_hash_table_clear(&run->memo_table);
     fc_arena_clear(&run->arena);
     return fc_shacl_graph_index(&run->data, data);
@@ -95,9 +91,8 @@ static enum fc_err start(struct fc_shacl_validator *validator, const struct fc_r
 static size_t slice_start(const struct fc_shacl_tasks *tasks, uint64_t part, uint32_t parts)
 {
     size_t at = part < parts ? tasks->count * part / parts : tasks->count;
-    while (at > 0 && at < tasks->count && tasks->at[at].focus == tasks->at[at - 1].focus) {
+    while (at > 0 && at < tasks->count && tasks->at[at].focus == tasks->at[at - 1].focus)
         at++;
-    }
     return at;
 }
 
@@ -143,29 +138,25 @@ static void add_details(struct fc_shacl_validator *validator, struct fc_shacl_re
     struct fc_shacl_run *run = &validator->run;
     struct fc_shacl_results *found = &validator->details;
     const struct fc_shacl_constraint *constraint = result->constraint;
-    if (!has_details(result) || level >= FC_SHACL_DETAIL_LEVELS) {
+    if (!has_details(result) || level >= FC_SHACL_DETAIL_LEVELS)
         return;
-    }
     clear_results(found, *room);
     for (size_t i = 0; i < constraint->shape_count && found->count < *room && !run->stopped; i++) {
         size_t first = found->count;
         fc_shacl_evaluate(&validator->evaluator, constraint->shapes[i], value, found);
-        for (size_t k = first; k < found->count; k++) {
+        for (size_t k = first; k < found->count; k++)
             found->at[k].member = (uint32_t)i;
-        }
     }
     size_t count = run->stopped ? 0 : found->count;
-    if (count == 0) {
+    if (count == 0)
         return;
-    }
     struct fc_shacl_result *details = keep(run, found->at, count * sizeof *details);
     const fc_shacl_node *values = keep(run, found->values.at, count * sizeof *values);
     *room -= count;
     result->details = details;
     result->detail_count = count;
-    for (size_t i = 0; details && values && i < count; i++) {
+    for (size_t i = 0; details && values && i < count; i++)
         add_details(validator, &details[i], values[i], level + 1, room);
-    }
 }
 
 /* Details come last and have their own budget, so that they never change the outcome. */
@@ -186,30 +177,25 @@ enum fc_err fc_shacl_validate(struct fc_shacl_validator *validator, const struct
     struct fc_shacl_results *results = &validator->results;
     struct fc_shacl_options options = given ? *given : (struct fc_shacl_options){0};
     *report = (struct fc_shacl_report){.outcome = FC_SHACL_INCOMPLETE, .limit = "out of memory"};
-    if (start(validator, data) != FC_OK) {
+    if (start(validator, data) != FC_OK)
         return FC_E_NOMEM;
-    }
-    if (options.work_max == 0) {
+    if (options.work_max == 0)
         options.work_max = FC_SHACL_STEPS_MAX + FC_SHACL_STATEMENT_STEPS_MAX * run->data.all.count;
-    }
     run->steps_left = options.work_max;
     clear_results(results, options.results_max > 0 ? options.results_max : SIZE_MAX);
     run_tasks(validator, options.part, options.parts > 0 ? options.parts : 1, report);
     const char *limit = run->limit;
     report->work = options.work_max - run->steps_left;
     report->unchecked = run->unchecked;
-    if (!options.no_details) {
+    if (!options.no_details)
         explain(validator, report->work);
-    }
-    if (run->failed) {
+    if (run->failed)
         return FC_E_NOMEM;
-    }
     report->limit = limit;
     report->results = results->at;
     report->result_count = results->count;
     memcpy(report->counts, results->counts, sizeof report->counts);
-    if (!limit) {
+    if (!limit)
         report->outcome = results->count > 0 ? FC_SHACL_FAILS : FC_SHACL_CONFORMS;
-    }
     return FC_OK;
 }

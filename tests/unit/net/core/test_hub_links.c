@@ -32,18 +32,16 @@ static struct fc_session *dial(uint32_t at)
 static void next_deadline(void)
 {
     uint64_t deadline_us = fc_core_deadline_us(all.node.core);
-    if (deadline_us > all.node.now_us) {
+    if (deadline_us > all.node.now_us)
         all.node.now_us = deadline_us;
-    }
     core_node_tick(&all.node);
 }
 
 static uint64_t seconds_until_closed(void)
 {
     uint64_t from_us = all.node.now_us;
-    while (core_peers_session(&all, 0) && all.node.now_us - from_us < 100ULL * FC_SECOND_US) {
+    while (core_peers_session(&all, 0) && all.node.now_us - from_us < 100ULL * FC_SECOND_US)
         next_deadline();
-    }
     assert_true(core_peers_left(&all, 0, FC_GOODBYE_SILENT));
     return (all.node.now_us - from_us) / FC_SECOND_US;
 }
@@ -110,9 +108,8 @@ static void inbound_links_are_not_probed(void **state)
 static void dial_only_nodes_leave_room_for_others(void **state)
 {
     (void)state;
-    for (uint32_t i = 0; i < LINKS - 1; i++) {
+    for (uint32_t i = 0; i < LINKS - 1; i++)
         core_peers_open(&all, i);
-    }
     core_node_link_up(&all.node, LINKS, &all.peers[LINKS - 1].node.pub, true);
     assert_true(core_peers_left(&all, LINKS - 1, FC_GOODBYE_BUSY));
     dial(LINKS);

@@ -39,12 +39,10 @@ static void it_agrees_with_a_linear_scan_while_it_grows(void **state)
             uint32_t from = (uint32_t)fc_rng_below(&rng, count + 1), next = UINT32_MAX;
             uint64_t now_us = fc_rng_below(&rng, TIMES / 20), earliest_us = UINT64_MAX;
             for (uint32_t i = count; i-- > 0;) {
-                if (i >= from && (model[i].busy || model[i].deadline_us <= now_us)) {
+                if (i >= from && (model[i].busy || model[i].deadline_us <= now_us))
                     next = i;
-                }
-                if (model[i].deadline_us < earliest_us) {
+                if (model[i].deadline_us < earliest_us)
                     earliest_us = model[i].deadline_us;
-                }
             }
             assert_int_equal(fc_agenda_next(&agenda, from, now_us), next);
             assert_int_equal(fc_agenda_deadline_us(&agenda), earliest_us);

@@ -27,17 +27,15 @@ static struct scene {
 static void group(struct fc_view_node *node)
 {
     uint32_t index = fc_light_node_of(scene.light, &node->key);
-    if (index < scene.hubs) {
+    if (index < scene.hubs)
         fc_put_be32(node->participant.b, index - (index % scene.per_operator));
-    }
 }
 
 static bool find_node(void *ctx, const struct fc_key *key, struct fc_view_node *out)
 {
     bool found = scene.inner.find_node(ctx, key, out);
-    if (found) {
+    if (found)
         group(out);
-    }
     return found;
 }
 
@@ -56,9 +54,8 @@ static void dial(void *ctx, const struct fc_key *key)
 static uint32_t named(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX])
 {
     (void)ctx;
-    for (uint32_t i = 0; i < scene.named_count; i++) {
+    for (uint32_t i = 0; i < scene.named_count; i++)
         keys[i] = fc_light_key(scene.named[i]);
-    }
     return scene.named_count;
 }
 
@@ -113,11 +110,9 @@ static void begin(struct scene shape, struct fc_network_config links, uint32_t d
         fc_network_set_access(fc_light_network(scene.light), i,
                               &(struct fc_network_access){.dials_only = true});
     }
-    for (uint32_t i = 0; i < scene.nodes; i++) {
-        if (i != down) {
+    for (uint32_t i = 0; i < scene.nodes; i++)
+        if (i != down)
             fc_light_start(scene.light, i, FC_LIGHT_NONE);
-        }
-    }
     run(10ULL * SECOND);
 }
 
@@ -138,9 +133,8 @@ static uint32_t links_to(uint32_t node, uint32_t first, uint32_t last)
 {
     static uint32_t list[2 * NODES];
     uint32_t count = fc_light_neighbours(scene.light, node, list, 2 * NODES), found = 0;
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count; i++)
         found += list[i] >= first && list[i] < last;
-    }
     return found;
 }
 
@@ -151,17 +145,15 @@ static uint32_t load(uint32_t hub)
 
 static void expect_links(uint32_t low, uint32_t high)
 {
-    for (uint32_t i = scene.hubs; i < scene.nodes; i++) {
+    for (uint32_t i = scene.hubs; i < scene.nodes; i++)
         assert_in_range(links_to(i, 0, scene.hubs), low, high);
-    }
 }
 
 static void expect_even_load(void)
 {
     uint32_t mean = (scene.nodes - scene.hubs) * FC_REGISTRY_HUBS / scene.hubs;
-    for (uint32_t i = 0; i < scene.hubs; i++) {
+    for (uint32_t i = 0; i < scene.hubs; i++)
         assert_in_range(load(i), mean * 4 / 5, mean * 6 / 5);
-    }
 }
 
 static void a_thousand_spread_evenly_and_then_stay(void **state)
@@ -170,9 +162,8 @@ static void a_thousand_spread_evenly_and_then_stay(void **state)
     start((struct scene){.nodes = 1010, .hubs = 10});
     expect_links(3, 3);
     expect_even_load();
-    for (uint32_t i = 0; i < scene.hubs; i++) {
+    for (uint32_t i = 0; i < scene.hubs; i++)
         assert_in_range(links_to(i, 0, scene.hubs), 4, FC_REGISTRY_ACTIVE);
-    }
     scene.messages = scene.dials = 0;
     run(200ULL * SECOND);
     assert_in_range(scene.messages, 0, 60);  /* swaps between hubs */
@@ -248,9 +239,8 @@ static void third_links_give_way_at_full_hubs(void **state)
     start((struct scene){.nodes = 104, .hubs = 4, .capacity = 60});
     run(120ULL * SECOND);
     expect_links(2, 3);
-    for (uint32_t i = 0; i < scene.hubs; i++) {
+    for (uint32_t i = 0; i < scene.hubs; i++)
         assert_int_equal(load(i), 60);
-    }
     assert_int_equal(scene.hub_full, 4); /* once each */
 }
 
@@ -267,11 +257,9 @@ static void hubs_of_different_operators_are_preferred(void **state)
 {
     (void)state;
     start((struct scene){.nodes = 609, .hubs = 9, .per_operator = 3});
-    for (uint32_t i = scene.hubs; i < scene.nodes; i++) {
-        for (uint32_t first = 0; first < scene.hubs; first += 3) {
+    for (uint32_t i = scene.hubs; i < scene.nodes; i++)
+        for (uint32_t first = 0; first < scene.hubs; first += 3)
             assert_int_equal(links_to(i, first, first + 3), 1);
-        }
-    }
     expect_even_load();
     fc_light_crash(scene.light, 4);
     run(60ULL * SECOND);
@@ -302,9 +290,8 @@ static void a_near_hub_is_found_and_kept(void **state)
           FC_LIGHT_NONE);
     run(1800ULL * SECOND);
     expect_links(3, 3);
-    for (uint32_t i = scene.hubs; i < scene.nodes; i++) {
+    for (uint32_t i = scene.hubs; i < scene.nodes; i++)
         assert_int_equal(links_to(i, i % 8, (i % 8) + 1), 1);
-    }
 }
 
 static void rename_hub(uint32_t hub, uint32_t count)

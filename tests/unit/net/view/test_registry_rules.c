@@ -443,9 +443,8 @@ static void a_full_hub_drops_the_link_that_is_needed_least(void **state)
 static void a_neighbour_may_announce_or_withdraw_its_endpoint(void **state)
 {
     (void)state;
-    for (size_t i = 1; i <= ACTIVE_MAX; i++) {
+    for (size_t i = 1; i <= ACTIVE_MAX; i++)
         assert_true(ask(i, FC_VIEW_LOW));
-    }
     assert_true(ask(FIRST_MUTE, FC_VIEW_LOW));
     assert_true(ask(FIRST_MUTE + 1, FC_VIEW_LOW));
     host.changed[1] = host.changed[FIRST_MUTE] = true;

@@ -51,10 +51,7 @@ static const struct {
     uint32_t max;
     void (*put)(struct fc_buf *out);
 } lists[] = {
-#define LIST(kind, member, max, put)                                                               \
-    {                                                                                              \
-        FC_WIRE_##kind, offsetof(struct fc_wire, member), max, put                                 \
-    }
+#define LIST(kind, member, max, put) {FC_WIRE_##kind, offsetof(struct fc_wire, member), max, put}
     LIST(CHARTERS, charters.records, FC_CHARTERS_MAX, put_record),
     LIST(PAGE, page.rows, FC_PAGE_ROWS_MAX, put_row),
     LIST(RECORDS, records.records, FC_FETCH_MAX, put_record),

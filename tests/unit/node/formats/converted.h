@@ -23,9 +23,8 @@ static inline const struct converted *converted(const char *text)
     struct fc_rdf_fault fault;
     char *copy = strdup(text);
     assert_non_null(copy);
-    for (char *at = copy; (at = strchr(at, '\''));) {
+    for (char *at = copy; (at = strchr(at, '\''));)
         *at = '"';
-    }
     const struct fc_catalogue_file file = {"file", "https://p.example/file", fc_span_str(copy)};
     result = (struct converted){
         .err = fc_catalogue_file_add(&catalogue, &file, &(struct fc_file_format){0}, &fault)};
@@ -52,11 +51,9 @@ static inline const struct converted *converted(const char *text)
 /* `wanted` is NULL-terminated. */
 static inline void assert_converted_has(const struct converted *result, const char *const *wanted)
 {
-    for (; *wanted; wanted++) {
-        if (!strstr(result->lines, *wanted)) {
+    for (; *wanted; wanted++)
+        if (!strstr(result->lines, *wanted))
             fail_msg("no \"%s\" in:\n%s", *wanted, result->lines);
-        }
-    }
 }
 #define ASSERT_HAS(result, ...)                                                                    \
     assert_converted_has(result, (const char *const[]){__VA_ARGS__, NULL})

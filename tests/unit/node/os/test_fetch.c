@@ -45,9 +45,8 @@ static void say_much(int fd)
 {
     static const uint8_t zeros[BYTES_MAX + 1];
     struct fc_buf packed = {0};
-    if (fc_gzip_pack(fc_span(zeros, sizeof zeros), &packed) == FC_OK) {
+    if (fc_gzip_pack(fc_span(zeros, sizeof zeros), &packed) == FC_OK)
         say(fd, "200 OK\r\nContent-Encoding: gzip", packed.data, packed.len);
-    }
     fc_buf_finish(&packed);
 }
 
@@ -168,14 +167,12 @@ static void each_answer_has_its_code(void **state)
         fc_buf_append(&out, "before", 6);
         snprintf(url, sizeof url, "http://127.0.0.1:%u%s", server->port, rows[i].path);
         enum fc_err err = fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault);
-        if (err != rows[i].err || status != rows[i].status) {
+        if (err != rows[i].err || status != rows[i].status)
             fail_msg("%s: %d, status %u, %s", rows[i].path, err, status, fault);
-        }
         assert_int_equal(fault[0] == 0, err == FC_OK);
         assert_memory_equal(out.data, "before", 6);
-        if (err == FC_OK) {
+        if (err == FC_OK)
             assert_int_equal(out.len, 6 + rows[i].len);
-        }
         fc_buf_finish(&out);
     }
     assert_non_null(strstr(server->request, "\r\nAccept: text/turtle\r\n"));

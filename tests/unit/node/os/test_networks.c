@@ -50,9 +50,8 @@ static void what_is_none_is_refused(void **state)
                                       "1.2.3.4/2 4",
                                       "1111:2222:3333:4444:5555:6666:7777:8888:9999:aaaa:bbbb"};
     struct fc_network network;
-    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++)
         assert_false(fc_network_read(bad[i], &network));
-    }
 }
 
 int main(void)

@@ -62,9 +62,8 @@ static void frames_come_as_they_went(void **state)
     int ends[2];
     struct fc_buf out = {0};
     assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM, 0, ends), 0);
-    for (size_t i = 0; i < 3; i++) {
+    for (size_t i = 0; i < 3; i++)
         assert_int_equal(fc_socket_send(ends[0], fc_span_str(texts[i])), FC_OK);
-    }
     for (size_t i = 0; i < 3; i++) {
         fc_buf_clear(&out);
         assert_int_equal(fc_socket_receive(ends[1], strlen(texts[i]), &out), FC_OK);

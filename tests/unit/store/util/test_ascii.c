@@ -43,9 +43,8 @@ static void lower_bound_finds_the_first_of_equal_items(void **state)
     for (size_t count = 0; count <= 6; count++) {
         for (uint32_t wanted = 0; wanted < 7; wanted++) {
             size_t smaller = 0;
-            for (size_t i = 0; i < count; i++) {
+            for (size_t i = 0; i < count; i++)
                 smaller += items[i] < wanted;
-            }
             size_t at = fc_lower_bound(i, count, items[i] < wanted);
             assert_int_equal(at, smaller);
         }

@@ -13,10 +13,7 @@
 #include "node/os/gzip.h"
 #include "store/util/decode.h"
 
-#define BYTES(text)                                                                                \
-    {                                                                                              \
-        text, sizeof(text) - 1                                                                     \
-    }
+#define BYTES(text) {text, sizeof(text) - 1}
 
 static void what_does_not_belong_to_a_text_is_left_out(void **state)
 {
@@ -54,9 +51,8 @@ static void what_does_not_belong_to_a_text_is_left_out(void **state)
         assert_non_null(bytes);
         memcpy(bytes, rows[i].bytes.data, rows[i].bytes.len);
         assert_int_equal(fc_decode(fc_span(bytes, rows[i].bytes.len), &hold, &text), FC_OK);
-        if (!fc_span_eq(text, fc_span_str(rows[i].text))) {
+        if (!fc_span_eq(text, fc_span_str(rows[i].text)))
             fail_msg("row %zu: %.*s", i, (int)text.len, (const char *)text.data);
-        }
         free(bytes);
     }
     fc_buf_finish(&hold);
@@ -70,9 +66,8 @@ static void gzip_is_unpacked_by_others(void **state)
         uint8_t *plain = malloc(sizes[i] + 1), *back = malloc(sizes[i] + 1);
         struct fc_buf packed = {0};
         assert_true(plain && back);
-        for (size_t k = 0; k < sizes[i]; k++) {
+        for (size_t k = 0; k < sizes[i]; k++)
             plain[k] = (uint8_t)(k * k >> 7);
-        }
         fc_buf_append(&packed, "head", 4);
         assert_int_equal(fc_gzip_pack(fc_span(plain, sizes[i]), &packed), FC_OK);
         z_stream stream = {.next_in = packed.data + 4, .avail_in = (uInt)packed.len - 4};

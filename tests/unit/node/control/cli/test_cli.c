@@ -26,7 +26,7 @@ static int run(const char *first, const char *second, const char *third)
     static const struct fc_command more = {
         .name = "one more", .summary = "fedcat one more", .run = count_words};
     static const struct fc_command *const commands[] = {&one, &more, NULL};
-    char *argv[] = {(char *)(uintptr_t) "fedcat", (char *)(uintptr_t)first,
+    char *argv[] = {(char *)(uintptr_t)"fedcat", (char *)(uintptr_t)first,
                     (char *)(uintptr_t)second, (char *)(uintptr_t)third, NULL};
     return fc_cli_main(4, argv, commands);
 }
@@ -88,9 +88,8 @@ static void each_value_takes_its_place(void **state)
     char *argv[32];
     int argc = 0;
     (void)state;
-    for (char *word = strtok(line, " "); word; word = strtok(NULL, " ")) {
+    for (char *word = strtok(line, " "); word; word = strtok(NULL, " "))
         argv[argc++] = word;
-    }
     argv[argc] = NULL;
     assert_int_equal(fc_cli_main(argc, argv, commands), FC_EXIT_OK);
     assert_true(given.all);

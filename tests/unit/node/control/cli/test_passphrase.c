@@ -61,9 +61,8 @@ static void sealed_anew(void **state)
     assert_int_equal(command_run(shell, NULL, MAKE "a.key --passphrase-file secret.txt"), 0);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_int_equal(command_typed(shell, "key seal a.key", cases[i].typed), cases[i].status);
-        if (cases[i].says) {
+        if (cases[i].says)
             assert_non_null(strstr(shell->out, cases[i].says));
-        }
     }
 }
 

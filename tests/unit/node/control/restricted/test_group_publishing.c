@@ -61,9 +61,8 @@ static int setup(void **state)
 static int teardown(void **state)
 {
     struct world *world = *state;
-    for (int i = 0; i < READERS; i++) {
+    for (int i = 0; i < READERS; i++)
         fc_test_party_finish(&world->readers[i]);
-    }
     fc_group_checks_finish(&world->checks);
     fc_test_home_finish(&world->home);
     free(world);
@@ -182,9 +181,8 @@ static enum fc_err read_entry(void *ctx, const struct fc_entry *entry)
     struct fc_restricted_group group = {0};
     struct fc_restricted_opened opened = {0};
     struct fc_buf bytes = {0};
-    if (fc_restricted_kind(entry->key) != reader->kind) {
+    if (fc_restricted_kind(entry->key) != reader->kind)
         return FC_OK;
-    }
     assert_int_equal(fc_replica_content(reader->world->home.replica, &place.participant,
                                         &entry->key_hash, &bytes),
                      FC_OK);
@@ -391,9 +389,8 @@ static void one_revocation_rekeys_many_groups(void **state)
     add_record(world, &revocation);
     fc_buf_finish(&revocation);
     fc_version version = feed_of(world).version;
-    for (int i = 0; i < 4; i++) {
+    for (int i = 0; i < 4; i++)
         assert_int_equal(act(world, FC_GROUP_REFRESH, NULL, -1), FC_OK);
-    }
     assert_int_equal(feed_of(world).version, version + 3);
     assert_int_equal(last_op_count(world), GROUPS - 2 * OPS);
 }
@@ -448,9 +445,8 @@ static void limits_are_named(void **state)
     struct world *world = *state;
     struct fc_reading_keys keys;
     struct fc_hash *ids = calloc(FC_RESTRICTED_MEMBERS_MAX, sizeof *ids);
-    for (uint32_t i = 0; i < FC_RESTRICTED_MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < FC_RESTRICTED_MEMBERS_MAX; i++)
         fc_put_be32(ids[i].b, i);
-    }
     struct fc_audience large = {.group = "large",
                                 .action = FC_GROUP_NEW,
                                 .members = ids,

@@ -206,11 +206,10 @@ static void test_only_local_endpoints_go_without_curve(void **state)
                  {"ipc://", false, false},
                  {"inproc://x", false, false}};
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
         if (parses(cases[i].endpoint, false) != cases[i].plain ||
             parses(cases[i].endpoint, true) != cases[i].curve)
             fail_msg("%s", cases[i].endpoint);
-    }
 }
 
 int main(void)

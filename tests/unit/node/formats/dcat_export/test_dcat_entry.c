@@ -68,9 +68,8 @@ static void fields_become_statements(void **state)
         assert_int_equal(fc_dcat_entry_describe(rdf, &entry, NULL), FC_OK);
         fc_rdf_sort(rdf);
         const char *is = at(rdf, rows[i].first, rows[i].second);
-        if (strcmp(is, rows[i].value) != 0) {
+        if (strcmp(is, rows[i].value) != 0)
             fail_msg("%s\n%s is \"%s\", not %s", rows[i].content, rows[i].first, is, rows[i].value);
-        }
         fc_rdf_destroy(rdf);
     }
 }

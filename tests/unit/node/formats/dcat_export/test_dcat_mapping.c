@@ -68,9 +68,8 @@ static void the_whole_description_is_exported(void **state)
               "\"a@x.example\"},\"temporalCoverage\":\"2019/2020-06\",\"spatialCoverage\":{\"geo\":"
               "{\"box\":\"50 4 52 6\"}}"));
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
         assert_string_equal(value_of(rdf, rows[i][0], rows[i][1], rows[i][2]), rows[i][3]);
-    }
     assert_int_not_equal(fc_rdf_find(rdf, &german), FC_RDF_NONE);
     assert_int_not_equal(fc_rdf_find(rdf, &english), FC_RDF_NONE);
     fc_rdf_destroy(rdf);

@@ -67,9 +67,8 @@ static void invent(struct dataset *dataset, uint64_t *random)
         for (unsigned p = 0; p < PROPERTIES; p++) {
             bool required = n == 0 && p < 2; /* the title and the description */
             dataset->counts[n][p] = required + below(random, VALUES);
-            for (unsigned v = 0; v < VALUES; v++) {
+            for (unsigned v = 0; v < VALUES; v++)
                 dataset->values[n][p][v] = below(random, COUNT(literals) + (p < 2 ? 0 : NODES));
-            }
         }
     }
 }

@@ -54,9 +54,8 @@ static const char *joined(const char *const *parts)
 {
     static struct fc_buf text;
     fc_buf_clear(&text);
-    for (; *parts; parts++) {
+    for (; *parts; parts++)
         fc_buf_append(&text, *parts, strlen(*parts));
-    }
     fc_buf_append(&text, "", 1);
     assert_ok(fc_buf_check(&text));
     return (const char *)text.data;
@@ -343,9 +342,8 @@ static void test_the_protocols_words(void **state)
         assert_true(fc_dsp_form_is_taken(word));
         assert_string_equal(fc_dsp_form_word(iri), strcmp(word, "odrl") == 0 ? iri : word);
     }
-    for (void *at = NULL; (word = fc_json_next(fc_json_get(all, "@context"), &at, &value));) {
+    for (void *at = NULL; (word = fc_json_next(fc_json_get(all, "@context"), &at, &value));)
         assert_true(fc_dsp_form_is_taken(word));
-    }
     assert_string_equal(fc_dsp_form_word(ODRL "spatial"), ODRL "spatial");
     fc_json_free(odrl);
     fc_json_free(all);

@@ -21,26 +21,23 @@ static char *dataset_of(const char *document)
     struct fc_buf out = {0}, canonical = {0};
     struct fc_dsp_offer offer;
     enum fc_dsp_outcome outcome;
-    for (char *c = text; (c = strchr(c, '\''));) {
+    for (char *c = text; (c = strchr(c, '\''));)
         *c = '"';
-    }
     assert_int_equal(
         fc_dsp_offer_read(fc_span_str("urn:d"), &participant, fc_span_str(text), &offer, &outcome),
         FC_OK);
     assert_int_equal(outcome, FC_DSP_DATASET);
     offer.reason = reason;
     assert_int_equal(fc_dsp_dataset_write(&offer, fc_span_str(""), false, &out, &outcome), FC_OK);
-    if (outcome == FC_DSP_DATASET) {
+    if (outcome == FC_DSP_DATASET)
         assert_int_equal(fc_jcs_write(fc_buf_span(&out), &canonical, reason, sizeof reason), FC_OK);
-    } else {
+    else
         fc_buf_append(&canonical, reason, strlen(reason));
-    }
     fc_dsp_offer_finish(&offer);
     free(text);
     text = (char *)fc_span_dup(fc_buf_span(&canonical));
-    for (char *c = text; (c = strchr(c, '"'));) {
+    for (char *c = text; (c = strchr(c, '"'));)
         *c = '\'';
-    }
     fc_buf_finish(&out);
     fc_buf_finish(&canonical);
     return text;
@@ -49,9 +46,8 @@ static char *dataset_of(const char *document)
 static void expect(const char *document, const char *part)
 {
     char *dataset = dataset_of(document);
-    if (!strstr(dataset, part)) {
+    if (!strstr(dataset, part))
         fail_msg("no %s in %s", part, dataset);
-    }
     free(dataset);
 }
 

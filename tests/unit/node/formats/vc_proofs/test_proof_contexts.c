@@ -41,9 +41,8 @@ static struct fc_credential verdict(const char *name, const char *contexts, cons
     struct fc_credential out = {0};
     for (size_t i = 0; i < json_array_size(cases); i++) {
         const json_t *one = json_array_get(cases, i);
-        if (strcmp(json_string_value(json_object_get(one, "name")), name) != 0) {
+        if (strcmp(json_string_value(json_object_get(one, "name")), name) != 0)
             continue;
-        }
         const char *original = json_string_value(json_object_get(one, "document"));
         char *with_contexts = replaced(original, SIGNED_TERMS, contexts);
         char *document = replaced(with_contexts, "Gent", city);

@@ -72,11 +72,9 @@ static void unsupported_syntax_is_refused(void **state)
         "a:[1 2]", "a:[1 TO 2", "--a",     "\xff",         "\"a b\"~3",    "(((((((((((((((((a"};
     char many[2 * FC_SOLR_TERMS_MAX + 2] = "";
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        if (fc_solr_parse(&solr, cases[i])) {
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
+        if (fc_solr_parse(&solr, cases[i]))
             fail_msg("accepted: %s", cases[i]);
-        }
-    }
     for (size_t i = 0; i <= FC_SOLR_TERMS_MAX; i++) {
         assert_true(fc_solr_parse(&solr, many));
         many[2 * i] = 'a';

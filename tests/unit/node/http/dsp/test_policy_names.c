@@ -28,11 +28,9 @@ static bool has(const struct found *found, const char *id)
     uint64_t forms[FC_POLICY_FORMS];
     bool is = false;
     fc_policy_forms(fc_span_str(id), forms);
-    for (size_t i = 0; i < found->count; i++) {
-        for (size_t k = 0; k < FC_POLICY_FORMS; k++) {
+    for (size_t i = 0; i < found->count; i++)
+        for (size_t k = 0; k < FC_POLICY_FORMS; k++)
             is = is || found->forms[i] == forms[k];
-        }
-    }
     return is;
 }
 
@@ -65,9 +63,8 @@ static void names_are_found(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct found found = {.count = 0};
         assert_true(fc_policy_names(fc_span_str(cases[i][0]), note, &found));
-        if (!has(&found, cases[i][1])) {
+        if (!has(&found, cases[i][1]))
             fail_msg("%s has no %s", cases[i][0], cases[i][1]);
-        }
         assert_false(has(&found, "https://x.example/other"));
     }
 }

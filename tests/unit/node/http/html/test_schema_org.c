@@ -64,11 +64,9 @@ static void a_dataset_has_its_files_and_coverage(void **state)
     (void)state;
     assert_int_equal(fc_document_read(fc_span_str(text), &document, NULL), FC_OK);
     const char *markup = markup_of(&document.about, &out);
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        if (!strstr(markup, parts[i])) {
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        if (!strstr(markup, parts[i]))
             fail_msg("no %s in %s", parts[i], markup);
-        }
-    }
     /* The sample's licence is not the dataset's. */
     assert_null(strstr(strstr(markup, "\"license\"") + 1, "\"license\""));
     fc_buf_finish(&out);

@@ -106,9 +106,8 @@ static void dates_are_read_as_written(void **state)
     assert_string_equal(fc_http_date(784111777999, text), "Sun, 06 Nov 1994 08:49:37 GMT");
     assert_true(fc_http_date_read(text, &time_ms));
     assert_int_equal(time_ms, 784111777000);
-    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++)
         assert_false(fc_http_date_read(bad[i], &time_ms));
-    }
 }
 
 int main(void)

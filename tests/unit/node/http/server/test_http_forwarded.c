@@ -12,9 +12,8 @@ static void says(const char *header, const char *name, const char *wanted)
 {
     struct fc_span value = fc_span(NULL, 0);
     assert_int_equal(fc_forwarded_value(fc_span_str(header), name, &value), wanted != NULL);
-    if (wanted) {
+    if (wanted)
         assert_true(fc_span_eq(value, fc_span_str(wanted)));
-    }
 }
 
 static void the_last_proxy_counts(void **state)

@@ -210,10 +210,9 @@ static const struct expectation *expectation_of(const struct fc_http_route *rout
     char name[200];
     bool is_asset = strncmp(route->pattern, "/assets/", 8) == 0; /* its path has a version */
     snprintf(name, sizeof name, "%s %s", method_of(route), is_asset ? "/assets/" : route->pattern);
-    for (size_t i = 0; i < EXPECTATIONS; i++) {
+    for (size_t i = 0; i < EXPECTATIONS; i++)
         if (strcmp(expectations[i].route, name) == 0)
             return &expectations[i];
-    }
     print_error("add to expectations[] who may use \"%s\"\n", name);
     return NULL;
 }
@@ -287,10 +286,9 @@ static void every_route_is_listed(void **state)
 {
     size_t routes = 0, listed = 0;
     (void)state;
-    for (const struct fc_http_group *const *group = fc_http_groups; *group; group++) {
+    for (const struct fc_http_group *const *group = fc_http_groups; *group; group++)
         for (size_t i = 0; i < (*group)->count; i++, routes++)
             listed += expectation_of(&(*group)->routes[i]) != NULL;
-    }
     assert_int_equal(listed, routes);
     assert_int_equal(routes, EXPECTATIONS);
 }
@@ -369,10 +367,9 @@ static bool stays_open(const struct fc_http_route *route)
                                        "/v1/records",
                                        "/v1/hosting/applications",
                                        "/v1/account/application"};
-    for (size_t i = 0; i < sizeof open / sizeof open[0]; i++) {
+    for (size_t i = 0; i < sizeof open / sizeof open[0]; i++)
         if (strcmp(route->pattern, open[i]) == 0)
             return true;
-    }
     return strncmp(route->pattern, "/assets/", 8) == 0;
 }
 
@@ -431,11 +428,10 @@ static void a_private_node_shows_strangers_nothing(void **state)
     (void)state;
     signed_in_restart(&node, "http: {listen: '127.0.0.1:0', private: true, "
                              "sign_in: {offers: true, apply: true, review: true}}");
-    for (const struct fc_http_group *const *group = fc_http_groups; *group; group++) {
+    for (const struct fc_http_group *const *group = fc_http_groups; *group; group++)
         for (size_t i = 0; i < (*group)->count; i++)
             check_private_route(&(*group)->routes[i],
                                 expectation_of(&(*group)->routes[i])->allowed);
-    }
 }
 
 static void a_private_node_leads_to_the_sign_in(void **state)

@@ -225,9 +225,8 @@ static void what_was_signed_elsewhere_is_taken_in(void **state)
     COMMANDS_HOLD(&node->shell, cases);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         int status = running_post(node, rows[i].path, rows[i].file);
-        if (status != rows[i].status || !strstr(node->answer, rows[i].says)) {
+        if (status != rows[i].status || !strstr(node->answer, rows[i].says))
             fail_msg("%s %s: %s", rows[i].path, rows[i].file, node->answer);
-        }
     }
     RUNNING_HOLDS(node, after);
 }

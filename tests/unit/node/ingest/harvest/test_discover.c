@@ -87,13 +87,11 @@ static void pages_lead_on(void **state)
         struct fc_crawl_page *pages = NULL;
         size_t count = 0, cap = 0;
         assert_int_equal(fc_page_list_add(&pages, &count, &cap, from), FC_OK);
-        for (int twice = 0; twice < 2; twice++) {
+        for (int twice = 0; twice < 2; twice++)
             assert_int_equal(fc_links_add(&pages[0], from, cases[i].address), FC_OK);
-        }
         assert_int_equal(pages[0].link_count, cases[i].link != NULL);
-        if (cases[i].link) {
+        if (cases[i].link)
             assert_string_equal(pages[0].links[0], cases[i].link);
-        }
         fc_page_list_free(pages, count);
     }
 }

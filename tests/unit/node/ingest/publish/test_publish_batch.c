@@ -39,12 +39,10 @@ static enum fc_err send(void *ctx, const struct fc_op *ops, uint32_t op_count,
     struct seen *seen = ctx;
     assert_int_equal(op_count, content_count);
     assert_true(op_count > 0 && fc_hash_eq(&ops[0].key_hash, &contents[0].key_hash));
-    if (seen->answer != FC_OK) {
+    if (seen->answer != FC_OK)
         return seen->answer;
-    }
-    if (seen->quota && seen->held + op_count > seen->quota) {
+    if (seen->quota && seen->held + op_count > seen->quota)
         return FC_E_QUOTA;
-    }
     struct fc_hash least = ops[0].key_hash, greatest = least;
     for (uint32_t i = 1; i < op_count; i++) {
         least = fc_hash_cmp(&ops[i].key_hash, &least) < 0 ? ops[i].key_hash : least;
@@ -86,9 +84,8 @@ static void batches_are_split(void **state)
     (void)state;
     struct seen seen = {0};
     struct fc_batch *batch = make_batch(&seen, 10);
-    for (unsigned i = 0; i < 25; i++) {
+    for (unsigned i = 0; i < 25; i++)
         assert_int_equal(add(batch, i), FC_OK);
-    }
     assert_int_equal(add(batch, 3), FC_OK); /* a repeat, of a document that went out before */
     assert_int_equal(fc_batch_add(batch, "bad", fc_span_str("{\"id\":")), FC_OK);
     assert_int_equal(fc_batch_flush(batch), FC_OK);
@@ -148,9 +145,8 @@ static void the_good_ones_go_through(void **state)
     (void)state;
     struct seen seen = {.quota = 13};
     struct fc_batch *batch = make_batch(&seen, 10);
-    for (unsigned i = 0; i < 30; i++) {
+    for (unsigned i = 0; i < 30; i++)
         assert_int_equal(add(batch, i), FC_OK);
-    }
     assert_int_equal(fc_batch_flush(batch), FC_OK);
     struct fc_batch_counts counts = fc_batch_counts(batch);
     assert_int_equal(counts.published, 13);
@@ -173,11 +169,9 @@ static void many_keys_are_remembered(void **state)
     (void)state;
     struct seen seen = {0};
     struct fc_batch *batch = make_batch(&seen, 8192);
-    for (unsigned round = 0; round < 2; round++) {
-        for (unsigned i = 0; i < 3000; i++) {
+    for (unsigned round = 0; round < 2; round++)
+        for (unsigned i = 0; i < 3000; i++)
             assert_int_equal(add(batch, i), FC_OK);
-        }
-    }
     assert_int_equal(fc_batch_flush(batch), FC_OK);
     assert_int_equal(fc_batch_counts(batch).published, 3000);
     assert_int_equal(seen.faults, 3000);
@@ -209,9 +203,8 @@ static enum fc_err send_slowly(void *ctx, const struct fc_op *ops, uint32_t op_c
 {
     struct story *story = ctx;
     usleep(5000);
-    for (int i = 0; i < 60000 && !story->added_at_first && story->added < story->awaited; i++) {
+    for (int i = 0; i < 60000 && !story->added_at_first && story->added < story->awaited; i++)
         usleep(1000);
-    }
     story->added_at_first = story->added_at_first ? story->added_at_first : story->added;
     return send(&story->seen, ops, op_count, contents, content_count, changed);
 }
@@ -273,9 +266,8 @@ static void what_ends_the_run_is_heard_later(void **state)
     struct fc_batch *batch = NULL;
     assert_int_equal(fc_batch_create(&config, &batch), FC_OK);
     assert_int_equal(fc_batch_wait(batch), FC_OK);
-    for (unsigned i = 0; i < 5; i++) {
+    for (unsigned i = 0; i < 5; i++)
         assert_int_equal(add(batch, i), FC_OK);
-    }
     assert_int_equal(fc_batch_flush(batch), FC_E_CLOSED);
     assert_int_equal(fc_batch_counts(batch).failed, 5);
     assert_int_equal(fc_batch_wait(batch), FC_OK);

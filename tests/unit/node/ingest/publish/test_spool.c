@@ -38,9 +38,8 @@ static void comes_back_in_order(void **state)
         struct fc_hash before = {{0}};
         bool met[DOCUMENTS] = {false};
         assert_false(fc_spool_front(spool, &document));
-        for (unsigned i = 0; i < DOCUMENTS; i++) {
+        for (unsigned i = 0; i < DOCUMENTS; i++)
             put(spool, i);
-        }
         assert_true(fc_spool_bytes(spool) > DOCUMENTS);
         fc_spool_sort(spool);
         for (unsigned i = 0; i < DOCUMENTS; i++) {

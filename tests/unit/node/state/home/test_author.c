@@ -23,9 +23,8 @@ enum { TEXT_BYTES = 30000, UNTIL_FULL = 100 };
 static fc_version signed_last(struct fc_test_home *home)
 {
     struct fc_author_key key;
-    if (fc_author_key_find(&home->home, NULL, &home->party.feed.pub, NULL, &key) != FC_OK) {
+    if (fc_author_key_find(&home->home, NULL, &home->party.feed.pub, NULL, &key) != FC_OK)
         return 0;
-    }
     fc_version version = fc_counter_state(key.counter)->version;
     fc_author_key_finish(&key);
     return version;
@@ -49,9 +48,8 @@ static enum fc_err publish(struct fc_test_home *home, unsigned number)
         state = state * 6364136223846793005u + 1442695040888963407u;
         char letter = (char)('0' + (state >> 33) % 64);
         text[i] = letter;
-        if (letter == '\\') {
+        if (letter == '\\')
             text[i] = '~';
-        }
     }
     memcpy(text + TEXT_BYTES, "\"}", 3);
     return fc_test_home_author(home, FC_VERB_AUTHOR, key, text, NULL);
@@ -87,9 +85,8 @@ static int full_disk(void *context)
     unsigned number = 0;
     CHILD_CHECK(publish(home, number) == FC_OK);
     CHILD_CHECK(fill(home, &room));
-    while (publish(home, ++number) == FC_OK) {
+    while (publish(home, ++number) == FC_OK)
         CHILD_CHECK(number < UNTIL_FULL);
-    }
     unsigned refused = number;
     fc_version stored = stored_last(home);
     CHILD_CHECK(signed_last(home) == stored + 1);

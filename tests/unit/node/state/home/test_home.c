@@ -39,9 +39,8 @@ static void make_file(const char *directory, const char *name)
 
 static void what_root_makes_is_the_owners(void **state)
 {
-    if (geteuid() != 0) {
+    if (geteuid() != 0)
         skip_because("only root can change the owner of a file");
-    }
     char *outside = tempdir_path(*state, "outside"), *path = tempdir_path(*state, "home");
     char *linked = tempdir_path(path, "linked"), *named = tempdir_path(path, "named");
     struct fc_home home = {.path = path};

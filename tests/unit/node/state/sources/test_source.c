@@ -89,9 +89,8 @@ static void failures_are_tried_again_ever_more_rarely(void **state)
     assert_int_equal(fc_source_next_ms(&source, 0, 0), 5 * MINUTE_MS);
     source.failures = 3;
     assert_int_equal(fc_source_next_ms(&source, 0, 0), 20 * MINUTE_MS);
-    for (source.failures = 10; source.failures < 100; source.failures += 7) {
+    for (source.failures = 10; source.failures < 100; source.failures += 7)
         assert_int_equal(fc_source_next_ms(&source, 0, 0), 24 * HOUR_MS);
-    }
     source.failures = 1;
     source.every_ms = MINUTE_MS; /* not more rarely than it is asked anyway */
     assert_int_equal(fc_source_next_ms(&source, 0, 0), MINUTE_MS);

@@ -55,9 +55,8 @@ static struct log *read_log(struct fc_test_node *node)
     struct log *log = calloc(1, sizeof *log);
     assert_non_null(log);
     assert_ok(fc_activities(node->replica, &all, note, log));
-    for (size_t i = 1; i < log->count; i++) {
+    for (size_t i = 1; i < log->count; i++)
         assert_true(log->lines[i].time_us > log->lines[i - 1].time_us);
-    }
     return log;
 }
 

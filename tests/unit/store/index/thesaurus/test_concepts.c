@@ -34,7 +34,7 @@ static void words_lead_to_their_concept(void **state)
             fc_concept_stems(stemmer, word.language, word.text, &stems);
             while (!again && fc_concept_find(stemmer, word.language, fc_span(stems.text, stems.len),
                                              &at, &found))
-            again = found.concept == i && found.language == word.language;
+                again = found.concept == i && found.language == word.language;
             assert_true(again);
             has |= 1u << word.language;
         }

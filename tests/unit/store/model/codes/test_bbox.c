@@ -51,9 +51,8 @@ static void geometries_have_a_bounding_box(void **state)
             (void)snprintf(found, sizeof found, "%g %g %g %g", box.west, box.south, box.east,
                            box.north);
         }
-        if (strcmp(found, rows[i][0]) != 0) {
+        if (strcmp(found, rows[i][0]) != 0)
             fail_msg("%s: %s", rows[i][1], found);
-        }
     }
 }
 
@@ -66,9 +65,8 @@ static void truncated_geometries_give_degrees_or_nothing(void **state)
             char *text = malloc(len); /* without a NUL, for the sanitizers */
             assert_non_null(text);
             memcpy(text, rows[i][1], len);
-            if (fc_bbox_parse(fc_span(text, len), &box)) {
+            if (fc_bbox_parse(fc_span(text, len), &box))
                 assert_true(-90 <= box.south && box.south <= box.north && box.north <= 90);
-            }
             free(text);
         }
     }

@@ -161,9 +161,8 @@ static void expect_table(enum fc_code_list list, const char *file, const char *b
                 continue;
             }
             const struct fc_code *code = fc_code_find(list, iri);
-            if (!code || (code->family && !fc_code_find(list, fc_span_str(code->family)))) {
+            if (!code || (code->family && !fc_code_find(list, fc_span_str(code->family))))
                 fail_msg("no code for %.*s", (int)iri.len, (const char *)iri.data);
-            }
             count++;
         }
     }

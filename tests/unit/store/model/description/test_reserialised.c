@@ -150,26 +150,21 @@ static void put_name(struct writer *w, struct fc_buf *out, const char *name)
 {
     const char *colon = strchr(name, ':');
     size_t i = 0;
-    while (i + 1 < NAMESPACES && strncmp(name, namespaces[i][0], (size_t)(colon - name)) != 0) {
+    while (i + 1 < NAMESPACES && strncmp(name, namespaces[i][0], (size_t)(colon - name)) != 0)
         i++;
-    }
-    if (w->expanded || chance(w, 2)) {
+    if (w->expanded || chance(w, 2))
         put(out, "\"%s%s\"", namespaces[i][1], colon + 1);
-    } else {
+    else
         put(out, "\"p%zu:%s\"", i, colon + 1);
-    }
 }
 
 static bool is_subject(struct writer *w, const char *id, bool mark)
 {
-    for (size_t i = 0; i < w->subject_count; i++) {
-        if (strcmp(w->subjects[i], id) == 0) {
+    for (size_t i = 0; i < w->subject_count; i++)
+        if (strcmp(w->subjects[i], id) == 0)
             return true;
-        }
-    }
-    if (mark) {
+    if (mark)
         w->subjects[w->subject_count++] = id;
-    }
     return false;
 }
 
@@ -230,11 +225,10 @@ static void put_property(struct writer *w, struct fc_buf *out, size_t first)
 {
     const struct triple *t = &w->triples[first];
     const bool type = strcmp(t->predicate, "a") == 0;
-    if (type) {
+    if (type)
         put(out, "\"%s\"", keyword(w, "@type"));
-    } else {
+    else
         put_name(w, out, t->predicate);
-    }
     for (size_t i = first; i < w->count; i++) {
         const struct triple *other = &w->triples[i];
         if (w->written[i] || strcmp(other->subject, t->subject) != 0 ||
@@ -243,11 +237,10 @@ static void put_property(struct writer *w, struct fc_buf *out, size_t first)
         }
         w->written[i] = true;
         put(out, i == first ? ":[" : ",");
-        if (type) {
+        if (type)
             put_name(w, out, other->object);
-        } else {
+        else
             put_object(w, out, other, true);
-        }
     }
     put(out, "]");
 }
@@ -256,14 +249,12 @@ static void put_node(struct writer *w, struct fc_buf *out, const char *id, bool 
 {
     bool comma = with_id;
     put(out, "{");
-    if (with_id) {
+    if (with_id)
         put(out, "\"%s\":\"%s\"", keyword(w, "@id"), id);
-    }
     for (size_t i = is_subject(w, id, true) ? w->count : 0; i < w->count; i++) {
         const struct triple *t = &w->triples[i];
-        if (w->written[i] || strcmp(t->subject, id) != 0) {
+        if (w->written[i] || strcmp(t->subject, id) != 0)
             continue;
-        }
         put(out, comma ? "," : " ");
         comma = true;
         if (w->expanded || strcmp(t->predicate, "a") == 0 || chance(w, 3)) {
@@ -289,17 +280,14 @@ static void write_randomly(const struct triple *triples, uint64_t seed, struct f
     w.expanded = chance(&w, 4);
     w.flat = chance(&w, 3);
     put_node(&w, &nodes[count++], triples[0].subject, true);
-    for (size_t i = 0; i < w.count; i++) {
-        if (!is_subject(&w, w.triples[i].subject, false)) {
+    for (size_t i = 0; i < w.count; i++)
+        if (!is_subject(&w, w.triples[i].subject, false))
             put_node(&w, &nodes[count++], w.triples[i].subject, true);
-        }
-    }
     if (!w.expanded) {
         put(out, "{\"@context\":{\"id\":\"@id\",\"type\":\"@type\",\"value\":\"@value\","
                  "\"language\":\"@language\",\"graph\":\"@graph\",\"included\":\"@included\"");
-        for (size_t i = 0; i < NAMESPACES; i++) {
+        for (size_t i = 0; i < NAMESPACES; i++)
             put(out, ",\"p%zu\":\"%s\"", i, namespaces[i][1]);
-        }
         fc_buf_put(out, fc_buf_span(&w.context));
         put(out, "},\"%s\":", keyword(&w, chance(&w, 4) ? "@included" : "@graph"));
     }
@@ -358,23 +346,20 @@ static void add(struct lines *lines, const char *name, const char *text, const c
 
 static void add_texts(struct lines *lines, const char *name, struct fc_desc_texts texts)
 {
-    for (uint32_t i = 0; i < texts.count; i++) {
+    for (uint32_t i = 0; i < texts.count; i++)
         add(lines, name, texts.items[i].text, texts.items[i].language);
-    }
 }
 
 static void add_strings(struct lines *lines, const char *name, struct fc_desc_strings strings)
 {
-    for (uint32_t i = 0; i < strings.count; i++) {
+    for (uint32_t i = 0; i < strings.count; i++)
         add(lines, name, strings.items[i], NULL);
-    }
 }
 
 static void add_values(struct lines *lines, const char *name, struct fc_desc_values values)
 {
-    for (uint32_t i = 0; i < values.count; i++) {
+    for (uint32_t i = 0; i < values.count; i++)
         add(lines, name, fc_desc_value_name(&values.items[i], NULL, NULL), values.items[i].iri);
-    }
 }
 
 static void add_agents(struct lines *lines, const char *name, struct fc_desc_agents agents)
@@ -411,9 +396,8 @@ static void add_description(struct lines *lines, const struct fc_description *ab
     add_agents(lines, "publisher", (struct fc_desc_agents){&about->publisher, 1});
     add_agents(lines, "creator", about->creators);
     add_agents(lines, "contact", about->contacts);
-    for (uint32_t i = 0; i < about->period_count; i++) {
+    for (uint32_t i = 0; i < about->period_count; i++)
         add(lines, "period", about->periods[i].start, about->periods[i].end);
-    }
     for (uint32_t i = 0; i < about->distribution_count; i++) {
         const struct fc_desc_distribution *one = &about->distributions[i];
         lines->of = fc_desc_distribution_url(one) ? fc_desc_distribution_url(one) : "no URL";
@@ -438,9 +422,8 @@ static void describe(struct fc_desc_cache *cache, struct fc_span text, struct fc
     add_description(lines, &document.about);
     qsort(lines->items, lines->count, LINE_BYTES, by_text);
     fc_buf_clear(out);
-    for (size_t i = 0; i < lines->count; i++) {
+    for (size_t i = 0; i < lines->count; i++)
         fc_buf_text(out, lines->items[i]);
-    }
     fc_buf_append(out, "", 1);
     fc_document_finish(&document);
     free(lines);

@@ -22,24 +22,21 @@ static const struct fc_description *describe(void **state, const char *text)
     struct fc_document_fault fault;
     char *json = strdup(text);
     assert_non_null(json);
-    for (char *at = json; (at = strchr(at, '\'')) != NULL;) {
+    for (char *at = json; (at = strchr(at, '\'')) != NULL;)
         *at = '"';
-    }
     fc_document_finish(document);
     enum fc_err err = fc_document_describe(fc_span_str(json), document, &fault);
     free(json);
-    if (err != FC_OK) {
+    if (err != FC_OK)
         fail_msg("%s", fault.text);
-    }
     return &document->about;
 }
 
 static bool has_text(struct fc_desc_texts texts, const char *text)
 {
     uint32_t i = 0;
-    while (i < texts.count && strcmp(texts.items[i].text, text) != 0) {
+    while (i < texts.count && strcmp(texts.items[i].text, text) != 0)
         i++;
-    }
     return i < texts.count;
 }
 

@@ -132,9 +132,8 @@ static void print_nodes(FILE *out, const struct fc_stmt_builder *b)
     for (uint32_t i = 0; i < b->nodes.count; i++) {
         const struct fc_stmt_node *node = b->nodes.items[i];
         (void)fprintf(out, "\nnode %s %s", shown(node->id), shown(node->label));
-        for (uint32_t k = 0; k < node->type_count; k++) {
+        for (uint32_t k = 0; k < node->type_count; k++)
             (void)fprintf(out, " a %s %s", shown(node->types[k].iri), node->types[k].local);
-        }
         for (const struct fc_stmt_property *p = node->properties; p; p = p->next) {
             (void)fprintf(out, "\n %s %s", shown(p->name.iri), p->name.local);
             print_values(out, p->values);
@@ -196,16 +195,14 @@ static void both_ways_give_the_same_nodes(void **state)
         fc_arena_clear(&arena);
         put_value(&rng, &text, 0);
         assert_int_equal(fc_buf_check(&text), FC_OK);
-        for (size_t i = 0; i < text.len; i++) {
+        for (size_t i = 0; i < text.len; i++)
             text.data[i] = text.data[i] == '\'' ? '"' : text.data[i];
-        }
         assert_int_equal(fc_json_view_load(&arena, fc_buf_span(&text), false, &json, &fault),
                          FC_OK);
         char *direct = read_nodes(&arena, json, false);
         char *expanded = read_nodes(&arena, json, true);
-        if (strcmp(direct, expanded) != 0) {
+        if (strcmp(direct, expanded) != 0)
             print_message("%.*s\n", (int)text.len, (const char *)text.data);
-        }
         assert_string_equal(direct, expanded);
         free(direct);
         free(expanded);

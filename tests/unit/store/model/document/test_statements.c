@@ -30,18 +30,16 @@ __attribute__((format(printf, 2, 3))) static void put(struct fc_buf *out, const 
 /* The tests write JSON with single quotes. */
 static void put_json(struct fc_buf *out, const char *text)
 {
-    for (; *text; text++) {
+    for (; *text; text++)
         fc_buf_append(out, *text == '\'' ? "\"" : text, 1);
-    }
 }
 
 static void put_node(struct fc_buf *out, const struct fc_stmt_node *node)
 {
-    if (node->id) {
+    if (node->id)
         put(out, "<%.40s>", node->id);
-    } else {
+    else
         put(out, "_%u", node->number);
-    }
 }
 
 static void put_values(struct fc_buf *out, const struct fc_stmt_value *value)
@@ -65,13 +63,11 @@ static void put_statements(struct fc_buf *out, const struct fc_statements *state
 {
     for (uint32_t i = 0; i < statements->node_count; i++) {
         const struct fc_stmt_node *node = statements->nodes[i];
-        if (!node->properties && node->type_count == 0) {
+        if (!node->properties && node->type_count == 0)
             continue;
-        }
         put_node(out, node);
-        for (uint32_t k = 0; k < node->type_count; k++) {
+        for (uint32_t k = 0; k < node->type_count; k++)
             put(out, " a %s;", node->types[k].local);
-        }
         for (const struct fc_stmt_property *p = node->properties; p; p = p->next) {
             put(out, " %s", p->name.iri ? p->name.iri : p->name.local);
             put_values(out, p->values);
@@ -88,9 +84,8 @@ static void put_statements(struct fc_buf *out, const struct fc_statements *state
             put_node(out, statements->subjects[i].credential);
         }
     }
-    for (uint32_t i = 0; i < statements->unknown_context_count; i++) {
+    for (uint32_t i = 0; i < statements->unknown_context_count; i++)
         put(out, " lacks %s", statements->unknown_contexts[i]);
-    }
 }
 
 struct result {
@@ -260,11 +255,10 @@ static void keys_come_from_the_json_as_written(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct result result;
         assert_int_equal(read_json(&result, cases[i][0], true), FC_OK);
-        if (cases[i][1]) {
+        if (cases[i][1])
             assert_string_equal(result.statements.key, cases[i][1]);
-        } else {
+        else
             assert_null(result.statements.key);
-        }
         fc_arena_finish(&result.arena);
     }
 }
@@ -295,11 +289,9 @@ static void large_nodes_are_merged(void **state)
     const struct fc_stmt_node *node = fc_statements_find(&result.statements, "urn:a");
     size_t values = 0;
     size_t properties = 0;
-    for (const struct fc_stmt_property *p = node->properties; p; p = p->next, properties++) {
-        for (const struct fc_stmt_value *v = p->values; v; v = v->next) {
+    for (const struct fc_stmt_property *p = node->properties; p; p = p->next, properties++)
+        for (const struct fc_stmt_value *v = p->values; v; v = v->next)
             values++;
-        }
-    }
     assert_int_equal(node->type_count, COUNT);
     assert_int_equal(properties, COUNT + 1);
     assert_int_equal(values, 2 * COUNT);
@@ -312,9 +304,8 @@ static void similar_names_do_not_collide(void **state)
     struct fc_buf json = {0};
     struct result result;
     (void)state;
-    for (unsigned i = 0; i < 90000; i++) {
+    for (unsigned i = 0; i < 90000; i++)
         put(&json, "%c'k%u':1", i ? ',' : '{', i);
-    }
     fc_buf_append(&json, "}", 2);
     assert_int_equal(read_json(&result, (const char *)json.data, false), FC_OK);
     assert_non_null(fc_stmt_values_named(result.statements.root, "k89999"));
@@ -328,16 +319,14 @@ static void costly_contexts_are_ignored(void **state)
     struct result result;
     (void)state;
     fc_buf_text(&json, "{'n':1,'@context':{'n':'urn:n'");
-    for (unsigned i = 0; i < 40000; i++) {
+    for (unsigned i = 0; i < 40000; i++)
         put(&json, ",'t%u':'t%u'", i, i + 1);
-    }
     fc_buf_append(&json, "}}", 3);
     expect((const char *)json.data, "_0 n 1; about _0");
     fc_buf_clear(&json);
     fc_buf_text(&json, "{'@context':{'n':'urn:n'},'n':[1");
-    for (unsigned i = 0; i < 8000; i++) {
+    for (unsigned i = 0; i < 8000; i++)
         put(&json, ",{'@context':{'t%u':'urn:t'}}", i);
-    }
     fc_buf_append(&json, "]}", 3);
     assert_int_equal(read_json(&result, (const char *)json.data, true), FC_OK);
     assert_null(result.statements.root->properties->name.iri);
@@ -352,13 +341,11 @@ static void long_iris_are_not_copied_without_end(void **state)
     struct result result;
     (void)state;
     fc_buf_text(&json, "{'@context':{'n':'urn:");
-    for (unsigned i = 0; i < 4000; i++) {
+    for (unsigned i = 0; i < 4000; i++)
         fc_buf_text(&json, "n");
-    }
     fc_buf_text(&json, "'},'@graph':[{'n':0}");
-    for (unsigned i = 0; i < 20000; i++) {
+    for (unsigned i = 0; i < 20000; i++)
         fc_buf_text(&json, ",{'n':1}");
-    }
     fc_buf_append(&json, "]}", 3);
     assert_int_equal(read_json(&result, (const char *)json.data, true), FC_OK);
     assert_int_equal(result.statements.subject_count, 20001);

@@ -58,9 +58,8 @@ static void write_sd_jwt(struct fc_buf *jwt)
                           "\"https://w3id.org/gaia-x/2511#\",\"urn:unknown\",{\"j\":{\"@id\":"
                           "\"urn:json\",\"@type\":\"@json\"}}],\"type\":\"VerifiableCredential\","
                           "\"exp\":1,\"credentialSubject\":{\"id\":\"urn:s\",\"j\":{},\"many\":[");
-    for (int i = 0; i < 1000; i++) { /* so that the arenas grow */
+    for (int i = 0; i < 1000; i++) /* so that the arenas grow */
         fc_buf_text(&payload, "{\"a\":[1,2]},");
-    }
     fc_buf_text(&payload, "0],\"_sd\":[\"");
     fc_base64url_encode(fc_span(hash.b, sizeof hash.b), &payload);
     fc_buf_text(&payload, "\"]}}");
@@ -83,9 +82,8 @@ static void a_failed_allocation_is_reported(void **state)
         pthread_t thread;
         assert_int_equal(pthread_create(&thread, NULL, read_twice, &attempt), 0);
         assert_int_equal(pthread_join(thread, NULL), 0);
-        if (!attempt.right) {
+        if (!attempt.right)
             fail_msg("wrong result when allocation %u fails", (unsigned)attempt.nth);
-        }
     }
     assert_true(attempt.nth > 20);
     fc_buf_finish(&jwt);

@@ -64,9 +64,8 @@ static void check_rows(const struct fc_vocabulary *vocabulary, const struct fc_v
             struct fc_stmt_name name = {prefix > 0 ? iri : NULL, iri + end - len};
             int found = classes ? (int)fc_vocabulary_class(&name)
                                 : (int)fc_vocabulary_property(&name).property;
-            if (found != row->meaning) {
+            if (found != row->meaning)
                 fail_msg("%s: %s has another meaning", vocabulary->title, name.local);
-            }
             at += len;
         }
     }
@@ -98,9 +97,8 @@ static void append_words(struct fc_buf *out, const char *words, int meaning)
         bool listed = out->len > 0 && memmem(out->data, out->len, word, strlen(word));
         char name[128];
         snprintf(name, sizeof name, "%.*s", len, at);
-        if (!listed && (meaning < 0 || (int)meaning_of(name).property == meaning)) {
+        if (!listed && (meaning < 0 || (int)meaning_of(name).property == meaning))
             append(out, word);
-        }
         at += len;
     }
 }
@@ -108,9 +106,8 @@ static void append_words(struct fc_buf *out, const char *words, int meaning)
 static void append_plain_names(struct fc_buf *out, int meaning)
 {
     size_t count = 0;
-    while (fc_vocabulary_at(count)) {
+    while (fc_vocabulary_at(count))
         count++;
-    }
     for (size_t i = 0; i < count; i++) { /* the fallback table, which is the last, comes first */
         const struct fc_vocabulary *vocabulary = fc_vocabulary_at((i + count - 1) % count);
         for (const struct fc_vocabulary_row *row = vocabulary->properties;

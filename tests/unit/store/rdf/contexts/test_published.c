@@ -144,9 +144,8 @@ static void put_origin(struct fc_buf *out, const char *context)
 {
     char repository[100], commit[41], text[150];
     const char *comment = context - 1;
-    while (comment[-1] != '\n') {
+    while (comment[-1] != '\n')
         comment--;
-    }
     assert_int_equal(sscanf(comment, "# %99s %40s", repository, commit), 2);
     snprintf(text, sizeof text, "%s, %s", repository, commit);
     fc_buf_text(out, text);
@@ -170,17 +169,15 @@ static void test_docs_list_the_table(void **state)
         }
         const char *url = line + strspn(line, "0123456789 ~");
         const bool exact = fc_context_published(fc_span_str(url), true, &text) == FC_OK;
-        if (strchr(url, '%')) {
+        if (strchr(url, '%'))
             continue; /* another spelling of the URL before it */
-        }
         fc_buf_text(&rows[exact], "| `");
         fc_buf_text(&rows[exact], url);
         fc_buf_text(&rows[exact], "` | ");
-        if (exact) {
+        if (exact)
             put_origin(&rows[exact], body + 2 + strtoul(line, NULL, 10));
-        } else {
+        else
             fc_buf_text(&rows[exact], difference);
-        }
         fc_buf_text(&rows[exact], " |\n");
     }
     static const char *const headings[] = {"| URL | what is built in |\n|---|---|\n",

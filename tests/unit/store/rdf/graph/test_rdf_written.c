@@ -85,14 +85,13 @@ static void check_told(const char *text, const struct fc_rdf_diagnostics *odds,
 
 static void add_escaped(FILE *out, enum fc_rdf_syntax syntax, const char *text)
 {
-    for (; *text; text++) {
+    for (; *text; text++)
         if (syntax == FC_RDF_XML && strchr("&<'\t\n", *text))
             (void)fprintf(out, "&#%d;", *text);
         else if (syntax == FC_RDF_JSON_LD && strchr("\\\"\t\n", *text))
             (void)fprintf(out, "\\u%04x", (unsigned)*text);
         else
             (void)fputc(*text, out);
-    }
 }
 
 /* A dataset with this link on its third line. */

@@ -90,9 +90,8 @@ static void contexts_reset_and_rebase(void **state)
             "\"q\":{\"@context\":null,\"https://v.example/z\":1},\"p\":\"v\""),
          "v"},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
         says_value(FC_RDF_JSON_LD, rows[i].text, rows[i].value);
-    }
 }
 
 static void mistakes_are_told_with_their_place(void **state)
@@ -153,11 +152,9 @@ static void a_file_says_what_it_is(void **state)
         {"-", "\xef\xbb\xbf[{}]", FC_RDF_JSON_LD},
         {"-", "Dear all,", 0},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        if (fc_rdf_guess(rows[i].path, fc_span_str(rows[i].bytes)) != rows[i].syntax) {
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+        if (fc_rdf_guess(rows[i].path, fc_span_str(rows[i].bytes)) != rows[i].syntax)
             fail_msg("%s %s", rows[i].path, rows[i].bytes);
-        }
-    }
     assert_int_equal(fc_rdf_syntax("rdfxml"), FC_RDF_XML);
     assert_int_equal(fc_rdf_syntax("xml"), 0);
 }

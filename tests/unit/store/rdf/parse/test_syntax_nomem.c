@@ -58,12 +58,10 @@ static enum fc_err there_and_back(size_t at, struct fc_buf *out)
         fc_json_array(json, NULL);
         err = fc_rdf_json_nodes(json, rdf, FC_RDF_NONE, "b", NULL);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_json_write(json, out);
-    }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, out, &labels);
-    }
     free(labels);
     fc_json_destroy(json);
     fc_rdf_diagnostics_finish(&odds);

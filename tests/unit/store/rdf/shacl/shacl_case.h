@@ -21,9 +21,8 @@ __attribute__((unused)) static struct fc_rdf *read_turtle(struct fc_span text, c
     struct fc_rdf *rdf;
     struct fc_rdf_fault fault = {0};
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
-    if (fc_rdf_read(rdf, FC_RDF_TURTLE, text, base, NULL, &fault) != FC_OK) {
+    if (fc_rdf_read(rdf, FC_RDF_TURTLE, text, base, NULL, &fault) != FC_OK)
         fail_msg("%s:%u: %s", base, fault.line, fault.text);
-    }
     fc_rdf_sort(rdf);
     return rdf;
 }
@@ -63,9 +62,8 @@ __attribute__((unused)) static struct shacl_case case_compile(struct fc_rdf *gra
 __attribute__((unused)) static void case_validate(struct shacl_case *c, struct fc_rdf *data,
                                                   const struct fc_shacl_options *options)
 {
-    if (data != c->data) {
+    if (data != c->data)
         fc_rdf_destroy(c->data);
-    }
     c->data = data;
     assert_int_equal(fc_shacl_validate(c->validator, data, options, &c->report), FC_OK);
 }

@@ -8,9 +8,8 @@ static void expect(const char *shapes, const char *data, const char *results)
 {
     struct shacl_case c = case_compile(graph_of(shapes), NULL);
     case_validate(&c, graph_of(data), NULL);
-    if (strcmp(case_results(&c, false), results) != 0) {
+    if (strcmp(case_results(&c, false), results) != 0)
         fail_msg("%s\ngave \"%s\", not \"%s\"", shapes, case_results(&c, false), results);
-    }
     assert_int_equal(c.report.outcome, *results ? FC_SHACL_FAILS : FC_SHACL_CONFORMS);
     case_finish(&c);
 }
@@ -199,9 +198,8 @@ static void a_malformed_shape_costs_only_itself(void **state)
         const struct fc_shacl_notice *notices = fc_shacl_notices(c.shapes, &count);
         assert_int_equal(count, 1);
         assert_int_equal(notices[0].kind, FC_SHACL_NOTICE_MALFORMED);
-        if (!strstr(notices[0].text, rows[i][1])) {
+        if (!strstr(notices[0].text, rows[i][1]))
             fail_msg("%s", notices[0].text);
-        }
         case_validate(&c, graph_of(":a :p 1."), NULL);
         assert_string_equal(case_results(&c, false), "a minCount");
         assert_int_equal(c.report.unchecked, 1);

@@ -17,9 +17,8 @@ static struct fc_rdf *repeated(const char *head, const char *line, unsigned coun
     for (unsigned i = 0; i < count; i++) {
         for (const char *at = line; *at; at++) {
             char piece[16] = {*at};
-            if (*at == '@' || *at == '+') {
+            if (*at == '@' || *at == '+')
                 snprintf(piece, sizeof piece, "%u", i + (*at == '+'));
-            }
             fc_buf_text(&text, piece);
         }
         fc_buf_text(&text, "\n");
@@ -64,11 +63,9 @@ enum { RANDOM_NODES = 12 };
 static unsigned conforming_nodes(const unsigned links[RANDOM_NODES], unsigned bad)
 {
     unsigned good = ~bad;
-    for (unsigned round = 0; round < RANDOM_NODES * RANDOM_NODES; round++) {
-        if (__builtin_popcount(links[round % RANDOM_NODES] & good) < 2) {
+    for (unsigned round = 0; round < RANDOM_NODES * RANDOM_NODES; round++)
+        if (__builtin_popcount(links[round % RANDOM_NODES] & good) < 2)
             good &= ~(1U << round % RANDOM_NODES);
-        }
-    }
     return good;
 }
 
@@ -150,9 +147,8 @@ static void a_pattern_that_is_costly_to_compile_is_refused(void **state)
     size_t count;
     (void)state;
     fc_buf_text(&text, ":S sh:flags 'i'; sh:pattern '");
-    for (unsigned i = 0; i < 2000; i++) {
+    for (unsigned i = 0; i < 2000; i++)
         fc_buf_text(&text, "[^a]");
-    }
     fc_buf_append(&text, "'.", 3);
     struct shacl_case c = case_compile(graph_of((const char *)text.data), NULL);
     const struct fc_shacl_notice *notices = fc_shacl_notices(c.shapes, &count);

@@ -21,11 +21,9 @@ static void expect_forms(const char *type, const char *forms, bool valid)
     char copy[512], *rest = copy;
     struct fc_xsd_value value;
     snprintf(copy, sizeof copy, "%s", forms);
-    for (const char *form; (form = strsep(&rest, "|")) != NULL;) {
-        if (parse(type, form, &value) != valid) {
+    for (const char *form; (form = strsep(&rest, "|")) != NULL;)
+        if (parse(type, form, &value) != valid)
             fail_msg("\"%s\"^^xsd:%s should be %s", form, type, valid ? "valid" : "invalid");
-        }
-    }
 }
 
 static void lexical_forms_are_those_of_xml_schema(void **state)
@@ -153,12 +151,10 @@ static void patterns_have_the_meaning_of_xpath(void **state)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct fc_regex *regex;
         const char *problem;
-        if (fc_regex_create(rows[i][0], rows[i][1], &regex, &problem) != FC_OK) {
+        if (fc_regex_create(rows[i][0], rows[i][1], &regex, &problem) != FC_OK)
             fail_msg("%s: %s", rows[i][0], problem);
-        }
-        if (!finds(regex, rows[i][2]) || finds(regex, rows[i][3])) {
+        if (!finds(regex, rows[i][2]) || finds(regex, rows[i][3]))
             fail_msg("%s matches the wrong texts", rows[i][0]);
-        }
         fc_regex_destroy(regex);
     }
 }
@@ -176,9 +172,8 @@ static void malformed_patterns_are_explained(void **state)
         struct fc_regex *regex;
         const char *problem;
         assert_int_equal(fc_regex_create(rows[i][0], rows[i][1], &regex, &problem), FC_E_FORMAT);
-        if (!strstr(problem, rows[i][2])) {
+        if (!strstr(problem, rows[i][2]))
             fail_msg("%s: %s", rows[i][0], problem);
-        }
     }
 }
 

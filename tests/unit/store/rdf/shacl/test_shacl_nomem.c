@@ -8,13 +8,11 @@ static enum fc_err compile_and_use(struct shacl_case *c)
     struct fc_shacl_field *fields = NULL;
     size_t count;
     enum fc_err err = fc_shacl_compile(c->graph, c->background, &c->shapes);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_shacl_class_fields(c->shapes, EX "D", &fields, &count);
-    }
     free(fields);
-    if (err == FC_OK) {
+    if (err == FC_OK)
         err = fc_shacl_validator_create(c->shapes, &c->validator);
-    }
     return err == FC_OK ? fc_shacl_validate(c->validator, c->data, NULL, &c->report) : err;
 }
 

@@ -34,9 +34,8 @@ static struct fc_rdf *load(const char *path)
 
 static void put_term(struct fc_buf *out, struct fc_rdf_term term)
 {
-    if (term.kind) {
+    if (term.kind)
         fc_nquads_put(out, &term);
-    }
     fc_buf_text(out, " ");
 }
 
@@ -47,9 +46,8 @@ static void put_path(struct fc_buf *out, const struct fc_shacl_path *path)
         return;
     }
     fc_buf_text(out, operators[path->kind]);
-    for (size_t i = 0; i < path->part_count; i++) {
+    for (size_t i = 0; i < path->part_count; i++)
         put_path(out, &path->parts[i]);
-    }
     fc_buf_text(out, ")");
 }
 
@@ -67,9 +65,8 @@ static void put_expected_path(struct fc_buf *out, const struct fc_rdf *rdf, fc_r
         node = fc_rdf_object(rdf, node, operators[kind]);
     }
     fc_buf_text(out, operators[kind]);
-    if (kind > FC_SHACL_PATH_ALTERNATIVE) {
+    if (kind > FC_SHACL_PATH_ALTERNATIVE)
         put_expected_path(out, rdf, node);
-    }
     while (kind <= FC_SHACL_PATH_ALTERNATIVE && !fc_rdf_is(rdf, node, FC_RDF_NS "nil")) {
         put_expected_path(out, rdf, fc_rdf_object(rdf, node, FC_RDF_NS "first"));
         node = fc_rdf_object(rdf, node, FC_RDF_NS "rest");
@@ -87,9 +84,8 @@ static char *describe(const struct fc_shacl_result *result)
     put_term(&out, fc_rdf_iri(result->shape->severity_iri));
     put_term(&out, result->shape->messages.count ? result->shape->messages.items[0]
                                                  : (struct fc_rdf_term){0});
-    if (result->path) {
+    if (result->path)
         put_path(&out, result->path);
-    }
     fc_buf_append(&out, "", 1);
     return (char *)out.data;
 }
@@ -105,9 +101,8 @@ static char *describe_expected(const struct fc_rdf *rdf, fc_rdf_id result)
         fc_rdf_id value = fc_rdf_object(rdf, result, properties[i]);
         put_term(&out, value == FC_RDF_NONE ? (struct fc_rdf_term){0} : fc_rdf_term(rdf, value));
     }
-    if (fc_rdf_object(rdf, result, FC_SHACL_NS "resultPath") != FC_RDF_NONE) {
+    if (fc_rdf_object(rdf, result, FC_SHACL_NS "resultPath") != FC_RDF_NONE)
         put_expected_path(&out, rdf, fc_rdf_object(rdf, result, FC_SHACL_NS "resultPath"));
-    }
     fc_buf_append(&out, "", 1);
     return (char *)out.data;
 }
@@ -120,18 +115,15 @@ static size_t count_differences(const struct fc_rdf *rdf, fc_rdf_id expected,
     const struct fc_rdf_triple *about = fc_rdf_of(rdf, expected, &count);
     char **found = calloc(report->result_count + 1, sizeof *found);
     assert_non_null(found);
-    for (size_t i = 0; i < report->result_count; i++) {
+    for (size_t i = 0; i < report->result_count; i++)
         found[i] = describe(&report->results[i]);
-    }
     for (size_t i = 0; i < count; i++) {
-        if (!fc_rdf_is(rdf, about[i].p, FC_SHACL_NS "result")) {
+        if (!fc_rdf_is(rdf, about[i].p, FC_SHACL_NS "result"))
             continue;
-        }
         char *wanted = describe_expected(rdf, about[i].o);
         size_t at = 0;
-        while (at < report->result_count && (!found[at] || strcmp(found[at], wanted) != 0)) {
+        while (at < report->result_count && (!found[at] || strcmp(found[at], wanted) != 0))
             at++;
-        }
         if (!found[at]) {
             print_message("missing: %s\n", wanted);
             differences++;
@@ -227,9 +219,8 @@ static void published_shapes_compile_unchanged(void **state)
         struct fc_shacl_field *fields;
         size_t count, field_count;
         const struct fc_shacl_notice *notices = fc_shacl_notices(c.shapes, &count);
-        for (size_t k = 0; k < count; k++) {
+        for (size_t k = 0; k < count; k++)
             print_message("%s: %s\n", files[i].path, notices[k].text);
-        }
         assert_int_equal(fc_shacl_class_fields(c.shapes, files[i].class_iri, &fields, &field_count),
                          FC_OK);
         wrong += count > 0 || field_count == 0;

@@ -16,9 +16,8 @@ static void it_stays_within_its_bound(void **state)
     uint32_t kept = 0;
     (void)state;
     assert_non_null(cache);
-    for (uint32_t i = 0; i < DOCS; i++) {
+    for (uint32_t i = 0; i < DOCS; i++)
         fc_docs_add(tiers[FC_TIER_TEXT], WORDS + 2 * i);
-    }
     fc_word_cache_enter(cache, 1);
     for (uint32_t word = 0; word < WORDS; word++) {
         fc_docs_add(tiers[FC_TIER_TEXT], word);

@@ -12,12 +12,10 @@ static size_t next_word(const struct fc_firsts *firsts, bool skip, struct fc_wor
 {
     struct fc_word word;
     do {
-        if (skip) {
+        if (skip)
             fc_skip_words(firsts, 0, reader);
-        }
-        if (!fc_word_next(reader, &word)) {
+        if (!fc_word_next(reader, &word))
             return SIZE_MAX;
-        }
     } while (!firsts->has[(uint8_t)word.text[0]]);
     return word.at;
 }

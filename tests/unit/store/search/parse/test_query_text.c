@@ -442,10 +442,7 @@ static void test_addresses(void **state)
     fc_buf_finish(&link);
 }
 
-#define ON(f, name, at)                                                                            \
-    {                                                                                              \
-#f name, f, setup, world_teardown, &fc_test_backends[at]                                   \
-    }
+#define ON(f, name, at) {#f name, f, setup, world_teardown, &fc_test_backends[at]}
 
 int main(void)
 {

@@ -257,7 +257,7 @@ static void a_walk_that_stops_early_gives_the_same_pages(void **state)
 #define BOTH(test)                                                                                 \
     {#test " (memory)", test, NULL, NULL, &fc_test_backends[0]},                                   \
     {                                                                                              \
-#test " (lmdb)", test, NULL, NULL, &fc_test_backends[1]                                    \
+        #test " (lmdb)", test, NULL, NULL, &fc_test_backends[1]                                    \
     }
 
 int main(void)

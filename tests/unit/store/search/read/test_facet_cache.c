@@ -72,11 +72,9 @@ static uint64_t counted(const struct fc_query_result *result, enum fc_facet face
 {
     for (uint32_t i = 0; i < result->facet_count; i++) {
         const struct fc_query_facet *listed = &result->facets[i];
-        for (uint32_t k = 0; listed->facet == facet && k < listed->value_count; k++) {
-            if (fc_span_eq(listed->values[k].value, fc_span_str(value))) {
+        for (uint32_t k = 0; listed->facet == facet && k < listed->value_count; k++)
+            if (fc_span_eq(listed->values[k].value, fc_span_str(value)))
                 return listed->values[k].count;
-            }
-        }
     }
     return 0;
 }
@@ -85,15 +83,13 @@ static void check_word(struct world *world, unsigned word, bool negated)
 {
     uint64_t total = 0, deprecated = 0, themes[THEMES] = {0}, providers[PROVIDERS] = {0};
     for (unsigned i = 0; i < OFFERS; i++) {
-        if (!offers[i].exists || (i % divisors[word] == 0) != negated) {
+        if (!offers[i].exists || (i % divisors[word] == 0) != negated)
             continue;
-        }
         total++;
         deprecated += offers[i].deprecated;
         providers[offers[i].provider]++;
-        for (unsigned k = 0; k < THEMES; k++) {
+        for (unsigned k = 0; k < THEMES; k++)
             themes[k] += offers[i].themes >> k & 1;
-        }
     }
     char text[32];
     struct fc_query query;

@@ -112,9 +112,8 @@ static void an_entry_with_too_many_words_is_reported(void **state)
     static char text[300 * 1024];
     struct world *world = *state;
     size_t len = (size_t)snprintf(text, sizeof text, "\"description\":\"");
-    for (int i = 0; i < FC_INDEX_TERMS_MAX + 10; i++) {
+    for (int i = 0; i < FC_INDEX_TERMS_MAX + 10; i++)
         len += (size_t)snprintf(text + len, sizeof text - len, "%d ", i);
-    }
     (void)snprintf(text + len, sizeof text - len, "\"");
     publish(world, "x:1", "en", "Numbers", text);
     publish(world, "x:2", "en", "Letters", "");

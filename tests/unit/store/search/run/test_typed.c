@@ -294,7 +294,7 @@ static void words_that_stand_together_come_first(void **state)
 #define BOTH(test)                                                                                 \
     {#test " (memory)", test, NULL, NULL, &fc_test_backends[0]},                                   \
     {                                                                                              \
-#test " (lmdb)", test, NULL, NULL, &fc_test_backends[1]                                    \
+        #test " (lmdb)", test, NULL, NULL, &fc_test_backends[1]                                    \
     }
 
 int main(void)

@@ -70,9 +70,8 @@ static void write_views(struct world *world, enum home home, const struct fc_tes
     const struct fc_hash key_hash = fc_key_hash(entry.key);
     for (unsigned i = 0; i < VIEWS; i++) {
         struct fc_replica *view = world->views[i];
-        if (!(home & 1u << i)) {
+        if (!(home & 1u << i))
             continue;
-        }
         fc_derived_attach(view, world->public.replica);
         assert_ok(fc_replica_begin(view));
         assert_ok(content ? fc_derived_put(view, &party->id, &entry, fc_span_str(content))
@@ -89,11 +88,10 @@ static void write_entry(struct world *world, enum home home, const struct fc_tes
     struct fc_test_node *nodes[] = {&world->whole, &world->public, &world->untouched};
     for (unsigned i = 0; i < (home == PUBLIC ? COUNT(nodes) : 1); i++) {
         struct fc_test_batch batch = {0};
-        if (content) {
+        if (content)
             fc_test_batch_put(&batch, key, content);
-        } else {
+        else
             fc_test_batch_delete(&batch, key);
-        }
         assert_ok(fc_test_publish(nodes[i], party, &batch, NULL));
         fc_test_batch_finish(&batch);
     }
@@ -102,9 +100,8 @@ static void write_entry(struct world *world, enum home home, const struct fc_tes
 
 static const char *word_for(struct world *world, unsigned language, enum home home)
 {
-    if (test_rng_below(&world->rng, 30) == 0) {
+    if (test_rng_below(&world->rng, 30) == 0)
         return home == PUBLIC ? PICK(shown) : PICK(hidden);
-    }
     return language == 0 ? PICK(english) : language == 1 ? PICK(german) : PICK(french);
 }
 
@@ -115,13 +112,11 @@ static void write_offer(struct world *world, uint32_t number, bool keep)
     unsigned language = test_rng_below(&world->rng, home == PUBLIC ? 2 : 3);
     char key[64], content[1024], date[64] = "", publisher[128] = "";
     const char *words[6];
-    for (unsigned i = 0; i < COUNT(words); i++) {
+    for (unsigned i = 0; i < COUNT(words); i++)
         words[i] = word_for(world, language, home);
-    }
     uint32_t month = test_rng_below(&world->rng, 9), provider = test_rng_below(&world->rng, 9);
-    if (month > 0) {
+    if (month > 0)
         snprintf(date, sizeof date, ",\"dct:modified\":\"2024-0%u-01\"", month);
-    }
     if (provider < PROVIDERS + (home == PUBLIC ? 1u : 2u)) {
         snprintf(publisher, sizeof publisher,
                  ",\"dct:publisher\":{\"@id\":\"did:web:p%u.example\"}", provider);
@@ -168,42 +163,35 @@ static int setup(void **state)
     static const char *const members[] = {"acme", "borealis", "cirrus"};
     static const char *const providers[] = {"Nimbus", "Orion Water", "Pavo", "Rigel", "Sirius"};
     struct world *world = *state = calloc(1, sizeof *world);
-    if (!world) {
+    if (!world)
         return -1;
-    }
     struct fc_test_node *nodes[] = {&world->whole, &world->public, &world->untouched};
     world->rng = 20;
     fc_test_federation_init(&world->fed, "views", 3);
-    for (unsigned k = 0; k < PARTIES; k++) {
+    for (unsigned k = 0; k < PARTIES; k++)
         fc_test_party_init(&world->parties[k], &world->fed, members[k]);
-    }
     for (unsigned i = 0; i < COUNT(nodes); i++) {
         fc_test_node_init_index(nodes[i], fc_test_backends[0], &world->fed, "n");
-        for (unsigned k = 0; k < PARTIES; k++) {
+        for (unsigned k = 0; k < PARTIES; k++)
             fc_test_admit(nodes[i], &world->fed, &world->parties[k]);
-        }
     }
-    for (unsigned i = 0; i < VIEWS; i++) {
+    for (unsigned i = 0; i < VIEWS; i++)
         world->views[i] = open_view(world, i);
-    }
-    for (unsigned i = 0; i < PROVIDERS; i++) {
+    for (unsigned i = 0; i < PROVIDERS; i++)
         add_provider(world, i, providers[i]);
-    }
     return 0;
 }
 
 static int teardown(void **state)
 {
     struct world *world = *state;
-    for (unsigned i = 0; i < VIEWS; i++) {
+    for (unsigned i = 0; i < VIEWS; i++)
         fc_replica_close(world->views[i]);
-    }
     fc_test_node_finish(&world->whole);
     fc_test_node_finish(&world->public);
     fc_test_node_finish(&world->untouched);
-    for (unsigned i = 0; i < PARTIES; i++) {
+    for (unsigned i = 0; i < PARTIES; i++)
         fc_test_party_finish(&world->parties[i]);
-    }
     fc_test_federation_finish(&world->fed);
     free(world);
     return 0;
@@ -214,9 +202,8 @@ static void each_replica(struct world *world, void (*call)(struct fc_replica *re
     call(world->whole.replica);
     call(world->public.replica);
     call(world->untouched.replica);
-    for (unsigned i = 0; i < VIEWS; i++) {
+    for (unsigned i = 0; i < VIEWS; i++)
         call(world->views[i]);
-    }
 }
 
 static void merge_index(struct fc_replica *replica)
@@ -235,9 +222,8 @@ static void print_hit(FILE *out, const struct fc_query_hit *hit)
             hit->name.mark_count, hit->snippet.mark_count, TEXT(hit->provider),
             (int)hit->provider_from, TEXT(hit->country), (int)hit->country_from, TEXT(hit->member),
             hit->provider_key_hash.b[0]);
-    for (uint32_t i = 0; i < hit->other_count; i++) {
+    for (uint32_t i = 0; i < hit->other_count; i++)
         fprintf(out, " +%.*s", TEXT(hit->others[i].key));
-    }
     for (uint32_t i = 0; i < hit->reason_count; i++) {
         fprintf(out, " %.*s:%.*s/%d", TEXT(hit->reasons[i].field), TEXT(hit->reasons[i].word),
                 (int)hit->reasons[i].via);
@@ -248,9 +234,8 @@ static void print_hit(FILE *out, const struct fc_query_hit *hit)
 static int compare_values(const void *a, const void *b)
 {
     const struct fc_query_value *left = a, *right = b;
-    if (left->count != right->count) {
+    if (left->count != right->count)
         return left->count > right->count ? -1 : 1;
-    }
     return fc_span_cmp(left->value, right->value);
 }
 
@@ -262,9 +247,8 @@ static char *print_result(struct fc_query_result *result)
     FILE *out = open_memstream(&text, &len);
     fprintf(out, "%" PRIu64 " of %" PRIu64 ", %" PRIu64 " loose, %s\n", result->total,
             result->entries, result->loose, result->next.len ? "more" : "end");
-    for (uint32_t i = 0; i < result->hit_count; i++) {
+    for (uint32_t i = 0; i < result->hit_count; i++)
         print_hit(out, &result->hits[i]);
-    }
     for (uint32_t i = 0; i < result->facet_count; i++) {
         struct fc_query_facet *facet = &result->facets[i];
         if ((facet->facet == FC_FACET_PROVIDER || facet->facet == FC_FACET_PARTICIPANT) &&
@@ -277,9 +261,8 @@ static char *print_result(struct fc_query_result *result)
                     facet->values[k].count);
         }
     }
-    for (uint32_t i = 0; i < result->also_count; i++) {
+    for (uint32_t i = 0; i < result->also_count; i++)
         fprintf(out, "also %.*s %s\n", TEXT(result->also[i].word), result->also[i].language);
-    }
     for (uint32_t i = 0; i < result->filter_count; i++) {
         fprintf(out, "try %.*s %" PRIu64 "\n", TEXT(result->filters[i].value),
                 result->filters[i].count);
@@ -375,9 +358,8 @@ static void compare_searches(struct world *world, unsigned count)
     for (unsigned i = 0; i < count; i++) {
         struct fc_query query;
         char text[256] = "";
-        for (uint32_t words = test_rng_below(&world->rng, 4), len = 0; words > 0; words--) {
+        for (uint32_t words = test_rng_below(&world->rng, 4), len = 0; words > 0; words--)
             len += (uint32_t)snprintf(text + len, sizeof text - len, "%s ", any_term(world));
-        }
         fc_query_init(&query);
         assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
         if (test_rng_below(&world->rng, 5) == 0) {
@@ -433,17 +415,15 @@ static void answers_are_those_of_one_index(void **state)
 static void keep_name_order(struct fc_replica *replica)
 {
     struct fc_query_memory *memory = replica->searches.data;
-    if (memory) {
+    if (memory)
         memory->names_read_max = 60;
-    }
 }
 
 static void sort_in_index_order(struct fc_replica *replica)
 {
     struct fc_query_memory *memory = replica->searches.data;
-    if (memory) {
+    if (memory)
         memory->names_kept_max = 10;
-    }
 }
 
 static void cursors_page_through_everything_once(void **state)

@@ -65,11 +65,9 @@ static struct fc_span english_name(uint32_t concept)
 {
     struct fc_label label, first;
     assert_true(fc_thesaurus_label(thesaurus, concept, 0, &first));
-    for (uint32_t i = 0; fc_thesaurus_label(thesaurus, concept, i, &label); i++) {
-        if (label.preferred && label.language == fc_stem_language("en")) {
+    for (uint32_t i = 0; fc_thesaurus_label(thesaurus, concept, i, &label); i++)
+        if (label.preferred && label.language == fc_stem_language("en"))
             return label.text;
-        }
-    }
     return first.text;
 }
 
@@ -94,9 +92,8 @@ static void expect(const char *query, const char *wanted)
                                     (const char *)name.data, matches[i].words);
         }
     }
-    if (strcmp(found, wanted) != 0) {
+    if (strcmp(found, wanted) != 0)
         fail_msg("%s: '%s' instead of '%s'", query, found, wanted);
-    }
 }
 
 static void all_kinds_of_label_are_read(void **state)

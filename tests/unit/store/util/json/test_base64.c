@@ -51,9 +51,8 @@ static void what_is_none_is_refused(void **state)
         "=Zm9v", "Zm=9v=", "Zm9v\n", "Zm 8=", "-_-_",  "Zh==",     "Zm9=",
     };
     struct fc_buf out = {0};
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         assert_int_equal(fc_base64_decode(fc_span_str(texts[i]), &out), FC_E_FORMAT);
-    }
     assert_int_equal(fc_base64_decode(fc_span_str("Zm9\xff"), &out), FC_E_FORMAT);
     assert_int_equal(fc_base64url_decode(fc_span_str("Zm9\xff"), &out), FC_E_FORMAT);
     assert_int_equal(fc_base64_decode(fc_span("Zm\0v", 4), &out), FC_E_FORMAT);

@@ -35,7 +35,7 @@ static enum fc_err built(struct fc_buf *out)
 static void every_allocation(void **state)
 {
     (void)state;
-    static enum fc_err (*const ways[])(struct fc_buf * out) = {canonical, built};
+    static enum fc_err (*const ways[])(struct fc_buf *out) = {canonical, built};
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
         struct fc_buf whole = {0};
         assert_int_equal(ways[i](&whole), FC_OK);

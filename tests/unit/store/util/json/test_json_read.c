@@ -58,9 +58,8 @@ static void mistakes_are_named_where_they_are(void **state)
         assert_int_equal(fc_json_parse(text, &value, &fault), FC_E_JSON);
         assert_null(value);
         assert_int_equal(fault.line, rows[i].line);
-        if (!strstr(fault.text, rows[i].says)) {
+        if (!strstr(fault.text, rows[i].says))
             fail_msg("%s: %s", rows[i].text, fault.text);
-        }
         assert_int_equal(fc_json_parse(text, &value, NULL), FC_E_JSON);
     }
 }
@@ -98,9 +97,8 @@ static void each_kind_is_told(void **state)
     struct fc_json_value *list = parse("[null,true,false,-3,2.5,\"x\",[],{}]");
     size_t count = sizeof kinds / sizeof kinds[0];
     assert_int_equal(fc_json_count(list), count);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         assert_int_equal(fc_json_kind(fc_json_at(list, i)), kinds[i]);
-    }
     assert_true(fc_json_as_bool(fc_json_at(list, 1)));
     assert_false(fc_json_as_bool(fc_json_at(list, 2)));
     assert_int_equal(fc_json_as_int(fc_json_at(list, 3)), -3);
@@ -231,9 +229,8 @@ static void a_full_disk_is_told(void **state)
     (void)state;
     FILE *full = fopen("/dev/full", "w");
     struct fc_json *json = fc_json_create();
-    if (!full) {
+    if (!full)
         skip_because("this machine has no /dev/full");
-    }
     setvbuf(full, NULL, _IONBF, 0);
     fc_json_bool(json, NULL, true);
     assert_int_equal(fc_json_print(json, full, false), FC_E_IO);

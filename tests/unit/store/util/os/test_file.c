@@ -33,9 +33,8 @@ static unsigned files_in(const char *dir)
     DIR *stream = opendir(dir);
     unsigned count = 0;
     assert_non_null(stream);
-    for (const struct dirent *entry; (entry = readdir(stream));) {
+    for (const struct dirent *entry; (entry = readdir(stream));)
         count += entry->d_name[0] != '.';
-    }
     closedir(stream);
     return count;
 }
@@ -58,9 +57,8 @@ static void a_file_is_read_up_to_its_bound(void **state)
         assert_int_equal(bytes.len, 6 + sizes[i]);
         assert_memory_equal(bytes.data, "before", 6);
         assert_memory_equal(bytes.data + 6, data, sizes[i]);
-        if (sizes[i] > 0) {
+        if (sizes[i] > 0)
             assert_int_equal(fc_file_read(path, sizes[i] - 1, &bytes), FC_E_BOUND);
-        }
         free(data);
     }
     fc_buf_finish(&bytes);
@@ -152,9 +150,8 @@ static int write_on_a_full_disk(void *dir)
 {
     static const uint8_t much[64 << 10];
     char *path = tempdir_path(dir, "file");
-    if (!child_mount_tmpfs(dir, 32 << 10)) {
+    if (!child_mount_tmpfs(dir, 32 << 10))
         return CHILD_SKIPPED;
-    }
     CHILD_CHECK(fc_file_write(path, fc_span_str("old"), 0600, false) == FC_OK);
     CHILD_CHECK(fc_file_write(path, fc_span(much, sizeof much), 0600, false) == FC_E_FULL);
     struct fc_file_draft draft;
@@ -174,9 +171,8 @@ static int write_on_a_full_disk(void *dir)
 static void a_full_disk_leaves_the_old_file(void **state)
 {
     int result = child_run(write_on_a_full_disk, *state);
-    if (result == CHILD_SKIPPED) {
+    if (result == CHILD_SKIPPED)
         skip_because("only root can mount a small file system to fill");
-    }
     assert_int_equal(result, CHILD_OK);
 }
 

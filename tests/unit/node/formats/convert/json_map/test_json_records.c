@@ -33,9 +33,8 @@ static struct result convert(const struct fc_converter *converter, const char *j
     struct fc_rdf_fault fault = {0};
     size_t len;
     char *text = strdup(json);
-    for (char *at = text; (at = strchr(at, '\''));) {
+    for (char *at = text; (at = strchr(at, '\''));)
         *at = '"';
-    }
     const struct fc_catalogue_file file = {"test.json", base, fc_span_str(text)};
     assert_true(converter->is(file.bytes));
     assert_int_equal(fc_rdf_create(&catalogue.rdf), FC_OK);
@@ -44,9 +43,8 @@ static struct result convert(const struct fc_converter *converter, const char *j
     FILE *out = open_memstream(&result.statements, &len);
     assert_int_equal(fc_nquads_print(catalogue.rdf, false, out), FC_OK);
     assert_int_equal(fclose(out), 0);
-    for (char *at = result.statements; (at = strchr(at, '"'));) {
+    for (char *at = result.statements; (at = strchr(at, '"'));)
         *at = '\'';
-    }
     fc_catalogue_finish(&catalogue);
     free(text);
     return result;
@@ -59,9 +57,8 @@ static void check(struct result result, uint64_t reports, const char *const *tex
     assert_int_equal(result.reports, reports);
     for (; *texts; texts++) {
         bool absent = **texts == '!';
-        if ((strstr(result.statements, *texts + absent) == NULL) != absent) {
+        if ((strstr(result.statements, *texts + absent) == NULL) != absent)
             fail_msg("%s in:\n%s", *texts, result.statements);
-        }
     }
     free(result.statements);
 }

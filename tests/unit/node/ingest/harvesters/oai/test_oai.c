@@ -309,9 +309,8 @@ static void datacite_values_get_their_properties(void **state)
         assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
         fc_rdf_id value =
             fc_rdf_object(catalogue.rdf, fc_rdf_find_iri(catalogue.rdf, "urn:x:1"), cases[i][1]);
-        if (cases[i][3]) {
+        if (cases[i][3])
             value = fc_rdf_object(catalogue.rdf, value, cases[i][3]);
-        }
         assert_int_not_equal(value, FC_RDF_NONE);
         assert_string_equal((const char *)fc_rdf_term(catalogue.rdf, value).text.data, cases[i][2]);
         fc_catalogue_finish(&catalogue);
