@@ -1,5 +1,5 @@
-/* What the sources of the transport share: transport.c its life, net/transport/listen.c where it is
- * reached, net/transport/serve.c what comes in, net/transport/dial.c links that are not up yet,
+/* What the sources of the transport share: transport.c its life, net/transport/transport.c where it
+ * is reached, net/transport/serve.c what comes in, net/transport/dial.c links that are not up yet,
  * net/transport/link.c links and what goes out, net/transport/event.c what is handed to the caller.
  * Each calls only those after it. */
 #ifndef FC_NET_TRANSPORT_PRIV_H
@@ -88,11 +88,6 @@ void fc_transport_hand_out(struct fc_transport *t, const struct fc_transport_lin
 
 /* Reads the timer; false: no time has passed. */
 bool fc_transport_tick(struct fc_transport *t);
-
-/* net/transport/listen.c */
-/* FC_E_IO, FC_E_ARG, with what is wrong; FC_E_NOMEM. */
-enum fc_err fc_transport_listen(struct fc_transport *t, const struct fc_transport_config *config,
-                                char *fault, size_t fault_bytes);
 
 /* net/transport/dial.c */
 /* Whether a dial that waits for a name went on, or failed, which is said then. */

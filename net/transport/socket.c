@@ -27,7 +27,7 @@
  *   4 MiB.
  * - Names are resolved on ZeroMQ's thread, on which all links then stand still, and the first
  *   address is the only one that is tried, IPv6 before IPv4: it is given numbers alone
- *   (net/transport/dial.c). A bind looks up no names at all (net/transport/listen.c).
+ *   (net/transport/dial.c). A bind looks up no names at all (net/transport/transport.c).
  * - RECONNECT_IVL -1 hides a dial that fails at once. It is set to a day; the socket is closed
  *   before.
  * - A peer may choose the routing id it has at a ROUTER. Ours never do; messages of one that does

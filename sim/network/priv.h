@@ -150,11 +150,6 @@ void fc_network_enter_downlink(struct fc_network *network, struct fc_network_rec
 uint64_t fc_network_busy_until_us(const struct fc_network *network, uint32_t node);
 void fc_network_free_receiver(struct fc_network_receiver *receiver); /* NULL is fine */
 
-/* sim/network/inbox.c */
-/* Takes an arriving message through the downlink and verification to fc_network_hand_over(). */
-void fc_network_receive(struct fc_network *network, struct fc_happening message);
-void fc_network_on_verified(struct fc_network *network, uint32_t node);
-
 /* The timer due first: UINT64_MAX when there is none. */
 uint64_t fc_network_timer_next_us(const struct fc_network *network);
 uint32_t fc_network_timer_take(struct fc_network *network);

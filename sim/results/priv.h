@@ -168,9 +168,6 @@ static inline struct fc_result_catch_up *fc_catch_up_of(const struct fc_results 
     return row ? &results->catch_ups[row - 1] : NULL;
 }
 
-/* sim/results/caveats.c: adds warnings to a summary whose measures are filled. */
-void fc_results_warn(const struct fc_results *results, struct fc_summary *summary);
-
 /* Everything up to this time is over: samples what is due. */
 void fc_results_clock(struct fc_results *results, uint64_t at_us);
 /* The same, and the interval that this falls into ends with it. */

@@ -57,12 +57,6 @@ FC_MUST_USE enum fc_err fc_fleet_create(const struct fc_fleet_config *config,
                                         struct fc_fleet *fleet, struct fc_run_error *error);
 void fc_fleet_finish(struct fc_fleet *fleet);
 
-/* sim/run/static_links.c. FC_E_ARG with a line: a site has no node; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_fleet_find_static_links(struct fc_fleet *fleet,
-                                                   struct fc_run_error *error);
-/* Gives full nodes their peers among those links. */
-void fc_fleet_set_static_contacts(struct fc_fleet *fleet);
-
 /* sim/run/fleet_classes.c */
 struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t class);
 /* Of a node that is down. */

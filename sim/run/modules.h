@@ -29,8 +29,6 @@ static inline const struct fc_spread_ops *fc_run_modules_spread(
 
 /* Adds the modules' counters to the summary, as NAME.COUNTER. */
 void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary);
-/* Copies their files to the results folder, and points `kept` to the copies. FC_E_IO, FC_E_FULL. */
-FC_MUST_USE enum fc_err fc_run_modules_keep(const struct fc_run *run, struct fc_scenario *kept);
 /* After the nodes have been destroyed. All zero is fine. */
 void fc_run_modules_finish(struct fc_run_modules *modules);
 

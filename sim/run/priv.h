@@ -281,9 +281,6 @@ void fc_run_limit(void *ctx, const char *code, uint64_t value);
 void fc_run_network_limits(struct fc_run *run);
 void fc_run_warn_if_idle(struct fc_run *run, const struct fc_summary *summary);
 
-/* sim/run/startup.c: tells the results once start-up is over. Adds no event to the run. */
-void fc_startup_check(struct fc_run *run);
-
 /* sim/run/names.c: nodes have the names of nodes.csv in all output */
 /* Renames the sites n1, n2, ... of a generated topology to n0, n1, ..., as nodes are numbered. */
 void fc_names_number_sites(struct fc_topology *topology);

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/run/hub_links.h"
+#include "sim/run/priv.h"
 
 enum {
     SECOND_US = 1000000,
@@ -57,10 +57,82 @@ static void await_retransmissions(struct fc_run *run)
     fc_network_run(network, stats.resent_until_us);
 }
 
+/* The invariant that dial-only nodes are linked to two hubs. */
+
+enum {
+    LINKS_LEAST = 2,
+    LINKED_WITHIN_S = 90, /* longer than the longest wait before a failed dial is retried */
+    NEIGHBOURS = 2 * FC_PEERS_ACTIVE_MAX, /* more than a dial-only node can have */
+};
+
+struct census { /* of the nodes to which the invariants apply */
+    uint32_t hubs, last_hub, dial_only;
+};
+
+static struct census take_census(struct fc_run *run)
+{
+    struct census census = {0};
+    for (uint32_t i = 0; i < fc_world_count(run->fleet.world); i++) {
+        if (!fc_promise_counts(run, i))
+            continue;
+        if (fc_fleet_dials_only(&run->fleet, i)) {
+            census.dial_only++;
+        } else {
+            census.hubs++;
+            census.last_hub = i;
+        }
+    }
+    return census;
+}
+
+/* The last reachable node to which the invariants apply, if there are dial-only nodes and another
+ * such hub remains for them. FC_WORLD_NONE otherwise. */
+static uint32_t hub_links_spare(struct fc_run *run)
+{
+    struct census census = take_census(run);
+    return census.dial_only != 0 && census.hubs > 1 ? census.last_hub : FC_WORLD_NONE;
+}
+
+static uint32_t count_links(struct fc_run *run, uint32_t node)
+{
+    uint32_t peers[NEIGHBOURS], links = 0;
+    uint32_t count = fc_fleet_neighbours(&run->fleet, node, peers, NEIGHBOURS);
+    for (uint32_t i = 0; i < count && i < NEIGHBOURS; i++)
+        links += peers[i] != FC_WORLD_NONE && fc_promise_counts(run, peers[i]);
+    return links;
+}
+
+/* FC_WORLD_NONE: each has enough. */
+static uint32_t find_short_of_links(struct fc_run *run)
+{
+    struct census census = take_census(run);
+    uint32_t wanted = census.hubs < LINKS_LEAST ? census.hubs : LINKS_LEAST;
+    for (uint32_t i = 0; i < fc_world_count(run->fleet.world); i++)
+        if (fc_fleet_dials_only(&run->fleet, i) && fc_promise_counts(run, i) &&
+            count_links(run, i) < wanted)
+            return i;
+    return FC_WORLD_NONE;
+}
+
+/* Runs until each dial-only node is linked to two hubs, or to the only one. Reports a violated
+ * invariant if that takes too long. */
+static void hub_links_await(struct fc_run *run)
+{
+    uint32_t node = find_short_of_links(run);
+    for (int s = 0; node != FC_WORLD_NONE && s < LINKED_WITHIN_S; s++) {
+        fc_network_run(fc_fleet_network(&run->fleet), fc_run_now_us(run) + SECOND_US);
+        node = find_short_of_links(run);
+    }
+    if (node != FC_WORLD_NONE)
+        fc_promise_broken(run, "%s only dials out and is linked to %u of %u hubs after %d s",
+                          fc_fleet_name(&run->fleet, node), count_links(run, node),
+                          take_census(run).hubs, LINKED_WITHIN_S);
+}
+
 /* A hub that is not the only one, or else the last node that counts. */
 static void take_one_down(struct fc_run *run)
 {
-    uint32_t node = fc_hub_links_spare(run);
+    uint32_t node = hub_links_spare(run);
     for (uint32_t i = run->fleet.nodes; node == FC_WORLD_NONE && i-- > 1;)
         if (fc_promise_counts(run, i))
             node = i;
@@ -163,10 +235,10 @@ void fc_probe(struct fc_run *run)
 {
     if (run->fleet.light || run->failure[0] != 0 || run->scenario->dishonest_count != 0)
         return;
-    fc_hub_links_await(run);
+    hub_links_await(run);
     if (run->failure[0] != 0 || run->scenario->links.loss_ppm > LOSS_PPM_MAX)
         return;
     check_broadcast(run);
     if (run->failure[0] == 0)
-        fc_hub_links_await(run);
+        hub_links_await(run);
 }

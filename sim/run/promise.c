@@ -5,7 +5,6 @@
 
 #include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
-#include "sim/run/reach.h"
 #include "store/core/ledger/frozen.h"
 #include "store/util/list.h"
 
@@ -248,16 +247,76 @@ static const struct fc_ledger *present_ledger(struct fc_run *run)
     return newest;
 }
 
+/* Which members can link to each other, given that dial-only nodes accept no connections. */
+
+/* Whether a full node is a member's, according to `ledger`. */
+static bool reach_is_member(const struct fc_run *run, const struct fc_ledger *ledger, uint32_t node)
+{
+    struct fc_key key = fc_world_node_key(run->fleet.world, node);
+    struct fc_node known;
+    return fc_ledger_node(ledger, &key, &known) == FC_OK;
+}
+
+static const struct fc_ledger *ledger_of(const struct fc_run *run, uint32_t node)
+{
+    return fc_replica_ledger(fc_world_replica(run->fleet.world, node));
+}
+
+/* The peer is a running honest member that the node knows of, and one of them can be dialled. */
+static bool knows_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node,
+                       uint32_t peer)
+{
+    const struct fc_world *world = run->fleet.world;
+    if (peer == node || !run->honest[peer] || !fc_world_is_up(world, peer) ||
+        (fc_fleet_dials_only(&run->fleet, node) && fc_fleet_dials_only(&run->fleet, peer)) ||
+        !reach_is_member(run, present, peer))
+        return false;
+    return reach_is_member(run, ledger_of(run, node), peer) ||
+           (!run->left[peer] && fc_world_is_contact(world, node, peer));
+}
+
+static bool knows_any_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node)
+{
+    for (uint32_t peer = 0; peer < fc_world_count(run->fleet.world); peer++)
+        if (knows_peer(run, present, node, peer))
+            return true;
+    return false;
+}
+
+static bool is_known_elsewhere(const struct fc_run *run, uint32_t node)
+{
+    const struct fc_world *world = run->fleet.world;
+    for (uint32_t other = 0; other < fc_world_count(world); other++)
+        if (other != node && run->honest[other] && fc_world_is_up(world, other) &&
+            reach_is_member(run, ledger_of(run, other), node))
+            return true;
+    return false;
+}
+
+/* Whether a running node knows of an honest, running member that it can link to. `present` is the
+ * ledger that decides membership. A node without one is stranded: no protocol could update it. A
+ * peer refuses a node until it learns of its membership. It never does if it knows no honest
+ * member, like an eclipsed newcomer, or if the records are left only on the node itself. */
+static bool reach_has_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node)
+{
+    for (uint32_t peer = 0; peer < fc_world_count(run->fleet.world); peer++)
+        if (knows_peer(run, present, node, peer) &&
+            (reach_is_member(run, ledger_of(run, peer), node) ||
+             (knows_any_peer(run, present, peer) && is_known_elsewhere(run, node))))
+            return true;
+    return false;
+}
+
 /* Honest, up, a member's, and not kept from the others by dishonest bootstrap peers. */
 static bool takes_part(struct fc_run *run, const struct fc_ledger *present, uint32_t node)
 {
     return present && fc_world_is_up(run->fleet.world, node) && run->honest[node] &&
-           !fc_eclipse_is_cut_off(run, node) && fc_reach_is_member(run, present, node);
+           !fc_eclipse_is_cut_off(run, node) && reach_is_member(run, present, node);
 }
 
 static bool counts(struct fc_run *run, const struct fc_ledger *present, uint32_t node)
 {
-    return takes_part(run, present, node) && fc_reach_has_peer(run, present, node);
+    return takes_part(run, present, node) && reach_has_peer(run, present, node);
 }
 
 static void warn_of_stranded(struct fc_run *run)
@@ -267,7 +326,7 @@ static void warn_of_stranded(struct fc_run *run)
     for (uint32_t i = 0; i < fc_world_count(run->fleet.world); i++) {
         bool member = takes_part(run, present, i);
         members += member;
-        stranded += member && !fc_reach_has_peer(run, present, i);
+        stranded += member && !reach_has_peer(run, present, i);
     }
     fc_warn(&run->warnings, "stranded", members > 1 ? stranded : 0,
             "at the end a node knew no honest, running member that it could link to, so it was "
@@ -277,7 +336,7 @@ static void warn_of_stranded(struct fc_run *run)
 bool fc_promise_is_member(struct fc_run *run, uint32_t node)
 {
     const struct fc_ledger *present = present_ledger(run);
-    return present && fc_reach_is_member(run, present, node);
+    return present && reach_is_member(run, present, node);
 }
 
 bool fc_promise_counts(struct fc_run *run, uint32_t node)

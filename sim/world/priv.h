@@ -82,10 +82,6 @@ void fc_world_describe(struct fc_world *world, uint32_t node);
 /* sim/world/node.c */
 void fc_world_node_destroy(struct fc_world_node *node);
 
-/* sim/world/verify.c: true for a pushed delta, or the last block of a catch-up, with a head that
- * is new to the node. `ctx` is the world. */
-bool fc_world_needs_verifying(void *ctx, uint32_t node, uint64_t tag, struct fc_span bytes);
-
 /* govern.c: appends a signed record. */
 void fc_world_certificate(struct fc_world *world, const struct fc_world_node *node,
                           struct fc_buf *record);

@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "net/wire/wire.h"
 #include "store/kv/core/mem.h"
 
 enum { IDLE_TICKS_MAX = 10000 }; /* at one moment: then the core spins */
@@ -22,6 +23,33 @@ static bool accepts(void *ctx, uint32_t from, uint32_t to)
 {
     const struct fc_world *world = ctx;
     return fc_core_admits(world->nodes[to]->core, &world->nodes[from]->node_key);
+}
+
+/* Which messages take a full node's verification time. */
+
+static bool is_new_head(struct fc_replica *replica, const struct fc_record *record)
+{
+    struct fc_head head;
+    struct fc_feed feed;
+    return fc_head_parse(record, &head) == FC_OK &&
+           (fc_replica_feed(replica, &head.participant, &feed) != FC_OK ||
+            feed.version < head.version);
+}
+
+static bool world_needs_verifying(void *ctx, uint32_t node, uint64_t tag, struct fc_span bytes)
+{
+    struct fc_replica *replica = fc_world_replica(ctx, node);
+    struct fc_wire message;
+    struct fc_delta delta;
+    struct fc_record record;
+    (void)tag;
+    if (fc_wire_decode(bytes, &message) != FC_OK)
+        return false;
+    if (message.kind == FC_WIRE_DELTA)
+        return fc_delta_parse(message.delta.delta, &delta) == FC_OK &&
+               is_new_head(replica, &delta.record);
+    return message.kind == FC_WIRE_BLOCK && message.block.done &&
+           fc_record_parse(message.block.head, &record) == FC_OK && is_new_head(replica, &record);
 }
 
 static enum fc_err make_network(struct fc_world *world)
@@ -44,7 +72,7 @@ static enum fc_err make_network(struct fc_world *world)
                                        .reorder_ppm = from->reorder_ppm,
                                        .queue_max = from->queue_max,
                                        .happen = happen,
-                                       .needs_verifying = fc_world_needs_verifying,
+                                       .needs_verifying = world_needs_verifying,
                                        .accepts = accepts};
     return fc_network_create(&config, &world->network);
 }

@@ -1,9 +1,9 @@
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/catalogue/search_explain.h"
 #include "node/cmd/catalogue/search_follow.h"
 #include "node/cmd/node/reindex.h"
 #include "node/control/cli/cli.h"
@@ -15,6 +15,7 @@
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "store/model/document/stem.h"
+#include "store/search/read/result.h"
 #include "store/util/config/option_once.h"
 
 struct input {
@@ -201,6 +202,82 @@ static void print_standing(const struct shown *shown, uint64_t now_ms)
         fputs(", expired", stdout);
 }
 
+/* The explanations that `fedcat search` prints for people. */
+
+static void put(const char *before, struct fc_span text)
+{
+    (void)fputs(before, stdout);
+    fc_terminal_put(stdout, text, FC_QUERY_SNIPPET_BYTES, false);
+}
+
+/* One line that says why a hit matched, or nothing. */
+static void search_print_reasons(const struct fc_query_hit *hit)
+{
+    static const char *const vias[] = {
+        [FC_VIA_PART] = " (compound, for ",   [FC_VIA_SPELLING] = " (spelling, for ",
+        [FC_VIA_SYNONYM] = " (synonym of ",   [FC_VIA_RELATED] = " (related to ",
+        [FC_VIA_PROPERTY] = " (filter, for ",
+    };
+    for (uint32_t i = 0; i < hit->reason_count; i++) {
+        const struct fc_query_reason *reason = &hit->reasons[i];
+        put(i == 0 ? "  matched " : "; ", reason->field);
+        put(": ", reason->word.len > 0 ? reason->word : fc_span_str("any"));
+        if (reason->via != FC_VIA_WORD) {
+            put(vias[reason->via], reason->typed);
+            putchar(')');
+        }
+    }
+    if (hit->reason_count > 0)
+        putchar('\n');
+}
+
+/* The suggested filters in query syntax, and a note if some entries are not fully indexed. */
+static void search_print_advice(const struct fc_query_filter *filters, uint32_t count,
+                                uint64_t truncated)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        struct fc_span value = filters[i].value;
+        const char *quote = value.len > 0 && memchr(value.data, ' ', value.len) ? "\"" : "";
+        printf("%s%s:", i == 0 ? "narrow with " : ", ", fc_query_field_name(filters[i].field));
+        put(quote, value);
+        printf("%s (%" PRIu64 ")%s", quote, filters[i].count, i + 1 == count ? "\n" : "");
+    }
+    if (truncated > 0) {
+        printf("entries of which only the first %d distinct words were searched: %" PRIu64 "\n",
+               FC_INDEX_TERMS_MAX, truncated);
+    }
+}
+
+/* Says how many loose matches were left out, if any, and how to get them. */
+static void search_print_loose(uint64_t count)
+{
+    if (count > 0)
+        printf("looser matches: %" PRIu64 " (add match:all to see them)\n", count);
+}
+
+/* Continues a hit's line of facts; nothing if no rule applies. */
+static void search_print_verdict(enum fc_verdict verdict)
+{
+    static const char *const words[FC_VERDICTS] = {
+        [FC_VERDICT_YES] = "conforms",
+        [FC_VERDICT_NO] = "does not conform",
+        [FC_VERDICT_UNCHECKED] = "could not be checked",
+        [FC_VERDICT_PENDING] = "not checked yet",
+    };
+    if (words[verdict])
+        printf(", %s", words[verdict]);
+}
+
+/* Of a search by verdict: says so if it is incomplete, or has no rules to go by. */
+static void search_print_pending(bool has_rules, uint64_t pending)
+{
+    if (!has_rules)
+        puts("the federation has no validation rules, so no entry has a verdict");
+    else if (pending > 0)
+        printf("incomplete: %" PRIu64 " %s not checked against the rules in force yet\n", pending,
+               pending == 1 ? "entry" : "entries");
+}
+
 static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t now_ms)
 {
     const struct fc_query_hit *hit = &shown->hit;
@@ -223,7 +300,7 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
                                                : "",
           stdout);
     print_standing(shown, now_ms);
-    fc_search_print_verdict(hit->verdict);
+    search_print_verdict(hit->verdict);
     print_part(hit->kind);
     print_part(hit->provider);
     if (hit->country_from != FC_SAID_MEMBER || fc_span_eq(hit->member, hit->provider))
@@ -239,7 +316,7 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
         print_text(cli, &hit->snippet, 300);
         putchar('\n');
     }
-    fc_search_print_reasons(hit);
+    search_print_reasons(hit);
     for (uint32_t i = 0; i < hit->other_count; i++) {
         fputs("  also by", stdout);
         print_by(hit->others[i].member);
@@ -323,12 +400,12 @@ static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, s
     if (explained) {
         struct fc_query_filter filters[FC_QUERY_FILTERS];
         uint32_t count = fc_filters_unpack(in, filters);
-        fc_search_print_advice(filters, count, fc_unpack_uint(in, UINT64_MAX));
-        fc_search_print_loose(fc_unpack_uint(in, UINT64_MAX));
+        search_print_advice(filters, count, fc_unpack_uint(in, UINT64_MAX));
+        search_print_loose(fc_unpack_uint(in, UINT64_MAX));
     }
     if (fields > 11) {
         bool has_rules = fc_unpack_uint(in, 1) == 1;
-        fc_search_print_pending(has_rules, fc_unpack_uint(in, UINT64_MAX));
+        search_print_pending(has_rules, fc_unpack_uint(in, UINT64_MAX));
     }
     print_next(input, next);
     return fc_unpack_end(in);

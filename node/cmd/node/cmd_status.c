@@ -7,8 +7,6 @@
 #include "node/cmd/governance/block_list.h"
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/node/status_bootstrap.h"
-#include "node/cmd/node/status_hubs.h"
-#include "node/cmd/node/status_pending.h"
 #include "node/cmd/node/status_views.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -20,10 +18,13 @@
 #include "node/os/terminal.h"
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/expiry.h"
+#include "node/state/home/home.h"
 #include "node/state/home/restored.h"
 #include "node/state/home/revocation.h"
+#include "node/state/pending/summary.h"
 #include "node/state/sparql/status.h"
 #include "store/util/date.h"
+#include "store/util/json/json.h"
 
 static uint64_t age(uint64_t now_ms, uint64_t then_ms)
 {
@@ -276,12 +277,140 @@ static const struct fc_option status_options[] = {
      FC_FLAG(check)},
     {0}};
 
+/* The named hubs in `status` and `peers`. */
+
+struct fc_status_hubs {
+    struct fc_status_hub {
+        char name[260];
+        struct fc_key key;
+        enum fc_named_hub_state state;
+        bool revoked; /* which is why the name stands for no node */
+    } list[2 * FC_VIEW_NAMED_MAX];
+    uint32_t count;
+};
+
+/* Asks the node for its named hubs. There are none if it is stopped or an older release. */
+static void status_hubs_fetch(struct fc_client *client, struct fc_status_hubs *hubs)
+{
+    struct fc_unpack in;
+    *hubs = (struct fc_status_hubs){0};
+    if (!fc_client_running(client) || fc_client_call(client, FC_VERB_HUBS, NULL, &in) != FC_OK)
+        return;
+    uint32_t count = fc_unpack_array(&in, 0, 2 * FC_VIEW_NAMED_MAX);
+    for (uint32_t i = 0; i < count; i++) {
+        struct fc_status_hub *hub = &hubs->list[i];
+        fc_unpack_array(&in, 4, 4);
+        struct fc_span name = fc_unpack_bin(&in, sizeof hub->name - 1);
+        if (name.len > 0)
+            memcpy(hub->name, name.data, name.len);
+        fc_unpack_fixed(&in, hub->key.b, sizeof hub->key.b);
+        hub->state = (enum fc_named_hub_state)fc_unpack_uint(&in, FC_NAMED_HUB_TOO_MANY);
+        hub->revoked = fc_unpack_uint(&in, 1) != 0;
+    }
+    hubs->count = fc_unpack_end(&in) == FC_OK ? count : 0;
+}
+
+static bool has_key(const struct fc_status_hub *hub)
+{
+    return hub->state <= FC_NAMED_HUB_SELF;
+}
+
+static void status_hubs_print(const struct fc_status_hubs *hubs)
+{
+    for (uint32_t i = 0; i < hubs->count; i++) {
+        const struct fc_status_hub *hub = &hubs->list[i];
+        printf("%-12s", i == 0 ? "hubs" : "");
+        fc_terminal_put(stdout, fc_span_str(hub->name), 64, false);
+        if (has_key(hub)) {
+            char key[65];
+            fc_hex(hub->key.b, sizeof hub->key.b, key);
+            printf(" (node %.12s)", key);
+        }
+        printf(": %s\n", hub->revoked
+                             ? "revoked by the governors; remove it from hubs in fedcat.yaml"
+                             : fc_named_hub_text(hub->state));
+    }
+}
+
+/* Adds the member "hubs" to an open object. */
+static void status_hubs_json(struct fc_json *json, const struct fc_status_hubs *hubs)
+{
+    fc_json_array(json, "hubs");
+    for (uint32_t i = 0; i < hubs->count; i++) {
+        const struct fc_status_hub *hub = &hubs->list[i];
+        fc_json_object(json, NULL);
+        fc_json_text(json, "name", hub->name);
+        if (has_key(hub))
+            fc_json_key(json, "key", &hub->key);
+        else
+            fc_json_null(json, "key");
+        fc_json_text(json, "state", hub->revoked ? "revoked" : fc_named_hub_code(hub->state));
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
+static bool status_hubs_has(const struct fc_status_hubs *hubs, const struct fc_key *key)
+{
+    for (uint32_t i = 0; i < hubs->count; i++)
+        if (has_key(&hubs->list[i]) && fc_key_eq(&hubs->list[i].key, key))
+            return true;
+    return false;
+}
+
+/* Pending governance work in `status`. */
+
+/* Prints nothing if there is neither work nor a destination. */
+static void status_pending_print(const struct fc_home *home, bool running, uint64_t now_ms)
+{
+    struct fc_pending_summary summary;
+    char age[FC_CLOCK_TEXT_BYTES];
+    fc_pending_summary_read(home, &summary);
+    if (summary.decisions > 0)
+        printf("pending     %" PRIu64 " for governors%s, the oldest for %s: run fedcat review\n",
+               summary.decisions, running ? "" : " when the node stopped",
+               fc_clock_age(now_ms > summary.oldest_ms ? now_ms - summary.oldest_ms : 0, age));
+    if (summary.decisions > 0 && summary.destination_count == 0)
+        puts("            not forwarded: set governance.forward_to if other governors have nodes");
+    for (uint32_t i = 0; i < summary.destination_count; i++) {
+        const struct fc_pending_destination *one = &summary.destinations[i];
+        printf("%-12s%s: ", i == 0 ? "forwarding" : "", one->name);
+        if (one->undelivered == 0)
+            puts(running ? "nothing to deliver" : "paused while the node is stopped");
+        else
+            printf("%" PRIu64 " undelivered%s%s\n", one->undelivered, one->error[0] ? "; " : "",
+                   one->error);
+    }
+}
+
+/* Adds the member "pending" to an open object. */
+static void status_pending_json(struct fc_json *json, const struct fc_home *home)
+{
+    struct fc_pending_summary summary;
+    fc_pending_summary_read(home, &summary);
+    fc_json_object(json, "pending");
+    fc_json_uint(json, "count", summary.decisions);
+    fc_json_time(json, "oldest", summary.oldest_ms);
+    fc_json_uint(json, "failing", fc_pending_summary_failing(&summary));
+    fc_json_array(json, "destinations");
+    for (uint32_t i = 0; i < summary.destination_count; i++) {
+        const struct fc_pending_destination *one = &summary.destinations[i];
+        fc_json_object(json, NULL);
+        fc_json_text(json, "destination", one->name);
+        fc_json_uint(json, "undelivered", one->undelivered);
+        fc_json_text(json, "error", one->error[0] ? one->error : NULL);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+}
+
 static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
                                  const struct input *input,
                                  const struct fc_status_bootstrap *bootstrap)
 {
     struct fc_status_hubs hubs;
-    fc_status_hubs_fetch(client, &hubs);
+    status_hubs_fetch(client, &hubs);
     struct fc_message_status status;
     enum fc_err err = fc_client_status(client, &status);
     if (err != FC_OK)
@@ -297,9 +426,9 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_show_status_members(json, &status);
         fc_json_uint(json, "peers_refusing", status.core.refusing);
         fc_status_bootstrap_json(json, bootstrap);
-        fc_status_hubs_json(json, &hubs);
+        status_hubs_json(json, &hubs);
         fc_status_privacy_json(json, &cli->home);
-        fc_status_pending_json(json, &cli->home);
+        status_pending_json(json, &cli->home);
         fc_erasure_json(json, &cli->home, status.now_ms);
         fc_sparql_status_json(json, &cli->home);
         fc_status_blocks_json(json, client);
@@ -313,8 +442,8 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
     status_text(cli, &status, bootstrap);
     fc_key_report_print(fc_buf_span(&input->keys));
     fc_status_privacy_print(&cli->home);
-    fc_status_hubs_print(&hubs);
-    fc_status_pending_print(&cli->home, status.running, status.now_ms);
+    status_hubs_print(&hubs);
+    status_pending_print(&cli->home, status.running, status.now_ms);
     fc_erasure_print(&cli->home, status.now_ms);
     fc_sparql_status_print(&cli->home);
     fc_status_blocks_print(client);
@@ -383,7 +512,7 @@ static enum fc_exit print_peers(struct fc_cli *cli, struct fc_unpack *in,
     for (uint32_t i = 0; i < count && in->err == FC_OK; i++) {
         struct fc_message_peer peer;
         fc_message_get_peer(in, &peer);
-        bool named = fc_status_hubs_has(hubs, &peer.info.key);
+        bool named = status_hubs_has(hubs, &peer.info.key);
         if (json) {
             fc_json_object(json, NULL);
             fc_show_peer_members(json, &peer);
@@ -411,7 +540,7 @@ static enum fc_exit peers(struct fc_cli *cli, struct fc_client *client, void *in
         return FC_EXIT_BUSY;
     }
     struct fc_status_hubs hubs;
-    fc_status_hubs_fetch(client, &hubs);
+    status_hubs_fetch(client, &hubs);
     enum fc_err err = fc_client_call(client, FC_VERB_PEERS, NULL, &in);
     return err == FC_OK ? print_peers(cli, &in, &hubs) : fc_client_fail(cli, client, err, "peers");
 }

@@ -16,12 +16,12 @@
 #include "node/cmd/review/review_declines.h"
 #include "node/cmd/review/review_json.h"
 #include "node/cmd/review/review_lapsed.h"
-#include "node/cmd/review/review_readmission.h"
 #include "node/cmd/review/review_warnings.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/cli/prompt.h"
 #include "node/os/terminal.h"
 #include "node/state/pending/outbox.h"
+#include "store/core/ledger/effect.h"
 #include "store/core/ledger/lapse.h"
 #include "store/core/proof/proof.h"
 
@@ -176,12 +176,60 @@ static enum fc_exit choose_hash(struct fc_cli *cli, const char *text, struct fc_
     return FC_EXIT_MISSING;
 }
 
+/* Readmissions in `review`: a certificate that lifts a revocation needs an explicit choice. */
+
+static void mark_overtaking(struct fc_review *review, const struct fc_revocation *revocation)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        struct fc_certificate certificate;
+        if (item->parsed.type == FC_RECORD_CERTIFICATE &&
+            fc_certificate_parse(&item->parsed, &certificate) == FC_OK &&
+            fc_hash_eq(&certificate.participant, &revocation->participant) &&
+            certificate.g > revocation->g)
+            item->readmits = true;
+    }
+}
+
+/* Marks the certificates that lift a revocation, be it in force or in this review. */
+static void review_find_readmissions(struct fc_review *review, const struct fc_ledger *ledger)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        struct fc_revocation revocation;
+        if (item->parsed.type == FC_RECORD_REVOCATION &&
+            fc_revocation_parse(&item->parsed, &revocation) == FC_OK)
+            mark_overtaking(review, &revocation);
+        else if (fc_ledger_effect(ledger, &item->parsed) == FC_DECISION_READMITS)
+            item->readmits = true;
+    }
+}
+
+/* Deselects them after "all" was chosen, and says how to sign each. */
+static void review_skip_readmissions(const struct fc_cli *cli, struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        char hex[65];
+        if (!item->readmits || (item->named && item->came_complete) ||
+            (!item->chosen && item->tally.have < item->tally.need))
+            continue;
+        item->chosen = false;
+        review->skipped = true;
+        fc_hex(item->stable_id.b, 32, hex);
+        fc_cli_warn(cli,
+                    "%.8s was skipped: it is a readmission, which lifts a revocation. To readmit, "
+                    "use --only %.8s; otherwise run fedcat applications drop %.8s",
+                    hex, hex, hex);
+    }
+}
+
 static void choose_all(const struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++)
         review->items[i].chosen = !review->items[i].signed_here && !review->items[i].unverified;
     fc_review_skip_declined(cli, review);
-    fc_review_skip_readmissions(cli, review);
+    review_skip_readmissions(cli, review);
     fc_review_skip_duplicates(cli, review);
 }
 
@@ -460,7 +508,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     fc_review_assign_ids(&review);
     if (status == FC_EXIT_OK)
         status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
-    fc_review_find_readmissions(&review, ledger);
+    review_find_readmissions(&review, ledger);
     if (status == FC_EXIT_OK)
         status = fc_review_check_charters(cli, &guard, input->yes, &review, &refused);
     if (status == FC_EXIT_OK)

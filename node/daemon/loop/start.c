@@ -3,8 +3,10 @@
 
 #include <inttypes.h>
 #include <signal.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <unistd.h>
 
@@ -13,7 +15,6 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/journal_error.h"
 #include "node/control/cli/passphrase.h"
-#include "node/daemon/loop/descriptors.h"
 #include "node/daemon/loop/early_send.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
@@ -24,6 +25,7 @@
 #include "store/index/thesaurus/concepts.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/rdf/contexts/snapshot.h"
+#include "store/util/limits.h"
 #include "store/util/os/entropy.h"
 
 enum { LOCK_WAIT_MS = 10000 };
@@ -282,10 +284,45 @@ static enum fc_err open_http(struct fc_daemon *d)
     return err;
 }
 
+/* The daemon's budget of file descriptors. */
+
+enum { FC_DESCRIPTORS_ADVISED = 8192 }; /* enough for FC_LINKS_MAX links and their handshakes */
+
+enum {
+    WANTED = 131072, /* as in the systemd unit: HTTP clients need descriptors too */
+    OTHER_USES = 512,
+    PER_LINK = 3, /* an inbound link takes one, an outbound link four */
+    LINKS_LEAST = 64,
+};
+_Static_assert(OTHER_USES + (PER_LINK * FC_LINKS_MAX) <= FC_DESCRIPTORS_ADVISED,
+               "the advised limit allows all links");
+
+/* Raises the soft limit on open files as far as the hard limit allows, and returns it. */
+static uint64_t descriptors_raise(void)
+{
+    struct rlimit limit;
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0)
+        return WANTED;
+    struct rlimit raised = {.rlim_cur = limit.rlim_max < WANTED ? limit.rlim_max : WANTED,
+                            .rlim_max = limit.rlim_max};
+    if (raised.rlim_cur > limit.rlim_cur && setrlimit(RLIMIT_NOFILE, &raised) == 0)
+        return raised.rlim_cur;
+    return limit.rlim_cur;
+}
+
+/* How many links fit under such a limit, up to FC_LINKS_MAX. */
+static uint32_t descriptors_links(uint64_t limit)
+{
+    uint64_t links = limit > OTHER_USES ? (limit - OTHER_USES) / PER_LINK : 0;
+    if (links < LINKS_LEAST)
+        return LINKS_LEAST;
+    return links < FC_LINKS_MAX ? (uint32_t)links : FC_LINKS_MAX;
+}
+
 static void plan_links(struct fc_daemon *d)
 {
-    uint64_t limit = fc_descriptors_raise();
-    d->links_max = fc_descriptors_links(limit);
+    uint64_t limit = descriptors_raise();
+    d->links_max = descriptors_links(limit);
     if (d->links_max < FC_LINKS_MAX && d->config->listen_count != 0) {
         fc_log_say(&d->log, FC_LOG_WARNING,
                    "the limit of %" PRIu64 " open files allows only %" PRIu32

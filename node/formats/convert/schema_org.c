@@ -1,7 +1,8 @@
 #include "node/formats/convert/schema_org.h"
 
 #include "node/formats/convert/json_map/coverage.h"
-#include "node/formats/convert/schema_org_mapping.h"
+#include "node/formats/convert/json_map/json_map.h"
+#include "store/model/vocabulary/terms.h"
 #include "store/model/vocabulary/vocabulary.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
@@ -131,6 +132,98 @@ static void add_keywords(struct fc_json_map *map, fc_rdf_id subject, const char 
     }
 }
 
+/* The DCAT property for each meaning (store/model/vocabulary/terms.h) of a schema.org property. */
+
+struct fc_schema_shape;
+struct fc_schema_row {
+    enum fc_property meaning;
+    const char *property;   /* NULL ends a table */
+    enum fc_json_form form; /* CUSTOM: a period, a geometry or a size, by its meaning */
+    /* Only the best value, and none if the previous row gave this property one. */
+    bool one;
+    const struct fc_schema_shape *shape; /* of a NODE */
+};
+struct fc_schema_shape {
+    uint8_t bit; /* distinct for each shape */
+    const char *type;
+    const struct fc_schema_row *rows; /* the first is for a value that is only text */
+};
+
+#define ALL(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, false, NULL}
+#define ONE(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, true, NULL}
+#define NODE(meaning, property, one, shape)                                                        \
+    {FC_PROP_##meaning, property, FC_JSON_AS_NODE, one, shape}
+
+static const struct fc_schema_row agent_rows[] = {
+    ALL(TITLE, FC_FOAF "name", TEXT),
+    ONE(LEGAL_NAME, FC_FOAF "name", TEXT),
+    ALL(URL, FC_FOAF "homepage", IRI),
+    ALL(EMAIL, FC_FOAF "mbox", MAILTO),
+    {0},
+};
+static const struct fc_schema_shape agent = {1, FC_FOAF "Agent", agent_rows};
+
+static const struct fc_schema_row contact_rows[] = {
+    ALL(TITLE, FC_VCARD "fn", TEXT),
+    ONE(CONTACT_NAME, FC_VCARD "fn", TEXT),
+    ALL(EMAIL, FC_VCARD "hasEmail", MAILTO),
+    ALL(URL, FC_VCARD "hasURL", IRI),
+    {0},
+};
+static const struct fc_schema_shape contact = {2, FC_VCARD "Kind", contact_rows};
+
+static const struct fc_schema_row location_rows[] = {
+    ALL(TITLE, "http://www.w3.org/2004/02/skos/core#prefLabel", TEXT),
+    ONE(GEOMETRY, FC_DCAT "bbox", CUSTOM),
+    {0},
+};
+static const struct fc_schema_shape schema_location = {4, FC_DCT "Location", location_rows};
+
+static const struct fc_schema_row distribution_rows[] = {
+    ALL(URL, FC_DCAT "accessURL", IRI),
+    ALL(DOWNLOAD_URL, FC_DCAT "downloadURL", IRI),
+    ALL(TITLE, FC_DCT "title", TEXT),
+    ALL(DESCRIPTION, FC_DCT "description", TEXT),
+    ONE(FORMAT, FC_DCT "format", FORMAT),
+    ONE(SIZE, FC_DCAT "byteSize", CUSTOM),
+    ONE(LICENSE, FC_DCT "license", LICENSE),
+    ALL(LANGUAGE, FC_DCT "language", LANGUAGE),
+    ONE(RELEASED, FC_DCT "issued", DATE),
+    ONE(MODIFIED, FC_DCT "modified", DATE),
+    {0},
+};
+static const struct fc_schema_shape schema_distribution = {8, FC_DCAT "Distribution",
+                                                           distribution_rows};
+
+static const struct fc_schema_row dataset_rows[] = {
+    ALL(TITLE, FC_DCT "title", TEXT),
+    ALL(ALTERNATIVE_TITLE, FC_DCT "alternative", TEXT),
+    ALL(DESCRIPTION, FC_DCT "description", TEXT),
+    ALL(KEYWORD_LIST, FC_DCAT "keyword", TEXT),
+    ALL(THEME, FC_DCAT "theme", THEME),
+    ALL(IDENTIFIER, FC_DCT "identifier", PLAIN),
+    ALL(SOURCE, FC_DCT "source", RESOURCE),
+    ONE(VERSION, FC_DCAT "version", PLAIN),
+    ALL(LANGUAGE, FC_DCT "language", LANGUAGE),
+    ALL(URL, FC_DCAT "landingPage", IRI),
+    ALL(PAGE, FC_FOAF "page", IRI),
+    NODE(PUBLISHER, FC_DCT "publisher", true, &agent),
+    NODE(PROVIDER, FC_DCT "publisher", true, &agent),
+    NODE(CREATOR, FC_DCT "creator", false, &agent),
+    NODE(CONTACT, FC_DCAT "contactPoint", false, &contact),
+    NODE(DISTRIBUTION, FC_DCAT "distribution", false, &schema_distribution),
+    ALL(LICENSE, FC_DCT "license", LICENSE),
+    ALL(RIGHTS, FC_DCT "rights", RESOURCE),
+    ONE(ACCESS_RIGHTS, FC_DCT "accessRights", ACCESS),
+    NODE(PLACE, FC_DCT "spatial", false, &schema_location),
+    ALL(PERIOD, FC_DCT "temporal", CUSTOM),
+    ONE(FREQUENCY, FC_DCT "accrualPeriodicity", FREQUENCY),
+    ONE(RELEASED, FC_DCT "issued", DATE),
+    ONE(MODIFIED, FC_DCT "modified", DATE),
+    {0},
+};
+static const struct fc_schema_shape schema_dataset = {16, FC_DCAT "Dataset", dataset_rows};
+
 /* False: the text does not fit the property. */
 static bool add_text(struct converting *c, fc_rdf_id subject, const struct fc_schema_row *row,
                      const char *text)
@@ -233,7 +326,7 @@ static void describe(struct converting *c, fc_rdf_id node, const struct fc_schem
             given = wanted && add_value(c, row, at) ? row->property : given;
         }
     }
-    if (shape == &fc_schema_distribution)
+    if (shape == &schema_distribution)
         add_access_url(c, node, run);
 }
 
@@ -288,7 +381,7 @@ static void convert_listing(struct converting *c, struct statement *at)
 {
     const struct fc_rdf_triple triple = at->triple;
     const char *name = fc_schema_org_name(c->rdf, triple.p);
-    bool entry = c->marks[triple.o] & fc_schema_dataset.bit;
+    bool entry = c->marks[triple.o] & schema_dataset.bit;
     bool blank = fc_rdf_kind(c->rdf, triple.o) == FC_RDF_BLANK;
     if (name && strcmp(name, "dataset") == 0 && (entry || !blank)) {
         fc_json_map_add(&c->map, triple.s, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCAT "Catalog");
@@ -327,7 +420,7 @@ static void convert_all(struct converting *c)
             fc_arena_clear(&c->map.arena);
             c->map.record = title;
             c->page = url && fc_iri_is_absolute(fc_span_str(url)) ? url : NULL;
-            describe(c, node, &fc_schema_dataset);
+            describe(c, node, &schema_dataset);
             listed = true;
         }
     }

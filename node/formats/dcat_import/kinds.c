@@ -53,7 +53,7 @@ uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *na
         kind |= o == names->record ? FC_DCAT_IS_RECORD : 0;
         kind |= is_one(names->concepts, 2, o) ? FC_DCAT_IS_CONCEPT : 0;
     }
-    if (catalogue) /* may be a sub-catalogue (node/formats/dcat_import/subcatalogues.h) */
+    if (catalogue) /* may be a sub-catalogue (node/formats/dcat_import/catalogue.c) */
         return kind | FC_DCAT_IS_CATALOGUE | (within ? FC_DCAT_IS_ENTRY : 0) |
                (lists ? FC_DCAT_IS_FRAME : 0);
     if (entry && !fc_part_is(fc_rdf_term(rdf, of->s).text)) /* a part is not a separate entry */

@@ -14,8 +14,7 @@ bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id)
                                           FC_DCAT "DatasetSeries", FC_DCAT "Resource"};
     if (fc_rdf_has_type(
             rdf, id,
-            FC_DCAT
-            "Catalog")) /* may be a sub-catalogue (node/formats/dcat_import/subcatalogues.h) */
+            FC_DCAT "Catalog")) /* may be a sub-catalogue (node/formats/dcat_import/catalogue.c) */
         return fc_rdf_object(rdf, id, FC_DCAT "inCatalog") != FC_RDF_NONE;
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
         if (fc_rdf_has_type(rdf, id, entries[i]))

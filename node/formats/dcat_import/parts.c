@@ -4,12 +4,15 @@
 #include <string.h>
 
 #include "node/formats/dcat_export/entry.h"
-#include "node/formats/dcat_import/words.h"
 #include "store/core/record/part.h"
 #include "store/rdf/graph/fault.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/graph/rdf.h"
+#include "store/util/crypto.h"
+#include "store/util/hash_map.h"
 #include "store/util/limits.h"
 #include "store/util/list.h"
+#include "store/util/text/words.h"
 
 enum {
     FEW = 64,            /* up to this many values of a property stay in the entry */
@@ -25,6 +28,135 @@ struct item { /* a statement of the entry, with the nodes it reaches */
     struct fc_rdf_triple triple;
     uint64_t place, bytes;
 };
+
+/* Word lists for the parts of a dataset (node/formats/dcat_import/parts.h). They are added to the
+ * dataset's entry so that searches find it by the text of its parts. */
+
+struct fc_dcat_words;
+
+struct word {
+    struct fc_span language, text; /* original spelling */
+};
+struct fc_dcat_words {
+    struct word *list; /* words of the current graph */
+    size_t count, cap;
+    struct fc_hash_map known; /* set of 8-byte digests of words */
+    size_t left;
+};
+
+/* `bytes_max` limits the collected words. NULL: out of memory. */
+static struct fc_dcat_words *dcat_words_create(size_t bytes_max)
+{
+    struct fc_dcat_words *words = calloc(1, sizeof *words);
+    if (words)
+        words->left = bytes_max;
+    return words;
+}
+
+/* NULL is fine */
+static void dcat_words_destroy(struct fc_dcat_words *words)
+{
+    if (!words)
+        return;
+    free(words->list);
+    fc_hash_map_finish(&words->known);
+    free(words);
+}
+
+/* -- known words ------------------------------------------------------------------------------- */
+
+/* Records a word; `*first`: it was new. */
+static enum fc_err learn(struct fc_dcat_words *words, const struct word *word, bool *first)
+{
+    struct fc_hash hash = fc_hash2("fedcat.dcat.word", word->language, word->text);
+    struct fc_span key = fc_span(hash.b, 8);
+    *first = !fc_hash_map_get(&words->known, key);
+    return *first ? fc_hash_map_add(&words->known, key, NULL, 0) : FC_OK;
+}
+
+/* -- the words of a graph ---------------------------------------------------------------------- */
+
+static bool is_text(const struct fc_rdf *rdf, fc_rdf_id property)
+{
+    static const char *const properties[] = {FC_DCT "title", FC_DCT "description",
+                                             FC_DCAT "keyword"};
+    for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++)
+        if (fc_rdf_is(rdf, property, properties[i]))
+            return true;
+    return false;
+}
+
+static enum fc_err list_words(struct fc_dcat_words *words, const struct fc_rdf *rdf)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    words->count = 0;
+    for (size_t i = 0; i < count; i++) {
+        struct fc_rdf_term said = fc_rdf_term(rdf, all[i].o);
+        struct fc_word_reader reader = fc_word_reader(said.text);
+        struct fc_word word;
+        if (said.kind != FC_RDF_LITERAL || !is_text(rdf, all[i].p) ||
+            fc_part_is(fc_rdf_term(rdf, all[i].s).text)) /* generated text */
+            continue;
+        while (fc_word_next(&reader, &word)) {
+            if (word.end - word.at > FC_WORD_BYTES_MAX) /* a number or hash */
+                continue;
+            if (!fc_list_room(words->list, words->count, words->cap))
+                return FC_E_NOMEM;
+            words->list[words->count++] =
+                (struct word){said.language, fc_span(said.text.data + word.at, word.end - word.at)};
+        }
+    }
+    return FC_OK;
+}
+
+static int compare(const void *a, const void *b)
+{
+    const struct word *left = a, *right = b;
+    int order = fc_span_cmp(left->language, right->language);
+    return order ? order : fc_span_cmp(left->text, right->text);
+}
+
+static enum fc_err say(struct fc_rdf *to, const char *node, struct fc_span language,
+                       const struct fc_buf *text)
+{
+    char *tag = (char *)fc_span_dup(language);
+    enum fc_err err = tag ? fc_buf_check(text) : FC_E_NOMEM;
+    if (err == FC_OK && text->len > 0)
+        err = fc_dcat_say_text(to, node, FC_DCT "description", fc_buf_span(text), NULL,
+                               language.len > 0 ? tag : NULL);
+    free(tag);
+    return err;
+}
+
+/* Collects the words of titles, descriptions and keywords in a graph, once per language. New words
+ * become descriptions of `node` in `to`, in a deterministic order. With `to` NULL they are only
+ * marked as known. FC_E_NOMEM. */
+static enum fc_err dcat_words_gather(struct fc_dcat_words *words, const struct fc_rdf *rdf,
+                                     struct fc_rdf *to, const char *node)
+{
+    struct fc_buf text = {0}; /* in one language */
+    enum fc_err err = list_words(words, rdf);
+    if (err == FC_OK && words->count > 1)
+        qsort(words->list, words->count, sizeof *words->list, compare);
+    for (size_t i = 0; i < words->count && err == FC_OK; i++) {
+        const struct word *word = &words->list[i];
+        bool first, last = i + 1 == words->count || !fc_span_eq(word->language, word[1].language);
+        err = learn(words, word, &first);
+        if (err == FC_OK && first && to && word->text.len < words->left) {
+            fc_buf_append(&text, " ", text.len > 0);
+            fc_buf_append(&text, word->text.data, word->text.len);
+            words->left -= word->text.len + 1;
+        }
+        if (err == FC_OK && last && to) {
+            err = say(to, node, word->language, &text);
+            fc_buf_clear(&text);
+        }
+    }
+    fc_buf_finish(&text);
+    return err;
+}
+
 struct parting {
     struct fc_dcat_cut *cut;
     const struct fc_dcat_split *split;
@@ -200,7 +332,7 @@ static enum fc_err begin_own(struct parting *parting, const struct item *items, 
     free(text);
     if (err == FC_OK && len > scaled(parting->split, OWN_ROOM))
         err = FC_E_BOUND;
-    return err == FC_OK ? fc_dcat_words_gather(parting->words, parting->own, NULL, NULL) : err;
+    return err == FC_OK ? dcat_words_gather(parting->words, parting->own, NULL, NULL) : err;
 }
 
 static bool is_no_word(void *ctx, const struct fc_rdf_triple *triple)
@@ -255,7 +387,7 @@ static enum fc_err name_part(struct parting *parting, const struct fc_rdf *part,
     if (err == FC_OK)
         err = fc_dcat_say_text(parting->own, key, FC_DCT "identifier", fc_span_str(digits), NULL,
                                NULL);
-    return err == FC_OK ? fc_dcat_words_gather(parting->words, part, parting->own, key) : err;
+    return err == FC_OK ? dcat_words_gather(parting->words, part, parting->own, key) : err;
 }
 
 /* FC_E_BOUND: it is too large. */
@@ -363,7 +495,7 @@ enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
                               .split = split,
                               .entry = entry,
                               .iri = fc_rdf_term(cut->from, entry).text,
-                              .words = fc_dcat_words_create(scaled(split, WORDS_BYTES_MAX))};
+                              .words = dcat_words_create(scaled(split, WORDS_BYTES_MAX))};
     enum fc_err err = parting.words ? give_all(&parting) : FC_E_NOMEM;
     if (err == FC_E_BOUND) {
         if (parting.count > 0)
@@ -374,7 +506,7 @@ enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
         err = FC_OK;
     }
     fc_rdf_destroy(parting.own);
-    fc_dcat_words_destroy(parting.words);
+    dcat_words_destroy(parting.words);
     free(parting.items);
     cut->to = NULL;
     return err;

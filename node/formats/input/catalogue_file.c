@@ -4,10 +4,11 @@
 #include <strings.h>
 
 #include "node/formats/input/cause.h"
-#include "node/formats/input/members.h"
 #include "node/formats/input/packed.h"
 #include "node/formats/sheet/converter.h"
 #include "node/formats/table/workbook.h"
+#include "store/util/ascii.h"
+#include "store/util/bytes.h"
 #include "store/util/decode.h"
 
 bool fc_file_format_named(const char *name, struct fc_file_format *format)
@@ -128,6 +129,29 @@ static void note_unread(struct unpacking *unpacking, const char *name,
             fc_span_str(is_error ? why : ""));
 }
 
+/* Decides which files of an archive belong to the catalogue. */
+
+/* Whether it is a hidden file, such as those that macOS adds. */
+static bool member_is_hidden(const char *name)
+{
+    const char *slash = strrchr(name, '/');
+    return (slash && slash[1] == '.') || strstr(name, "/__MACOSX/");
+}
+
+/* Whether a decoded file that no converter recognises is meant to be RDF, or is what is left of a
+ * record. A README, a picture or a data file is neither. */
+static bool member_is_catalogue(const char *name, struct fc_span text)
+{
+    struct fc_rdf_fault unused;
+    const char *slash = strrchr(name, '/'), *suffix = strrchr(slash ? slash : name, '.');
+    enum fc_rdf_syntax by_name = fc_rdf_guess(name, fc_span("", 0));
+    if (!suffix)
+        return fc_rdf_guess(name, text) && memmem(text.data, text.len, "ns/dcat#", 8);
+    if (strcasecmp(suffix, ".xml") == 0 || strcasecmp(suffix, ".json") == 0)
+        return !fc_cause_not_rdf(text, &unused) || fc_cause_is_failed_download(text);
+    return by_name != 0;
+}
+
 /* A parser that fails leaves some statements behind, so a member is first read on its own. */
 static enum fc_err try_member(struct unpacking *unpacking, const struct fc_catalogue_file *file,
                               bool *fine)
@@ -140,7 +164,7 @@ static enum fc_err try_member(struct unpacking *unpacking, const struct fc_catal
     /* Tables in an archive are far more often its data than its catalogue. */
     const struct fc_converter *converter = err == FC_OK ? converter_of(text) : NULL;
     *fine = err == FC_OK && ((converter && converter != &fc_sheet_converter) ||
-                             fc_member_is_catalogue(file->name, text));
+                             member_is_catalogue(file->name, text));
     if (*fine) {
         err = add_plain(&alone, file, &unpacking->format, &fault);
         if (err == FC_OK && text.len == 0)
@@ -166,7 +190,7 @@ static enum fc_err add_unpacked(void *ctx, const struct fc_unpacked *unpacked)
         return FC_E_NOMEM;
     const struct fc_catalogue_file file = {memcpy(name, unpacked->name, size),
                                            unpacking->packed->base, unpacked->bytes};
-    bool fine = !unpacked->member || !fc_member_is_hidden(name);
+    bool fine = !unpacked->member || !member_is_hidden(name);
     enum fc_err err = fine && unpacked->member ? try_member(unpacking, &file, &fine) : FC_OK;
     if (err != FC_OK || !fine)
         return err;

@@ -137,9 +137,6 @@ bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_
 void fc_sheet_token_begin(struct fc_sheet_model *model, const struct fc_sheet_text *texts,
                           const struct fc_hash *participant, struct fc_buf *token);
 void fc_sheet_token_end(uint64_t version, struct fc_buf *token);
-/* Warns if the offer's title was replaced with an unrelated one. */
-void fc_sheet_check_retitled(struct fc_sheet_reading *reading,
-                             const struct fc_sheet_statement *old);
 /* Applies the columns for files and the licence. */
 void fc_sheet_patch_files(struct fc_sheet_reading *reading);
 

@@ -3,9 +3,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/formats/vc_jwt/data_model_terms.h"
 #include "node/formats/vc_jwt/token.h"
+#include "store/rdf/contexts/published.h"
+#include "store/rdf/jsonld/jsonld.h"
 #include "store/util/date.h"
+#include "store/util/json/view_load.h"
 
 #define CONTEXT_V1   "https://www.w3.org/2018/credentials/v1"
 #define CONTEXT_V2   "https://www.w3.org/ns/credentials/v2"
@@ -115,6 +117,85 @@ static bool check_type(struct checker *c, json object)
     return true;
 }
 
+/* The JSON-LD part of the data model check (node/formats/vc_jwt/data_model.h). */
+
+/* What the 2.0 context gave undefined terms until 2024. */
+static const char former_vocabulary[] =
+    "{\"@vocab\":\"https://www.w3.org/ns/credentials/issuer-dependent#\"}";
+
+static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
+{
+    (void)ctx;
+    enum fc_err err = fc_context_published(address, true, text);
+    return err == FC_E_MISSING ? FC_E_UNKNOWN : err;
+}
+
+static bool has_inline_context(const struct fc_json_view *contexts)
+{
+    for (const struct fc_json_view *item = fc_json_view_first(contexts); item;
+         item = fc_json_view_after(contexts, item))
+        if (fc_json_view_is_object(item))
+            return true;
+    return false;
+}
+
+static void put(struct fc_buf *out, const char *text)
+{
+    fc_buf_append(out, text, strlen(text));
+}
+
+/* Writes a document with only the contexts and the types that are strings. */
+static void write_outline(const struct fc_json_view *contexts, const struct fc_json_view *types,
+                          struct fc_buf *out)
+{
+    const char *separator = "";
+    put(out, "{\"@context\":");
+    fc_json_view_write(contexts, out);
+    put(out, ",\"@type\":[");
+    for (const struct fc_json_view *type = fc_json_view_first(types); type;
+         type = fc_json_view_after(types, type)) {
+        if (!fc_json_view_text(type))
+            continue;
+        put(out, separator);
+        fc_json_view_write(type, out);
+        separator = ",";
+    }
+    put(out, "]}");
+}
+
+static bool has_unmapped_type(const struct fc_ld_item *node)
+{
+    for (const struct fc_ld_name *type = node ? node->types : NULL; type; type = type->next)
+        if (!fc_rdf_iri_ok(type->iri))
+            return true;
+    return false;
+}
+
+/* Checks the definitions that a credential's @context makes inline. It passes if it makes none, or
+ * if it also names a context that is not built in. `types` may be NULL. FC_E_FORMAT: they are not
+ * valid JSON-LD; FC_E_GAP: a type does not expand to a URL; FC_E_NOMEM. */
+static enum fc_err data_model_terms(const struct fc_json_view *contexts,
+                                    const struct fc_json_view *types)
+{
+    const struct fc_ld_options options = {.context = fc_span_str(former_vocabulary), .load = load};
+    const struct fc_ld_items *items = NULL;
+    struct fc_ld *ld = NULL;
+    struct fc_buf outline = {0};
+    if (!has_inline_context(contexts))
+        return FC_OK;
+    write_outline(contexts, types, &outline);
+    enum fc_err err = fc_buf_check(&outline);
+    if (err == FC_OK)
+        err = fc_ld_create(&options, &ld);
+    if (err == FC_OK)
+        err = fc_ld_expand(ld, fc_buf_span(&outline), NULL, &items);
+    if (err == FC_OK && has_unmapped_type(items->first))
+        err = FC_E_GAP;
+    fc_ld_destroy(ld);
+    fc_buf_finish(&outline);
+    return err == FC_E_UNKNOWN || err == FC_E_BOUND ? FC_OK : err;
+}
+
 static void check_contexts(struct checker *c, json object)
 {
     json list = fc_json_view_get(object, "@context"), first = fc_json_view_first(list);
@@ -128,7 +209,7 @@ static void check_contexts(struct checker *c, json object)
             problem(c, item, "@context", "may contain only URLs and objects");
             return;
         }
-    enum fc_err err = fc_data_model_terms(list, either(object, "type", "@type"));
+    enum fc_err err = data_model_terms(list, either(object, "type", "@type"));
     if (err == FC_E_FORMAT)
         problem(c, list, "@context", "is not valid JSON-LD, or redefines a protected term");
     else if (err == FC_E_GAP)

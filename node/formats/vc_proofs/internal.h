@@ -50,20 +50,4 @@ FC_MUST_USE enum fc_err fc_suite_document_hash(struct fc_proofs *of, const struc
                                                const struct fc_json_view *proof, bool sha384,
                                                struct fc_buf *out);
 
-/* -- jws.c: a signature that is a detached JWS ------------------------------------------------- */
-
-/* Sets the verdict on it. Errors as for fc_suite_signed_bytes. */
-FC_MUST_USE enum fc_err fc_proofs_check_jws(struct fc_proofs *of, const struct fc_suite *suite,
-                                            const struct fc_json_view *proof,
-                                            const struct fc_did_key *key,
-                                            struct fc_credential *one);
-
-/* -- verify_proof.c: one proof ----------------------------------------------------------------- */
-
-/* FC_OK with the verdict on one proof, regardless of who signed it; FC_E_NOMEM, FC_E_BOUND,
- * resolver errors. `*signer`: the verification method's identifier without its fragment, or NULL.
- */
-FC_MUST_USE enum fc_err fc_proofs_judge(struct fc_proofs *of, const struct fc_json_view *proof,
-                                        const char **signer, struct fc_credential *one);
-
 #endif

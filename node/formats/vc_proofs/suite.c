@@ -1,8 +1,8 @@
-#include "node/formats/vc_proofs/edit.h"
 #include "node/formats/vc_proofs/graph.h"
 #include "node/formats/vc_proofs/internal.h"
 #include "store/util/crypto.h"
 #include "store/util/json/jcs.h"
+#include "store/util/json/view.h"
 #include "store/util/sha384.h"
 
 enum { GRAPH_STEPS_MAX = 100 * 1000 }; /* for all proofs of a document; readers wait */
@@ -42,6 +42,83 @@ static const struct fc_json_view *find_proof(const struct fc_proofs *of,
     return NULL;
 }
 
+/* Copy-on-write editing of parsed JSON, to build the variant of a document that a proof signs.
+ * Copies share unchanged values. */
+
+static struct fc_json_view *copy(struct fc_arena *arena, const struct fc_json_view *value)
+{
+    struct fc_json_view *made = fc_arena_take(arena, sizeof *made);
+    if (made) {
+        *made = *value;
+        made->next = NULL;
+    }
+    return made;
+}
+
+static struct fc_json_view *create(struct fc_arena *arena, enum fc_json_kind kind)
+{
+    return copy(arena, &(struct fc_json_view){.kind = kind});
+}
+
+/* `*last`: the previous element, initially NULL. */
+static bool append(struct fc_json_view *list, struct fc_json_view **last, struct fc_json_view *one)
+{
+    if (!one)
+        return false;
+    if (*last)
+        (*last)->next = one;
+    else
+        list->first = one;
+    *last = one;
+    list->count++;
+    return true;
+}
+
+static struct fc_json_view *filter(struct fc_arena *arena, const struct fc_json_view *object,
+                                   struct fc_span name, struct fc_json_view **last)
+{
+    struct fc_json_view *made = object ? create(arena, FC_JSON_OBJECT) : NULL;
+    *last = NULL;
+    if (!made)
+        return NULL;
+    for (const struct fc_json_view *member = object->first; member; member = member->next)
+        if (!fc_span_eq(member->name, name) && !append(made, last, copy(arena, member)))
+            return NULL;
+    return made;
+}
+
+/* All functions return NULL if the arena is full (fc_arena_fault) or if they are given NULL. */
+static struct fc_json_view *edit_without(struct fc_arena *arena, const struct fc_json_view *object,
+                                         const char *name)
+{
+    struct fc_json_view *last;
+    return filter(arena, object, fc_span_str(name), &last);
+}
+
+/* Replaces or adds a member. `name` is borrowed. */
+static struct fc_json_view *edit_with(struct fc_arena *arena, const struct fc_json_view *object,
+                                      const char *name, const struct fc_json_view *value)
+{
+    struct fc_json_view *last;
+    struct fc_json_view *made = filter(arena, object, fc_span_str(name), &last);
+    struct fc_json_view *member = made && value ? copy(arena, value) : NULL;
+    if (!member)
+        return NULL;
+    member->name = fc_span_str(name);
+    member->hash = fc_json_view_hash(member->name);
+    return append(made, &last, member) ? made : NULL;
+}
+
+static struct fc_json_view *edit_list(struct fc_arena *arena,
+                                      const struct fc_json_view *const *items, size_t count)
+{
+    struct fc_json_view *made = create(arena, FC_JSON_ARRAY), *last = NULL;
+    for (size_t i = 0; i < count && made; i++)
+        if (!append(made, &last, copy(arena, items[i])))
+            return NULL;
+    return made;
+}
+
 /* The document with only the previous proofs that this one names, which it also signs (DI, 4.5,
  * "Verify Proof Sets and Chains"). */
 static enum fc_err unsecure(struct fc_proofs *of, const struct fc_json_view *proof,
@@ -50,7 +127,7 @@ static enum fc_err unsecure(struct fc_proofs *of, const struct fc_json_view *pro
     const struct fc_json_view *named = fc_json_view_get(proof, "previousProof");
     const struct fc_json_view *before[FC_PROOFS_MAX];
     size_t count = 0;
-    *document = fc_edit_without(&of->arena, of->document, "proof");
+    *document = edit_without(&of->arena, of->document, "proof");
     if (!named)
         return *document ? FC_OK : fc_arena_fault(&of->arena);
     bool many = named->kind == FC_JSON_ARRAY;
@@ -62,8 +139,7 @@ static enum fc_err unsecure(struct fc_proofs *of, const struct fc_json_view *pro
         if (!many)
             break;
     }
-    *document =
-        fc_edit_with(&of->arena, *document, "proof", fc_edit_list(&of->arena, before, count));
+    *document = edit_with(&of->arena, *document, "proof", edit_list(&of->arena, before, count));
     return *document ? FC_OK : fc_arena_fault(&of->arena);
 }
 
@@ -123,7 +199,7 @@ static enum fc_err use_context(struct fc_proofs *of, const struct fc_json_view *
         if (!many)
             break;
     }
-    *document = fc_edit_with(&of->arena, *document, "@context", wanted);
+    *document = edit_with(&of->arena, *document, "@context", wanted);
     return *document ? FC_OK : fc_arena_fault(&of->arena);
 }
 
@@ -154,12 +230,11 @@ static enum fc_err read_options(struct fc_proofs *of, const struct fc_suite *sui
                                 const struct fc_json_view **options)
 {
     const struct fc_json_view *context = fc_json_view_get(of->document, "@context");
-    *options =
-        fc_edit_without(&of->arena, proof, suite->kind == FC_SUITE_JWS ? "jws" : "proofValue");
+    *options = edit_without(&of->arena, proof, suite->kind == FC_SUITE_JWS ? "jws" : "proofValue");
     if (suite->graph && !context)
         return FC_E_FORMAT;
     if (suite->graph)
-        *options = fc_edit_with(&of->arena, *options, "@context", context);
+        *options = edit_with(&of->arena, *options, "@context", context);
     return *options ? FC_OK : fc_arena_fault(&of->arena);
 }
 

@@ -4,9 +4,10 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/http/dsp/background.h"
 #include "node/http/dsp/fault.h"
+#include "node/http/dsp/scan.h"
 #include "node/http/interop/interop.h"
+#include "node/http/interop/scanner.h"
 #include "node/http/server/http.h"
 #include "node/http/server/text.h"
 #include "node/http/server/views.h"
@@ -64,6 +65,99 @@ static void wait_for_scanner(struct fc_http_call *call, struct fc_replica *repli
     fc_http_wait(call, never, wait_ms < 2 ? 2 : wait_ms > 250 ? 250 : wait_ms, then);
 }
 
+/* The work that catalogue requests hand over to the background scanner
+ * (node/http/interop/scanner.h). */
+
+/* -- locating a page --------------------------------------------------------------------------- */
+
+struct locating {
+    struct fc_scanner_task task;
+    struct fc_dsp_scan scan;
+};
+
+static void destroy_tallies(void *tallies)
+{
+    fc_dsp_tallies_destroy(tallies);
+}
+
+static enum fc_err locate(struct fc_scanner_task *task, struct fc_replica *replica,
+                          struct fc_scanner_cache *cache, uint64_t until_us)
+{
+    struct fc_dsp_scan *scan = &((struct locating *)task)->scan;
+    if (!cache->data)
+        *cache = (struct fc_scanner_cache){fc_dsp_tallies_create(), destroy_tallies};
+    scan->tallies = cache->data;
+    enum fc_err err = scan->tallies ? fc_dsp_scan_run(scan, replica, until_us) : FC_E_NOMEM;
+    return err == FC_OK && !scan->done && !scan->spent ? FC_E_AGAIN : err;
+}
+
+static void destroy_locating(struct fc_scanner_task *task)
+{
+    fc_dsp_scan_finish(&((struct locating *)task)->scan);
+    free(task);
+}
+
+/* Both start a task, which the caller releases, and return the errors of fc_scanner_add. */
+/* Locates the rest of a scan's page. */
+static enum fc_err dsp_locate_start(struct fc_scanner *scanner, const struct fc_dsp_scan *scan,
+                                    struct fc_scanner_task **task)
+{
+    struct locating *locating = calloc(1, sizeof *locating);
+    *task = NULL;
+    if (!locating)
+        return FC_E_NOMEM;
+    locating->task = (struct fc_scanner_task){.step = locate, .destroy = destroy_locating};
+    enum fc_err err = fc_dsp_scan_fork(scan, &locating->scan);
+    if (err != FC_OK) {
+        destroy_locating(&locating->task);
+        return err;
+    }
+    err = fc_scanner_add(scanner, &locating->task);
+    *task = err == FC_OK ? &locating->task : NULL;
+    return err;
+}
+
+/* The result of a finished fc_dsp_locate_start. It lives as long as the task. */
+static const struct fc_dsp_scan *dsp_located(const struct fc_scanner_task *task)
+{
+    return &((const struct locating *)task)->scan;
+}
+
+/* -- indexing policy ids ----------------------------------------------------------------------- */
+
+struct indexing {
+    struct fc_scanner_task task;
+    struct fc_name_index *index;
+};
+
+static enum fc_err index_policies(struct fc_scanner_task *task, struct fc_replica *replica,
+                                  struct fc_scanner_cache *cache, uint64_t until_us)
+{
+    struct fc_dsp_sharing sharing = {
+        .index = ((struct indexing *)task)->index, .replica = replica, .until_us = until_us};
+    (void)cache;
+    return fc_dsp_sharing_update(&sharing);
+}
+
+static void destroy_indexing(struct fc_scanner_task *task)
+{
+    free(task);
+}
+
+/* Brings the index of policy ids up to date (node/http/dsp/sharing.h). */
+static enum fc_err dsp_indexing_start(struct fc_scanner *scanner, struct fc_name_index *index,
+                                      struct fc_scanner_task **task)
+{
+    struct indexing *indexing = malloc(sizeof *indexing);
+    *task = NULL;
+    if (!indexing)
+        return FC_E_NOMEM;
+    *indexing = (struct indexing){{.step = index_policies, .destroy = destroy_indexing}, index};
+    enum fc_err err = fc_scanner_add(scanner, &indexing->task);
+    *task = err == FC_OK ? &indexing->task : NULL;
+    return err;
+}
+
 /* Continues after a slice. If that ended because the index of policy ids is far behind, the scanner
  * updates it. A reader's own views may be the cause too, and only the request can index those. */
 static void pause_for_policies(struct fc_http_call *call, struct fc_dsp_sharing *sharing,
@@ -72,7 +166,7 @@ static void pause_for_policies(struct fc_http_call *call, struct fc_dsp_sharing 
     if (sharing->err == FC_E_AGAIN && !sharing->read && !is_running(*indexing)) {
         struct fc_scanner *scanner = fc_http_scanner(call);
         fc_scanner_release(*indexing);
-        if (fc_dsp_indexing_start(scanner, sharing->index, indexing) != FC_OK)
+        if (dsp_indexing_start(scanner, sharing->index, indexing) != FC_OK)
             *indexing = NULL; /* the next slice tries again */
     }
     fc_http_pause(call, then);
@@ -273,7 +367,7 @@ static void await_page(struct fc_http_call *call)
         return;
     enum fc_err err = fc_scanner_result(asking->locating);
     if (err == FC_OK) {
-        asking->scan.located = fc_dsp_located(asking->locating);
+        asking->scan.located = dsp_located(asking->locating);
         go_on(call);
     } else if (err != FC_E_AGAIN) {
         fc_dsp_refuse_err(call, err);
@@ -292,7 +386,7 @@ static void hand_over(struct fc_http_call *call)
     if (!replica)
         return;
     fc_scanner_release(asking->locating);
-    enum fc_err err = fc_dsp_locate_start(fc_http_scanner(call), &asking->scan, &asking->locating);
+    enum fc_err err = dsp_locate_start(fc_http_scanner(call), &asking->scan, &asking->locating);
     if (err == FC_OK)
         await_page(call);
     else if (err != FC_E_AGAIN)

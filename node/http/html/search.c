@@ -1,25 +1,94 @@
 /* Search page and front page: a search field, and the hits as links. */
 #include <ctype.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "node/control/render/files.h"
+#include "node/http/html/layout.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/search_filter_form.h"
-#include "node/http/html/search_notes.h"
 #include "node/http/html/search_params.h"
-#include "node/http/html/search_reasons.h"
 #include "node/http/html/title.h"
 #include "node/http/html/values.h"
 #include "node/http/html/verdicts.h"
 #include "node/http/i18n/names.h"
+#include "node/http/server/readable.h"
 #include "node/http/server/text.h"
 #include "node/http/server/views.h"
 #include "store/search/read/card.h"
+#include "store/search/run/query.h"
 #include "store/util/append.h"
 #include "store/util/percent.h"
 
+/* Why a hit matched, on a card of the server-rendered search page. */
+
 #define TEXT(span) (int)(span).len, (const char *)(span).data
+
+static bool is_field(const struct fc_query_reason *reason, const char *field)
+{
+    return fc_span_eq(reason->field, fc_span_str(field));
+}
+
+/* Falls back to the field's name in the API. */
+static struct fc_span field_label(const struct fc_page *page, const struct fc_query_reason *reason)
+{
+    static const char *const keys[][2] = {
+        {"name", "field.name"},         {"keyword", "field.keywords"},
+        {"provider", "field.provider"}, {"description", "field.description"},
+        {"other", "provenance.more"},   {"key", "field.identifiers"}};
+    char facet[48];
+    const char *key = facet;
+    snprintf(facet, sizeof facet, "facet.name.%.*s", TEXT(reason->field));
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (is_field(reason, keys[i][0]))
+            key = keys[i][1];
+    const char *label = fc_word(page->words, key);
+    return label ? fc_span_str(label) : reason->field;
+}
+
+/* The entry's word, or the name of a filter's value. */
+static struct fc_span found_word(const struct fc_page *page, const struct fc_query_reason *reason)
+{
+    char key[64];
+    if (reason->via != FC_VIA_PROPERTY || reason->word.len == 0)
+        return reason->word;
+    if (is_field(reason, "country") || is_field(reason, "place") || is_field(reason, "hosting"))
+        return fc_name_of_country(page->words, reason->word);
+    if (is_field(reason, "language"))
+        return fc_name_of_language(page->words, reason->word);
+    snprintf(key, sizeof key, "%.*s.%.*s", TEXT(reason->field), TEXT(reason->word));
+    const char *name = fc_word(page->words, key);
+    return name ? fc_span_str(name) : reason->word;
+}
+
+/* "Name: Feuerwehr → brandweer"; related words get "≈" instead of the arrow. */
+static void put_reason(struct fc_page *page, const struct fc_query_reason *reason)
+{
+    struct fc_span label = field_label(page, reason);
+    struct fc_span found = found_word(page, reason);
+    fc_markup(&page->main, NULL, "%.*s: ", TEXT(label));
+    if (reason->via != FC_VIA_WORD) {
+        const char *arrow = reason->via == FC_VIA_RELATED ? " ≈ " : " → ";
+        fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>%s", TEXT(reason->typed),
+                  found.len > 0 ? arrow : "");
+    }
+    if (found.len > 0)
+        fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>", TEXT(found));
+}
+
+/* Appends the same line as node/web/js/search_reasons.js; nothing if the query has no words. */
+static void page_hit_reasons(struct fc_page *page, const struct fc_query_hit *hit)
+{
+    if (hit->reason_count == 0)
+        return;
+    fc_markup(&page->main, page->words, "<p class=\"small muted matched\">{hit.matched}");
+    for (uint32_t i = 0; i < hit->reason_count; i++) {
+        fc_markup(&page->main, NULL, "%s", i > 0 ? " · " : " – ");
+        put_reason(page, &hit->reasons[i]);
+    }
+    fc_markup(&page->main, NULL, "</p>");
+}
 
 /* Lists the other publishers of the same offer, each with a link to its entry. */
 static void put_others(struct fc_page *page, const struct fc_query_hit *hit)
@@ -91,7 +160,7 @@ static void put_hit(struct fc_page *page, const struct fc_query_hit *hit)
     fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", TEXT(provider),
               provider.len && country.len ? " · " : "",
               TEXT(fc_name_of_country(page->words, country)));
-    fc_page_hit_reasons(page, hit);
+    page_hit_reasons(page, hit);
     put_others(page, hit);
     fc_markup(&page->main, NULL, "</li>\n");
 }
@@ -178,6 +247,71 @@ static void speak(struct fc_query *query, const struct fc_page *page)
     snprintf(query->language, sizeof query->language, "%s", fc_words_language(page->words));
 }
 
+/* What the search page says about a result as a whole. */
+
+static bool has_hits_without(const struct fc_readable *readable, const struct fc_query *query,
+                             uint16_t clause)
+{
+    struct fc_query wider = *query;
+    struct fc_query_result *result = NULL;
+    wider.clause_count--;
+    memmove(wider.clauses + clause, wider.clauses + clause + 1,
+            (size_t)(wider.clause_count - clause) * sizeof *wider.clauses);
+    wider.limit = 0;
+    wider.facets = 0;
+    wider.cursor = fc_span(NULL, 0);
+    bool has = fc_readable_search(readable, &wider, &result) == FC_OK && result->total > 0;
+    fc_query_result_destroy(result);
+    return has;
+}
+
+static void put_blocking(struct fc_page *page, const struct fc_readable *readable,
+                         const struct fc_query *query)
+{
+    enum { TRIED = 8 }; /* each costs a search */
+    unsigned tried = 0, named = 0;
+    for (uint16_t i = 0; i < query->clause_count && tried < TRIED; i++) {
+        const struct fc_query_clause *clause = &query->clauses[i];
+        if (clause->typed || clause->instead || clause->count == 0)
+            continue;
+        tried++;
+        if (!has_hits_without(readable, query, i))
+            continue;
+        const struct fc_query_term *term = &query->terms[clause->first];
+        const char *field = fc_query_field_name(term->field);
+        fc_markup(&page->main, page->words, named++ ? ", " : "<p>{search.blocking} ");
+        fc_markup(&page->main, NULL, "<code>%s%s%s%.*s</code>", clause->negated ? "-" : "",
+                  field ? field : "", field && term->len ? ":" : "", (int)term->len,
+                  query->text + term->at);
+    }
+    if (named > 0)
+        fc_markup(&page->main, NULL, "</p>\n");
+}
+
+/* For an empty result, names the filters without which there would be hits. Also says how many
+ * entries are searched only in part, if any. */
+static void page_search_notes(struct fc_page *page, const struct fc_readable *readable,
+                              const struct fc_query *query, const struct fc_query_result *result)
+{
+    const char *text = fc_word(page->words, "search.truncated");
+    const char *gap = text ? strstr(text, "{count}") : NULL;
+    if (result->hit_count == 0)
+        put_blocking(page, readable, query);
+    if (result->loose > 0) {
+        char count[24];
+        (void)snprintf(count, sizeof count, "%" PRIu64, result->loose);
+        fc_markup(&page->main, page->words,
+                  "<p class=\"small muted\">{search.loose} (%s): <code>match:all</code></p>\n",
+                  count);
+    }
+    if (result->truncated > 0 && gap) {
+        char count[24];
+        (void)snprintf(count, sizeof count, "%" PRIu64, (uint64_t)result->truncated);
+        fc_markup(&page->main, NULL, "<p class=\"small muted\">%.*s%s%s</p>\n", (int)(gap - text),
+                  text, count, gap + strlen("{count}"));
+    }
+}
+
 static void run(struct fc_page *page, const struct fc_readable *readable, struct fc_query *query)
 {
     struct fc_query_result *result = NULL;
@@ -203,7 +337,7 @@ static void run(struct fc_page *page, const struct fc_readable *readable, struct
     if (err == FC_OK) {
         fc_page_verdict_note(page, result);
         put_result(page, result);
-        fc_page_search_notes(page, readable, query, result);
+        page_search_notes(page, readable, query, result);
     } else if (err == FC_E_MISSING) { /* not 503, which proxies may replace with their own page */
         fc_markup(&page->main, page->words,
                   "<h2>{fault.INDEX.title}</h2>\n<p>{fault.INDEX.text}</p>\n");

@@ -1,6 +1,8 @@
 /* The catalogue as DCAT, page by page, for harvesters: each page is a whole document that names
  * the next (Hydra, and Link). A page is asked for by where the one before ended, so that entries
  * which come or go in between neither hide nor repeat others. */
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,13 +10,15 @@
 #include "node/formats/dcat_export/export.h"
 #include "node/formats/dcat_import/origins.h"
 #include "node/http/interop/dcat_others.h"
-#include "node/http/interop/dcat_request.h"
+#include "node/http/interop/dcat_selection.h"
 #include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"
 #include "node/http/server/http.h"
 #include "node/http/server/text.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
+#include "store/util/date.h"
+#include "store/util/percent.h"
 
 enum {
     PAGE_CONTENT_BYTES = 512 * 1024, /* about 50 ms to convert; the page ends after so many */
@@ -31,6 +35,190 @@ struct format {
     enum fc_dcat_syntax syntax;
     const char *media_type; /* NULL: that of the syntax */
 };
+
+/* The parameters of a request for a page of /dcat, and the URLs of the pages that go with it. */
+
+struct fc_dcat_request {
+    uint64_t limit; /* entries on a page, at least 1 */
+    bool profile;   /* no more than the shapes of DCAT-AP allow */
+    struct fc_dcat_selection selection;
+    struct fc_dcat_position after;
+    struct fc_buf parameters; /* all but `page`, encoded, each after an "&" */
+};
+
+enum { PAGE_ENTRIES_DEFAULT = 100, PAGE_ENTRIES_MAX = 1000 };
+
+#define PROFILE "dcat-ap"
+
+static bool refuse(struct fc_http_call *call, const char *why)
+{
+    fc_http_fail(call, 400, "QUERY", "%s", why);
+    return false;
+}
+
+static void keep(struct fc_dcat_request *request, const char *name, struct fc_span value)
+{
+    fc_buf_append(&request->parameters, "&", 1);
+    fc_buf_append(&request->parameters, name, strlen(name));
+    fc_buf_append(&request->parameters, "=", 1);
+    fc_percent_encode(value, &request->parameters);
+}
+
+/* A filter's value without the spaces around it; empty if it is absent. False: it was refused. */
+static bool read_filter(struct fc_http_call *call, const char *name, struct fc_span *value)
+{
+    if (fc_http_query_at(call, name, 1, value)) {
+        fc_http_fail(call, 400, "QUERY", "\"%s\" may be given only once.", name);
+        return false;
+    }
+    if (!fc_http_query(call, name, value))
+        *value = fc_span_str("");
+    while (value->len > 0 && value->data[0] == ' ')
+        *value = fc_span(value->data + 1, value->len - 1);
+    while (value->len > 0 && value->data[value->len - 1] == ' ')
+        value->len--;
+    return true;
+}
+
+/* Unix milliseconds; 0 for any time before 1970. */
+static uint64_t time_of(const struct fc_date *date)
+{
+    int32_t days = fc_date_days((int32_t)date->year, date->month ? (int32_t)date->month : 1,
+                                date->day ? (int32_t)date->day : 1);
+    int64_t zone = (int64_t)date->zone_hours * 60 + date->zone_minutes;
+    int64_t minutes = ((int64_t)days * 24 + date->hour) * 60 + date->minute;
+    int64_t ms = ((minutes + (date->zone == '-' ? zone : -zone)) * 60 + date->second) * 1000;
+    int64_t unit = 100;
+    for (size_t i = 1; i < date->fraction.len && unit > 0; i++, unit /= 10)
+        ms += (date->fraction.data[i] - '0') * unit;
+    return ms > 0 ? (uint64_t)ms : 0;
+}
+
+static bool read_time(struct fc_dcat_request *request, struct fc_http_call *call)
+{
+    struct fc_span value;
+    struct fc_date date;
+    char text[64];
+    if (!read_filter(call, "modified_since", &value))
+        return false;
+    if (value.len == 0)
+        return true;
+    size_t len = value.len < sizeof text ? value.len : 0;
+    memcpy(text, value.data, len);
+    for (size_t i = sizeof "2026-03-31T"; i < len; i++)
+        if (text[i] == ' ') /* the "+" of a zone that was not percent-encoded */
+            text[i] = '+';
+    if (!fc_date_parse(fc_span(text, len), FC_DATE_ISO8601, &date))
+        return refuse(call, "\"modified_since\" must be a date or time in ISO 8601, such as "
+                            "2026-03-31 or 2026-03-31T10:00:00Z.");
+    request->selection.by_time = true;
+    request->selection.since_ms = time_of(&date);
+    keep(request, "modified_since", fc_span(text, len));
+    return true;
+}
+
+/* So that the matches are the entries that are shown. */
+static enum fc_err require_shown(struct fc_query *query)
+{
+    static const enum fc_status shown[] = {FC_STATUS_ACTIVE, FC_STATUS_DEPRECATED};
+    enum fc_err err = fc_query_clause(query, false);
+    for (size_t i = 0; i < sizeof shown / sizeof shown[0] && err == FC_OK; i++)
+        err = fc_query_term(query, FC_QUERY_STATE, FC_QUERY_EQUAL,
+                            fc_span_str(fc_status_name(shown[i])));
+    return err;
+}
+
+/* Words are not expanded: synonyms and corrections depend on what else is in the catalogue, and so
+ * could change between pages. A harvester would not see a warning, so it gets an error instead. */
+static bool read_words(struct fc_dcat_request *request, struct fc_http_call *call)
+{
+    struct fc_span value;
+    struct fc_query_fault fault = {0};
+    if (!read_filter(call, "q", &value))
+        return false;
+    if (value.len == 0 || fc_span_eq(value, fc_span_str("*:*")) ||
+        fc_span_eq(value, fc_span_str("*")))
+        return true; /* CKAN's ways to ask for everything */
+    struct fc_query *query = request->selection.query = malloc(sizeof *query);
+    if (!query) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return false;
+    }
+    fc_query_init(query);
+    enum fc_err err = fc_query_parse(query, value, &fault);
+    fc_query_demand(query);
+    if (err == FC_OK)
+        err = require_shown(query);
+    if (err != FC_OK || fault.text[0]) {
+        fc_http_fail(call, 400, "QUERY", "\"q\" cannot be used as it is written (%s).",
+                     fault.text[0] ? fault.text : fc_err_text(err));
+        return false;
+    }
+    keep(request, "q", value);
+    return true;
+}
+
+static bool read_form(struct fc_dcat_request *request, struct fc_http_call *call)
+{
+    struct fc_span profile;
+    char limit[24];
+    request->profile = fc_http_query(call, "profile", &profile);
+    if (request->profile && !fc_span_eq(profile, fc_span_str(PROFILE)))
+        return refuse(call, "\"profile\" must be \"" PROFILE
+                            "\", or be omitted to get entries with all their properties.");
+    if (!fc_http_query_uint(call, "limit", PAGE_ENTRIES_MAX, &request->limit))
+        return false;
+    request->limit = request->limit ? request->limit : 1;
+    snprintf(limit, sizeof limit, "%" PRIu64, request->limit);
+    if (request->limit != PAGE_ENTRIES_DEFAULT)
+        keep(request, "limit", fc_span_str(limit));
+    if (request->profile)
+        keep(request, "profile", profile);
+    return true;
+}
+
+/* False: the call has been answered with an error. Finish the request either way. */
+static bool dcat_request_read(struct fc_dcat_request *request, struct fc_http_call *call)
+{
+    struct fc_span text;
+    *request = (struct fc_dcat_request){.limit = PAGE_ENTRIES_DEFAULT};
+    if (!read_form(request, call) || !read_time(request, call) || !read_words(request, call))
+        return false;
+    if (fc_http_query(call, "fq", &text) && text.len > 0)
+        return refuse(call, "\"fq\" is not supported here: write filters in \"q\", such as "
+                            "q=format:csv.");
+    if (!fc_http_query(call, "page", &text) || fc_span_eq(text, fc_span_str("1")) ||
+        fc_dcat_position_read(text, &request->selection, &request->after))
+        return true;
+    return refuse(call, "\"page\" must be the value from the URL of the next page, or be omitted.");
+}
+
+static void dcat_request_finish(struct fc_dcat_request *request)
+{
+    free(request->selection.query);
+    fc_buf_finish(&request->parameters);
+}
+
+/* The URL of the page after a position (NULL: of the first), such as BASE/dcat/catalog.ttl?page=...
+ * The caller frees it. NULL: out of memory. */
+static char *dcat_request_url(const struct fc_dcat_request *request, const char *base,
+                              const char *extension, const struct fc_dcat_position *after)
+{
+    char page[FC_DCAT_POSITION_BYTES] = "", *url = NULL;
+    struct fc_span rest =
+        request->parameters.len ? fc_buf_span(&request->parameters) : fc_span_str("");
+    if (after)
+        fc_dcat_position_write(after, page);
+    if (!page[0] && rest.len > 0)
+        rest = fc_span(rest.data + 1, rest.len - 1);
+    const char *start = page[0] ? "?page=" : rest.len > 0 ? "?" : "";
+    if (fc_buf_check(&request->parameters) != FC_OK ||
+        asprintf(&url, "%s/dcat/catalog.%s%s%s%.*s", base, extension, start, page, (int)rest.len,
+                 (const char *)rest.data) < 0)
+        return NULL;
+    return url;
+}
+
 struct page {
     struct fc_replica *replica;
     struct format format;
@@ -59,7 +247,7 @@ static void page_destroy(void *kept)
     struct page *page = kept;
     for (uint64_t i = 0; page->texts && i < 2 * page->request.limit; i++)
         fc_buf_finish(&page->texts[i]);
-    fc_dcat_request_finish(&page->request);
+    dcat_request_finish(&page->request);
     free(page->texts);
     free(page->entries);
     free(page);
@@ -224,8 +412,8 @@ static enum fc_err render(struct page *page, const char *base, const char *next,
                           struct fc_buf *body)
 {
     const struct fc_dcat_request *request = &page->request;
-    char *self = fc_dcat_request_url(request, base, page->format.extension, &request->after);
-    char *first = fc_dcat_request_url(request, base, page->format.extension, NULL);
+    char *self = dcat_request_url(request, base, page->format.extension, &request->after);
+    char *first = dcat_request_url(request, base, page->format.extension, NULL);
     char *text = NULL;
     size_t len = 0;
     struct fc_dcat_page frame = {
@@ -257,7 +445,7 @@ static void reply(struct fc_http_call *call, struct page *page)
     struct fc_buf body = {0};
     fc_http_base(call, base);
     if (page->walk.more)
-        next = fc_dcat_request_url(&page->request, base, format->extension, &page->walk.at);
+        next = dcat_request_url(&page->request, base, format->extension, &page->walk.at);
     if (next && asprintf(&link, "<%s>; rel=\"next\"", next) < 0)
         link = NULL;
     enum fc_err err = page->walk.more && !link ? FC_E_NOMEM : render(page, base, next, &body);
@@ -375,7 +563,7 @@ static void give(struct fc_http_call *call, struct format format)
     fc_http_keep(call, page, page_destroy);
     page->format = format;
     struct fc_replica *replica =
-        fc_dcat_request_read(&page->request, call) ? fc_http_replica(call) : NULL;
+        dcat_request_read(&page->request, call) ? fc_http_replica(call) : NULL;
     if (!replica)
         return;
     page->arrival = fc_replica_arrival_mark(replica).index;
@@ -447,12 +635,12 @@ static void get_either(struct fc_http_call *call)
 {
     struct fc_dcat_request request;
     char base[FC_HTTP_BASE_BYTES];
-    if (!fc_dcat_request_read(&request, call)) {
-        fc_dcat_request_finish(&request);
+    if (!dcat_request_read(&request, call)) {
+        dcat_request_finish(&request);
         return;
     }
-    char *url = fc_dcat_request_url(&request, fc_http_base(call, base),
-                                    negotiate(fc_http_header(call, "Accept")), &request.after);
+    char *url = dcat_request_url(&request, fc_http_base(call, base),
+                                 negotiate(fc_http_header(call, "Accept")), &request.after);
     if (url) {
         fc_http_set(call, "Location", url);
         fc_http_set(call, "Vary", "Accept");
@@ -461,7 +649,7 @@ static void get_either(struct fc_http_call *call)
         fc_http_fail_err(call, FC_E_NOMEM, NULL);
     }
     free(url);
-    fc_dcat_request_finish(&request);
+    dcat_request_finish(&request);
 }
 
 static const struct fc_http_route routes[] = {

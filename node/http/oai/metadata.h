@@ -10,14 +10,4 @@
 #define FC_PMH_DC_SCHEMA    "http://www.openarchives.org/OAI/2.0/oai_dc.xsd"
 #define FC_PMH_XSI          "xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\""
 
-/* oai_dc: unqualified Dublin Core, from the entry's description. */
-FC_MUST_USE enum fc_err fc_pmh_write_dublin_core(struct fc_replica *replica,
-                                                 const struct fc_dcat_entry *entry,
-                                                 struct fc_buf *out);
-/* dcat_ap: RDF/XML with the entry, its agents and its catalogue record, as /dcat has them. `base`
- * is the node's URL and `contexts` the operator's folder. */
-FC_MUST_USE enum fc_err fc_pmh_write_dcat(struct fc_dcat_http_others *others, const char *base,
-                                          const char *contexts, const struct fc_dcat_entry *entry,
-                                          struct fc_buf *out);
-
 #endif

@@ -1,8 +1,18 @@
 #include "node/http/oai/record.h"
 
+#include <stdlib.h>
+
+#include "node/formats/dcat_import/origins.h"
 #include "node/http/i18n/markup.h"
 #include "node/http/oai/metadata.h"
+#include "node/http/server/http.h"
+#include "store/core/record/part.h"
+#include "store/model/description/document.h"
+#include "store/rdf/graph/rdf.h"
+#include "store/rdf/write/write.h"
 #include "store/util/date.h"
+#include "store/util/hash_map.h"
+#include "store/util/pack.h"
 
 void fc_pmh_records_finish(struct fc_pmh_records *records)
 {
@@ -56,6 +66,65 @@ enum fc_err fc_pmh_write_header(struct fc_pmh_records *records, const struct fc_
     return err == FC_OK ? fc_buf_check(out) : err;
 }
 
+/* The dcat_ap format. Harvesters store records separately, so each is an export of its own. */
+
+struct lookup {
+    struct fc_dcat_others others;
+    const struct fc_dcat_entry *entry;
+};
+
+/* The changelog has chosen whose entry represents this key; the export must not choose another. */
+static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *participant)
+{
+    const struct lookup *lookup = ctx;
+    if (!fc_span_eq(fc_span_str(key), lookup->entry->key))
+        return lookup->others.holder(lookup->others.ctx, key, participant);
+    *participant = lookup->entry->participant;
+    return FC_OK;
+}
+
+static enum fc_err find_about(void *ctx, const char *iri, fc_dcat_other_entry *each, void *each_ctx)
+{
+    const struct lookup *lookup = ctx;
+    return lookup->others.about(lookup->others.ctx, iri, each, each_ctx);
+}
+
+static enum fc_err find_content(void *ctx, const struct fc_hash *publisher, struct fc_span key,
+                                struct fc_buf *content)
+{
+    struct fc_hash key_hash = fc_key_hash(key);
+    return fc_replica_content(ctx, publisher, &key_hash, content);
+}
+
+/* dcat_ap: RDF/XML with the entry, its agents and its catalogue record, as /dcat has them. `base`
+ * is the node's URL and `contexts` the operator's folder. */
+static enum fc_err pmh_write_dcat(struct fc_dcat_http_others *others, const char *base,
+                                  const char *contexts, const struct fc_dcat_entry *entry,
+                                  struct fc_buf *out)
+{
+    char records[FC_HTTP_BASE_BYTES + 32], federation[FC_DCAT_ORIGIN_BYTES];
+    struct fc_hash id = fc_replica_federation(others->replica);
+    struct lookup lookup = {fc_dcat_http_others(others), entry};
+    snprintf(records, sizeof records, "%s/v1/participants/", base);
+    const struct fc_dcat_catalog catalog = {
+        .record_base = records,
+        .separator = "/entries/",
+        .record_suffix = "/meta",
+        .proof_suffix = "/proof",
+        .federation = fc_dcat_origin(&id, federation),
+        .contexts = {contexts, find_content, others->replica, {{0}}},
+        .others = {lookup.others.members, find_holder, &lookup, find_about},
+    };
+    struct fc_dcat_piece piece = {0};
+    enum fc_err err = fc_dcat_export_alone(FC_DCAT_RDF_XML, &catalog, entry, &piece);
+    if (err == FC_OK)
+        err = fc_rdf_xml_open(out);
+    fc_buf_append(out, piece.text.data, piece.text.len);
+    fc_buf_append(out, FC_RDF_XML_CLOSE, strlen(FC_RDF_XML_CLOSE));
+    fc_dcat_piece_finish(&piece);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
 static enum fc_err put_dcat(struct fc_pmh_records *records, struct fc_dcat_entry *entry,
                             struct fc_buf *out)
 {
@@ -77,7 +146,176 @@ static enum fc_err put_dcat(struct fc_pmh_records *records, struct fc_dcat_entry
         entry->participant_name = who.certificate->certificate.name;
         entry->participant_url = who.certificate->certificate.url;
     }
-    return fc_pmh_write_dcat(&records->others, records->base, records->contexts, entry, out);
+    return pmh_write_dcat(&records->others, records->base, records->contexts, entry, out);
+}
+
+/* The oai_dc format. */
+
+struct writer {
+    struct fc_replica *replica;
+    const struct fc_dcat_entry *entry;
+    struct fc_buf *out;
+    struct fc_hash_map seen; /* hashes of the elements written and the parts read */
+};
+
+static bool is_new(struct writer *w, struct fc_span text)
+{
+    struct fc_hash hash = fc_hash("fedcat.oai.dc.1", text);
+    struct fc_span key = fc_span(hash.b, sizeof hash.b);
+    if (fc_hash_map_get(&w->seen, key))
+        return false;
+    if (fc_hash_map_add(&w->seen, key, "", 0) != FC_OK)
+        w->out->failed = true;
+    return true;
+}
+
+static void put(struct writer *w, const char *element, const char *text, const char *language)
+{
+    struct fc_buf *out = w->out;
+    size_t start = out->len;
+    if (!text || !text[0] || !fc_utf8_valid(fc_span_str(text)))
+        return;
+    fc_markup(out, NULL, "<dc:%s", element);
+    if (language && fc_rdf_language_ok(fc_span_str(language)))
+        fc_markup(out, NULL, " xml:lang=\"%s\"", language);
+    fc_markup(out, NULL, ">%s</dc:%s>\n", text, element);
+    if (!out->failed && !is_new(w, fc_span(out->data + start, out->len - start)))
+        out->len = start;
+}
+
+static void put_texts(struct writer *w, const char *element, struct fc_desc_texts texts)
+{
+    for (uint32_t i = 0; i < texts.count; i++)
+        put(w, element, texts.items[i].text, texts.items[i].language);
+}
+
+static void put_strings(struct writer *w, const char *element, struct fc_desc_strings strings)
+{
+    for (uint32_t i = 0; i < strings.count; i++)
+        put(w, element, strings.items[i], NULL);
+}
+
+enum form { NAME, IRI, CODE }; /* preferred; a value that lacks it is written by name */
+
+static void put_values(struct writer *w, const char *element, struct fc_desc_values values,
+                       enum form form)
+{
+    for (uint32_t i = 0; i < values.count; i++) {
+        const struct fc_desc_value *value = &values.items[i];
+        const char *text = NULL;
+        if (form == IRI)
+            text = value->code && value->code->iri ? value->code->iri : value->iri;
+        else if (form == CODE && value->code)
+            text = value->code->code;
+        put(w, element, text ? text : fc_desc_value_name(value, NULL, NULL), NULL);
+    }
+}
+
+static void put_agent(struct writer *w, const char *element, const struct fc_desc_agent *agent,
+                      const char *language)
+{
+    const struct fc_desc_text *name = fc_desc_text_for(agent->names, NULL, language);
+    put(w, element, name ? name->text : agent->iri, NULL);
+}
+
+/* The elements with any number of values, which may continue in the entry's parts. */
+static void put_lists(struct writer *w, const struct fc_description *about)
+{
+    put_texts(w, "title", about->titles);
+    put_texts(w, "title", about->alternative_titles);
+    for (uint32_t i = 0; i < about->creators.count; i++)
+        put_agent(w, "creator", &about->creators.items[i], about->language);
+    put_texts(w, "subject", about->keywords);
+    put_values(w, "subject", about->themes, NAME);
+    put_texts(w, "description", about->descriptions);
+    put_values(w, "format", about->formats, NAME);
+    put_strings(w, "identifier", about->homepages);
+    put_strings(w, "identifier", about->identifiers);
+    put_strings(w, "source", about->sources);
+    put_values(w, "language", about->languages, CODE);
+    for (uint32_t i = 0; i < about->distribution_count; i++)
+        put(w, "relation", fc_desc_distribution_url(&about->distributions[i]), NULL);
+    put_strings(w, "relation", about->endpoints);
+    put_strings(w, "relation", about->documentation);
+    put_values(w, "coverage", about->places, NAME);
+    for (uint32_t i = 0; i < about->period_count; i++) {
+        const struct fc_desc_period *period = &about->periods[i];
+        char *text = NULL;
+        if (asprintf(&text, "%s/%s", period->start ? period->start : "..",
+                     period->end ? period->end : "..") < 0) {
+            w->out->failed = true;
+            return;
+        }
+        put(w, "coverage", text, NULL);
+        free(text);
+    }
+    put_values(w, "rights", about->licenses, IRI);
+    put_values(w, "rights", about->access_rights, IRI);
+    put_values(w, "rights", about->rights, NAME);
+    put_strings(w, "rights", about->terms);
+}
+
+/* The term of the DCMI Type Vocabulary, if there is one. */
+static const char *type_of(const char *kind)
+{
+    if (kind && strcmp(kind, "dataset") == 0)
+        return "Dataset";
+    return kind && strstr(kind, "service") ? "Service" : kind;
+}
+
+/* A document that cannot be described adds nothing. */
+static enum fc_err put_document(struct writer *w, struct fc_span content, bool part)
+{
+    struct fc_document document = {0};
+    const struct fc_description *about = &document.about;
+    enum fc_err err = fc_document_read(content, &document, NULL);
+    if (err == FC_OK)
+        put_lists(w, about);
+    if (err == FC_OK && !part) {
+        bool named = about->publisher.iri || about->publisher.names.count > 0;
+        put_agent(w, "publisher", named ? &about->publisher : &about->provider, about->language);
+        put(w, "date", about->issued, NULL);
+        put(w, "date", about->modified, NULL);
+        put(w, "type", type_of(about->kind), NULL);
+    }
+    fc_document_finish(&document);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+static enum fc_err put_part(void *ctx, struct fc_span key)
+{
+    struct writer *w = ctx;
+    struct fc_hash key_hash = fc_key_hash(key);
+    struct fc_buf content = {0};
+    if (!is_new(w, key))
+        return FC_OK;
+    enum fc_err err = fc_replica_content(w->replica, &w->entry->participant, &key_hash, &content);
+    if (err == FC_OK)
+        err = put_document(w, fc_buf_span(&content), true);
+    fc_buf_finish(&content);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT ? FC_OK : err;
+}
+
+/* oai_dc: unqualified Dublin Core, from the entry's description. */
+static enum fc_err pmh_write_dublin_core(struct fc_replica *replica,
+                                         const struct fc_dcat_entry *entry, struct fc_buf *out)
+{
+    struct writer w = {.replica = replica, .entry = entry, .out = out};
+    char *key = (char *)fc_span_dup(entry->key);
+    if (!key)
+        return FC_E_NOMEM;
+    fc_markup(out, NULL,
+              "<oai_dc:dc xmlns:oai_dc=\"" FC_PMH_DC_NAMESPACE "\" "
+              "xmlns:dc=\"http://purl.org/dc/elements/1.1/\" " FC_PMH_XSI
+              " xsi:schemaLocation=\"" FC_PMH_DC_NAMESPACE " " FC_PMH_DC_SCHEMA "\">\n");
+    put(&w, "identifier", key, NULL);
+    enum fc_err err = put_document(&w, entry->content, false);
+    if (err == FC_OK)
+        err = fc_part_named(entry->key, entry->content, put_part, &w);
+    fc_markup(out, NULL, "</oai_dc:dc>\n");
+    fc_hash_map_finish(&w.seen);
+    free(key);
+    return err == FC_OK ? fc_buf_check(out) : err;
 }
 
 enum fc_err fc_pmh_write_record(struct fc_pmh_records *records, const struct fc_activity *activity,
@@ -100,7 +338,7 @@ enum fc_err fc_pmh_write_record(struct fc_pmh_records *records, const struct fc_
     if (entry.version) {
         fc_markup(out, NULL, "<metadata>");
         err = format == FC_PMH_DCAT_AP ? put_dcat(records, &entry, out)
-                                       : fc_pmh_write_dublin_core(records->replica, &entry, out);
+                                       : pmh_write_dublin_core(records->replica, &entry, out);
         fc_markup(out, NULL, "</metadata>");
     }
     fc_markup(out, NULL, "</record>\n");

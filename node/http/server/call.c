@@ -4,8 +4,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include "node/http/server/http.h"
 #include "node/http/server/inside.h"
-#include "node/http/server/restore_gate.h"
+#include "node/state/home/restored.h"
 #include "store/util/pack.h"
 #include "store/util/percent.h"
 
@@ -248,6 +249,39 @@ static void find_nowhere(struct fc_http_call *call, const struct fc_http_group *
         fc_http_fail(call, 404, "PATH", "No such path; see /v1/openapi.json.");
 }
 
+/* Restore gate: refuses requests for entries while a restored node has not caught up. */
+
+/* Routes that show no entry. A new route waits unless it is listed. */
+static bool is_open(const char *pattern)
+{
+    static const char *const prefixes[] = {"/healthz",         "/readyz",          "/metrics",
+                                           "/assets/",         "/v1/status",       "/v1/peers",
+                                           "/v1/nodes",        "/v1/charter",      "/v1/records",
+                                           "/v1/applications", "/v1/openapi.json", "/v1/session"};
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
+        if (strncmp(pattern, prefixes[i], strlen(prefixes[i])) == 0)
+            return true;
+    return false;
+}
+
+/* Responds with 503 and returns true if the call's route must wait. */
+static bool http_restore_gate(struct fc_http_call *call)
+{
+    struct fc_http *http = call->server;
+    if (__atomic_load_n(&http->caught_up, __ATOMIC_RELAXED))
+        return false;
+    if (!http->setup.home || !fc_restored_pending(http->setup.home)) {
+        __atomic_store_n(&http->caught_up, true, __ATOMIC_RELAXED);
+        return false;
+    }
+    if (is_open(call->route->pattern))
+        return false;
+    fc_http_set(call, "Retry-After", "30");
+    fc_http_fail(call, 503, "RESTORED",
+                 "This node was " FC_RESTORED_TEXT ". Try again later, or use another node.");
+    return true;
+}
+
 void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *const *groups,
                         const char *method)
 {
@@ -278,7 +312,7 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
         } else {
             fc_http_fail(call, 400, "URI", "The path or query is not percent-encoded UTF-8.");
         }
-    } else if (!fc_http_restore_gate(call)) {
+    } else if (!http_restore_gate(call)) {
         fc_http_check_access(call);
     }
     fc_http_call_leave(call); /* no snapshot is held while the body arrives */

@@ -41,7 +41,7 @@ struct fc_http {
     char url[FC_HTTP_BASE_BYTES - FC_HTTP_ROOT_BYTES];
     char *certificate, *key; /* PEM */
     struct fc_logo logo;
-    bool caught_up; /* atomic: node/http/server/restore_gate.h need not look again */
+    bool caught_up; /* atomic: node/http/server/call.c need not look again */
     struct fc_watches *watches;
     struct fc_memory *memory;
     bool replaced;   /* atomic: another server takes the new connections */

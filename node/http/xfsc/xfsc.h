@@ -80,7 +80,7 @@ bool fc_xfsc_hash_read(struct fc_span text, struct fc_hash *out);
 
 /* Handlers, by file. */
 fc_http_handler fc_xfsc_list;                                /* node/http/xfsc/xfsc_list.c */
-fc_http_handler fc_xfsc_get;                                 /* node/http/xfsc/xfsc_get.c */
+fc_http_handler fc_xfsc_get;                                 /* node/http/xfsc/xfsc.c */
 fc_http_handler fc_xfsc_versions, fc_xfsc_provenance;        /* node/http/xfsc/xfsc_versions.c */
 fc_http_handler fc_xfsc_revoke_version;                      /* the same */
 fc_http_handler fc_xfsc_add, fc_xfsc_update, fc_xfsc_delete; /* node/http/xfsc/xfsc_write.c */

@@ -6,10 +6,12 @@
 #include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"
 #include "node/http/xfsc/xfsc.h"
-#include "node/http/xfsc/xfsc_issuers.h"
 #include "node/os/clock.h"
 #include "store/core/replica/news.h"
+#include "store/index/postings/docs.h"
 #include "store/search/read/key_order.h"
+#include "store/search/read/matches.h"
+#include "store/search/run/identifiers.h"
 #include "store/search/run/query.h"
 
 enum {
@@ -309,6 +311,49 @@ static enum fc_err find_within_times(const struct listing *listing,
     return fc_key_order_matches_within(matches, (int64_t)from_ms, (int64_t)to_ms, docs);
 }
 
+/* Narrows a list of assets by `issuers`. An asset matches by its feed's participant, or by the
+ * issuer that its document names. */
+
+struct search {
+    struct fc_replica *replica;
+    const struct fc_query_matches *index;
+    struct fc_span list;
+    struct fc_docs *issued;
+};
+
+static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
+{
+    const struct search *search = ctx;
+    struct fc_participant about;
+    char own[FC_XFSC_URN_BYTES];
+    struct fc_span rest = search->list, value;
+    if (fc_ledger_participant(fc_replica_ledger(search->replica), &feed->participant, &about) !=
+        FC_OK) {
+        return FC_OK;
+    }
+    const struct fc_span id = fc_xfsc_participant_id(&about, own);
+    while (fc_xfsc_next(&rest, &value))
+        if (fc_span_eq(value, id))
+            return fc_identifiers_published(search->index, feed, search->issued);
+    return FC_OK;
+}
+
+/* `docs` are among the matches of `index`; `list` is the parameter's value. Store errors,
+ * FC_E_NOMEM. */
+static enum fc_err xfsc_issuers_keep(struct fc_replica *replica,
+                                     const struct fc_query_matches *index, struct fc_span list,
+                                     struct fc_docs *docs)
+{
+    struct search search = {replica, index, list, fc_docs_create()};
+    struct fc_span value;
+    enum fc_err err = search.issued ? fc_replica_feeds(replica, add_feed, &search) : FC_E_NOMEM;
+    while (err == FC_OK && fc_xfsc_next(&list, &value))
+        err = fc_identifiers_issued(index, value, search.issued);
+    fc_docs_and(docs, search.issued);
+    fc_docs_destroy(search.issued);
+    return err;
+}
+
 /* Counts the list, and finds what is left of the page. */
 static enum fc_err find_by_rank(struct listing *listing, struct fc_query_document *page,
                                 size_t *count)
@@ -320,7 +365,7 @@ static enum fc_err find_by_rank(struct listing *listing, struct fc_query_documen
     err = err == FC_OK ? fc_query_matches_open(listing->replica, query, &matches) : err;
     err = err == FC_OK ? find_within_times(listing, &matches, &docs) : err;
     if (err == FC_OK && listing->by_issuer)
-        err = fc_xfsc_issuers_keep(listing->replica, &matches, listing->issuers, docs);
+        err = xfsc_issuers_keep(listing->replica, &matches, listing->issuers, docs);
     listing->count = fc_docs_count(docs);
     listing->total = listing->total > listing->offset ? listing->total : listing->offset;
     uint64_t end = listing->offset + listing->limit;

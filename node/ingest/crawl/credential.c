@@ -3,21 +3,79 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "node/ingest/crawl/links.h"
-#include "node/ingest/crawl/token_service.h"
+#include "node/os/fetch.h"
 #include "node/os/program.h"
+#include "node/state/sources/token_supply.h"
 #include "store/util/append.h"
 #include "store/util/crypto.h"
+#include "store/util/json/base64.h"
 #include "store/util/os/file.h"
+#include "store/util/percent.h"
 
 enum { CREDENTIAL_BYTES_MAX = 16 * 1024, COMMAND_MS = 30 * 1000 };
 
-struct fc_credential {
-    struct fc_token_supply supply;
-    struct fc_buf secret; /* the token, the password's header or the client secret */
-    struct fc_token_service *service;
+/* Client of a token service: the OAuth 2 client credentials grant (RFC 6749, section 4.4), which
+ * the secure token service of the Decentralized Claims Protocol (DCP) also uses. */
+
+struct fc_token_service;
+
+enum { TIMEOUT_MS = 30 * 1000, TOKEN_RESPONSE_BYTES_MAX = 256 * 1024 };
+
+struct fc_token_service {
+    const struct fc_token_supply *supply;
+    struct fc_span secret;
+    struct fc_fetch *fetch;
+    struct fc_fetch_head head;
+    bool in_form; /* the secret goes into the form, not into a Basic header */
+    bool settled; /* the service is known to want it there */
 };
+
+/* RFC 6749, section 5.2, and RFC 8707. */
+static const struct {
+    const char *code, *remedy;
+} errors[] = {
+    {"invalid_client", "check --client-id and --client-secret-file"},
+    {"invalid_request", "check --audience, which a DCP service requires, and the scopes"},
+    {"invalid_scope", "check --scope"},
+    {"invalid_target", "check --audience"},
+    {"invalid_grant", "check the client's settings at the service"},
+    {"unauthorized_client", "check the secret, and allow this client the client credentials grant"},
+    {"unsupported_grant_type", "enable the client credentials grant at the service"},
+};
+
+/* `supply` and `secret` must outlive the client. FC_E_NOMEM. */
+static enum fc_err token_service_create(const struct fc_token_supply *supply, struct fc_span secret,
+                                        struct fc_token_service **service)
+{
+    /* The URL is the operator's own, so it may be private. A redirect would pass the secret on. */
+    const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
+                                         .bytes_max = TOKEN_RESPONSE_BYTES_MAX,
+                                         .accept = "application/json",
+                                         .no_redirects = true};
+    struct fc_token_service *made = calloc(1, sizeof *made);
+    enum fc_err err = made ? fc_fetch_create(&setup, &made->fetch) : FC_E_NOMEM;
+    *service = NULL;
+    if (err != FC_OK) {
+        free(made);
+        return err;
+    }
+    made->supply = supply;
+    made->secret = secret;
+    made->in_form = made->settled = supply->bearer_access_scope[0] != 0; /* DCP */
+    *service = made;
+    return FC_OK;
+}
+
+/* NULL is fine */
+static void token_service_destroy(struct fc_token_service *service)
+{
+    if (service)
+        fc_fetch_destroy(service->fetch);
+    free(service);
+}
 
 static void discard(struct fc_buf *secret)
 {
@@ -25,6 +83,128 @@ static void discard(struct fc_buf *secret)
         fc_wipe(secret->data, secret->len);
     fc_buf_finish(secret);
 }
+
+static void put_field(struct fc_buf *form, const char *name, struct fc_span value)
+{
+    if (value.len == 0)
+        return;
+    fc_buf_text(form, "&");
+    fc_buf_text(form, name);
+    fc_buf_text(form, "=");
+    fc_percent_encode(value, form);
+}
+
+/* Both parts are form-encoded first (RFC 6749, section 2.3.1), as a DID contains colons. */
+static void put_basic(const struct fc_token_service *service, struct fc_buf *header)
+{
+    struct fc_buf pair = {0};
+    fc_percent_encode(fc_span_str(service->supply->client_id), &pair);
+    fc_buf_text(&pair, ":");
+    fc_percent_encode(service->secret, &pair);
+    fc_buf_text(header, "Basic ");
+    fc_base64_encode(fc_buf_span(&pair), header);
+    fc_buf_append(header, "", 1);
+    header->failed = header->failed || pair.failed;
+    discard(&pair);
+}
+
+/* `*answer` is NULL if the response is not JSON. */
+static enum fc_err post(struct fc_token_service *service, bool in_form, unsigned *status,
+                        struct fc_json_value **answer, char *fault, size_t fault_bytes)
+{
+    const struct fc_token_supply *supply = service->supply;
+    struct fc_buf form = {0}, header = {0}, body = {0};
+    fc_buf_text(&form, "grant_type=client_credentials");
+    if (in_form) {
+        put_field(&form, "client_id", fc_span_str(supply->client_id));
+        put_field(&form, "client_secret", service->secret);
+    } else {
+        put_basic(service, &header);
+    }
+    put_field(&form, "audience", fc_span_str(supply->audience));
+    put_field(&form, "scope", fc_span_str(supply->scope));
+    put_field(&form, "bearer_access_scope", fc_span_str(supply->bearer_access_scope));
+    const struct fc_fetch_request request = {.url = supply->url,
+                                             .authorization = (const char *)header.data,
+                                             .type = "application/x-www-form-urlencoded",
+                                             .body = fc_buf_span(&form)};
+    enum fc_err err = FC_E_NOMEM;
+    if (!form.failed && !header.failed)
+        err = fc_fetch_ask(service->fetch, &request, &body, &service->head, status, fault,
+                           fault_bytes);
+    if (err != FC_OK || fc_json_parse(fc_buf_span(&body), answer, NULL) != FC_OK)
+        *answer = NULL;
+    discard(&form);
+    discard(&header);
+    discard(&body);
+    return err;
+}
+
+/* Every OAuth server must accept a Basic header, but DCP services and clients registered for
+ * client_secret_post accept only the form. */
+static enum fc_err request_token(struct fc_token_service *service, unsigned *status,
+                                 struct fc_json_value **answer, char *fault, size_t fault_bytes)
+{
+    enum fc_err err = post(service, service->in_form, status, answer, fault, fault_bytes);
+    const char *code = fc_json_get_text(*answer, "error");
+    bool authenticated = code && strcmp(code, "invalid_scope") == 0;
+    if (err == FC_OK && !service->settled && !authenticated && (*status == 400 || *status == 401)) {
+        fc_json_free(*answer);
+        err = post(service, true, status, answer, fault, fault_bytes);
+        service->in_form = err == FC_OK && *status == 200;
+    }
+    service->settled = service->settled || (err == FC_OK && *status == 200);
+    return err;
+}
+
+static enum fc_err explain(unsigned status, const struct fc_json_value *answer, char *fault,
+                           size_t fault_bytes)
+{
+    const char *code = fc_json_get_text(answer, "error");
+    bool temporary = fc_fetch_status_is_temporary(status);
+    (void)snprintf(fault, fault_bytes, "the token service responded with status %u%s", status,
+                   temporary           ? ": it is temporarily unavailable"
+                   : status / 100 == 3 ? ": redirects are not followed, so give --token-url the "
+                                         "final URL"
+                   : status == 200     ? ", but without a bearer token: check --token-url"
+                                       : ": check --token-url and the client's settings");
+    for (size_t i = 0; code && !temporary && i < sizeof errors / sizeof errors[0]; i++)
+        if (strcmp(code, errors[i].code) == 0)
+            (void)snprintf(fault, fault_bytes, "the token service refused (%s): %s", errors[i].code,
+                           errors[i].remedy);
+    return temporary ? FC_E_IO : FC_E_DENIED;
+}
+
+/* Appends a new bearer token. FC_E_IO: the service is temporarily unavailable; FC_E_DENIED: it gave
+ * no token. `fault` quotes nothing from the response but a standard error code, because harvest
+ * reports are public. FC_E_NOMEM. */
+static enum fc_err token_service_get(struct fc_token_service *service, struct fc_buf *token,
+                                     char *fault, size_t fault_bytes)
+{
+    struct fc_json_value *answer = NULL;
+    unsigned status = 0;
+    char why[200] = "";
+    enum fc_err err = request_token(service, &status, &answer, why, sizeof why);
+    const char *text = fc_json_get_text(answer, "access_token");
+    const char *type = fc_json_get_text(answer, "token_type");
+    if (err == FC_OK && status == 200 && text && (!type || strcasecmp(type, "bearer") == 0)) {
+        fc_buf_text(token, text);
+        err = fc_buf_check(token);
+    } else if (err == FC_OK) {
+        err = explain(status, answer, fault, fault_bytes);
+    } else if (err != FC_E_NOMEM) {
+        (void)snprintf(fault, fault_bytes, "the request to the token service failed: %s", why);
+        err = err == FC_E_IO ? err : FC_E_DENIED;
+    }
+    fc_json_free(answer);
+    return err;
+}
+
+struct fc_credential {
+    struct fc_token_supply supply;
+    struct fc_buf secret; /* the token, the password's header or the client secret */
+    struct fc_token_service *service;
+};
 
 /* Removes trailing blanks. False: what remains is not one line, and so cannot be a header. */
 static bool trim_to_line(struct fc_buf *text)
@@ -69,8 +249,7 @@ enum fc_err fc_credential_create(const struct fc_source *source, struct fc_crede
         err = fc_credential_read_secret("client secret file", made->supply.client_secret_file,
                                         &made->secret, fault, fault_bytes);
         if (err == FC_OK)
-            err =
-                fc_token_service_create(&made->supply, fc_buf_span(&made->secret), &made->service);
+            err = token_service_create(&made->supply, fc_buf_span(&made->secret), &made->service);
     } else if (source->token_file[0]) {
         err = fc_credential_read_secret("token file", source->token_file, &made->secret, fault,
                                         fault_bytes);
@@ -89,7 +268,7 @@ void fc_credential_destroy(struct fc_credential *credential)
 {
     if (!credential)
         return;
-    fc_token_service_destroy(credential->service);
+    token_service_destroy(credential->service);
     discard(&credential->secret);
     free(credential);
 }
@@ -99,7 +278,7 @@ static enum fc_err get_token(struct fc_credential *credential, struct fc_buf *to
 {
     char why[160];
     if (credential->service)
-        return fc_token_service_get(credential->service, token, fault, fault_bytes);
+        return token_service_get(credential->service, token, fault, fault_bytes);
     if (!credential->supply.command[0]) {
         fc_buf_put(token, fc_buf_span(&credential->secret));
         return fc_buf_check(token);

@@ -1,11 +1,17 @@
 #include "node/ingest/harvest/deletion_rule.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "node/formats/dcat_import/split.h"
-#include "node/ingest/harvest/probe.h"
+#include "node/ingest/crawl/fetch_retry.h"
+#include "node/ingest/crawl/links.h"
+#include "node/ingest/harvest/download.h"
+#include "node/ingest/harvest/state.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/publish/held.h"
+#include "node/os/clock.h"
 #include "store/core/record/part.h"
 #include "store/util/list.h"
 
@@ -16,6 +22,222 @@ enum {
     WAS_LIVE = UINT8_MAX - 1, /* as `probes`: one other answer may be a maintenance page */
     REPLACED = UINT8_MAX, /* as `probes`: the record now has another key, so do not ask for it */
 };
+
+/* Probes: asks a source at a missing record's own address whether it is gone (404 or 410).
+ *
+ * Many portals answer 404 at the IRIs of live datasets, or for everything during an upgrade. So an
+ * answer counts only between two controls: requests for live records with similar addresses, which
+ * must succeed. Requests are anonymous, sent one at a time, and only to the source's own host. */
+
+enum { FC_PROBES_MAX = 20 }; /* missing records per harvest */
+
+struct fc_probes;
+
+enum fc_liveness {
+    FC_LIVENESS_NOT_SHOWN, /* also if the source has no way to show it, or is filtered */
+    FC_LIVENESS_SHOWN,
+    FC_LIVENESS_UNANSWERED, /* the server is busy or unreachable */
+};
+
+enum { CONTROLS = 2, PROBE_MS = 15 * 1000, PAUSE_MS = 1000, ANSWER_BYTES = 8 * 1024 * 1024 };
+
+/* Addresses that differ only in the record's identifier. */
+struct group {
+    const char *address; /* one of them */
+    char controls[CONTROLS][FC_FETCH_URL_BYTES];
+    size_t control_count;
+};
+struct probe {
+    char address[FC_FETCH_URL_BYTES];
+    struct fc_absence *absence;
+    const struct group *group;
+    bool gone;
+};
+struct fc_probes {
+    const struct fc_download *download;
+    struct probe list[FC_PROBES_MAX];
+    struct group groups[FC_PROBES_MAX];
+    size_t count, group_count;
+    struct fc_fetch *fetch;
+    uint64_t took_ms; /* duration of the last request */
+    bool busy;
+    bool live; /* the last answer held a live record */
+};
+
+/* The download is borrowed. FC_E_NOMEM. */
+static enum fc_err probes_create(const struct fc_download *download, struct fc_probes **probes)
+{
+    *probes = calloc(1, sizeof **probes);
+    if (!*probes)
+        return FC_E_NOMEM;
+    (*probes)->download = download;
+    return FC_OK;
+}
+
+/* NULL is fine */
+static void probes_destroy(struct fc_probes *probes)
+{
+    if (probes)
+        fc_fetch_destroy(probes->fetch);
+    free(probes);
+}
+
+/* A key with a fragment names a part of a document, so the document's status says nothing. */
+static bool address_of(const struct fc_probes *probes, const char *key,
+                       char out[FC_FETCH_URL_BYTES])
+{
+    const struct fc_download *download = probes->download;
+    bool has = download->kind->address
+                   ? download->kind->address(download->url, key, out)
+                   : !strchr(key, '#') &&
+                         snprintf(out, FC_FETCH_URL_BYTES, "%s", key) < FC_FETCH_URL_BYTES;
+    return has && fc_links_same_host(out, download->url);
+}
+
+/* The length of an address without its last path segment or parameter value. */
+static size_t stem_length(const char *address)
+{
+    size_t len = strlen(address) - 1; /* a trailing slash belongs to the segment */
+    while (len > 0 && !strchr("/=", address[len - 1]))
+        len--;
+    return len;
+}
+
+/* The addresses that a harvester builds all have one form. */
+static struct group *find_group(struct fc_probes *probes, const char *address)
+{
+    size_t len = stem_length(address);
+    for (size_t i = 0; i < probes->group_count; i++) {
+        const char *other = probes->groups[i].address;
+        if (probes->download->kind->address ||
+            (stem_length(other) == len && memcmp(other, address, len) == 0))
+            return &probes->groups[i];
+    }
+    return NULL;
+}
+
+/* Adds a missing entry, if it has an address and there is room. `absence` is borrowed. */
+static void probes_add(struct fc_probes *probes, const char *key, struct fc_absence *absence)
+{
+    struct probe *probe = &probes->list[probes->count];
+    if (probes->count == FC_PROBES_MAX || !address_of(probes, key, probe->address))
+        return;
+    probes->count++;
+    probe->absence = absence;
+    probe->group = find_group(probes, probe->address);
+    if (!probe->group) {
+        probes->groups[probes->group_count].address = probe->address;
+        probe->group = &probes->groups[probes->group_count++];
+    }
+}
+
+/* Whether one of those entries still lacks a control. */
+static bool probes_want_control(const struct fc_probes *probes)
+{
+    for (size_t i = 0; i < probes->group_count; i++)
+        if (probes->groups[i].control_count < CONTROLS)
+            return true;
+    return false;
+}
+
+/* Offers an entry that the source has as a control. */
+static void probes_offer_control(struct fc_probes *probes, const char *key)
+{
+    char address[FC_FETCH_URL_BYTES];
+    struct group *group = address_of(probes, key, address) ? find_group(probes, address) : NULL;
+    if (group && group->control_count < CONTROLS)
+        memcpy(group->controls[group->control_count++], address, strlen(address) + 1);
+}
+
+static unsigned status_by_content(const struct fc_harvester *kind,
+                                  const struct fc_source_page *page, unsigned status)
+{
+    if (page->body.len == 0 || !kind->is(page))
+        return 0;
+    if (kind->is_gone(page))
+        return 410;
+    return status == 200 ? 200 : 0;
+}
+
+/* Returns the status, or 0 if it says nothing about the record. */
+static unsigned ask(struct fc_probes *probes, const char *address)
+{
+    const struct fc_fetch_request request = {.url = address};
+    struct fc_fetch_head head = {.final = false};
+    struct fc_buf body = {0};
+    char fault[200];
+    unsigned status = 0;
+    probes->live = false;
+    if (probes->busy)
+        return 0;
+    fc_answer_rest(probes->took_ms < PAUSE_MS ? probes->took_ms : PAUSE_MS);
+    uint64_t before_us = fc_clock_mono_us();
+    enum fc_err err =
+        fc_fetch_ask(probes->fetch, &request, &body, &head, &status, fault, sizeof fault);
+    probes->took_ms = (fc_clock_mono_us() - before_us) / 1000;
+    probes->busy = err == FC_E_IO || (err == FC_OK && fc_fetch_status_is_temporary(status));
+    const struct fc_harvester *kind = probes->download->kind;
+    const struct fc_source_page page = {address, head.url, head.type, "", fc_buf_span(&body)};
+    probes->live =
+        err == FC_OK && status == 200 && body.len > 0 && kind->is_live && kind->is_live(&page);
+    if (err == FC_OK && kind->is_gone) /* the protocol has its own words for it */
+        status = status_by_content(kind, &page, status);
+    fc_buf_finish(&body);
+    return err == FC_OK && fc_links_same_host(head.url, address) ? status : 0;
+}
+
+static void probe_group(struct fc_probes *probes, const struct group *group)
+{
+    bool trusted = group->control_count > 0 && ask(probes, group->controls[0]) == 200;
+    bool any = false;
+    for (size_t i = 0; i < probes->count && trusted; i++) {
+        struct probe *probe = &probes->list[i];
+        if (probe->group != group)
+            continue;
+        unsigned status = ask(probes, probe->address);
+        probe->gone = status == 404 || status == 410;
+        any = any || probe->gone;
+    }
+    trusted = any && ask(probes, group->controls[group->control_count - 1]) == 200;
+    for (size_t i = 0; i < probes->count; i++) {
+        struct probe *probe = &probes->list[i];
+        if (probe->group == group && probe->gone && trusted)
+            probe->absence->proven = FC_PROOF_STATED;
+        else if (probe->group == group)
+            probe->absence->probes++;
+    }
+}
+
+/* Sends the requests, and marks each absence as proven or probed. It stops at the first sign that
+ * the server is busy. Only FC_E_NOMEM is an error. */
+static enum fc_err probes_run(struct fc_probes *probes)
+{
+    const struct fc_fetch_setup setup = {.timeout_ms = PROBE_MS,
+                                         .bytes_max = ANSWER_BYTES,
+                                         .accept = fc_crawl_accepted,
+                                         .public_only = !probes->download->any_address};
+    enum fc_err err = fc_fetch_create(&setup, &probes->fetch);
+    for (size_t i = 0; i < probes->group_count && err == FC_OK && !probes->busy; i++)
+        probe_group(probes, &probes->groups[i]);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+/* Asks whether the source still serves an entry's record. That needs no controls, and does not
+ * count towards FC_PROBES_MAX. Call it after fc_probes_run. */
+static enum fc_liveness probes_ask_live(struct fc_probes *probes, const char *key)
+{
+    const struct fc_download *download = probes->download;
+    char address[FC_FETCH_URL_BYTES];
+    if (!download->kind->is_live || download->kind->is_filtered(download->url) ||
+        !address_of(probes, key, address))
+        return FC_LIVENESS_NOT_SHOWN;
+    if (!probes->fetch)
+        return FC_LIVENESS_UNANSWERED;
+    (void)ask(probes, address);
+    if (probes->live)
+        return FC_LIVENESS_SHOWN;
+    return probes->busy ? FC_LIVENESS_UNANSWERED : FC_LIVENESS_NOT_SHOWN;
+}
 
 struct judging {
     const struct fc_deletion_rule *rule;
@@ -154,14 +376,14 @@ static enum fc_err note_control(void *ctx, const struct fc_message_entry *messag
 {
     struct judging *judging = ctx;
     const struct fc_hash *hash = &message->entry.key_hash;
-    if (!fc_probes_want_control(judging->probes) || fc_part_is(message->entry.key) ||
+    if (!probes_want_control(judging->probes) || fc_part_is(message->entry.key) ||
         !fc_harvest_keys_have(judging->rule->harvest->now, hash) ||
         fc_harvest_keys_have(&judging->suspects, hash))
         return FC_OK;
     char *key = (char *)fc_span_dup(message->entry.key);
     if (!key)
         return FC_E_NOMEM;
-    fc_probes_offer_control(judging->probes, key);
+    probes_offer_control(judging->probes, key);
     free(key);
     return FC_OK;
 }
@@ -173,7 +395,7 @@ static void spare_live(struct judging *judging)
         struct fc_absence *absence = &judging->absences.list[i];
         if (absence->proven != FC_PROOF_ABSENT || absence->probes == REPLACED)
             continue;
-        enum fc_liveness answer = fc_probes_ask_live(judging->probes, judging->missing.list[i]);
+        enum fc_liveness answer = probes_ask_live(judging->probes, judging->missing.list[i]);
         if (answer == FC_LIVENESS_SHOWN) {
             *absence = (struct fc_absence){.key = absence->key, .harvests = 1, .probes = WAS_LIVE};
             judging->live++;
@@ -190,16 +412,16 @@ static enum fc_err probe(struct judging *judging)
 {
     if (judging->rule->download->credential) /* a private record would look gone */
         return FC_OK;
-    enum fc_err err = fc_probes_create(judging->rule->download, &judging->probes);
+    enum fc_err err = probes_create(judging->rule->download, &judging->probes);
     for (size_t i = 0; i < judging->absences.count && err == FC_OK; i++) {
         struct fc_absence *absence = &judging->absences.list[i];
         if (!absence->proven && absence->probes < PROBES_EACH)
-            fc_probes_add(judging->probes, judging->missing.list[i], absence);
+            probes_add(judging->probes, judging->missing.list[i], absence);
     }
-    if (err == FC_OK && fc_probes_want_control(judging->probes))
+    if (err == FC_OK && probes_want_control(judging->probes))
         err = scan_feed(judging, note_control);
     if (err == FC_OK)
-        err = fc_probes_run(judging->probes);
+        err = probes_run(judging->probes);
     if (err == FC_OK)
         spare_live(judging);
     return err;
@@ -316,7 +538,7 @@ enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,
         err = carry_out(&judging, may_delete, result);
     result->too_many = !within && !rule->coverage->partial;
     explain(&judging, result);
-    fc_probes_destroy(judging.probes);
+    probes_destroy(judging.probes);
     fc_ledger_keys_finish(&judging.keys);
     fc_harvest_names_finish(&judging.missing);
     fc_harvest_names_finish(&judging.parts);

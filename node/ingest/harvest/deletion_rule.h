@@ -3,7 +3,7 @@
  * positive evidence:
  *
  *   - the source reports its deletion;
- *   - its own address answers 404 or 410 (node/ingest/harvest/probe.h);
+ *   - its own address answers 404 or 410 (node/ingest/harvest/deletion_rule.c);
  *   - it is absent from two complete harvests that match the announced total, if there is one
  *     (node/ingest/harvest/coverage.h). A withdrawal and an insertion during one harvest can hide a
  *     record without changing the total. The next harvest then lacks the withdrawn one, so if a

@@ -7,8 +7,8 @@
 
 struct fc_find {
     /* The URL of the catalogue, of a web page that links to it, or of a portal or connector that
-     * serves it at a conventional path. The search stays below this URL
-     * (node/ingest/harvest/front_page.h). "data.example" means https://data.example. */
+     * serves it at a conventional path. The search stays below this URL.
+     * "data.example" means https://data.example. */
     const char *url;
     bool any_address;
     struct fc_credential *credential; /* NULL: none */

@@ -1,17 +1,136 @@
 #include "node/ingest/harvest/download.h"
 
 #include <ftw.h>
+#include <search.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/control/cli/cli.h"
 #include "node/formats/convert/schema_org.h"
+#include "node/formats/dcat_ap/ldes_names.h"
+#include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/page_list.h"
-#include "node/ingest/harvest/novelty.h"
-#include "node/ingest/harvest/redirected_pages.h"
+#include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/listed_documents.h"
+#include "store/rdf/graph/names.h"
+#include "store/rdf/graph/rdf.h"
+#include "store/util/quick_hash.h"
+
+/* Whether a page brings new entries. Some portals name a next page for ever, and the crawl ends a
+ * chain of pages that bring none (node/ingest/crawl/crawl.h). */
+
+struct fc_novelty { /* all zero is empty */
+    void *seen;     /* hashes of the entries and pages so far (search.h) */
+};
+
+/* A larger response without entries may have records that are deleted or are not datasets. */
+enum { BARE_PAGE_BYTES = 2048 };
+enum seed { DESCRIBED = 1, LISTED, BODY };
+
+struct tally {
+    struct fc_novelty *novelty;
+    size_t entries, fresh;
+    enum fc_err err;
+};
+
+static int by_value(const void *a, const void *b)
+{
+    uint64_t left = *(const uint64_t *)a, right = *(const uint64_t *)b;
+    return (left > right) - (left < right);
+}
+
+static void note(struct tally *tally, uint64_t hash)
+{
+    tally->entries++;
+    if (tfind(&hash, &tally->novelty->seen, by_value))
+        return;
+    uint64_t *kept = malloc(sizeof *kept);
+    if (kept)
+        *kept = hash;
+    if (!kept || !tsearch(kept, &tally->novelty->seen, by_value)) {
+        free(kept);
+        tally->err = FC_E_NOMEM;
+    }
+    tally->fresh++;
+}
+
+static bool is_one_of(const struct fc_rdf *rdf, fc_rdf_id id, const char *const *iris)
+{
+    while (*iris && !fc_rdf_is(rdf, id, *iris))
+        iris++;
+    return *iris != NULL;
+}
+
+/* Entries without an IRI are told apart by what the page says about its blank nodes. */
+static uint64_t hash_of_unnamed(const struct fc_rdf *rdf)
+{
+    static const char *const naming[] = {FC_DCT "identifier",   FC_DCT "title",
+                                         FC_DCAT "landingPage", FC_DCAT "accessURL",
+                                         FC_DCAT "downloadURL", NULL};
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    uint64_t sum = 0;
+    for (size_t i = 0; i < count; i++)
+        if (fc_rdf_kind(rdf, all[i].s) == FC_RDF_BLANK &&
+            fc_rdf_kind(rdf, all[i].o) != FC_RDF_BLANK && is_one_of(rdf, all[i].p, naming))
+            sum += fc_quick_hash(DESCRIBED, fc_rdf_term(rdf, all[i].o).text);
+    return sum;
+}
+
+static void note_entries(struct tally *tally, const struct fc_rdf *rdf)
+{
+    static const char *const classes[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
+                                          FC_DCAT "DatasetSeries", FC_DCAT "Resource", NULL};
+    static const char *const listing[] = {FC_DCAT "dataset", FC_DCAT "service", FC_DCAT "resource",
+                                          FC_DCAT "catalog", FC_TREE "member",  NULL};
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
+    bool unnamed = false;
+    for (size_t i = 0; i < count && tally->err == FC_OK; i++) {
+        bool typed = all[i].p == type;
+        if (typed ? !is_one_of(rdf, all[i].o, classes) : !is_one_of(rdf, all[i].p, listing))
+            continue;
+        struct fc_rdf_term entry = fc_rdf_term(rdf, typed ? all[i].s : all[i].o);
+        if (entry.kind == FC_RDF_BLANK)
+            unnamed = true;
+        else
+            note(tally, fc_quick_hash(typed ? DESCRIBED : LISTED, entry.text));
+    }
+    if (unnamed)
+        note(tally, hash_of_unnamed(rdf));
+}
+
+/* Sets `page->waste`. `rdf` has only this page's statements, and may be NULL. FC_E_NOMEM. */
+static enum fc_err novelty_judge(struct fc_novelty *novelty, const struct fc_harvester *kind,
+                                 const struct fc_rdf *rdf, struct fc_span body,
+                                 struct fc_crawl_page *page)
+{
+    enum { FULL = FC_CRAWL_EMPTY_PAGES_MAX / FC_CRAWL_IDLE_PAGES_MAX };
+    struct tally tally = {.novelty = novelty};
+    page->waste = 0;
+    if (page->link_count == 0 || kind->documents)
+        return FC_OK;
+    if (rdf)
+        note_entries(&tally, rdf);
+    if (tally.entries == 0 && kind != &fc_dcat_harvester) {
+        note(&tally, fc_quick_hash(BODY, body));
+        /* Retention empties many pages of a stream, and a small page may list a few deletions. */
+        if (tally.fresh > 0 && (kind->pages_expire || body.len < BARE_PAGE_BYTES))
+            page->waste = 1;
+    }
+    if (tally.fresh == 0)
+        page->waste = FULL;
+    return tally.err;
+}
+
+static void novelty_finish(struct fc_novelty *novelty)
+{
+    tdestroy(novelty->seen, free);
+    novelty->seen = NULL;
+}
 
 struct work {
     struct fc_download *gather;
@@ -51,7 +170,7 @@ static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_s
     if (err == FC_OK)
         gather->kind->next(to, &answer, &leads);
     if (err == FC_OK)
-        err = fc_novelty_judge(&((struct work *)ctx)->novelty, gather->kind, to->rdf, body, page);
+        err = novelty_judge(&((struct work *)ctx)->novelty, gather->kind, to->rdf, body, page);
     gather->first_read = gather->first_read || (first && err == FC_OK);
     fc_catalogue_finish(&other);
     return err == FC_OK ? leading.err : err;
@@ -89,6 +208,38 @@ static void tell_failed(struct fc_download *gather, const struct fc_crawl_page *
                                  fc_span(page->url, strcspn(page->url, "#")), fc_span_str(text));
 }
 
+/* A page that describes itself as <> gets its URL after redirects, while the page before it links
+ * to the URL that was requested. Unless the two are joined, the page seems to be missing. */
+
+/* Renames such Hydra pages to the requested URL. `rdf` may be NULL. FC_E_NOMEM. */
+static enum fc_err redirected_pages_join(const struct fc_crawl *visit, struct fc_rdf *rdf)
+{
+    fc_rdf_id *names = NULL;
+    for (size_t i = 0; rdf && i < visit->count; i++) {
+        const struct fc_crawl_page *page = &visit->pages[i];
+        fc_rdf_id linked = page->from ? fc_rdf_find_iri(rdf, page->url) : FC_RDF_NONE;
+        fc_rdf_id own = page->from ? fc_rdf_find_iri(rdf, page->from) : FC_RDF_NONE;
+        if (linked == FC_RDF_NONE || own == FC_RDF_NONE)
+            continue;
+        if (!names) {
+            uint32_t terms = fc_rdf_term_count(rdf);
+            names = calloc(terms, sizeof *names);
+            if (!names)
+                return FC_E_NOMEM;
+            for (uint32_t id = 0; id < terms; id++)
+                names[id] = FC_RDF_NONE;
+            fc_rdf_sort(rdf);
+        }
+        if (fc_rdf_has_type(rdf, own, FC_HYDRA "PagedCollection") ||
+            fc_rdf_has_type(rdf, own, FC_HYDRA "PartialCollectionView"))
+            names[own] = linked;
+    }
+    if (names)
+        fc_rdf_rename(rdf, names);
+    free(names);
+    return FC_OK;
+}
+
 static enum fc_err put_together(struct fc_download *gather, char *fault, size_t fault_bytes)
 {
     enum fc_err err = FC_OK;
@@ -110,7 +261,7 @@ static enum fc_err put_together(struct fc_download *gather, char *fault, size_t 
     }
     fc_source_contexts_report(&gather->fetched, &gather->catalogue.odds);
     if (err == FC_OK)
-        err = fc_redirected_pages_join(&gather->visit, gather->catalogue.rdf);
+        err = redirected_pages_join(&gather->visit, gather->catalogue.rdf);
     if (err == FC_OK && gather->kind->settle)
         err = gather->kind->settle(&gather->catalogue);
     if (err == FC_OK && gather->kind->recall)
@@ -161,7 +312,7 @@ enum fc_err fc_download_run(struct fc_download *gather, char *fault, size_t faul
     if (err == FC_OK && gather->visit.unchanged && gather->reread)
         err = reread(gather, setup, fault, fault_bytes);
     fc_progress_end(&work.progress);
-    fc_novelty_finish(&work.novelty);
+    novelty_finish(&work.novelty);
     if (err != FC_OK || gather->visit.unchanged)
         return err;
     err = put_together(gather, fault, fault_bytes);

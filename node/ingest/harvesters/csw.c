@@ -1,7 +1,8 @@
 #include "node/ingest/harvesters/csw.h"
 
 #include "node/formats/convert/iso/record.h"
-#include "node/ingest/harvesters/csw_paging.h"
+#include "node/ingest/harvesters/csw_request.h"
+#include "node/ingest/harvesters/csw_response.h"
 #include "store/util/ascii.h"
 #include "store/util/percent.h"
 
@@ -101,6 +102,143 @@ static enum fc_err add_dcat(struct fc_catalogue *catalogue, const struct fc_sour
     return err;
 }
 
+/* Decides the next request of a CSW harvest from the last one and its response. */
+
+struct fc_csw_move {
+    enum { FC_CSW_GO_ON, FC_CSW_DONE, FC_CSW_GIVE_UP } outcome;
+    bool skips; /* the record at the last request's start cannot be read */
+    struct fc_csw_request next;
+};
+
+enum { FAILURES_IN_A_ROW = 5 }; /* then the server is failing, not its records */
+
+static bool has_failed(const struct fc_csw_response *response)
+{
+    return response->kind != FC_CSW_IS_RECORDS || response->problem[0];
+}
+
+/* Capabilities that list no schema may still serve ISO; the trial shows it. */
+static unsigned best_schema(unsigned offered)
+{
+    unsigned schema = 0;
+    while (schema < FC_CSW_SCHEMAS && !(offered & (1U << schema)))
+        schema++;
+    return schema < FC_CSW_SCHEMAS ? schema : FC_CSW_ISO19139;
+}
+
+/* A schema that the source's URL asks for is kept. */
+static void after_source(const char *url, struct fc_csw_request *next)
+{
+    char asked[100];
+    (void)fc_csw_parameter(url, "outputSchema", asked, sizeof asked);
+    unsigned schema = fc_csw_schema_of(asked);
+    next->step = schema < FC_CSW_SCHEMAS ? FC_CSW_TRIAL : FC_CSW_CAPABILITIES;
+    next->schema = schema < FC_CSW_SCHEMAS ? schema : 0;
+}
+
+/* Gives up the order first, then the filter for changes, then the schema. */
+static void after_trial(const struct fc_csw_response *response, struct fc_csw_move *move)
+{
+    struct fc_csw_request *next = &move->next;
+    if (!has_failed(response)) {
+        next->step = FC_CSW_PAGE;
+        next->start = 1;
+        next->size = FC_CSW_PAGE_RECORDS;
+        next->total = response->total;
+    } else if (next->sort < FC_CSW_UNSORTED) {
+        next->sort++;
+    } else if (next->since > 0) {
+        next->sort = next->since = 0;
+    } else if (next->schema != FC_CSW_DUBLIN_CORE) {
+        next->sort = 0;
+        next->schema = FC_CSW_DUBLIN_CORE;
+    } else {
+        move->outcome = FC_CSW_GIVE_UP;
+    }
+}
+
+/* The server's own DCAT has other keys than its Dublin Core. */
+static bool can_fall_back(const struct fc_csw_request *request)
+{
+    return request->step == FC_CSW_PAGE && request->schema < FC_CSW_DCAT;
+}
+
+static void advance(struct fc_csw_move *move, unsigned records)
+{
+    struct fc_csw_request *next = &move->next;
+    next->step = FC_CSW_PAGE;
+    next->start += records;
+    next->size = next->size < FC_CSW_PAGE_RECORDS / 2 ? 2 * next->size : FC_CSW_PAGE_RECORDS;
+    next->received = 0;
+    if (next->total > 0 && next->start > next->total)
+        move->outcome = FC_CSW_DONE;
+}
+
+/* One record can fail a whole page, so the page is halved until that record is alone. */
+static void after_failure(struct fc_csw_move *move)
+{
+    struct fc_csw_request *next = &move->next;
+    if (next->received > 0) {
+        advance(move, next->received);
+    } else if (next->size > 1) {
+        next->step = FC_CSW_PAGE;
+        next->size /= 2;
+    } else if (can_fall_back(next)) {
+        next->step = FC_CSW_FALLBACK;
+    } else if (++next->failures > FAILURES_IN_A_ROW) {
+        move->outcome = FC_CSW_GIVE_UP;
+    } else {
+        move->skips = true;
+        advance(move, 1);
+    }
+}
+
+/* The position moves by the records that arrived. Servers cap maxRecords, and some compute
+ * nextRecord from the request or always say 0, so it only hints that records were left out. */
+static void after_page(const struct fc_csw_response *response, struct fc_csw_move *move)
+{
+    struct fc_csw_request *next = &move->next;
+    unsigned count = response->count;
+    if (next->schema == FC_CSW_DCAT && count > 0 && response->returned > 0)
+        count = response->returned; /* one rdf:RDF may hold them all */
+    next->total = response->total;
+    unsigned end = next->start + count;
+    bool more = response->has_total ? end <= next->total : response->next > next->start;
+    bool left_out = more && (count == 0 || (count < next->size && response->next != end));
+    if (!more) {
+        move->outcome = FC_CSW_DONE;
+    } else if (left_out && can_fall_back(next)) {
+        next->step = FC_CSW_FALLBACK;
+        next->received = count;
+    } else if (count == 0) {
+        after_failure(move);
+    } else {
+        next->failures = 0;
+        advance(move, count);
+    }
+}
+
+static struct fc_csw_move csw_move_after(const char *url, const struct fc_csw_response *response)
+{
+    struct fc_csw_move move = {.outcome = FC_CSW_GO_ON, .next = fc_csw_request_of(url)};
+    struct fc_csw_request *next = &move.next;
+    if (next->step == FC_CSW_SOURCE) {
+        after_source(url, next);
+    } else if (next->step == FC_CSW_CAPABILITIES) {
+        next->schema = best_schema(response->offered);
+        next->step = next->since > 0 ? FC_CSW_SIZE : FC_CSW_TRIAL;
+    } else if (next->step == FC_CSW_SIZE) {
+        next->step = FC_CSW_TRIAL;
+    } else if (next->step == FC_CSW_TRIAL) {
+        after_trial(response, &move);
+    } else if (has_failed(response)) {
+        after_failure(&move);
+    } else {
+        after_page(response, &move);
+    }
+    return move;
+}
+
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              char *fault, size_t fault_bytes)
 {
@@ -112,7 +250,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         err = read_records(catalogue, page, &response);
     if (err != FC_OK)
         return err;
-    const struct fc_csw_move move = fc_csw_move_after(page->url, &response);
+    const struct fc_csw_move move = csw_move_after(page->url, &response);
     const char *problem = response.problem[0] ? response.problem : "the server returns no records";
     if (response.kind == FC_CSW_IS_OTHER || move.outcome == FC_CSW_GIVE_UP) {
         fc_rdf_format(fault, fault_bytes, "%s", problem);
@@ -143,7 +281,7 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
     (void)catalogue;
     if (fc_csw_response_read(page->body, &response, NULL) != FC_OK)
         return;
-    const struct fc_csw_move move = fc_csw_move_after(page->url, &response);
+    const struct fc_csw_move move = csw_move_after(page->url, &response);
     if (move.outcome == FC_CSW_GO_ON && fc_csw_request_url(page->url, &move.next, url))
         leads->add(leads->ctx, url);
 }

@@ -1,21 +1,94 @@
 #include "node/ingest/publish/batch.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/control/cli/cli.h"
 #include "node/control/cli/faults.h"
 #include "node/ingest/publish/error_position.h"
 #include "node/ingest/publish/upload.h"
-#include "node/ingest/publish/warnings.h"
 #include "node/os/call_queue.h"
 #include "store/core/record/record.h"
 #include "store/model/description/cache.h"
+#include "store/model/description/description.h"
 #include "store/util/hash_map.h"
+#include "store/util/text.h"
 
 enum {
     WINDOW_BYTES_MIN = 4 * FC_BATCH_DELTA_BYTES, /* of documents that are put in order together */
     WINDOW_BYTES_MAX = 256 * 1024 * 1024,
 };
+
+/* Counts the warnings about published documents, so that each kind is printed once. */
+
+enum { FC_WARNING_KINDS = 20, FC_WARNING_BYTES = 400 };
+
+struct fc_warnings { /* all zero is empty */
+    struct {
+        char text[FC_WARNING_BYTES], place[FC_WARNING_BYTES]; /* of the first occurrence */
+        uint64_t documents, last_document;
+    } kinds[FC_WARNING_KINDS];
+    size_t kind_count;
+    uint64_t documents, others; /* others: warnings of further kinds */
+};
+
+static void copy(char out[FC_WARNING_BYTES], const char *text)
+{
+    size_t len = fc_utf8_fit(fc_span_str(text), FC_WARNING_BYTES - 1);
+    for (size_t i = 0; i < len; i++)
+        out[i] = (char)((uint8_t)text[i] < ' ' ? ' ' : text[i]);
+    out[len] = '\0';
+}
+
+static bool same_kind(const char *a, const char *b)
+{
+    size_t len = strcspn(a, "\"");
+    return strcspn(b, "\"") == len && memcmp(a, b, len) == 0;
+}
+
+/* Adds those of one document. Warnings that are equal up to a quotation mark are of one kind. */
+static void warnings_add(struct fc_warnings *warnings, const char *place,
+                         struct fc_desc_strings texts)
+{
+    warnings->documents++;
+    for (uint32_t i = 0; i < texts.count; i++) {
+        char text[FC_WARNING_BYTES];
+        size_t kind = 0;
+        copy(text, texts.items[i]);
+        while (kind < warnings->kind_count && !same_kind(warnings->kinds[kind].text, text))
+            kind++;
+        if (kind == FC_WARNING_KINDS) {
+            warnings->others++;
+            continue;
+        }
+        if (kind == warnings->kind_count) {
+            copy(warnings->kinds[kind].text, text);
+            copy(warnings->kinds[kind].place, place);
+            warnings->kind_count++;
+        }
+        warnings->kinds[kind].documents +=
+            warnings->kinds[kind].last_document != warnings->documents;
+        warnings->kinds[kind].last_document = warnings->documents;
+    }
+}
+
+/* Prints them as notes and forgets them. */
+static void publish_warnings_print(struct fc_warnings *warnings, const struct fc_cli *cli)
+{
+    for (size_t i = 0; i < warnings->kind_count; i++) {
+        const char *place = warnings->kinds[i].place;
+        const char *text = warnings->kinds[i].text;
+        uint64_t more = warnings->kinds[i].documents - 1;
+        if (more > 0)
+            fc_cli_note(cli, "warning: %s and %" PRIu64 " more: %s", place, more, text);
+        else
+            fc_cli_note(cli, "warning: %s: %s", place, text);
+    }
+    if (warnings->others > 0)
+        fc_cli_note(cli, "warning: %" PRIu64 " more of other kinds", warnings->others);
+    memset(warnings, 0, sizeof *warnings);
+}
 
 struct fc_batch {
     struct fc_batch_config config;
@@ -192,7 +265,7 @@ enum fc_err fc_batch_flush(struct fc_batch *batch)
     enum fc_err err = turn(batch);
     err = err == FC_OK ? fc_batch_wait(batch) : err;
     if (batch->config.publisher)
-        fc_publish_warnings_print(&batch->warnings, batch->config.publisher->cli);
+        publish_warnings_print(&batch->warnings, batch->config.publisher->cli);
     return err;
 }
 
@@ -259,7 +332,7 @@ static enum fc_err check_key(struct fc_batch *batch, const char *place,
 
 void fc_batch_warn(struct fc_batch *batch, const char *place, const struct fc_document *document)
 {
-    fc_warnings_add(&batch->warnings, place, document->about.warnings);
+    warnings_add(&batch->warnings, place, document->about.warnings);
 }
 
 static enum fc_err add_read(struct fc_batch *batch, const char *place, struct fc_span bytes,

@@ -1,13 +1,15 @@
 #include "store/index/analyser/filter_terms.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "store/index/analyser/filter_values.h"
-#include "store/index/analyser/range_terms.h"
 #include "store/model/codes/gazetteer.h"
+#include "store/model/description/description.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
+#include "store/util/date.h"
 #include "store/util/pack.h"
 #include "store/util/percent.h"
 #include "store/util/quick_hash.h"
@@ -203,10 +205,143 @@ static void add_places(struct fc_analyser *analyser, const struct fc_description
             add_name(analyser, FC_FACET_HOSTING, about->hosting.items[i], true);
 }
 
+/* Range terms: an entry's dates, bounding box and price, as values of the index's columns. */
+
+struct days { /* + FC_DAY_ZERO, both included */
+    uint32_t first, last;
+};
+
+static bool read_date(const char *text, struct fc_date *date, struct days *days)
+{
+    if (!text || !fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, date))
+        return false;
+    int32_t year = (int32_t)date->year;
+    int32_t month = date->precision >= FC_DATE_MONTH ? (int32_t)date->month : 1;
+    int32_t first =
+        fc_date_days(year, month, date->precision >= FC_DATE_DAY ? (int32_t)date->day : 1);
+    int32_t next = date->precision >= FC_DATE_DAY ? first + 1
+                   : date->precision == FC_DATE_YEAR || month == 12
+                       ? fc_date_days(year + 1, 1, 1)
+                       : fc_date_days(year, month + 1, 1);
+    *days = (struct days){(uint32_t)(first + FC_DAY_ZERO), (uint32_t)(next - 1 + FC_DAY_ZERO)};
+    return true;
+}
+
+/* Filters take the day as the document writes it; the order is that of the instants. */
+static void add_dates(struct fc_buf *terms, const struct fc_description *about)
+{
+    struct fc_date date;
+    struct days days;
+    if (read_date(about->issued, &date, &days))
+        fc_terms_add_number(terms, FC_COLUMN_ISSUED, days.first);
+    if (!read_date(about->modified, &date, &days))
+        return;
+    int64_t seconds = ((int64_t)days.first - FC_DAY_ZERO) * 86400;
+    if (date.precision == FC_DATE_TIME) {
+        int64_t zone = 3600 * (int64_t)date.zone_hours + 60 * (int64_t)date.zone_minutes;
+        seconds += 3600 * date.hour + 60 * date.minute + date.second;
+        seconds -= date.zone == '+' ? zone : date.zone == '-' ? -zone : 0;
+    }
+    seconds = seconds < 1 ? 1 : seconds > UINT32_MAX - 1 ? UINT32_MAX - 1 : seconds;
+    fc_terms_add_number(terms, FC_COLUMN_MODIFIED, days.first);
+    fc_terms_add_number(terms, FC_COLUMN_MODIFIED_AT, (uint32_t)seconds);
+}
+
+static bool read_period(const struct fc_desc_period *period, struct days *out)
+{
+    struct fc_date date;
+    struct days start = {1, 1}, end = {UINT32_MAX - 1, UINT32_MAX - 1};
+    bool starts = read_date(period->start, &date, &start);
+    bool ends = read_date(period->end, &date, &end);
+    *out = start.first <= end.last ? (struct days){start.first, end.last}
+                                   : (struct days){end.first, start.last};
+    return starts || ends;
+}
+
+static int compare_days(const void *a, const void *b)
+{
+    const struct days *left = a, *right = b;
+    return (left->first > right->first) - (left->first < right->first);
+}
+
+/* The columns hold the span of all periods. The few entries with gaps have a term for each. */
+static void add_periods(struct fc_buf *terms, const struct fc_description *about)
+{
+    struct days one;
+    struct days *list = about->period_count > 1 ? calloc(about->period_count, sizeof *list) : &one;
+    size_t count = 0;
+    terms->failed |= !list;
+    for (uint32_t i = 0; list && i < about->period_count; i++)
+        count += read_period(&about->periods[i], &list[count]);
+    if (count > 1)
+        qsort(list, count, sizeof *list, compare_days);
+    uint32_t last = 0;
+    for (size_t i = 0; i < count; i++) {
+        uint8_t gap[9] = {FC_FILTER_GAP};
+        if (i > 0 && list[i].first > last + 1) {
+            fc_put_be32(gap + 1, last + 1);
+            fc_put_be32(gap + 5, list[i].first - 1);
+            fc_terms_add_item(terms, FC_TAG_FILTER, gap, sizeof gap);
+        }
+        last = list[i].last > last ? list[i].last : last;
+    }
+    if (count > 0) {
+        fc_terms_add_number(terms, FC_COLUMN_START, list[0].first);
+        fc_terms_add_number(terms, FC_COLUMN_END, last);
+    }
+    if (list != &one)
+        free(list);
+}
+
+static void add_bbox(struct fc_buf *terms, const struct fc_bbox *box)
+{
+    fc_terms_add_number(terms, FC_COLUMN_WEST, fc_column_of_degrees(box->west));
+    fc_terms_add_number(terms, FC_COLUMN_SOUTH, fc_column_of_degrees(box->south));
+    fc_terms_add_number(terms, FC_COLUMN_EAST,
+                        fc_column_of_degrees(box->east) +
+                            (box->west > box->east ? FC_COLUMN_TURN : 0));
+    fc_terms_add_number(terms, FC_COLUMN_NORTH, fc_column_of_degrees(box->north));
+}
+
+/* False if the description gives no price as a number. What is free costs 0. */
+static bool range_price(const struct fc_description *about, double *amount)
+{
+    if (about->price.amount && fc_decimal_read(fc_span_str(about->price.amount), amount))
+        return *amount >= 0;
+    *amount = 0;
+    return about->free == FC_DESC_YES;
+}
+
+static void terms_add_price(struct fc_buf *terms, const struct fc_description *about)
+{
+    double amount;
+    if (!range_price(about, &amount))
+        return;
+    const char *currency = about->price.currency ? about->price.currency : "";
+    struct fc_filter_item item =
+        fc_filter_item(FC_FILTER_CURRENCY, fc_span(currency, strnlen(currency, 4)));
+    for (size_t i = 1; i < item.len; i++)
+        if (item.bytes[i] >= 'a' && item.bytes[i] <= 'z')
+            item.bytes[i] &= (uint8_t)~0x20;
+    fc_terms_add_number(terms, FC_COLUMN_PRICE, fc_column_of_price(amount));
+    if (amount > 0)
+        fc_terms_add_item(terms, FC_TAG_FILTER, item.bytes, item.len);
+}
+
+/* Appends them to `terms`, which records a failed allocation. */
+static void range_terms_add(struct fc_buf *terms, const struct fc_description *about)
+{
+    add_dates(terms, about);
+    add_periods(terms, about);
+    if (about->bbox)
+        add_bbox(terms, about->bbox);
+    terms_add_price(terms, about);
+}
+
 static void add_price(struct fc_analyser *analyser, const struct fc_description *about)
 {
     double amount;
-    bool priced = fc_range_price(about, &amount);
+    bool priced = range_price(about, &amount);
     if (priced || about->free == FC_DESC_NO)
         add_value(analyser, FC_FACET_PRICE, fc_span_str(priced && amount <= 0 ? "free" : "paid"));
 }
@@ -246,5 +381,5 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
     add_coded(analyser, FC_FACET_HVD, about->hvd_categories, about->language);
     add_places(analyser, about);
     add_price(analyser, about);
-    fc_range_terms_add(&analyser->terms, about);
+    range_terms_add(&analyser->terms, about);
 }

@@ -5,15 +5,19 @@
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
 #include "store/index/analyser/preanalysis.h"
-#include "store/index/postings/changes.h"
+#include "store/index/postings/bulk.h"
 #include "store/index/postings/doc_pages.h"
 #include "store/index/postings/facet_columns.h"
+#include "store/index/postings/priv.h"
+#include "store/index/postings/purge_rows.h"
 #include "store/index/postings/purge_steps.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/verdict_rows.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/rdf/contexts/snapshot.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
 
 static uint32_t fingerprint(struct fc_stemmer *stemmer)
 {
@@ -59,13 +63,133 @@ uint32_t fc_index_version(const struct fc_index *index)
     return index->version;
 }
 
+/* Batched index updates for many changes to current generations. They bypass the pending rows:
+ * entries are analysed on other cores while the caller writes its own tables, and each index row is
+ * written once, at the end. */
+
+struct fc_changes;
+
+/* Documents of one generation: those in `gone` after the previous run, up to `end`. */
+struct run {
+    uint32_t generation;
+    size_t end;
+};
+
+struct fc_changes {
+    struct fc_index *index;
+    struct fc_bulk *bulk;
+    struct fc_buf row;
+    uint32_t *gone; /* documents */
+    size_t gone_count, gone_cap;
+    struct run *runs;
+    size_t run_count, run_cap;
+};
+
+static enum fc_err changes_create(struct fc_index *index, struct fc_changes **changes)
+{
+    struct fc_changes *made = calloc(1, sizeof *made);
+    enum fc_err err = made ? fc_bulk_create(index, &made->bulk) : FC_E_NOMEM;
+    if (err != FC_OK) {
+        free(made);
+        return err;
+    }
+    made->index = index;
+    *changes = made;
+    return FC_OK;
+}
+
+/* NULL is fine; unwritten changes are lost */
+static void changes_destroy(struct fc_changes *changes)
+{
+    if (!changes)
+        return;
+    fc_bulk_destroy(changes->bulk);
+    fc_buf_finish(&changes->row);
+    free(changes->gone);
+    free(changes->runs);
+    free(changes);
+}
+
+static enum fc_err gather(struct fc_changes *changes, const struct fc_entry *entry,
+                          struct fc_team_entry given)
+{
+    fc_buf_clear(&changes->row);
+    enum fc_err err = fc_entry_write(entry, &changes->row);
+    given.key_hash = entry->key_hash;
+    given.row = fc_buf_span(&changes->row);
+    given.size = (size_t)entry->size;
+    if (err == FC_OK)
+        err = fc_bulk_put(changes->bulk, given);
+    return err == FC_OK && fc_bulk_full(changes->bulk) ? fc_bulk_write(changes->bulk) : err;
+}
+
+/* All of these may write. An entry is added once, removed once, or removed and then added. */
+static enum fc_err changes_add(struct fc_changes *changes, uint32_t generation,
+                               const struct fc_entry *entry,
+                               const struct fc_observed_content *content)
+{
+    return gather(changes, entry,
+                  (struct fc_team_entry){
+                      .generation = generation, .frame = content->frame, .plain = content->plain});
+}
+
+/* `merged`: the document is in the postings. Its content is still in the store. */
+static enum fc_err changes_remove(struct fc_changes *changes, uint32_t generation,
+                                  const struct fc_entry *old, uint32_t doc, bool merged)
+{
+    struct fc_team_entry given = {.doc = doc, .generation = generation, .goes = true};
+    if (!fc_list_room(changes->gone, changes->gone_count, changes->gone_cap) ||
+        !fc_list_room(changes->runs, changes->run_count, changes->run_cap))
+        return FC_E_NOMEM;
+    changes->gone[changes->gone_count++] = doc;
+    if (changes->run_count == 0 || changes->runs[changes->run_count - 1].generation != generation)
+        changes->run_count++;
+    changes->runs[changes->run_count - 1] = (struct run){generation, changes->gone_count};
+    if (!merged)
+        return FC_OK;
+    enum fc_err err = fc_entry_frame(changes->index->txn, generation, old, &given.frame);
+    if (err != FC_OK)
+        return err;
+    if (fc_purge_row_fits(changes->index, old))
+        return fc_purge_row_put(changes->index, generation, doc, old, given.frame, &changes->row);
+    return gather(changes, old, given);
+}
+
+static enum fc_err write_gone(struct fc_index *index, uint32_t generation, uint32_t *gone,
+                              size_t count)
+{
+    struct fc_doc_pages pages = {.open = false};
+    enum fc_err err = FC_OK;
+    qsort(gone, count, sizeof *gone, fc_compare_u32);
+    for (size_t i = 0, end; i < count && err == FC_OK; i = end) {
+        for (end = i + 1;
+             end < count && gone[end] >> FC_DOCS_CHUNK_BITS == gone[i] >> FC_DOCS_CHUNK_BITS;)
+            end++;
+        err = fc_index_docs_hide(index, generation, gone + i, end - i);
+    }
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = fc_doc_pages_remove(&pages, index, gone[i]);
+    return err == FC_OK ? fc_doc_pages_close(&pages, index) : err;
+}
+
+static enum fc_err changes_write(struct fc_changes *changes)
+{
+    enum fc_err err = fc_bulk_write(changes->bulk);
+    for (size_t i = 0, from = 0; i < changes->run_count && err == FC_OK; i++) {
+        const struct run *run = &changes->runs[i];
+        err = write_gone(changes->index, run->generation, changes->gone + from, run->end - from);
+        from = run->end;
+    }
+    return err;
+}
+
 void fc_index_destroy(struct fc_index *index)
 {
     if (!index)
         return;
     fc_index_drop_filler(index);
     fc_purge_forget(index);
-    fc_changes_destroy(index->changes);
+    changes_destroy(index->changes);
     fc_preanalysis_destroy(index->early);
     fc_analyser_destroy(index->analyser);
     fc_buf_finish(&index->value);
@@ -182,7 +306,7 @@ static enum fc_err take_out(struct fc_index *index, uint32_t generation, const s
         return err;
     bool merged = err == FC_E_MISSING;
     if (index->changes)
-        return fc_changes_remove(index->changes, generation, old, doc, merged);
+        return changes_remove(index->changes, generation, old, doc, merged);
     err = merged ? purge(index, generation, doc, old) : FC_OK;
     if (err == FC_OK)
         err = fc_doc_pages_remove(&pages, index, doc);
@@ -274,7 +398,7 @@ enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const stru
     enum fc_err err = FC_OK;
     if (index->changes) { /* the next document's row ENTRY takes the place of this one's */
         err = old ? take_out(index, generation, old, &had) : FC_OK;
-        return err == FC_OK ? fc_changes_add(index->changes, generation, entry, &content) : err;
+        return err == FC_OK ? changes_add(index->changes, generation, entry, &content) : err;
     }
     err = old ? fc_index_remove(index, generation, old) : FC_OK;
     return err == FC_OK ? add_document(index, generation, entry, content.frame) : err;
@@ -290,12 +414,12 @@ enum fc_err fc_index_changes_begin(struct fc_index *index, uint32_t generation, 
     enum fc_err err = fc_index_generation_get(index->txn, generation, &row);
     if (err != FC_OK || row.state != FC_GENERATION_HELD)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-    return index->changes ? FC_OK : fc_changes_create(index, &index->changes);
+    return index->changes ? FC_OK : changes_create(index, &index->changes);
 }
 
 enum fc_err fc_index_changes_write(struct fc_index *index)
 {
-    enum fc_err err = index && index->changes ? fc_changes_write(index->changes) : FC_OK;
+    enum fc_err err = index && index->changes ? changes_write(index->changes) : FC_OK;
     fc_index_changes_forget(index);
     return err;
 }
@@ -304,6 +428,6 @@ void fc_index_changes_forget(struct fc_index *index)
 {
     if (!index)
         return;
-    fc_changes_destroy(index->changes);
+    changes_destroy(index->changes);
     index->changes = NULL;
 }

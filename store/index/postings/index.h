@@ -57,7 +57,7 @@ FC_MUST_USE enum fc_err fc_index_remove(struct fc_index *index, uint32_t generat
                                         const struct fc_entry *old);
 /* Starts a batch of puts and removals in one generation. Each entry changes once, and the index
  * gets no other updates until the batch ends. A large batch is buffered
- * (store/index/postings/changes.h): it is incomplete in the index until it is written, and must be
+ * (store/index/postings/index.c): it is incomplete in the index until it is written, and must be
  * discarded on a rollback. A batch begun for another generation before the end joins this one. */
 FC_MUST_USE enum fc_err fc_index_changes_begin(struct fc_index *index, uint32_t generation,
                                                size_t count);

@@ -97,11 +97,10 @@ struct fc_index {
     bool filler_ahead; /* of what is committed */
     struct fc_preanalysis
         *early; /* store/index/analyser/preanalysis.h: while there is a large load, or NULL */
-    struct fc_changes
-        *changes;         /* store/index/postings/changes.h: while many come at once, or NULL */
-    uint32_t changes_min; /* FC_INDEX_CHANGES_MIN; less, for tests */
-    uint32_t purges_max;  /* FC_INDEX_PURGES_MAX; the same */
-    uint32_t held_max;    /* of them: FC_INDEX_HELD_MAX; less, for tests */
+    struct fc_changes *changes; /* store/index/postings/index.c: while many come at once, or NULL */
+    uint32_t changes_min;       /* FC_INDEX_CHANGES_MIN; less, for tests */
+    uint32_t purges_max;        /* FC_INDEX_PURGES_MAX; the same */
+    uint32_t held_max;          /* of them: FC_INDEX_HELD_MAX; less, for tests */
     uint32_t word_prefixes_after; /* FC_WORD_PREFIXES_AFTER; less, for tests */
     uint32_t purge_step_bytes;    /* FC_PURGE_STEP_BYTES; less, for tests */
     struct fc_merge *purging;     /* see store/index/postings/purge_steps.h; or NULL */

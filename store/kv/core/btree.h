@@ -37,9 +37,6 @@ void fc_btree_log_undo(struct fc_btree_log *log, uint32_t mark);
 /* Frees what changes left behind, and the log. */
 void fc_btree_log_keep(struct fc_btree_log *log);
 void fc_btree_log_destroy(struct fc_btree_log *log); /* undoes all; NULL is fine */
-/* A tree of its own as the one of that number, now `now`, was at the beginning. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_btree_log_before(const struct fc_btree_log *log, uint8_t tag,
-                                            const struct fc_btree *now, struct fc_btree *before);
 
 void fc_btree_finish(struct fc_btree *tree); /* gives up its references; the tree is empty after */
 struct fc_btree fc_btree_copy(const struct fc_btree *tree); /* shares everything */

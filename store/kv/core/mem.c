@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/kv/core/btree.h"
+#include "store/kv/core/btree_priv.h"
 
 _Static_assert((int)FC_KV_KEY_BYTES_MAX <= (int)FC_BTREE_KEY_BYTES_MAX, "every key fits a tree");
 
@@ -121,6 +122,51 @@ static enum fc_err mem_unmark(struct fc_txn *base, bool undo)
     return FC_OK;
 }
 
+/* B+tree snapshots: a tree as it was before the changes in a log. */
+
+static enum fc_err put_all(const struct fc_btree *from, struct fc_pool *pool,
+                           struct fc_btree_log *log, struct fc_btree *to)
+{
+    struct fc_btree_path path;
+    struct fc_span key, value;
+    enum fc_err err = FC_OK;
+    for (bool there = fc_btree_seek(from, fc_span(NULL, 0), &path); there && err == FC_OK;
+         there = fc_btree_next(from, &path)) {
+        fc_btree_row(&path, &key, &value);
+        err = fc_btree_put(to, log, pool, false, key, value);
+    }
+    return err;
+}
+
+/* A tree of its own as the one of that number, now `now`, was at the beginning. FC_E_NOMEM. */
+static enum fc_err btree_log_before(const struct fc_btree_log *log, uint8_t tag,
+                                    const struct fc_btree *now, struct fc_btree *before)
+{
+    struct fc_pool *pool = log->pool;
+    struct fc_btree_log *made = fc_btree_log_create(pool);
+    *before = (struct fc_btree){0};
+    if (!made)
+        return FC_E_NOMEM;
+    enum fc_err err = put_all(now, pool, made, before);
+    for (uint32_t i = log->count; i-- > 0 && err == FC_OK;) {
+        const struct fc_change_note *at = &log->notes[i];
+        if (at->tag != tag)
+            continue;
+        if (at->kind == FC_CHANGE_IN)
+            err = fc_btree_del(before, made, fc_row_key(at->of.row));
+        else if (at->kind == FC_CHANGE_OUT)
+            err = fc_btree_put(before, made, pool, false, fc_row_key(at->of.row),
+                               fc_row_value(at->of.row));
+    }
+    if (err == FC_OK) {
+        fc_btree_log_keep(made);
+        return FC_OK;
+    }
+    *before = (struct fc_btree){0};
+    fc_btree_log_destroy(made);
+    return err;
+}
+
 /* The trees as the last commit left them. */
 static enum fc_err read_trees(const struct mem *mem, struct fc_btree *trees)
 {
@@ -130,7 +176,7 @@ static enum fc_err read_trees(const struct mem *mem, struct fc_btree *trees)
             trees[i] = fc_btree_copy(&mem->trees[i]);
             continue;
         }
-        enum fc_err err = fc_btree_log_before(writer->log, (uint8_t)i, &mem->trees[i], &trees[i]);
+        enum fc_err err = btree_log_before(writer->log, (uint8_t)i, &mem->trees[i], &trees[i]);
         if (err != FC_OK) {
             finish_trees(trees, (1u << i) - 1);
             return err;

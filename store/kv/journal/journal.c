@@ -2,14 +2,19 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <time.h>
 #include <unistd.h>
 
-#include "store/kv/journal/syncer.h"
 #include "store/util/os/path.h"
+#include "store/util/thread.h"
 
 /* The file is extended with zeros: syncs are fastest on blocks that were written before. */
 enum { GROWTH_BYTES = 128 * 1024 };
@@ -24,6 +29,120 @@ struct commit {
     void *held;     /* NULL: too late to pin, so this one never becomes a base */
     size_t at, len; /* of its record in the file */
 };
+
+/* Background syncer: a thread that syncs the store's file when commits pause, so that the next one
+ * finds the disk idle, or when many are unsynced.
+ *
+ * A failed sync may have dropped its pages, and the next sync would not report that, so the first
+ * error is sticky. Errors come from errno. */
+
+struct fc_syncer {
+    int fd;
+    struct fc_thread thread;
+    pthread_mutex_t syncing; /* guards a sync and its result */
+    pthread_mutex_t mutex;   /* guards the wait for `wake` */
+    pthread_cond_t wake;
+    atomic_bool ending;
+    atomic_int failure;
+    _Atomic uint64_t written, synced; /* numbers of commits */
+};
+
+enum { MOMENT_NS = 3 * 1000 * 1000, MANY_COMMITS = 16 };
+
+static void syncer_init(struct fc_syncer *syncer, int fd)
+{
+    *syncer = (struct fc_syncer){.fd = fd,
+                                 .syncing = PTHREAD_MUTEX_INITIALIZER,
+                                 .mutex = PTHREAD_MUTEX_INITIALIZER,
+                                 .wake = PTHREAD_COND_INITIALIZER};
+}
+
+static void wake(struct fc_syncer *syncer)
+{
+    pthread_mutex_lock(&syncer->mutex);
+    pthread_cond_signal(&syncer->wake);
+    pthread_mutex_unlock(&syncer->mutex);
+}
+
+/* pending commits are not synced */
+static void syncer_finish(struct fc_syncer *syncer)
+{
+    syncer->ending = true;
+    wake(syncer);
+    fc_thread_join(&syncer->thread);
+    pthread_cond_destroy(&syncer->wake);
+    pthread_mutex_destroy(&syncer->mutex);
+    pthread_mutex_destroy(&syncer->syncing);
+}
+
+static bool has_work(const struct fc_syncer *syncer)
+{
+    return syncer->synced < syncer->written && !syncer->failure;
+}
+
+/* Syncs pending commits now. */
+static int syncer_catch_up(struct fc_syncer *syncer)
+{
+    pthread_mutex_lock(&syncer->syncing);
+    if (has_work(syncer)) {
+        uint64_t written = syncer->written;
+        if (fdatasync(syncer->fd) == 0)
+            syncer->synced = written;
+        else
+            syncer->failure = errno;
+    }
+    pthread_mutex_unlock(&syncer->syncing);
+    return syncer->failure;
+}
+
+/* False when the thread should exit. */
+static bool await_work(struct fc_syncer *syncer)
+{
+    pthread_mutex_lock(&syncer->mutex);
+    while (!syncer->ending && !has_work(syncer))
+        pthread_cond_wait(&syncer->wake, &syncer->mutex);
+    pthread_mutex_unlock(&syncer->mutex);
+    return !syncer->ending;
+}
+
+static void *run(void *arg)
+{
+    const struct timespec moment = {.tv_nsec = MOMENT_NS};
+    struct fc_syncer *syncer = arg;
+    while (await_work(syncer)) {
+        uint64_t before = syncer->written;
+        bool many = before >= syncer->synced + MANY_COMMITS;
+        if (!many)
+            nanosleep(&moment, NULL);
+        if (!syncer->ending && (many || syncer->written == before))
+            (void)syncer_catch_up(syncer);
+    }
+    return NULL;
+}
+
+/* Records that this commit and all earlier ones were written to the file. */
+static void syncer_written(struct fc_syncer *syncer, uint64_t number)
+{
+    if (syncer->synced == syncer->written) /* any commits in between were synced by the store */
+        syncer->synced = number - 1;
+    syncer->written = number;
+    if (syncer->thread.started ||
+        fc_thread_start(&syncer->thread, "journal-sync", FC_THREAD_STORAGE, run, syncer))
+        wake(syncer);
+    else
+        (void)syncer_catch_up(syncer);
+}
+
+/* The last of those that is on disk; 0 before the first. */
+static uint64_t syncer_synced(const struct fc_syncer *syncer)
+{
+    return syncer->synced;
+}
+
+static int syncer_failure(const struct fc_syncer *syncer)
+{
+    return syncer->failure;
+}
 
 struct fc_journal {
     struct fc_journal_store store;
@@ -187,7 +306,7 @@ struct fc_journal *fc_journal_create(const struct fc_journal_store *store)
         return NULL;
     journal->store = *store;
     journal->fd = -1;
-    fc_syncer_init(&journal->syncer, store->fd);
+    syncer_init(&journal->syncer, store->fd);
     return journal;
 }
 
@@ -205,7 +324,7 @@ void fc_journal_destroy(struct fc_journal *journal)
 {
     if (!journal)
         return;
-    fc_syncer_finish(&journal->syncer);
+    syncer_finish(&journal->syncer);
     forget(journal, journal->count);
     if (journal->fd >= 0)
         close(journal->fd);
@@ -224,7 +343,7 @@ static int hold(const struct fc_journal *journal, struct commit *commit)
 /* The latest commit that is complete on disk. */
 static uint32_t best_base(const struct fc_journal *journal)
 {
-    uint64_t synced = fc_syncer_synced(&journal->syncer);
+    uint64_t synced = syncer_synced(&journal->syncer);
     uint32_t base = journal->count - 1;
     while (base > 0 &&
            (!journal->commits[base].held || journal->commits[base].state.number > synced))
@@ -312,7 +431,7 @@ int fc_journal_settle(struct fc_journal *journal)
     end_doubt(journal);
     if (journal->batch.parts > 0)
         return journal->failure = EIO;
-    int rc = fc_syncer_catch_up(&journal->syncer);
+    int rc = syncer_catch_up(&journal->syncer);
     /* Also if it is idle already: that mark may not have been synced. */
     if (rc == 0 && journal->mark != FC_JOURNAL_NONE)
         rc = set_mark(journal, FC_JOURNAL_IDLE, true);
@@ -332,14 +451,14 @@ int fc_journal_settle(struct fc_journal *journal)
 
 static int failure(const struct fc_journal *journal)
 {
-    return journal->failure ? journal->failure : fc_syncer_failure(&journal->syncer);
+    return journal->failure ? journal->failure : syncer_failure(&journal->syncer);
 }
 
 /* Before a commit without a record. If the store's own sync failed, it would lose the pages of
  * earlier commits too. That sync makes the mark durable before the commit is. */
 static int step_aside(struct fc_journal *journal)
 {
-    int rc = journal->failure ? journal->failure : fc_syncer_catch_up(&journal->syncer);
+    int rc = journal->failure ? journal->failure : syncer_catch_up(&journal->syncer);
     if (rc == 0 && journal->mark == FC_JOURNAL_NEEDED)
         rc = set_mark(journal, FC_JOURNAL_IDLE, false);
     return rc;
@@ -437,7 +556,7 @@ void fc_journal_end(struct fc_journal *journal, bool committed)
         return;
     (void)hold(journal, &journal->next); /* the base pins its pages too */
     journal->commits[journal->count++] = journal->next;
-    fc_syncer_written(&journal->syncer, journal->commits[0].state.number + journal->count - 1);
+    syncer_written(&journal->syncer, journal->commits[0].state.number + journal->count - 1);
 }
 
 bool fc_journal_failed(const struct fc_journal *journal)

@@ -2,7 +2,7 @@
  *
  * Committing one entry changes about thirty pages all over the store's file and waits for the disk
  * twice. With the journal, the changes are written sequentially with one sync; the store then
- * commits without a sync, and its pages are flushed in the background (store/kv/journal/syncer.h).
+ * commits without a sync, and its pages are flushed in the background (store/kv/journal/journal.c).
  *
  * A power cut may therefore leave any mixture of those pages. But each record names a base: an
  * earlier commit that is complete on disk and whose pages are pinned against reuse. The next open

@@ -3,6 +3,7 @@
 
 #include "store/core/record/part.h"
 #include "store/model/description/describer.h"
+#include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
 /* "water, rivers" as two keywords. */
@@ -306,6 +307,107 @@ static void finish_warnings(struct fc_describer *d)
     d->about->warnings = fc_desc_strings_of(d, warnings);
 }
 
+/* The texts that no field of the description has taken, which are searched too. */
+
+/* Whether it is a number, a date, a hash or a signature: all digits, or long and without blanks. */
+static bool is_code(const char *text)
+{
+    enum { SHORTEST_HASH = 32, SHORTEST_HEX = 24 /* 96 bits, as in generated ids */ };
+    size_t len = 0;
+    size_t digits = 0;
+    size_t letters = 0;
+    for (; text[len]; len++) {
+        uint8_t c = (uint8_t)text[len];
+        if (c >= 0x80 || (c == ' ' && letters > 0))
+            return false;
+        digits += fc_ascii_digit(c);
+        letters += fc_ascii_letter(c) && !(digits > 0 && (c == 'T' || c == 'Z'));
+    }
+    bool hex = len >= SHORTEST_HEX && strspn(text, "0123456789abcdefABCDEF") == len;
+    return letters == 0 || hex || (len >= SHORTEST_HASH && digits > 0);
+}
+
+static bool is_prose(const char *text)
+{
+    bool json = text[0] == '{' || (text[0] == '[' && text[1] && strchr("{[\"", text[1]));
+    bool geometry = strncmp(text, "POLYGON", 7) == 0 || strncmp(text, "MULTIPOLYGON", 12) == 0;
+    return !json && !geometry && !fc_iri_ok(text) && !is_code(text) && strcmp(text, "true") != 0 &&
+           strcmp(text, "false") != 0;
+}
+
+/* Hides what is stated about a proof, a checksum or a key. */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static void hide(struct fc_desc_node *node, unsigned levels)
+{
+    if (!node || node->subject || node->hidden)
+        return;
+    node->hidden = true;
+    for (uint32_t i = 0; levels > 0 && i < node->objects.count; i++) {
+        struct fc_desc_node *inner = node->objects.items[i].node;
+        hide(inner && !inner->source->id ? inner : NULL, levels - 1);
+    }
+}
+
+static bool is_searched(enum fc_property property)
+{
+    return property != FC_PROP_IGNORED && property != FC_PROP_STATUS &&
+           property != FC_PROP_GEOMETRY && property != FC_PROP_CENTROID && property != FC_PROP_ROLE;
+}
+
+static void add_prose(struct fc_describer *d, struct fc_desc_list *texts, const char *text)
+{
+    if (text && is_prose(text))
+        fc_desc_append(d, texts, &(struct fc_desc_text){text, NULL}, sizeof(struct fc_desc_text));
+}
+
+/* Free text in fields that are meant for codes and numbers, which the index does not read as text.
+ */
+static void add_free_texts(struct fc_describer *d, struct fc_desc_list *texts)
+{
+    const struct fc_description *about = d->about;
+    const struct fc_desc_values lists[] = {about->formats, about->frequencies, about->languages};
+    add_prose(d, texts, about->version);
+    add_prose(d, texts, about->price.amount);
+    for (uint32_t i = 0; i < about->hosting.count; i++) {
+        const char *place = about->hosting.items[i];
+        add_prose(d, texts, strlen(place) > 2 ? place : NULL);
+    }
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        for (uint32_t k = 0; k < lists[i].count; k++) {
+            const struct fc_desc_value *value = &lists[i].items[k];
+            add_prose(d, texts,
+                      value->code ? NULL : fc_desc_value_name(value, NULL, about->language));
+        }
+    }
+}
+
+static void describe_other_texts(struct fc_describer *d)
+{
+    enum { HIDDEN_LEVELS = 4 };
+    struct fc_desc_list texts = {0};
+    for (uint32_t i = 0; i < d->statements->node_count; i++) {
+        for (const enum fc_property *p = FC_PROPS(FC_PROP_IGNORED, FC_PROP_STATUS); *p; p++) {
+            struct fc_desc_objects ignored = fc_desc_all(d, &d->nodes[i], *p);
+            for (uint32_t k = 0; k < ignored.count; k++)
+                hide(ignored.items[k].node, HIDDEN_LEVELS);
+        }
+    }
+    for (uint32_t i = 0; i < d->statements->node_count; i++) {
+        const struct fc_desc_node *node = &d->nodes[i];
+        for (uint32_t k = 0; !node->hidden && !node->owner && k < node->objects.count; k++) {
+            struct fc_desc_object *object = &node->objects.items[k];
+            if (!object->taken && object->text && is_searched(object->property) &&
+                is_prose(object->text)) {
+                fc_desc_add_texts(d, &texts, (struct fc_desc_objects){object, 1});
+            }
+        }
+    }
+    add_free_texts(d, &texts);
+    if (texts.count > 1)
+        qsort(texts.items, texts.count, sizeof(struct fc_desc_text), fc_desc_compare_texts);
+    d->about->other_texts = fc_desc_texts_of(d, &texts);
+}
+
 void fc_describe(struct fc_describer *d)
 {
     fc_desc_map_nodes(d);
@@ -325,6 +427,6 @@ void fc_describe(struct fc_describer *d)
         describe_values(d);
         d->about->language = source ? source : own_language(d);
     }
-    fc_describe_other_texts(d);
+    describe_other_texts(d);
     finish_warnings(d);
 }

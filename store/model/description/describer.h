@@ -181,7 +181,6 @@ void fc_describe_places(struct fc_describer *d);
 void fc_describe_dates(struct fc_describer *d);
 void fc_describe_policy(struct fc_describer *d);
 void fc_describe_price(struct fc_describer *d);
-void fc_describe_other_texts(struct fc_describer *d);
 void fc_describe(struct fc_describer *d); /* all of them */
 
 /* The summary in struct fc_document. */

@@ -87,9 +87,6 @@ static inline uint64_t fc_stmt_position_bit(const uint8_t *at)
     return (uint64_t)1 << (uintptr_t)at % 64;
 }
 
-/* equal_values.c: removes the values that a property has twice, once all texts are added. */
-void fc_stmt_merge_values(struct fc_stmt_builder *b);
-
 /* subjects.c: before the texts are added, and after. */
 void fc_stmt_expect_parts(struct fc_stmt_builder *b, const struct fc_envelope *envelope);
 void fc_stmt_list_subjects(struct fc_stmt_builder *b, const struct fc_envelope *envelope,

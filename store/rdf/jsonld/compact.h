@@ -86,34 +86,5 @@ struct fc_ld_under {
     const struct fc_ld_term *term;
     bool whole; /* @graph, @list: always an array */
 };
-struct fc_ld_under fc_ld_under(struct fc_ld *ld, const struct fc_ld_context *context,
-                               struct fc_span name);
-unsigned fc_ld_container(const struct fc_ld_under *under); /* a bit for each keyword */
-
-FC_MUST_USE enum fc_err fc_ld_brief_value(struct fc_ld *ld, struct fc_ld_context *context,
-                                          const struct fc_ld_under *under,
-                                          const struct fc_ld_item *item, struct fc_ld_out **out);
-/* A node reference as a string, if the term coerces strings to ids; else `*out` is NULL. */
-FC_MUST_USE enum fc_err fc_ld_brief_reference(struct fc_ld *ld, struct fc_ld_context *context,
-                                              const struct fc_ld_under *under,
-                                              const struct fc_ld_item *item,
-                                              struct fc_ld_out **out);
-/* Adds a member for a keyword. */
-FC_MUST_USE enum fc_err fc_ld_put_text(struct fc_ld *ld, struct fc_ld_context *context,
-                                       struct fc_ld_out *to, enum fc_ld_keyword keyword,
-                                       struct fc_span text);
-/* Replaces a value with an object that has it under a keyword. */
-FC_MUST_USE enum fc_err fc_ld_wrap(struct fc_ld *ld, struct fc_ld_context *context,
-                                   enum fc_ld_keyword keyword, struct fc_ld_out **value);
-/* Removes and returns the first value of a member; `*key` is NULL if there is none. */
-void fc_ld_take_first(struct fc_ld_out *object, struct fc_span name, struct fc_span *key);
-/* Adds a value to a term's map; `key` NULL: under @none. */
-FC_MUST_USE enum fc_err fc_ld_add_to_map(struct fc_ld *ld, struct fc_ld_context *context,
-                                         struct fc_ld_out *to, const struct fc_ld_under *under,
-                                         struct fc_span key, struct fc_ld_out *value);
-/* The object that receives a term's values: the node itself or its @nest object. */
-FC_MUST_USE enum fc_err fc_ld_nest(struct fc_ld *ld, struct fc_ld_context *context,
-                                   struct fc_ld_out *node, const struct fc_ld_under *under,
-                                   struct fc_ld_out **to);
 
 #endif

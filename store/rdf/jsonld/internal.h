@@ -274,21 +274,6 @@ FC_MUST_USE enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *
 FC_MUST_USE enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span text,
                                       const uint8_t *at, struct fc_span *out);
 
-/* -- definition.c ------------------------------------------------------------------------------ */
-
-/* The members of a definition, by keyword. */
-struct fc_ld_parts {
-    const struct fc_json_view *is[FC_LD_KEYWORDS];
-    const struct fc_json_view *other; /* a key that is not allowed in a definition */
-    bool simple;                      /* a string, not an object */
-};
-void fc_ld_read_parts(const struct fc_json_view *value, struct fc_ld_parts *parts);
-bool fc_ld_is_container(unsigned bits); /* whether the keywords form a valid @container */
-/* Whether two definitions are equal apart from @protected. */
-bool fc_ld_same_term(const struct fc_ld_term *a, const struct fc_ld_term *b);
-/* "@type" may only be defined as a set or as protected. */
-bool fc_ld_is_type_definition(const struct fc_ld_parts *parts, const struct fc_json_view *value);
-
 /* -- term.c ------------------------------------------------------------------------------------ */
 
 struct fc_ld_local { /* a context being processed */
@@ -308,16 +293,6 @@ FC_MUST_USE enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span address,
 
 /* In lossless mode, notes a remote context that cannot be loaded. */
 FC_MUST_USE enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span address);
-
-/* -- settings.c -------------------------------------------------------------------------------- */
-
-struct fc_ld_entries { /* a context's entries by keyword, with those from @import as defaults */
-    const struct fc_json_view *is[FC_LD_KEYWORDS];
-    const struct fc_json_view *imported; /* NULL: no @import */
-};
-/* Applies the context-wide settings. */
-FC_MUST_USE enum fc_err fc_ld_set(struct fc_ld *ld, struct fc_ld_context *context,
-                                  const struct fc_ld_entries *entries);
 
 /* -- context.c --------------------------------------------------------------------------------- */
 

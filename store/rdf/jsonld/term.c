@@ -3,6 +3,13 @@
 
 #include "store/rdf/jsonld/internal.h"
 
+/* The members of a definition, by keyword. */
+struct fc_ld_parts {
+    const struct fc_json_view *is[FC_LD_KEYWORDS];
+    const struct fc_json_view *other; /* a key that is not allowed in a definition */
+    bool simple;                      /* a string, not an object */
+};
+
 /* A definition under construction. `dropped`: it has no mapping and is ignored. */
 struct defining {
     struct fc_ld *ld;
@@ -204,6 +211,79 @@ static enum fc_err set_iri(struct defining *d)
 
 /* -- value coercion and containers ------------------------------------------------------------- */
 
+/* Helpers that inspect term definitions, in source and in processed form. */
+
+static void ld_read_parts(const struct fc_json_view *value, struct fc_ld_parts *parts)
+{
+    static const unsigned known =
+        FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_REVERSE) | FC_LD_BIT(FC_LD_AT_CONTAINER) |
+        FC_LD_BIT(FC_LD_AT_CONTEXT) | FC_LD_BIT(FC_LD_AT_DIRECTION) | FC_LD_BIT(FC_LD_AT_INDEX) |
+        FC_LD_BIT(FC_LD_AT_LANGUAGE) | FC_LD_BIT(FC_LD_AT_NEST) | FC_LD_BIT(FC_LD_AT_PREFIX) |
+        FC_LD_BIT(FC_LD_AT_PROTECTED) | FC_LD_BIT(FC_LD_AT_TYPE);
+    *parts = (struct fc_ld_parts){.simple = value->kind == FC_JSON_TEXT};
+    if (value->kind != FC_JSON_OBJECT) {
+        parts->is[FC_LD_AT_ID] = value;
+        return;
+    }
+    for (const struct fc_json_view *member = value->first; member; member = member->next) {
+        enum fc_ld_keyword keyword = fc_ld_keyword(member->name);
+        parts->is[keyword] = member;
+        if (!(known & FC_LD_BIT(keyword)))
+            parts->other = member;
+    }
+}
+
+/* whether the keywords form a valid @container */
+static bool ld_is_container(unsigned bits)
+{
+    unsigned others = bits & ~FC_LD_BIT(FC_LD_AT_SET) & ~FC_LD_BIT(FC_LD_AT_GRAPH);
+    if (others & FC_LD_BIT(FC_LD_AT_LIST))
+        return bits == FC_LD_BIT(FC_LD_AT_LIST);
+    if (bits & FC_LD_BIT(FC_LD_AT_GRAPH))
+        return others == 0 || others == FC_LD_BIT(FC_LD_AT_ID) ||
+               others == FC_LD_BIT(FC_LD_AT_INDEX);
+    return bits != 0 && (others & (others - 1)) == 0;
+}
+
+static bool same_view(const struct fc_json_view *a, const struct fc_json_view *b)
+{
+    if (a == b || !a || !b || a->kind != b->kind)
+        return a == b;
+    if (a->kind == FC_JSON_BOOL)
+        return a->truth == b->truth;
+    if (a->kind != FC_JSON_ARRAY && a->kind != FC_JSON_OBJECT)
+        return a->kind == FC_JSON_NULL || fc_span_eq(a->text, b->text);
+    const struct fc_json_view *x = a->first, *y = b->first;
+    for (; x && y && fc_span_eq(x->name, y->name) && same_view(x, y); x = x->next)
+        y = y->next;
+    return !x && !y;
+}
+
+static bool same_iri(const struct fc_ld_iri *a, const struct fc_ld_iri *b)
+{
+    return a->keyword == b->keyword && fc_span_eq(a->text, b->text);
+}
+
+/* Whether two definitions are equal apart from @protected. */
+static bool ld_same_term(const struct fc_ld_term *a, const struct fc_ld_term *b)
+{
+    return same_iri(&a->iri, &b->iri) && same_iri(&a->type, &b->type) &&
+           fc_span_eq(a->language, b->language) && fc_span_eq(a->index, b->index) &&
+           fc_span_eq(a->nest, b->nest) && a->direction == b->direction &&
+           a->has_language == b->has_language && a->has_direction == b->has_direction &&
+           a->prefix == b->prefix && a->reverse == b->reverse && a->container == b->container &&
+           same_view(a->context, b->context);
+}
+
+/* "@type" may only be defined as a set or as protected. */
+static bool ld_is_type_definition(const struct fc_ld_parts *parts, const struct fc_json_view *value)
+{
+    const struct fc_json_view *container = parts->is[FC_LD_AT_CONTAINER];
+    uint32_t known = (container != NULL) + (parts->is[FC_LD_AT_PROTECTED] != NULL);
+    return value->kind == FC_JSON_OBJECT && value->count > 0 && value->count == known &&
+           (!container || fc_json_view_is(container, "@set"));
+}
+
 static enum fc_err set_container(struct defining *d)
 {
     static const unsigned known = FC_LD_BIT(FC_LD_AT_GRAPH) | FC_LD_BIT(FC_LD_AT_ID) |
@@ -226,7 +306,7 @@ static enum fc_err set_container(struct defining *d)
     if (d->term->reverse && (bits & ~reversible))
         return pass_over(d, FC_LD_REVERSE_PROPERTY,
                          "the @container of a reverse term must be @set or @index");
-    if ((bits & ~known) || !fc_ld_is_container(bits) ||
+    if ((bits & ~known) || !ld_is_container(bits) ||
         (d->ld->options.mode_1_0 && ((bits & modern) || container->kind != FC_JSON_TEXT)))
         return pass_over(d, FC_LD_CONTAINER_MAPPING, "its @container is invalid");
     d->term->container = bits;
@@ -351,7 +431,7 @@ static bool may_define(const struct fc_ld *ld, const struct fc_ld_word *word,
     bool definition =
         value->kind == FC_JSON_NULL || value->kind == FC_JSON_TEXT || value->kind == FC_JSON_OBJECT;
     *odd = FC_LD_NO_FAULT;
-    if (keyword == FC_LD_AT_TYPE && !ld->options.mode_1_0 && fc_ld_is_type_definition(parts, value))
+    if (keyword == FC_LD_AT_TYPE && !ld->options.mode_1_0 && ld_is_type_definition(parts, value))
         return true;
     if (keyword)
         *odd = FC_LD_KEYWORD_REDEFINITION;
@@ -382,7 +462,7 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local, stru
     if (word->state == FC_LD_AT_WORK)
         return fc_ld_odd(ld, FC_LD_CYCLIC_IRI_MAPPING, word->name, word->entry->at,
                          "its definition is circular: ignored");
-    fc_ld_read_parts(word->entry, &parts);
+    ld_read_parts(word->entry, &parts);
     if (!may_define(ld, word, &parts, &odd)) {
         word->state = FC_LD_KNOWN;
         return odd ? fc_ld_odd(ld, odd, word->name, word->entry->at,
@@ -401,7 +481,7 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local, stru
         return err;
     const struct fc_ld_term *term = d.dropped ? NULL : d.term;
     if (!local->override && previous && previous->protect) {
-        if (!term || !fc_ld_same_term(term, previous))
+        if (!term || !ld_same_term(term, previous))
             err = fc_ld_odd(ld, FC_LD_PROTECTED_REDEFINITION, word->name, word->entry->at,
                             "an earlier context protects this term: that definition is kept");
         term = previous;

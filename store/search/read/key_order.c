@@ -3,13 +3,250 @@
 #include <stdlib.h>
 
 #include "store/core/replica/news.h"
-#include "store/search/read/key_ranges.h"
+#include "store/search/read/name_order.h"
+#include "store/search/read/run.h"
 #include "store/util/reserve.h"
 
 enum {
     BACKWARD_COST = 8, /* of a step back by key hash, in steps forward */
     ROWS_PER_FEW = 3,  /* a walk may visit so many times `few` rows */
 };
+
+/* The parts of store/search/read/key_order.h. An order is a list of key ranges: of the index's rows
+ * by key hash, one range for each feed, or of the replica's rows by version, one range for each
+ * arrival. Where walking them would take too long, the functions here use cached sort keys. */
+
+struct fc_key_position { /* sorts as bytes */
+    uint8_t time[8], participant[32], version[8], key_hash[32];
+};
+struct fc_key_range {
+    struct fc_key_position first, last;
+    uint32_t generation;
+    fc_version head; /* of the feed */
+    uint32_t rank;   /* among the ranges, once they are sorted */
+    bool kept;       /* by a filter, which may have narrowed its key hashes */
+};
+struct fc_key_ranges {
+    struct fc_run *run;
+    const struct fc_docs *docs;
+    bool by_time;
+    uint32_t few;
+    struct fc_key_range *list; /* feed by feed, oldest first; of feeds that have any of `docs` */
+    size_t count, cap;
+};
+
+enum { BATCH = 512 };
+
+struct key {
+    fc_version version;
+    uint32_t rank, hash, doc;
+    uint32_t range; /* its place in the list */
+};
+typedef enum fc_err visit_keys(void *ctx, const struct key *keys, size_t count);
+
+static inline int compare_keys(const void *a, const void *b)
+{
+    const struct key *left = a, *right = b;
+    if (left->rank != right->rank)
+        return left->rank < right->rank ? -1 : 1;
+    if (left->version != right->version)
+        return left->version < right->version ? -1 : 1;
+    return (left->hash > right->hash) - (left->hash < right->hash);
+}
+
+/* -- reading keys ------------------------------------------------------------------------------ */
+
+struct pass {
+    const struct fc_key_ranges *ranges;
+    struct fc_key_columns *columns;
+    size_t stride, next; /* visits every stride-th document; the next one in the coming batch */
+    visit_keys *visit;
+    void *ctx;
+};
+
+/* Among the ranges from `low` to `high`, which are one feed's. */
+static uint32_t range_of(const struct fc_key_range *list, size_t low, size_t high,
+                         fc_version version)
+{
+    if (version <= fc_get_be64(list[low].last.version))
+        return (uint32_t)low; /* the oldest has most entries */
+    while (low < high) {
+        size_t middle = (low + high) / 2;
+        if (version <= fc_get_be64(list[middle].last.version))
+            high = middle;
+        else
+            low = middle + 1;
+    }
+    return (uint32_t)low;
+}
+
+static enum fc_err pass_feed(struct pass *pass, size_t first, size_t last)
+{
+    const struct fc_key_ranges *ranges = pass->ranges;
+    const struct fc_key_range *feed = &ranges->list[first];
+    uint32_t docs[BATCH], from = 0;
+    struct key keys[BATCH];
+    struct fc_docs *own = fc_docs_create();
+    enum fc_err err = own ? fc_run_generation(ranges->run, feed->generation, own) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        fc_docs_and(own, ranges->docs);
+        fc_docs_and(own, ranges->run->seen);
+        err = fc_key_columns_fill(pass->columns, ranges->run, feed->generation, feed->head,
+                                  ranges->by_time, ranges->few);
+    }
+    for (size_t got; err == FC_OK && (got = fc_docs_up(own, from, docs, BATCH)) > 0;) {
+        size_t count = 0, at = pass->next;
+        for (; at < got; at += pass->stride) {
+            const struct fc_key_chunk *chunk = pass->columns->chunks[docs[at] / FC_DOCS_CHUNK];
+            uint32_t slot = docs[at] % FC_DOCS_CHUNK;
+            fc_version version = ranges->by_time ? chunk->versions[slot] : 0;
+            uint32_t range = range_of(ranges->list, first, last, version);
+            keys[count++] = (struct key){version, ranges->list[range].rank, chunk->hashes[slot],
+                                         docs[at], range};
+        }
+        pass->next = at - got;
+        from = docs[got - 1] + 1;
+        err = pass->visit(pass->ctx, keys, count);
+    }
+    fc_docs_destroy(own);
+    return err;
+}
+
+static enum fc_err run_pass(struct pass *pass, size_t stride, visit_keys *visit, void *ctx)
+{
+    const struct fc_key_ranges *ranges = pass->ranges;
+    enum fc_err err = FC_OK;
+    *pass = (struct pass){ranges, pass->columns, stride, 0, visit, ctx};
+    for (size_t first = 0, i = 0; err == FC_OK && i < ranges->count; i++) {
+        if (i + 1 == ranges->count ||
+            ranges->list[i + 1].generation != ranges->list[i].generation) {
+            err = pass_feed(pass, first, i);
+            first = i + 1;
+        }
+    }
+    return err;
+}
+
+/* -- selecting by rank ------------------------------------------------------------------------- */
+
+struct window {
+    struct key low, high; /* both included */
+    uint64_t below;
+    struct key *keys;
+    size_t count, cap;
+};
+static const struct window everything = {
+    .high = {.version = UINT64_MAX, .rank = UINT32_MAX, .hash = UINT32_MAX}};
+
+static enum fc_err collect(void *ctx, const struct key *keys, size_t count)
+{
+    struct window *window = ctx;
+    if (!fc_reserve(window->keys, window->cap, window->count + count + 1, BATCH))
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < count; i++) {
+        bool below = compare_keys(&keys[i], &window->low) < 0;
+        bool above = compare_keys(&keys[i], &window->high) > 0;
+        window->keys[window->count] = keys[i];
+        window->count += below == above;
+        window->below += below;
+    }
+    return FC_OK;
+}
+
+static enum fc_err fill_window(struct pass *pass, size_t stride, struct window *window)
+{
+    enum fc_err err = run_pass(pass, stride, collect, window);
+    if (err == FC_OK && window->count > 0)
+        qsort(window->keys, window->count, sizeof *window->keys, compare_keys);
+    return err;
+}
+
+static void take_page(const struct window *window, size_t at, size_t count, struct fc_docs *out,
+                      uint64_t *before)
+{
+    size_t first = at, end = at + count;
+    while (first > 0 && compare_keys(&window->keys[first - 1], &window->keys[at]) == 0)
+        first--;
+    while (end < window->count && compare_keys(&window->keys[end], &window->keys[end - 1]) == 0)
+        end++;
+    *before = at - first;
+    while (first < end)
+        fc_docs_add(out, window->keys[first++].doc);
+}
+
+/* Both return store errors and FC_E_NOMEM. */
+/* Adds to `out` the `count` documents from rank `start` on, and any neighbours that the cache
+ * cannot tell from them. `*before` gets the number of added documents that precede `start`. A
+ * sorted sample gives two keys that enclose the page, and only what lies between them is sorted
+ * (Floyd and Rivest, "Expected time bounds for selection", 1975). If they miss it, the margin
+ * grows. */
+static enum fc_err key_ranges_select(const struct fc_key_ranges *ranges, uint64_t start,
+                                     size_t count, struct fc_docs *out, uint64_t *before)
+{
+    struct pass pass = {.ranges = ranges};
+    struct window sample = everything;
+    size_t samples = 2 * (size_t)ranges->few + 16;
+    size_t stride = (size_t)fc_docs_count(ranges->docs) / samples + 1;
+    enum fc_err err = fc_run_key_columns(ranges->run, &pass.columns);
+    err = err == FC_OK ? fill_window(&pass, stride, &sample) : err;
+    bool found = false;
+    for (size_t margin = samples / 64 + 1; err == FC_OK && !found; margin *= 4) {
+        struct window window = everything;
+        size_t low = start / stride, high = (start + count) / stride + margin;
+        bool has_low = low >= margin && low - margin < sample.count, has_high = high < sample.count;
+        window.low = has_low ? sample.keys[low - margin] : window.low;
+        window.high = has_high ? sample.keys[high] : window.high;
+        err = fill_window(&pass, 1, &window);
+        found = err == FC_OK && window.keys && window.below <= start &&
+                start + count <= window.below + window.count;
+        if (found)
+            take_page(&window, start - window.below, count, out, before);
+        else if (err == FC_OK && !has_low && !has_high)
+            err = FC_E_CORRUPT;
+        free(window.keys);
+    }
+    free(sample.keys);
+    return err;
+}
+
+/* -- filtering --------------------------------------------------------------------------------- */
+
+struct filter {
+    const struct fc_key_ranges *ranges;
+    struct fc_docs *out;
+};
+
+static enum fc_err add_kept(void *ctx, const struct key *keys, size_t count)
+{
+    const struct filter *filter = ctx;
+    uint32_t docs[BATCH];
+    size_t kept = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct fc_key_range *range = &filter->ranges->list[keys[i].range];
+        uint32_t low = fc_get_be32(range->first.key_hash), high = fc_get_be32(range->last.key_hash);
+        bool inside = keys[i].hash >= low && keys[i].hash <= high;
+        if (keys[i].hash == low || keys[i].hash == high) {
+            struct fc_index_doc place;
+            enum fc_err err = fc_run_doc(filter->ranges->run, keys[i].doc, &place);
+            if (err != FC_OK)
+                return err;
+            inside = memcmp(place.key_hash.b, range->first.key_hash, sizeof place.key_hash) >= 0 &&
+                     memcmp(place.key_hash.b, range->last.key_hash, sizeof place.key_hash) <= 0;
+        }
+        docs[kept] = keys[i].doc;
+        kept += inside && range->kept;
+    }
+    fc_docs_add_many(filter->out, docs, kept);
+    return FC_OK;
+}
+
+/* Adds to `out` the documents in the kept ranges. */
+static enum fc_err key_ranges_filter(const struct fc_key_ranges *ranges, struct fc_docs *out)
+{
+    struct pass pass = {.ranges = ranges};
+    enum fc_err err = fc_run_key_columns(ranges->run, &pass.columns);
+    return err == FC_OK ? run_pass(&pass, 1, add_kept, &(struct filter){ranges, out}) : err;
+}
 
 struct walk {
     struct fc_key_ranges ranges;
@@ -260,9 +497,9 @@ static enum fc_err select_page(struct walk *walk, uint64_t below, bool descendin
                                struct fc_query_document *page)
 {
     struct fc_docs *near = fc_docs_create();
-    enum fc_err err =
-        near ? fc_key_ranges_select(&walk->ranges, below, walk->wanted, near, &walk->skip)
-             : FC_E_NOMEM;
+    enum fc_err err = near
+                          ? key_ranges_select(&walk->ranges, below, walk->wanted, near, &walk->skip)
+                          : FC_E_NOMEM;
     err = err == FC_OK ? sort_page(walk, near, descending, page) : err;
     fc_docs_destroy(near);
     return err;
@@ -333,7 +570,7 @@ static enum fc_err keep_ranges(struct walk *walk, struct fc_docs *docs, enum fc_
         err = kept ? walk_kept(walk, kept) : FC_E_NOMEM;
     if (err == FC_E_BOUND) {
         fc_docs_and(kept, NULL);
-        err = fc_key_ranges_filter(&walk->ranges, kept);
+        err = key_ranges_filter(&walk->ranges, kept);
     }
     fc_docs_and(docs, kept);
     fc_docs_destroy(kept);

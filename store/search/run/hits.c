@@ -3,10 +3,13 @@
 
 #include "store/model/description/document.h"
 #include "store/model/document/stem.h"
+#include "store/search/read/duplicates.h"
 #include "store/search/read/members.h"
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"
 #include "store/search/run/verdicts.h"
+#include "store/search/views/arrival.h"
+#include "store/search/views/joint_page.h"
 #include "store/util/quick_hash.h"
 
 /* -- words that match -------------------------------------------------------------------------- */
@@ -434,6 +437,146 @@ static enum fc_err find_sources(struct fc_run *run, const struct fc_ranked *rank
     return err;
 }
 
+/* Collapsing duplicates: a dataset that several entries hold is shown once, at the position of the
+ * first of them, and as the preferred entry. */
+
+struct joining {
+    struct fc_run *run;
+    const struct fc_ranked *page;
+    uint32_t whole, count; /* before collapsing: full matches; full and partial matches together */
+};
+
+/* Whether it is in the result on any page; for partial matches, on this page. */
+static bool is_answer(const struct joining *joining, bool partial, uint32_t doc)
+{
+    if (!partial)
+        return fc_docs_has(joining->run->found, doc);
+    for (uint32_t i = joining->whole; i < joining->count; i++)
+        if (joining->page[i].doc == doc)
+            return true;
+    return false;
+}
+
+/* Equal names have nearly equal scores; on a tie the newest is first. */
+static bool stands_before(struct fc_run *run, uint32_t a, uint32_t b)
+{
+    uint64_t first = 0, second = 0;
+    enum fc_err err = fc_run_arrival(run, a, &first);
+    err = err == FC_OK ? fc_run_arrival(run, b, &second) : err;
+    run->err = run->err == FC_OK ? err : run->err;
+    return fc_sort_ascends(run->query->sort) ? first < second : first > second;
+}
+
+static enum fc_err name_others(struct fc_run *run, uint32_t shown, const struct fc_duplicate *twins,
+                               uint32_t count, struct fc_query_hit *hit)
+{
+    struct fc_query_origin *others = fc_run_take(run, count * sizeof *others);
+    if (!others)
+        return FC_E_NOMEM;
+    hit->others = others;
+    for (uint32_t i = 0; i < count; i++)
+        if (twins[i].doc != shown)
+            others[hit->other_count++] = twins[i].origin;
+    return FC_OK;
+}
+
+/* The entry to show at this position; *shown is false if it is shown elsewhere. */
+static enum fc_err join(const struct joining *joining, uint32_t i, struct fc_ranked *ranked,
+                        struct fc_query_hit *hit, bool *shown)
+{
+    struct fc_duplicate twins[FC_DUPLICATES_MAX];
+    uint32_t count, first = FC_DUPLICATES_MAX;
+    bool partial = i >= joining->whole;
+    *ranked = joining->page[i];
+    *shown = true;
+    enum fc_err err = fc_run_duplicates(joining->run, ranked->doc, twins, &count);
+    if (err != FC_OK || count < 2)
+        return err;
+    for (uint32_t k = 0; k < count; k++) {
+        bool answer = is_answer(joining, partial, twins[k].doc);
+        if (first == FC_DUPLICATES_MAX && answer)
+            first = k;
+        if ((answer && stands_before(joining->run, twins[k].doc, ranked->doc)) ||
+            (partial && is_answer(joining, false, twins[k].doc)))
+            *shown = false;
+    }
+    ranked->doc = twins[first].doc;
+    return *shown ? name_others(joining->run, ranked->doc, twins, count, hit) : FC_OK;
+}
+
+/* Takes documents out of the page that are shown with others, which the hits name then. */
+static enum fc_err run_together(struct fc_run *run, struct fc_ranked *page, uint32_t *count,
+                                struct fc_query_hit *hits)
+{
+    struct fc_ranked *before = fc_run_take(run, *count * sizeof *before);
+    if (!before)
+        return FC_E_NOMEM;
+    memcpy(before, page, *count * sizeof *before);
+    const struct joining joining = {run, before, run->whole, *count};
+    uint32_t kept = 0;
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < joining.count && err == FC_OK; i++) {
+        bool shown;
+        err = join(&joining, i, &page[kept], &hits[kept], &shown);
+        run->whole -= !shown && i < joining.whole;
+        kept += shown;
+    }
+    *count = kept;
+    return err;
+}
+
+/* Order of the hits of a page that have equal scores. The index does not know where in a text a
+ * word is, or how long a title is; the page's texts do. */
+
+/* The number of matches that directly follow another. */
+static uint32_t adjacent_matches(const struct fc_query_text *text)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 1; i < text->mark_count; i++)
+        count += text->marks[i].at <= text->marks[i - 1].at + text->marks[i - 1].len + 1u;
+    return count;
+}
+
+/* How much of the title matched: "Parks" is a better answer than "Benches in parks". */
+static uint32_t title_percent(const struct fc_query_hit *hit)
+{
+    size_t matched = 0;
+    for (uint32_t i = 0; i < hit->name.mark_count; i++)
+        matched += hit->name.marks[i].len;
+    for (uint32_t i = 0; i < hit->reason_count && hit->name.mark_count == 0; i++)
+        if (fc_span_eq(hit->reasons[i].field, fc_span_str("name"))) /* inside a compound */
+            matched += hit->reasons[i].word.len;
+    return hit->name.text.len > 0 ? (uint32_t)(100 * matched / hit->name.text.len) : 0;
+}
+
+static uint32_t fit(const struct fc_query_hit *hit)
+{
+    enum { IN_TITLE = 20, IN_TEXT = 10 };
+    return title_percent(hit) + IN_TITLE * adjacent_matches(&hit->name) +
+           IN_TEXT * adjacent_matches(&hit->snippet);
+}
+
+static bool are_tied(const struct fc_query_hit *a, const struct fc_query_hit *b)
+{
+    return a->score == b->score && a->partial == b->partial;
+}
+
+/* Orders the hits of a page that have equal scores; their texts and reasons must be set. */
+static void order_ties(struct fc_query_hit *hits, uint32_t count)
+{
+    uint32_t fits[FC_QUERY_LIMIT_MAX];
+    for (uint32_t i = 0; i < count && i < FC_QUERY_LIMIT_MAX; i++) {
+        struct fc_query_hit hit = hits[i];
+        uint32_t own = fit(&hit), k = i;
+        for (; k > 0 && own > fits[k - 1] && are_tied(&hit, &hits[k - 1]); k--) {
+            hits[k] = hits[k - 1];
+            fits[k] = fits[k - 1];
+        }
+        hits[k] = hit;
+        fits[k] = own;
+    }
+}
+
 enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t count)
 {
     struct page page = {0};
@@ -449,7 +592,7 @@ enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t c
     fc_run_prefetch_docs(run, docs, count, run->query->snippets);
     memset(hits, 0, count * sizeof *hits);
     enum fc_err err = run->query->together && run->query->snippets
-                          ? fc_run_together(run, ranked, &count, hits)
+                          ? run_together(run, ranked, &count, hits)
                           : FC_OK;
     if (err == FC_OK)
         err = find_sources(run, ranked, count, sources);
@@ -458,7 +601,7 @@ enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t c
     for (uint32_t i = run->whole; i < count && err == FC_OK; i++)
         hits[i].partial = true;
     if (run->query->sort == FC_QUERY_BEST && run->unit_count > 0 && run->query->snippets)
-        fc_order_ties(hits, count);
+        order_ties(hits, count);
     run->result->hits = hits;
     run->result->hit_count = count;
     fc_buf_finish(&page.plain);

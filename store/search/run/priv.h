@@ -40,8 +40,6 @@ struct fc_run_labels { /* all zero: no word has a label */
     struct fc_unit found; /* the documents of the last label, */
     size_t end;           /* which covers the words before this one */
 };
-FC_MUST_USE enum fc_err fc_run_labels(struct fc_run *run, struct fc_run_labels *labels, size_t word,
-                                      struct fc_unit *unit);
 /* The same for the words of `broader` in the languages that a specific concept lacks. */
 FC_MUST_USE enum fc_err fc_run_broader(struct fc_run *run, uint16_t concept, uint16_t broader,
                                        struct fc_span typed, struct fc_unit *unit);
@@ -60,12 +58,6 @@ void fc_tiers_finish(struct fc_docs *tiers[FC_TIERS]);
 void fc_tiers_merge(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS]);
 void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS]);
 bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS]);
-/* Adds the documents that may become partial hits. */
-FC_MUST_USE enum fc_err fc_run_filler_candidates(struct fc_run *run, struct fc_docs *docs);
-/* Of the ranked partial hits that follow `whole` complete ones, keeps those worth showing. Returns
- * their number. */
-uint32_t fc_run_keep_fillers(const struct fc_run *run, struct fc_ranked *page, uint32_t whole,
-                             uint32_t fillers);
 /* Sets the hit's reasons; its name and provider must be set. */
 void fc_run_reasons(struct fc_run *run, const struct fc_cached_hit *cached, uint32_t doc,
                     struct fc_query_hit *hit);
@@ -79,8 +71,6 @@ FC_MUST_USE enum fc_err fc_run_suggest(struct fc_run *run);
 /* Puts what is close to the units' concepts into their last places; with `narrower`, also the
  * specific concepts below them. */
 FC_MUST_USE enum fc_err fc_run_near(struct fc_run *run, bool narrower);
-/* Orders the hits of a page that have equal scores; their texts and reasons must be set. */
-void fc_order_ties(struct fc_query_hit *hits, uint32_t count);
 /* A word that no document has: the nearest that some have, folded. 0: there is none. `languages`:
  * those that it may be in, where anything tells. */
 FC_MUST_USE enum fc_err fc_run_respelled(struct fc_run *run, struct fc_span word,
@@ -110,9 +100,6 @@ void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more);
 /* Lets a word rank; the unit's documents are taken over, or freed. */
 void fc_run_take_unit(struct fc_run *run, struct fc_unit *unit);
 uint32_t fc_run_rarity(const struct fc_run *run, const struct fc_docs *docs);
-/* Documents whose name is this one, sign for sign; case, accents and blanks do not matter. */
-FC_MUST_USE enum fc_err fc_run_titled(struct fc_run *run, const struct fc_query_term *term,
-                                      struct fc_docs *docs);
 /* Takes those out that have a phrase's words but not the phrase. */
 FC_MUST_USE enum fc_err fc_run_phrases(struct fc_run *run);
 /* The documents that have a word which names no filter: "storage", but not "certified" or "EU". The
@@ -122,9 +109,6 @@ struct fc_docs *fc_run_subject_docs(const struct fc_run *run);
 FC_MUST_USE enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *count,
                                     struct fc_buf *next);
 FC_MUST_USE enum fc_err fc_run_facets(struct fc_run *run);
-/* Takes documents out of the page that are shown with others, which the hits name then. */
-FC_MUST_USE enum fc_err fc_run_together(struct fc_run *run, struct fc_ranked *page, uint32_t *count,
-                                        struct fc_query_hit *hits);
 FC_MUST_USE enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *page, uint32_t count);
 
 #endif

@@ -367,6 +367,68 @@ static enum fc_err take_need(struct fc_run *run, uint32_t together, struct fc_un
     return FC_OK;
 }
 
+/* Query expansion with the operator's thesauri: finds the documents that have any label of the
+ * concepts that store/search/thesaurus/match.h chose. */
+
+/* The words that a label covers, as they were typed. */
+static struct fc_span thesauri_typed_text(const struct fc_label_match *match, char out[UINT8_MAX])
+{
+    size_t len = 0;
+    for (size_t i = 0; i < match->words; i++) {
+        struct fc_span word = match[i].typed;
+        if ((i > 0 && word.data == match[i - 1].typed.data) || len + word.len + 1 > UINT8_MAX)
+            continue;
+        if (len > 0)
+            out[len++] = ' ';
+        memcpy(out + len, word.data, word.len);
+        len += word.len;
+    }
+    return fc_span(out, len);
+}
+
+static enum fc_err add_concept(struct fc_run *run, uint32_t concept, struct fc_span typed,
+                               struct fc_unit *unit)
+{
+    enum fc_err err = FC_OK;
+    struct fc_label label;
+    for (uint32_t i = 0; err == FC_OK && fc_thesaurus_label(run->thesaurus, concept, i, &label);
+         i++) {
+        uint32_t languages = run->languages;
+        if (label.language != FC_LABEL_UNTAGGED)
+            languages &= 1u << label.language;
+        for (; languages && !label.acronym && err == FC_OK; languages &= languages - 1) {
+            const struct fc_concept_word word = {.text = label.text,
+                                                 .concept = FC_CONCEPT_NONE,
+                                                 .language = (uint8_t)__builtin_ctz(languages)};
+            err = fc_run_synonym(run, &word, typed, unit);
+        }
+    }
+    return err;
+}
+
+static enum fc_err run_labels(struct fc_run *run, struct fc_run_labels *labels, size_t word,
+                              struct fc_unit *unit)
+{
+    const struct fc_label_match *match = &labels->matches[word];
+    enum fc_err err = FC_OK;
+    if (match->words > 0) {
+        char text[UINT8_MAX];
+        struct fc_span typed = thesauri_typed_text(match, text);
+        fc_unit_finish(&labels->found);
+        labels->end = word + match->words;
+        for (size_t i = 0; i < match->concept_count && err == FC_OK; i++)
+            err = add_concept(run, match->concepts[i], typed, &labels->found);
+    }
+    for (unsigned place = 0; place < FC_PLACES && word < labels->end && err == FC_OK; place++) {
+        const struct fc_docs *docs = labels->found.tiers[place];
+        if (docs && unit->tiers[place])
+            fc_docs_or(unit->tiers[place], docs);
+        else if (docs && !(unit->tiers[place] = fc_docs_copy(docs)))
+            err = FC_E_NOMEM;
+    }
+    return err;
+}
+
 enum fc_err fc_run_typed(struct fc_run *run)
 {
     struct typed typed = {.run = run, .stemmer = run->index->analyser->stemmer};
@@ -401,7 +463,7 @@ enum fc_err fc_run_typed(struct fc_run *run)
         if (err == FC_OK)
             err = copy_behind(&before, &unit);
         if (err == FC_OK)
-            err = fc_run_labels(run, &typed.labels, i, &unit);
+            err = run_labels(run, &typed.labels, i, &unit);
         unit.concept = sense->concept;
         unit.alone = sense->alone;
         memcpy(unit.others, sense->others, sizeof unit.others);

@@ -5,11 +5,14 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/export/export_line.h"
-#include "node/cmd/catalogue/export/export_others.h"
+#include "node/cmd/catalogue/export/holders.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/feed_times.h"
+#include "node/formats/dcat_ap/described.h"
 #include "node/formats/dcat_import/origins.h"
 #include "node/ingest/publish/context_folder.h"
+#include "store/core/record/part.h"
+#include "store/core/record/restricted.h"
 #include "store/model/document/text.h"
 
 bool fc_export_is_absent(struct fc_export_absent *absent, enum fc_err err)
@@ -30,6 +33,95 @@ void fc_export_note(const struct fc_cli *cli, const char *what, uint64_t written
         snprintf(withheld, sizeof withheld, ", %" PRIu64 " %s taken down", absent->withheld,
                  absent->withheld == 1 ? "was" : "were");
     fc_cli_note(cli, "%" PRIu64 " %s exported%s%s", written, what, missing, withheld);
+}
+
+/* Lookups of participants and other entries for `fedcat export`. */
+
+struct fc_export_others {
+    struct fc_client *client;
+    const struct fc_hash *participant; /* the only feed to export; NULL: all */
+    struct fc_dcat_members members;
+    struct fc_holders holders;
+};
+
+static enum fc_err add_member(void *ctx, const struct fc_message_participant *message)
+{
+    struct fc_export_others *others = ctx;
+    struct fc_show_participant participant;
+    fc_show_participant_read(message, &participant);
+    return message->revoked ? FC_OK
+                            : fc_dcat_members_add(&others->members, &participant.certificate);
+}
+
+/* Whether the export includes the entry, provided that its content is available. */
+static bool export_shows(const struct fc_message_entry *entry)
+{
+    return !entry->hidden && !fc_part_is(entry->entry.key) && !fc_restricted_is(entry->entry.key) &&
+           (entry->entry.status == FC_STATUS_ACTIVE || entry->entry.status == FC_STATUS_DEPRECATED);
+}
+
+static bool is_shown(const struct fc_message_entry *entry)
+{
+    return export_shows(entry) && entry->entry.state == FC_CONTENT_PRESENT;
+}
+
+/* Loads all participants. Errors: those of fc_client_participants, FC_E_NOMEM. Call finish even
+ * after a failure. */
+static enum fc_err export_others_init(struct fc_export_others *others, struct fc_client *client,
+                                      const struct fc_hash *participant)
+{
+    *others = (struct fc_export_others){.client = client, .participant = participant};
+    others->holders = (struct fc_holders){.client = client, .counts = is_shown};
+    return fc_client_participants(client, add_member, others);
+}
+
+static void export_others_finish(struct fc_export_others *others)
+{
+    fc_dcat_members_finish(&others->members);
+    fc_holders_finish(&others->holders);
+}
+
+struct choosing {
+    const struct fc_export_others *others;
+    const char *key;
+    struct fc_hash *best;
+    bool any;
+};
+
+static bool is_better(const struct choosing *choosing, const struct fc_hash *participant)
+{
+    const struct fc_hash *only = choosing->others->participant;
+    if (only && (fc_hash_eq(only, participant) || fc_hash_eq(only, choosing->best)))
+        return fc_hash_eq(only, participant);
+    return fc_dcat_members_before(&choosing->others->members, choosing->key, participant,
+                                  choosing->best);
+}
+
+static enum fc_err choose(void *ctx, const struct fc_message_entry *entry)
+{
+    struct choosing *choosing = ctx;
+    if (!is_shown(entry) || (choosing->any && !is_better(choosing, &entry->participant)))
+        return FC_OK;
+    *choosing->best = entry->participant;
+    choosing->any = true;
+    return FC_OK;
+}
+
+static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *participant)
+{
+    struct fc_export_others *others = ctx;
+    enum fc_err known = fc_holders_find(&others->holders, fc_span_str(key), participant);
+    if (known != FC_E_AGAIN)
+        return known;
+    struct choosing choosing = {.others = others, .key = key, .best = participant};
+    enum fc_err err = fc_client_find(others->client, NULL, fc_span_str(key), choose, &choosing);
+    return err == FC_OK && !choosing.any ? FC_E_MISSING : err;
+}
+
+/* The callbacks for node/formats/dcat_export/export.h; `others` must outlive them. */
+static struct fc_dcat_others export_others(struct fc_export_others *others)
+{
+    return (struct fc_dcat_others){&others->members, find_holder, others};
 }
 
 struct work {
@@ -195,7 +287,7 @@ static enum fc_err export_feed(void *ctx, const struct fc_message_participant *m
     fc_buf_append(&work->url, participant.certificate.url.data, participant.certificate.url.len);
     work->feed_ms = message->feed.time_ms;
     enum fc_err err = read_times(work, &id);
-    const struct fc_client_documents wanted = {&id, fc_export_shows, work, export_entry};
+    const struct fc_client_documents wanted = {&id, export_shows, work, export_entry};
     if (err == FC_OK)
         err = fc_client_documents(work->client, &wanted);
     return err == FC_OK ? fc_export_line_flush(work->line) : err;
@@ -299,7 +391,7 @@ static enum fc_err write_all(struct work *work, const struct head *head)
         .proof_suffix = work->options->base ? "/proof" : NULL,
         .federation = head->federation,
         .contexts = {work->options->contexts, fc_context_entry, work->client, {{0}}},
-        .others = fc_export_others(&work->others),
+        .others = export_others(&work->others),
         .strict = work->options->profile,
     };
     const struct fc_export_line_plan plan = {work,         read_entry,   put_entry,
@@ -328,7 +420,7 @@ enum fc_exit fc_export_dcat_run(struct fc_cli *cli, struct fc_client *client,
     fc_progress_start(&work.progress, cli, "entries:");
     enum fc_err err = make_head(&work, &head);
     if (err == FC_OK)
-        err = fc_export_others_init(&work.others, client, options->participant);
+        err = export_others_init(&work.others, client, options->participant);
     if (err == FC_OK)
         err = write_all(&work, &head);
     fc_progress_end(&work.progress);
@@ -344,7 +436,7 @@ enum fc_exit fc_export_dcat_run(struct fc_cli *cli, struct fc_client *client,
     }
     fc_export_line_destroy(work.line);
     fc_dcat_export_destroy(work.dcat);
-    fc_export_others_finish(&work.others);
+    export_others_finish(&work.others);
     fc_buf_finish(&work.name);
     fc_buf_finish(&work.url);
     free_head(&head);

@@ -1,16 +1,28 @@
 /* fedcat erase: runs an erasure pass, records it in the schedule and prints its report. */
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "node/cmd/node/erase/pass.h"
 #include "node/cmd/review/quorum/governance.h"
+#include "node/ingest/harvest/removed_text.h"
 #include "node/os/clock.h"
+#include "node/os/directory.h"
 #include "node/os/terminal.h"
+#include "node/state/erasure/set_aside.h"
+#include "node/state/home/applications.h"
+#include "node/state/home/counter.h"
+#include "node/state/pending/hash_folder.h"
+#include "node/state/sources/source.h"
 #include "store/util/date.h"
 #include "store/util/os/file.h"
+#include "store/util/os/path.h"
 
 struct input {
     bool scheduled;
@@ -35,10 +47,111 @@ static enum fc_err lock_passes(const struct fc_home *home, int *fd)
     return err;
 }
 
+/* Erases the documents in signing counters. This needs no passphrase and no key file. */
+
+enum { ATTEMPTS = 50, PAUSE_US = 100 * 1000 };
+
+static const char in_use[] =
+    "another command is signing with this key; erase again when it has ended";
+static const char not_stored[] =
+    "holds the last signed version, which the store lacks; run the node until it has caught up, or "
+    "replace the key with fedcat recover";
+
+/* The verdict on a counter's last delta. */
+struct verdict {
+    bool stored;     /* the store has this version or a later one */
+    bool superseded; /* it can never be applied: the key was replaced or its owner revoked */
+};
+
+static enum fc_err judge(struct fc_erase_pass *pass, const struct fc_counter_state *last,
+                         struct verdict *verdict)
+{
+    struct fc_message_participant owner;
+    struct fc_record record;
+    struct fc_certificate certificate;
+    *verdict = (struct verdict){.stored = last->serial == 0};
+    if (verdict->stored)
+        return FC_OK;
+    enum fc_err err = fc_client_participant(pass->client, &last->participant, &owner);
+    if (err != FC_OK)
+        return err == FC_E_MISSING || err == FC_E_UNKNOWN ? FC_OK : err;
+    verdict->stored = owner.feed.version >= last->version;
+    verdict->superseded =
+        owner.revoked != 0 || (fc_record_parse(owner.certificate, &record) == FC_OK &&
+                               fc_certificate_parse(&record, &certificate) == FC_OK &&
+                               certificate.incarnation > fc_version_incarnation(last->version));
+    return FC_OK;
+}
+
+/* The counter is not locked while the node is asked, because the node may be waiting for it. If the
+ * key signs in between, the delta that was judged is an earlier one and is erased as such. */
+static enum fc_err erase_once(struct fc_erase_pass *pass, const char *key_path,
+                              struct fc_counter_erasure *result, struct verdict *verdict)
+{
+    struct fc_counter_state last;
+    enum fc_err err = fc_counter_read_last(key_path, &last);
+    if (err == FC_OK)
+        err = judge(pass, &last, verdict);
+    if (err != FC_OK)
+        return err;
+    return fc_counter_erase(
+        key_path, verdict->stored || verdict->superseded ? &last.head_hash : NULL, result);
+}
+
+static void erase_counter(struct fc_erase_pass *pass, const char *path, const char *key_path)
+{
+    struct fc_counter_erasure result = {0};
+    struct verdict verdict = {0};
+    enum fc_err err = erase_once(pass, key_path, &result, &verdict);
+    for (int i = 1; i < ATTEMPTS && err == FC_E_LOCKED; i++) {
+        usleep(PAUSE_US);
+        err = erase_once(pass, key_path, &result, &verdict);
+    }
+    bool behind = err == FC_OK && !verdict.stored && !verdict.superseded;
+    pass->feed_behind = pass->feed_behind || behind;
+    if (err == FC_E_COUNTER && strstr(path, ".key.retired-"))
+        fc_erase_remove(pass, path, "deleted the damaged counter of a retired key");
+    else if (err == FC_E_COUNTER)
+        fc_erase_left(pass, path, "the counter is damaged; replace the key with fedcat recover");
+    else if (err == FC_E_LOCKED)
+        fc_erase_left(pass, path, in_use);
+    else if (err != FC_OK)
+        fc_erase_failed(pass, path, err);
+    else if (behind && result.has_contents)
+        fc_erase_left(pass, path, not_stored);
+    else if (result.changed)
+        fc_erase_done(pass, path, "erased the documents in the counter");
+}
+
+static void visit(struct fc_erase_pass *pass, const char *path, const char *name)
+{
+    const char *suffix = strrchr(name, '.');
+    bool first = suffix && strcmp(suffix, ".count0") == 0;
+    if (!first && !(suffix && strcmp(suffix, ".count1") == 0))
+        return;
+    char *key_path = fc_home_path(&pass->cli->home, path);
+    if (!key_path) {
+        fc_erase_failed(pass, path, FC_E_NOMEM);
+        return;
+    }
+    size_t len = strlen(key_path);
+    key_path[len - 1] = '0';
+    if (first || access(key_path, F_OK) != 0) { /* one visit covers both files */
+        key_path[len - strlen(suffix)] = 0;
+        erase_counter(pass, path, key_path);
+    }
+    free(key_path);
+}
+
+/* The steps. */
+static void erase_counters(struct fc_erase_pass *pass)
+{
+    fc_erase_each(pass, "keys", visit);
+}
+
 /* A running node answers with a ticket and scrubs in the background; a stopped one at once. */
 static enum fc_err scrub(struct fc_client *client)
 {
-    enum { PAUSE_US = 100 * 1000 };
     for (uint64_t ticket = 0;; usleep(PAUSE_US)) {
         struct fc_buf arguments = {0};
         struct fc_unpack in;
@@ -174,6 +287,186 @@ static enum fc_exit report(const struct fc_erase_pass *pass, bool caught_up)
     return status == FC_EXIT_OK && !complete ? FC_EXIT_PARTLY : status;
 }
 
+/* Deletes expired applications and pending records, and temporary files left by crashes. */
+
+enum { WRITING_MS = 10 * 1000 }; /* a younger temporary file may still be in use */
+
+static bool is_older(const struct fc_erase_pass *pass, const char *path, uint64_t age_ms)
+{
+    struct stat status;
+    char *full = fc_home_path(&pass->cli->home, path);
+    bool older = full && lstat(full, &status) == 0 && S_ISREG(status.st_mode) &&
+                 (uint64_t)status.st_mtime * 1000 + age_ms < pass->now_ms;
+    free(full);
+    return older;
+}
+
+static void visit_pending(struct fc_erase_pass *pass, const char *path, const char *name)
+{
+    enum { HASH_DIGITS = 64 };
+    if (strspn(name, "0123456789abcdef") != HASH_DIGITS)
+        return;
+    if (fc_erase_draft_stem(name) > 0 && is_older(pass, path, WRITING_MS))
+        fc_erase_remove(pass, path, "deleted a temporary file");
+    else if (is_older(pass, path, FC_APPLICATION_DAYS * 24ULL * 60 * 60 * 1000))
+        fc_erase_remove(pass, path, "deleted an expired application or pending record");
+}
+
+/* Operators keep copies such as to-sign.fcr.backup here, so only a suffix that looks random counts:
+ * one with both a small letter and, after its first character, a capital. */
+static void visit_home(struct fc_erase_pass *pass, const char *path, const char *name)
+{
+    size_t stem = fc_erase_draft_stem(name);
+    if (stem < 4 || memcmp(name + stem - 4, ".fcr", 4) != 0 || !is_older(pass, path, WRITING_MS))
+        return;
+    const char *suffix = name + stem + 1;
+    if (strpbrk(suffix + 1, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") &&
+        strpbrk(suffix, "abcdefghijklmnopqrstuvwxyz"))
+        fc_erase_remove(pass, path, "deleted a temporary file");
+}
+
+/* expired applications, temporary files */
+static void erase_leftovers(struct fc_erase_pass *pass)
+{
+    fc_erase_each(pass, fc_folder_applications.path, visit_pending);
+    fc_erase_each(pass, fc_folder_drafts.path, visit_pending);
+    fc_erase_each(pass, fc_folder_receipts.path, visit_pending);
+    fc_erase_each(pass, "", visit_home);
+}
+
+/* Deletes the stores that fedcat set aside, and reports copies that the operator made. */
+
+static const char maybe_needed[] =
+    "may be the only copy of versions that a key here has signed; let the node catch up, or move "
+    "it out of the home";
+static const char not_ours[] =
+    "a copy of a store that fedcat does not manage; delete it or move it out of the home";
+
+static bool has_file(const char *folder, const char *name)
+{
+    char *path = fc_path_join(folder, name);
+    bool found = path && access(path, F_OK) == 0;
+    free(path);
+    return found;
+}
+
+static void erase_old_store(struct fc_erase_pass *pass, const char *path, const char *name)
+{
+    struct stat status;
+    char *full = fc_home_path(&pass->cli->home, path);
+    if (!full) {
+        fc_erase_failed(pass, path, FC_E_NOMEM);
+        return;
+    }
+    bool directory = lstat(full, &status) == 0 && S_ISDIR(status.st_mode);
+    bool has_store = has_file(full, "data.mdb") || has_file(full, "store/data.mdb");
+    uint64_t set_aside_ms = directory ? fc_set_aside_time_ms(name) : 0;
+    free(full);
+    if (set_aside_ms > pass->keep_after_ms && set_aside_ms <= pass->now_ms)
+        return;
+    if (set_aside_ms > 0 && pass->feed_behind)
+        fc_erase_left(pass, path, maybe_needed);
+    else if (set_aside_ms > 0)
+        fc_erase_remove(pass, path, "deleted a set-aside store");
+    else if (directory && strcmp(name, "store.restore") == 0)
+        fc_erase_remove(pass, path, "deleted the copy left by an interrupted restore");
+    else if (directory && has_store && strcmp(name, "store") != 0)
+        fc_erase_left(pass, path, not_ours);
+    else if (has_store && fc_set_aside_time_ms(name) > 0)
+        fc_erase_left(pass, path, "a link to a previous store; delete the store and the link");
+}
+
+/* needs `feed_behind` from the counters */
+static void erase_old_stores(struct fc_erase_pass *pass)
+{
+    fc_erase_each(pass, "", erase_old_store);
+}
+
+/* Erases what harvests keep of other catalogues' text: downloaded pages, and the values quoted in
+ * reports. Which page holds which entry is not recorded, so all pages of a source go if they may
+ * hold removed text; its next harvest downloads those that it needs. */
+
+enum { HARVEST_WAIT_MS = 60 * 1000, LOCK_POLL_US = 50 * 1000 };
+
+/* Takes the lock that a harvest holds. FC_E_LOCKED if one is still running after the wait. */
+static enum fc_err lock_source(const struct fc_home *home, const char *name, int *fd)
+{
+    char *path = fc_source_path(home, name, "lock");
+    if (!path)
+        return FC_E_NOMEM;
+    *fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    enum fc_err err = *fd >= 0 ? FC_OK : errno == ENOTDIR ? FC_E_MISSING : fc_file_error(errno);
+    free(path);
+    uint64_t until_us = fc_clock_mono_us() + HARVEST_WAIT_MS * 1000ULL;
+    while (err == FC_OK && flock(*fd, LOCK_EX | LOCK_NB) != 0) {
+        err = errno != EWOULDBLOCK ? FC_E_IO : fc_clock_mono_us() > until_us ? FC_E_LOCKED : FC_OK;
+        usleep(LOCK_POLL_US);
+    }
+    return err;
+}
+
+static bool is_empty(const struct fc_home *home, const char *folder)
+{
+    char **names = NULL;
+    size_t count = 0;
+    char *path = fc_home_path(home, folder);
+    bool empty = path && fc_directory_names(path, &names, &count) == FC_OK && count == 0;
+    fc_home_names_free(names, count);
+    free(path);
+    return empty;
+}
+
+static bool is_harvest_draft(const char *name)
+{
+    static const char *const written[] = {"report.json", "state.json", "seen.ndjson", "offers",
+                                          "keys",        "published",  "ledger"};
+    size_t stem = fc_erase_draft_stem(name);
+    for (size_t i = 0; i < sizeof written / sizeof written[0]; i++)
+        if (stem == strlen(written[i]) && memcmp(name, written[i], stem) == 0)
+            return true;
+    return false;
+}
+
+static void visit_file(struct fc_erase_pass *pass, const char *path, const char *name)
+{
+    if (is_harvest_draft(name))
+        fc_erase_remove(pass, path, "deleted a temporary file");
+}
+
+static void erase_pages(struct fc_erase_pass *pass, const char *name)
+{
+    const struct fc_home *home = &pass->cli->home;
+    char path[sizeof "sources//pages" + NAME_MAX];
+    snprintf(path, sizeof path, "sources/%s/pages", name);
+    if (!is_empty(home, path) && fc_removed_text_in_pages(home, pass->client, name))
+        fc_erase_remove(pass, path, "deleted the harvested pages");
+}
+
+static void visit_source(struct fc_erase_pass *pass, const char *path, const char *name)
+{
+    int fd = -1;
+    bool changed = false;
+    enum fc_err err = lock_source(&pass->cli->home, name, &fd);
+    if (err == FC_OK) {
+        erase_pages(pass, name);
+        fc_erase_each(pass, path, visit_file);
+        err = fc_source_erase_report(&pass->cli->home, name, &changed);
+    }
+    if (err == FC_E_LOCKED)
+        fc_erase_left(pass, path, "a harvest is running; erase again when it has ended");
+    else if (err != FC_OK && err != FC_E_MISSING)
+        fc_erase_failed(pass, path, err);
+    else if (changed)
+        fc_erase_done(pass, path, "erased the details of the last report");
+    if (fd >= 0)
+        close(fd);
+}
+
+static void erase_sources(struct fc_erase_pass *pass)
+{
+    fc_erase_each(pass, "sources", visit_source);
+}
+
 static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
@@ -193,10 +486,10 @@ static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ct
     pass.keep_after_ms = input->scheduled ? grace_from_ms(&pass, &erasure) : pass.now_ms;
     bool caught_up = check_caught_up(&pass);
     erase_store(&pass);
-    fc_erase_counters(&pass);
-    fc_erase_old_stores(&pass);
-    fc_erase_sources(&pass);
-    fc_erase_leftovers(&pass);
+    erase_counters(&pass);
+    erase_old_stores(&pass);
+    erase_sources(&pass);
+    erase_leftovers(&pass);
     record(&pass, &erasure);
     close(lock);
     enum fc_exit status = report(&pass, caught_up);

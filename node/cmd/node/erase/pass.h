@@ -34,12 +34,6 @@ void fc_erase_each(struct fc_erase_pass *pass, const char *folder,
 /* Removes a file or directory, and reports it with `text`. */
 void fc_erase_remove(struct fc_erase_pass *pass, const char *path, const char *text);
 
-/* The steps. */
-void fc_erase_counters(struct fc_erase_pass *pass);
-void fc_erase_old_stores(struct fc_erase_pass *pass); /* needs `feed_behind` from the counters */
-void fc_erase_sources(struct fc_erase_pass *pass);
-void fc_erase_leftovers(struct fc_erase_pass *pass); /* expired applications, temporary files */
-
 /* The length of NAME if `name` has the form NAME.XXXXXX of a temporary file (store/util/os/file.h),
  * else 0. */
 size_t fc_erase_draft_stem(const char *name);

@@ -4,7 +4,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/node/recovery/address.h"
 #include "node/cmd/node/recovery/announce.h"
 #include "node/cmd/node/recovery/catch_up.h"
 #include "node/cmd/node/recovery/cmd_backup.h"
@@ -14,9 +13,11 @@
 #include "node/cmd/node/recovery/takeover.h"
 #include "node/cmd/node/setup/operator.h"
 #include "node/cmd/review/quorum/governance.h"
+#include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/state/config/config.h"
 #include "node/state/home/restored.h"
+#include "store/util/append.h"
 #include "store/util/os/file.h"
 
 enum { VIA_OPTIONS = 16 };
@@ -212,6 +213,100 @@ static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *inpu
     return status;
 }
 
+/* Changing a node's address in fedcat.yaml, which otherwise stays as its operator wrote it. */
+
+enum { CONFIG_BYTES = 4 * 1024 * 1024 };
+
+/* Replaces a top-level list with one endpoint, or with none if that is "". */
+static void set_list(struct fc_buf *text, const char *key, const char *endpoint)
+{
+    struct fc_buf out = {0};
+    size_t key_len = strlen(key);
+    bool inside = false, found = false;
+    char *line = NULL;
+    if (asprintf(&line, endpoint[0] ? "%s ['%s']\n" : "%s [%s]\n", key, endpoint) < 0) {
+        text->failed = true;
+        return;
+    }
+    for (size_t at = 0, len = 0; at < text->len; at += len) {
+        const uint8_t *start = text->data + at, *end = memchr(start, '\n', text->len - at);
+        len = end ? (size_t)(end - start) + 1 : text->len - at;
+        if (len >= key_len && memcmp(start, key, key_len) == 0) {
+            inside = found = true;
+            fc_buf_text(&out, line);
+        } else if (!inside || !strchr(" \t-]", start[0])) {
+            inside = inside && strchr("#\r\n", start[0]);
+            fc_buf_append(&out, start, len);
+        }
+    }
+    if (!found) {
+        fc_buf_text(&out, "\n");
+        fc_buf_text(&out, line);
+    }
+    out.failed = out.failed || text->failed;
+    free(line);
+    fc_buf_finish(text);
+    *text = out;
+}
+
+static enum fc_err read_or_create(const char *path, struct fc_buf *text, bool *created)
+{
+    struct fc_config *config = NULL;
+    enum fc_err err = fc_file_read(path, CONFIG_BYTES, text);
+    *created = err == FC_E_MISSING;
+    if (*created)
+        err = fc_config_default(&config);
+    if (*created && err == FC_OK)
+        err = fc_config_write(config, text);
+    fc_config_free(config);
+    return err;
+}
+
+static enum fc_exit save(struct fc_cli *cli, const char *path, const struct fc_buf *text)
+{
+    struct fc_config *config = NULL;
+    char fault[300] = "";
+    enum fc_err err = fc_buf_check(text);
+    if (err == FC_OK)
+        err = fc_config_parse(fc_buf_span(text), &config, fault, sizeof fault);
+    fc_config_free(config);
+    if (fault[0]) {
+        fc_cli_warn(cli, "%s: cannot set the address (%s); edit listen and announce yourself", path,
+                    fault);
+        return FC_EXIT_USAGE;
+    }
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_buf_span(text), 0600, false);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+}
+
+/* Creates the file if there is none. `address` is HOST[:PORT] or "none", and `listen` an endpoint;
+ * each may be NULL. Prints its errors. */
+static enum fc_exit address_configure(struct fc_cli *cli, const char *address, const char *listen)
+{
+    char announced[FC_OPERATOR_ENDPOINT_BYTES] = "", bound[FC_OPERATOR_ENDPOINT_BYTES] = "";
+    if (address && strcmp(address, "none") != 0 && fc_operator_endpoint(address, announced))
+        (void)snprintf(bound, sizeof bound, "tcp://0.0.0.0%s", strrchr(announced, ':'));
+    struct fc_buf text = {0};
+    bool created = false;
+    char *path = fc_home_path(&cli->home, "fedcat.yaml");
+    enum fc_err err = path ? read_or_create(path, &text, &created) : FC_E_NOMEM;
+    enum fc_exit status = FC_EXIT_OK;
+    if (address)
+        set_list(&text, "announce:", announced);
+    if (address || listen)
+        set_list(&text, "listen:", listen ? listen : bound);
+    if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "%s/fedcat.yaml", cli->home.path);
+    else if (created || address || listen)
+        status = save(cli, path, &text);
+    if (status == FC_EXIT_OK && created && !address && !listen)
+        fc_cli_note(cli, "no --address: this node only makes outgoing connections");
+    fc_buf_finish(&text);
+    free(path);
+    return status;
+}
+
 static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struct fc_owners *owners,
                             struct fc_members *members)
 {
@@ -228,7 +323,7 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struc
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", cli->home.path);
     if (owners->count > 0 || input->address || input->listen)
-        status = fc_address_configure(cli, input->address, input->listen);
+        status = address_configure(cli, input->address, input->listen);
     if (status != FC_EXIT_OK)
         return status;
     if (owners->count > 0)

@@ -1,6 +1,19 @@
 /* `join`: adds a node to a federation, or gives it more peers to dial. */
-#include "node/cmd/node/setup/apply_to.h"
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/node/setup/join_addresses.h"
+#include "node/cmd/node/setup/next_steps.h"
+#include "node/cmd/node/setup/operator.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/identity.h"
+#include "node/cmd/review/quorum/summary.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/passphrase.h"
+#include "node/state/config/config.h"
+#include "node/state/pending/outbox.h"
+#include "store/core/ledger/ledger.h"
+#include "store/util/os/file.h"
 
 struct input {
     char **addresses;
@@ -57,6 +70,283 @@ static const struct fc_option join_options[] = {
                  "missing argument: a member node's URL (such as https://node.example), a "
                  "bootstrap file, a DNS seed (dns:NAME), a charter file or an endpoint"),
     {0}};
+
+/* Joining an existing federation: creates the node and its store, then submits the operator's
+ * application or writes it to a file. */
+
+/* -- the application --------------------------------------------------------------------------- */
+
+static enum fc_exit sign_new(struct fc_cli *cli, const struct fc_operator *operator,
+                             const char * path, const struct fc_hash *federation,
+                             struct fc_buf *out)
+{
+    struct fc_hash participant;
+    enum fc_exit status = fc_operator_apply(cli, operator, federation, out, &participant);
+    if (status != FC_EXIT_OK)
+        return status;
+    enum fc_err err = fc_file_write(path, fc_buf_span(out), 0644, false);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+}
+
+/* -- output ------------------------------------------------------------------------------------ */
+
+static bool was_submitted(const struct fc_join_address *address)
+{
+    return address->kind == FC_JOIN_URL && address->status == FC_EXIT_OK;
+}
+
+/* The first URL that accepted the application; NULL if none did. */
+static const char *submitted_to(const struct fc_join *join)
+{
+    for (size_t i = 0; i < join->count; i++)
+        if (was_submitted(&join->addresses[i]))
+            return join->addresses[i].text;
+    return NULL;
+}
+
+static enum fc_exit report_json(const struct fc_join *join, const char *path,
+                                const struct fc_certificate *wanted)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_join_json(join, json);
+    fc_json_hash(json, "participant", &wanted->participant);
+    fc_json_text(json, "application", path);
+    fc_json_text(json, "applied_at", submitted_to(join));
+    fc_json_text(json, "apply_at", join->url[0] ? join->url : NULL);
+    fc_json_end(json);
+    return fc_cli_print_json(join->cli, json);
+}
+
+/* A URL from a seed is only suggested: anyone who can forge a DNS answer may have chosen it. */
+static void print_destination(const struct fc_join *join, const char *path)
+{
+    const char *separator = "Submitted to";
+    if (!submitted_to(join)) {
+        if (join->url[0])
+            printf("To submit the application online, run: fedcat join %s\nOr use the file. ",
+                   join->url);
+        printf("Send %s to a governor, who runs fedcat admit on it:\n", path);
+        return;
+    }
+    for (size_t i = 0; i < join->count; i++) {
+        if (was_submitted(&join->addresses[i])) {
+            printf("%s %s", separator, join->addresses[i].text);
+            separator = " and";
+        }
+    }
+    puts(" for its governors to sign:");
+}
+
+static enum fc_exit report_application(const struct fc_join *join, const char *path,
+                                       const struct fc_buf *bytes,
+                                       const struct fc_participant *member)
+{
+    struct fc_cli *cli = join->cli;
+    struct fc_record record;
+    struct fc_application *application = calloc(1, sizeof *application);
+    enum fc_exit status = FC_EXIT_OK;
+    enum fc_err err = application ? fc_record_parse(fc_buf_span(bytes), &record) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_application_parse(&record, application);
+    if (err != FC_OK) {
+        status = fc_cli_fail(cli, err, "%s", path);
+    } else if (cli->json) {
+        status = report_json(join, path, &application->wanted);
+    } else if (member->certificate) {
+        print_destination(join, path);
+        printf("%s %.*s\n",
+               member->revocation ? "readmit the revoked participant" : "renew the certificate of",
+               (int)application->wanted.name.len, (const char *)application->wanted.name.data);
+    } else {
+        print_destination(join, path);
+        fc_summary_print(&record, NULL, stdout);
+        puts("The governors will ask you for these keys to confirm that the application is yours.");
+        fc_next_start(cli, fc_client_node_runs(cli));
+        puts("      The node fetches its certificate automatically once they have signed;\n      "
+             "until then fedcat status shows \"not admitted yet\".");
+        fflush(stdout);
+        fc_cli_note(cli, "\nOnce you are admitted, store the recovery key off this machine: you "
+                         "need it to replace a lost or stolen feed key.");
+    }
+    free(application);
+    return status;
+}
+
+/* -- entry point ------------------------------------------------------------------------------- */
+
+static enum fc_exit ask_operator(struct fc_ask *ask, struct fc_operator *operator)
+{
+    fc_operator_ask(ask, operator, false);
+    if (!operator->sealed && !fc_home_exists(&ask->cli->home))
+        operator->sealed =
+            ask->terminal && fc_ask_yes(ask, "Protect the recovery key with a passphrase", true);
+    return fc_ask_end(ask);
+}
+
+/* Renewal: running `join` again on a node whose operator has applied or is a member. */
+
+struct fc_renewal {
+    struct fc_hash federation;
+    struct fc_ledger *ledger;     /* NULL: the node has no records */
+    struct fc_participant member; /* certificate NULL: the operator is not known as a member */
+    bool key_away;                /* the node exists, and its recovery key is not in keys/ */
+    bool name_given;
+    char name[FC_TEXT_BYTES_MAX + 1], country[3], url[FC_TEXT_BYTES_MAX + 1];
+};
+
+static void default_to(const char **value, struct fc_span text, char *copy, size_t bytes)
+{
+    if (*value)
+        return;
+    snprintf(copy, bytes, "%.*s", (int)text.len, (const char *)text.data);
+    *value = copy;
+}
+
+static enum fc_exit refuse_additional_node(struct fc_cli *cli, const struct fc_participant *owner)
+{
+    struct fc_span name = owner->certificate->certificate.name;
+    fc_cli_warn(cli,
+                "this node belongs to the member \"%.*s\" but does not have its feed key or "
+                "recovery key: renew on the node that has the feed key. To add peers here, run "
+                "fedcat join with only a bootstrap file",
+                (int)name.len, (const char *)name.data);
+    return FC_EXIT_REFUSED;
+}
+
+/* Looks the operator up. For a member, fills in the details that `operator` lacks; they then point
+ * into `renewal`. Refuses a member's additional node, whose own keys are not the member's. Prints
+ * any error. Call fc_renewal_finish even after a failure. */
+static enum fc_exit renewal_begin(struct fc_renewal *renewal, struct fc_cli *cli,
+                                  const struct fc_hash *federation, struct fc_operator *operator)
+{
+    struct fc_config *config = NULL;
+    struct fc_participant owner;
+    char fault[200];
+    *renewal =
+        (struct fc_renewal){.federation = *federation, .name_given = operator->name != NULL };
+    /* An invalid configuration is reported when the application is signed. */
+    if (!fc_home_exists(&cli->home) ||
+        fc_config_load(&cli->home, &config, fault, sizeof fault) != FC_OK)
+        return FC_EXIT_OK;
+    fc_governance_try(cli, NULL, &renewal->ledger);
+    renewal->key_away = !fc_identity_has_key(&cli->home, "recovery", config->operator_name);
+    bool member =
+        fc_identity_by_name(renewal->ledger, &cli->home, config->operator_name, &renewal->member);
+    fc_config_free(config);
+    if (!member) {
+        struct fc_key node_key = fc_identity_key(&cli->home, "node", "");
+        return fc_identity_by_node(renewal->ledger, &node_key, &owner) && !operator->recovery
+                   ? refuse_additional_node(cli, &owner)
+                   : FC_EXIT_OK;
+    }
+    const struct fc_certificate *held = &renewal->member.certificate->certificate;
+    default_to(&operator->name, held->name, renewal->name, sizeof renewal->name);
+    default_to(&operator->country, held->country, renewal->country, sizeof renewal->country);
+    default_to(&operator->url, held->url, renewal->url, sizeof renewal->url);
+    return FC_EXIT_OK;
+}
+
+static void renewal_finish(struct fc_renewal *renewal)
+{
+    fc_ledger_destroy(renewal->ledger);
+}
+
+static bool agrees(const char *given, struct fc_span applied)
+{
+    return !given || fc_span_eq(fc_span_str(given), applied);
+}
+
+/* An application from before a recovery is still good, because a renewal keeps the current feed
+ * key. After conflicting recoveries it is not: the governors would certify the key that it names.
+ */
+static bool is_current(const struct fc_renewal *renewal, const struct fc_operator *operator,
+                       const struct fc_certificate * applied)
+{
+    const struct fc_participant *member = &renewal->member;
+    if (member->certificate &&
+        (member->recovery_frozen || !fc_hash_eq(&member->id, &applied->participant) ||
+         !fc_key_eq(&member->certificate->certificate.node_key, &applied->node_key)))
+        return false;
+    return fc_hash_eq(&applied->federation, &renewal->federation) &&
+           agrees(operator->name, applied->name) && agrees(operator->country, applied->country) &&
+           agrees(operator->url, applied->url);
+}
+
+/* Appends the earlier application at `path` if it can be submitted again, which needs no key. */
+static bool renewal_reuse(const struct fc_renewal *renewal, const struct fc_operator *operator,
+                          const char * path, struct fc_buf *out)
+{
+    struct fc_record_file file;
+    struct fc_application application;
+    bool sign_anew = operator->recovery ||(renewal->name_given && !renewal->key_away);
+    if (sign_anew || fc_record_file_read(path, &file) != FC_OK)
+        return false;
+    const struct fc_record *record = fc_record_file_last(&file, FC_RECORD_APPLICATION);
+    bool found = record && fc_application_parse(record, &application) == FC_OK &&
+                 is_current(renewal, operator, & application.wanted);
+    if (found)
+        fc_buf_append(out, record->bytes.data, record->bytes.len);
+    fc_record_file_finish(&file);
+    return found;
+}
+
+/* On a terminal, asks for the recovery key's file if it is needed. */
+static void renewal_ask_key(const struct fc_renewal *renewal, struct fc_ask *ask,
+                            struct fc_operator *operator)
+{
+    static const struct fc_question file = {
+        "--recovery", "The recovery key is not on this machine. Path of its file", NULL, NULL};
+    if (renewal->key_away && ask->terminal)
+        fc_ask_text(ask, &file, &operator->recovery);
+}
+
+static enum fc_exit apply_to(struct fc_join *join, struct fc_ask *ask, struct fc_operator *operator,
+                             const char * path)
+{
+    struct fc_cli *cli = ask->cli;
+    const struct fc_hash *federation = &join->boot.federation;
+    struct fc_buf application = {0};
+    struct fc_renewal renewal;
+    enum fc_exit status = renewal_begin(&renewal, cli, federation, operator);
+    bool before = status == FC_EXIT_OK && renewal_reuse(&renewal, operator, path, &application);
+    if (status == FC_EXIT_OK && !before) {
+        renewal_ask_key(&renewal, ask, operator);
+        status = ask_operator(ask, operator);
+    }
+    if (status == FC_EXIT_OK && !before)
+        status = fc_operator_make(cli, operator);
+    if (status == FC_EXIT_OK)
+        status = fc_join_enter(join);
+    if (status == FC_EXIT_OK && !before)
+        status = sign_new(cli, operator, path, federation, &application);
+    if (status == FC_EXIT_OK)
+        status = fc_join_submit(join, fc_buf_span(&application));
+    if (status == FC_EXIT_OK && submitted_to(join) &&
+        fc_outbox_set_sponsor(&cli->home, submitted_to(join)) != FC_OK)
+        fc_cli_warn(cli, "cannot write to %s/forwarding", cli->home.path);
+    if (status == FC_EXIT_OK)
+        status = report_application(join, path, &application, &renewal.member);
+    renewal_finish(&renewal);
+    fc_buf_finish(&application);
+    return status;
+}
+
+/* A repeated call keeps existing files and resubmits the same application. Prints any error. */
+static enum fc_exit fc_apply_to(struct fc_join *join, struct fc_ask *ask,
+                                struct fc_operator *operator)
+{
+    struct fc_cli *cli = join->cli;
+    struct fc_buf passphrase = {0};
+    char *path = fc_home_path(&cli->home, "application.fcr");
+    if (!path)
+        return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    fc_passphrase_keep(cli, &passphrase);
+    enum fc_exit status = apply_to(join, ask, operator, path);
+    fc_passphrase_forget(cli);
+    free(path);
+    return status;
+}
 
 static enum fc_exit run_join(struct fc_cli *cli, int argc, char **argv)
 {

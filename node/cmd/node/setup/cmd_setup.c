@@ -3,14 +3,20 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/node/setup/draft.h"
 #include "node/cmd/node/setup/enter.h"
 #include "node/cmd/node/setup/next_steps.h"
 #include "node/cmd/node/setup/operator.h"
+#include "node/cmd/review/quorum/admission.h"
 #include "node/cmd/review/quorum/founding.h"
 #include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/signing.h"
+#include "node/cmd/review/quorum/tally.h"
+#include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/output.h"
 #include "node/control/cli/passphrase.h"
+#include "node/state/home/cosigned.h"
+#include "store/util/os/file.h"
 
 struct input {
     const char *federation, *governor, *key, *copy;
@@ -125,6 +131,148 @@ static enum fc_exit find_key(struct fc_cli *cli, const struct input *input, char
     return status == FC_EXIT_OK ? fc_cli_key_path(cli, "governor", name, path) : status;
 }
 
+/* Founding draft: a federation's first charter and its first operator's certificate, in one file
+ * for governors to sign. It is kept in the node's home as founding.fcr. */
+
+struct fc_draft {
+    struct fc_record_file file;
+    const struct fc_record *charter, *certificate; /* point into the file */
+    struct fc_charter *terms;
+    struct fc_certificate *operator;
+    struct fc_tally charter_tally, certificate_tally;
+};
+
+static void draft_finish(struct fc_draft *draft)
+{
+    fc_record_file_finish(&draft->file);
+    free(draft->terms);
+    free(draft->operator);
+    *draft = (struct fc_draft){0};
+}
+
+static enum fc_err parse(struct fc_draft *draft)
+{
+    draft->charter = fc_record_file_last(&draft->file, FC_RECORD_CHARTER);
+    draft->certificate = fc_record_file_last(&draft->file, FC_RECORD_CERTIFICATE);
+    draft->terms = calloc(1, sizeof *draft->terms);
+    draft->operator= calloc(1, sizeof *draft->operator);
+    if (!draft->terms || !draft->operator)
+        return FC_E_NOMEM;
+    if (!draft->charter || !draft->certificate)
+        return FC_E_ARG;
+    enum fc_err err = fc_charter_parse(draft->charter, draft->terms);
+    if (err == FC_OK)
+        err = fc_certificate_parse(draft->certificate, draft->operator);
+    if (err == FC_OK && (draft->terms->version != 1 ||
+                         !fc_hash_eq(&draft->operator->charter, &draft->charter->hash)))
+        err = FC_E_ARG;
+    return err;
+}
+
+/* Prints an error if the file is not a valid draft. */
+static enum fc_exit draft_read(struct fc_cli *cli, const char *path, struct fc_draft *out)
+{
+    *out = (struct fc_draft){0};
+    enum fc_err err = fc_record_file_read(path, &out->file);
+    if (err == FC_OK)
+        err = parse(out);
+    if (err == FC_OK) {
+        out->charter_tally = fc_tally_of(out->charter, NULL, &out->file);
+        out->certificate_tally = fc_tally_of(out->certificate, NULL, &out->file);
+        return FC_EXIT_OK;
+    }
+    draft_finish(out);
+    if (err != FC_E_ARG)
+        return fc_governance_unread(cli, err, path);
+    fc_cli_warn(cli,
+                "%s: not a file written by fedcat setup: expected a first charter and its "
+                "operator's certificate",
+                path);
+    return FC_EXIT_USAGE;
+}
+
+static bool draft_complete(const struct fc_draft *draft)
+{
+    return fc_tally_complete(&draft->charter_tally) && fc_tally_complete(&draft->certificate_tally);
+}
+
+/* Writes both records unsigned. */
+static enum fc_exit write_bare(struct fc_cli *cli, struct fc_span charter_body,
+                               struct fc_span application, struct fc_record_file *out)
+{
+    struct fc_record charter, asked;
+    enum fc_err err = fc_record_write(FC_RECORD_CHARTER, charter_body, NULL, 0, &out->bytes);
+    if (err == FC_OK)
+        err = fc_record_parse(fc_buf_span(&out->bytes), &charter);
+    if (err == FC_OK)
+        err = fc_record_parse(application, &asked);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "cannot create the charter");
+    struct fc_buf certificate = {0};
+    enum fc_exit status = fc_admission_first(cli, &asked, &charter, &certificate);
+    if (status == FC_EXIT_OK) {
+        fc_buf_append(&out->bytes, certificate.data, certificate.len);
+        err = fc_record_file_split(out);
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot create the charter");
+    }
+    fc_buf_finish(&certificate);
+    return status;
+}
+
+static enum fc_exit save(struct fc_cli *cli, const char *path, const struct fc_buf *bytes)
+{
+    enum fc_err err = fc_buf_check(bytes);
+    if (err == FC_OK)
+        err = fc_output_write(cli, NULL, path, fc_buf_span(bytes), 0644);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+}
+
+/* Writes both records, signed with the governor's key (a file or a name in keys/). */
+static enum fc_exit draft_write(struct fc_cli *cli, const char *path, struct fc_span charter_body,
+                                struct fc_span application, const char *key)
+{
+    struct fc_record_file bare = {0};
+    struct fc_buf signed_records = {0};
+    struct fc_signing signing = {0};
+    enum fc_exit status = write_bare(cli, charter_body, application, &bare);
+    if (status == FC_EXIT_OK)
+        status = fc_signing_open(cli, &key, 1, &signing);
+    for (size_t i = 0; i < bare.count && status == FC_EXIT_OK; i++)
+        status = fc_signing_add(cli, &signing, &bare.records[i], &signed_records);
+    if (status == FC_EXIT_OK)
+        status = save(cli, path, &signed_records);
+    fc_signing_close(&signing);
+    fc_buf_finish(&signed_records);
+    fc_record_file_finish(&bare);
+    return status;
+}
+
+/* Merges the signatures of a circulated copy into the file at `path`. */
+static enum fc_exit draft_gather(struct fc_cli *cli, const char *path, const char *copy)
+{
+    struct fc_draft ours, theirs;
+    struct fc_buf both = {0};
+    enum fc_exit status = draft_read(cli, path, &ours);
+    if (status != FC_EXIT_OK)
+        return status;
+    status = draft_read(cli, copy, &theirs);
+    if (status == FC_EXIT_OK) {
+        enum fc_err err = fc_cosigned_merge(ours.charter, theirs.charter, &both);
+        if (err == FC_OK)
+            err = fc_cosigned_merge(ours.certificate, theirs.certificate, &both);
+        if (err == FC_E_ARG) {
+            fc_cli_warn(cli, "%s founds a different federation from %s", copy, path);
+            status = FC_EXIT_REFUSED;
+        } else {
+            status = err == FC_OK ? save(cli, path, &both) : fc_cli_fail(cli, err, "%s", copy);
+        }
+        draft_finish(&theirs);
+    }
+    fc_buf_finish(&both);
+    draft_finish(&ours);
+    return status;
+}
+
 static enum fc_exit begin(struct fc_cli *cli, struct input *input, const char *draft)
 {
     struct fc_buf charter = {0}, application = {0};
@@ -140,7 +288,7 @@ static enum fc_exit begin(struct fc_cli *cli, struct input *input, const char *d
         status = fc_operator_apply(cli, &input->operator, & federation, &application, &participant);
     }
     if (status == FC_EXIT_OK)
-        status = fc_draft_write(cli, draft, fc_buf_span(&charter), fc_buf_span(&application), key);
+        status = draft_write(cli, draft, fc_buf_span(&charter), fc_buf_span(&application), key);
     fc_buf_finish(&charter);
     fc_buf_finish(&application);
     free(key);
@@ -173,7 +321,7 @@ static enum fc_exit report_json(struct fc_cli *cli, const char *path, const stru
     fc_json_hash(json, "federation", &draft->charter->hash);
     fc_json_span(json, "name", draft->terms->name);
     fc_json_hash(json, "participant", &draft->operator->participant);
-    fc_json_bool(json, "complete", fc_draft_complete(draft));
+    fc_json_bool(json, "complete", draft_complete(draft));
     fc_json_text(json, "file", path);
     fc_json_uint(json, "signatures", draft->charter_tally.have);
     fc_json_uint(json, "needed", draft->charter_tally.need);
@@ -222,10 +370,10 @@ static void report_founded(struct fc_cli *cli, const struct fc_draft *draft, boo
 static enum fc_exit go_on(struct fc_cli *cli, const char *path)
 {
     struct fc_draft draft;
-    enum fc_exit status = fc_draft_read(cli, path, &draft);
+    enum fc_exit status = draft_read(cli, path, &draft);
     if (status != FC_EXIT_OK)
         return status;
-    bool complete = fc_draft_complete(&draft), runs = fc_client_node_runs(cli);
+    bool complete = draft_complete(&draft), runs = fc_client_node_runs(cli);
     if (complete && !runs)
         status = enter(cli, path, &draft);
     if (status == FC_EXIT_OK && cli->json)
@@ -234,7 +382,7 @@ static enum fc_exit go_on(struct fc_cli *cli, const char *path)
         report_founded(cli, &draft, runs);
     else if (status == FC_EXIT_OK)
         report_waiting(path, &draft);
-    fc_draft_finish(&draft);
+    draft_finish(&draft);
     return status;
 }
 
@@ -266,7 +414,7 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
             status = begin(cli, input, draft);
         fc_ask_finish(&ask);
     } else if (input->copy) {
-        status = fc_draft_gather(cli, draft, input->copy);
+        status = draft_gather(cli, draft, input->copy);
     }
     return status == FC_EXIT_OK ? go_on(cli, draft) : status;
 }

@@ -1,5 +1,6 @@
 /* The mapping table from ISO 19139 and ISO 19115-3 to GeoDCAT-AP. */
 #include "node/formats/convert/iso/internal.h"
+#include "store/util/ascii.h"
 
 #define CODE_LIST FC_ISO_INSPIRE "metadata-codelist/"
 
@@ -108,6 +109,173 @@ static const struct fc_xml_rule citation[] = {
     FC_ISO_CALL("identifier/*", FC_DCT "identifier", add_identifier),
     FC_XML_END};
 
+/* Keywords of ISO records, and the themes that follow from them. */
+
+#define DATA_THEME "http://publications.europa.eu/resource/authority/data-theme/"
+#define DCAT_AP    "http://data.europa.eu/r5r/"
+
+/* The themes of the INSPIRE directive. Older records only name them, so some of their names in
+ * English, German, French, Dutch, Spanish and Italian follow. */
+static const char *const themes[][2] = {
+    {"rs", "Coordinate reference systems|Koordinatenreferenzsysteme|Référentiels de "
+           "coordonnées|Sistemas de coordenadas de referencia|Sistemi di coordinate"},
+    {"gg", "Geographical grid systems|Geografische Gittersysteme|Systèmes de maillage "
+           "géographique|Geografisch rastersysteem"},
+    {"gn", "Geographical names|Geografische Bezeichnungen|Dénominations géographiques|Geografische "
+           "namen|Nombres geográficos|Nomi geografici"},
+    {"au", "Administrative units|Verwaltungseinheiten|Unités administratives|Administratieve "
+           "eenheden|Unidades administrativas|Unità amministrative"},
+    {"ad", "Addresses|Adressen|Adresses|Direcciones|Indirizzi"},
+    {"cp", "Cadastral parcels|Flurstücke/Grundstücke "
+           "(Katasterparzellen)|Flurstücke/Grundstücke|Parcelles cadastrales|Kadastrale "
+           "percelen|Parcelas catastrales|Parcelle catastali"},
+    {"tn", "Transport networks|Verkehrsnetze|Réseaux de transport|Vervoersnetwerken|Redes de "
+           "transporte|Reti di trasporto"},
+    {"hy", "Hydrography|Gewässernetz|Hydrographie|Hydrografie|Hidrografía|Idrografia"},
+    {"ps", "Protected sites|Schutzgebiete|Sites protégés|Beschermde gebieden|Lugares "
+           "protegidos|Siti protetti"},
+    {"el", "Elevation|Höhe|Altitude|Hoogte|Elevaciones|Elevazione"},
+    {"lc", "Land cover|Bodenbedeckung|Occupation des terres|Bodemgebruik|Cubierta "
+           "terrestre|Copertura del suolo"},
+    {"oi",
+     "Orthoimagery|Orthofotografie|Ortho-imagerie|Orthobeeldvorming|Ortoimágenes|Orto immagini"},
+    {"ge", "Geology|Geologie|Géologie|Geología|Geologia"},
+    {"su", "Statistical units|Statistische Einheiten|Unités statistiques|Statistische "
+           "eenheden|Unidades estadísticas|Unità statistiche"},
+    {"bu", "Buildings|Gebäude|Bâtiments|Gebouwen|Edificios|Edifici"},
+    {"so", "Soil|Boden|Sols|Bodem|Suelo|Suolo"},
+    {"lu",
+     "Land use|Bodennutzung|Usage des sols|Landgebruik|Uso del suelo|Utilizzo del territorio"},
+    {"hh",
+     "Human health and safety|Gesundheit und Sicherheit|Santé et sécurité des personnes|Menselijke "
+     "gezondheid en veiligheid|Salud y seguridad humanas|Salute umana e sicurezza"},
+    {"us",
+     "Utility and governmental services|Versorgungswirtschaft und staatliche Dienste|Services "
+     "d'utilité publique et services publics|Nutsdiensten en overheidsdiensten"},
+    {"ef", "Environmental monitoring facilities|Umweltüberwachung|Installations de suivi "
+           "environnemental|Milieubewakingsvoorzieningen|Impianti di monitoraggio ambientale"},
+    {"pf", "Production and industrial facilities|Produktions- und Industrieanlagen|Lieux de "
+           "production et sites industriels|Faciliteiten voor productie en industrie"},
+    {"af", "Agricultural and aquaculture facilities|Landwirtschaftliche Anlagen und "
+           "Aquakulturanlagen|Installations agricoles et aquacoles"},
+    {"pd", "Population distribution — demography|Population distribution - demography|Verteilung "
+           "der Bevölkerung — Demografie|Répartition de la population — démographie"},
+    {"am", "Area management/restriction/regulation zones and reporting "
+           "units|Bewirtschaftungsgebiete/Schutzgebiete/geregelte Gebiete und "
+           "Berichterstattungseinheiten|Zones de gestion, de restriction ou de réglementation et "
+           "unités de déclaration"},
+    {"nz", "Natural risk zones|Gebiete mit naturbedingten Risiken|Zones à risque naturel|Gebieden "
+           "met natuurrisico's|Zonas de riesgos naturales|Zone a rischio naturale"},
+    {"ac",
+     "Atmospheric conditions|Atmosphärische Bedingungen|Conditions atmosphériques|Atmosferische "
+     "omstandigheden|Condiciones atmosféricas|Condizioni atmosferiche"},
+    {"mf", "Meteorological geographical features|Meteorologisch-geografische "
+           "Kennwerte|Caractéristiques géographiques météorologiques"},
+    {"of", "Oceanographic geographical features|Ozeanografisch-geografische "
+           "Kennwerte|Caractéristiques géographiques océanographiques"},
+    {"sr",
+     "Sea regions|Meeresregionen|Régions maritimes|Zeegebieden|Regiones marinas|Regioni marine"},
+    {"br",
+     "Bio-geographical regions|Biogeografische Regionen|Régions biogéographiques|Biogeografische "
+     "gebieden|Regiones biogeográficas|Regioni biogeografiche"},
+    {"hb", "Habitats and biotopes|Lebensräume und Biotope|Habitats et biotopes|Habitats en "
+           "biotopen|Hábitats y biotopos|Habitat e biotopi"},
+    {"sd", "Species distribution|Verteilung der Arten|Répartition des espèces|Spreiding van "
+           "soorten|Distribución de las especies|Distribuzione delle specie"},
+    {"er", "Energy resources|Energiequellen|Sources d'énergie|Energiebronnen|Recursos "
+           "energéticos|Risorse energetiche"},
+    {"mr", "Mineral resources|Mineralische Bodenschätze|Ressources minérales|Minerale "
+           "bronnen|Recursos minerales|Risorse minerarie"}};
+
+/* ISO topic categories, and the nearest EU data themes. */
+static const char *const topics[][2] = {{"farming", "AGRI"},
+                                        {"biota", "ENVI"},
+                                        {"boundaries", "REGI"},
+                                        {"climatologyMeteorologyAtmosphere", "ENVI"},
+                                        {"economy", "ECON"},
+                                        {"elevation", "REGI"},
+                                        {"environment", "ENVI"},
+                                        {"geoscientificInformation", "ENVI"},
+                                        {"health", "HEAL"},
+                                        {"imageryBaseMapsEarthCover", "REGI"},
+                                        {"intelligenceMilitary", "JUST"},
+                                        {"inlandWaters", "ENVI"},
+                                        {"location", "REGI"},
+                                        {"oceans", "ENVI"},
+                                        {"planningCadastre", "REGI"},
+                                        {"society", "SOCI"},
+                                        {"structure", "REGI"},
+                                        {"transportation", "TRAN"},
+                                        {"utilitiesCommunication", "ENER"}};
+
+static const char *theme_named(const char *name)
+{
+    for (size_t i = 0; i < sizeof themes / sizeof themes[0]; i++) {
+        for (const char *at = themes[i][1]; *at;) {
+            size_t len = strcspn(at, "|");
+            if (fc_ascii_eq(fc_span(at, len), name))
+                return themes[i][0];
+            at += len + (at[len] != 0);
+        }
+    }
+    return NULL;
+}
+
+static const char *property_of(const char *concept)
+{
+    if (strstr(concept, "data.europa.eu/bna/"))
+        return DCAT_AP "hvdCategory";
+    if (strstr(concept, "data.europa.eu/eli/"))
+        return DCAT_AP "applicableLegislation";
+    bool theme = strstr(concept, "inspire.ec.europa.eu/theme/") || strstr(concept, "/data-theme/");
+    return theme ? FC_DCAT "theme" : FC_DCT "subject";
+}
+
+static void iso_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    bool inspire = strcasestr(fc_iso_value_at(node, "thesaurusName/*/title"), "INSPIRE");
+    (void)rule;
+    for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "keyword"); *at; at++) {
+        const char *concept =
+            fc_xml_is_url(fc_iso_value(*at)) ? fc_iso_value(*at) : fc_iso_href(*at);
+        if (concept != fc_iso_value(*at))
+            fc_iso_add_texts(map, subject, FC_DCAT "keyword", *at);
+        if (fc_xml_is_url(concept))
+            fc_xml_add_iri(map, subject, property_of(concept), concept);
+        const char *in_gemet = strstr(concept, "/inspire-theme/");
+        if (in_gemet && strlen(in_gemet) == strlen("/inspire-theme/xx")) {
+            fc_xml_add_iri(map, subject, FC_DCAT "theme",
+                           fc_xml_format(map, FC_ISO_INSPIRE "theme%s", strrchr(concept, '/')));
+        }
+        const struct fc_xml_node *const *name = fc_xml_select(map, *at, "*,*/textGroup/*");
+        for (; inspire && *name && !strstr(concept, "inspire.ec.europa.eu/"); name++) {
+            const char *theme = theme_named((*name)->text);
+            if (theme) {
+                fc_xml_add_iri(map, subject, FC_DCAT "theme",
+                               fc_xml_format(map, FC_ISO_INSPIRE "theme/%s", theme));
+            }
+        }
+    }
+}
+
+static void iso_topic(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const char *topic = fc_iso_value(node);
+    for (size_t i = 0; i < sizeof topics / sizeof topics[0]; i++) {
+        if (strcasecmp(topic, topics[i][0]) == 0) {
+            fc_xml_add_iri(map, subject, rule->property,
+                           fc_xml_format(map, FC_ISO_INSPIRE "metadata-codelist/TopicCategory/%s",
+                                         topics[i][0]));
+            fc_xml_add_iri(map, subject, FC_DCAT "theme",
+                           fc_xml_format(map, DATA_THEME "%s", topics[i][1]));
+            return;
+        }
+    }
+    fc_xml_add_text(map, subject, FC_DCAT "keyword", topic, NULL);
+}
+
 static const struct fc_xml_rule identification[] = {
     FC_XML_RULE("citation/*", NULL, FC_XML_NODE, .rules = citation),
     FC_ISO_CALL("abstract,purpose", FC_DCT "description", fc_iso_texts, .once = true),
@@ -118,8 +286,8 @@ static const struct fc_xml_rule identification[] = {
                 .type = "http://publications.europa.eu/resource/authority/dataset-status/"),
     FC_ISO_CALL("language,defaultLocale|otherLocale/*/language", FC_DCT "language",
                 fc_iso_language_iri),
-    FC_ISO_CALL("descriptiveKeywords|keywords/*", NULL, fc_iso_keywords),
-    FC_ISO_CALL("topicCategory", FC_ISO_GEODCAT "topicCategory", fc_iso_topic),
+    FC_ISO_CALL("descriptiveKeywords|keywords/*", NULL, iso_keywords),
+    FC_ISO_CALL("topicCategory", FC_ISO_GEODCAT "topicCategory", iso_topic),
     FC_ISO_CALL("resourceMaintenance/*/maintenanceAndUpdateFrequency", FC_DCT "accrualPeriodicity",
                 add_frequency, .once = true),
     FC_ISO_CALL("spatialResolution/*/distance/"
@@ -148,9 +316,131 @@ static void add_identification(struct fc_xml_map *map, struct fc_xml_subject *su
     fc_xml_map(map, subject, ((const struct fc_iso_record *)map->ctx)->resource, rule->rules);
 }
 
+/* Responsible parties of ISO records, by role. */
+
+/* In the order in which they stand in for a missing publisher. */
+static const struct role {
+    const char *code, *property;
+} roles[] = {{"publisher", NULL},
+             {"owner", FC_DCT "rightsHolder"},
+             {"rightsHolder", FC_DCT "rightsHolder"},
+             {"custodian", FC_ISO_GEODCAT "custodian"},
+             {"resourceProvider", FC_ISO_GEODCAT "resourceProvider"},
+             {"originator", FC_DCT "creator"},
+             {"author", FC_DCT "creator"},
+             {"pointOfContact", NULL},
+             {"distributor", FC_ISO_GEODCAT "distributor"},
+             {"principalInvestigator", FC_ISO_GEODCAT "principalInvestigator"},
+             {"coAuthor", FC_DCT "creator"},
+             {"processor", FC_ISO_GEODCAT "processor"},
+             {"user", FC_ISO_GEODCAT "user"},
+             {NULL, FC_DCT "contributor"}};
+
+static const struct role *role_of(const struct fc_xml_node *party)
+{
+    const char *code = fc_iso_value_at(party, "role");
+    const struct role *role = roles;
+    while (role->code && strcasecmp(role->code, code) != 0)
+        role++;
+    return role;
+}
+
+static bool keep_named(void *ctx, const struct fc_xml_node *name)
+{
+    bool named = fc_iso_value(name)[0];
+    *(const struct fc_xml_node **)ctx = named ? name : NULL;
+    return !named;
+}
+
+/* The organisation, else the person, else the position. */
+static const struct fc_xml_node *name_of(const struct fc_xml_node *party)
+{
+    const struct fc_xml_node *name = NULL;
+    (void)fc_xml_each(party,
+                      "organisationName,party/*/name,individualName,party/*/individual/*/name,"
+                      "positionName,party/**/positionName",
+                      keep_named, (void *)&name);
+    return name;
+}
+
+static void add_mail(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const char *text = fc_iso_value(node);
+    while (*text) { /* it may be a list */
+        text += fc_ascii_begins(fc_span_str(text), "mailto:") ? strlen("mailto:") : 0;
+        size_t len = strcspn(text, " \t\r\n,;<>");
+        if (memchr(text, '@', len)) {
+            fc_xml_add_iri(map, subject, rule->property,
+                           fc_xml_format(map, "mailto:%.*s", (int)len, text));
+        }
+        text += len + (text[len] != 0);
+    }
+}
+
+static const struct fc_xml_rule agent[] = {
+    FC_ISO_CALL("**/electronicMailAddress", FC_FOAF "mbox", add_mail),
+    FC_XML_RULE("**/onlineResource/*/linkage/*", FC_FOAF "homepage", FC_XML_IRI, .once = true),
+    FC_XML_END};
+static const struct fc_xml_rule contact[] = {
+    FC_ISO_CALL("**/electronicMailAddress", FC_VCARD "hasEmail", add_mail),
+    FC_XML_RULE("**/onlineResource/*/linkage/*", FC_VCARD "hasURL", FC_XML_IRI, .once = true),
+    FC_XML_END};
+
+static void add_agent(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
+                      const struct fc_xml_node *party)
+{
+    struct fc_xml_subject node = {.type = FC_FOAF "Agent", .parent = subject, .property = property};
+    fc_iso_add_texts(map, &node, FC_FOAF "name", name_of(party));
+    if (node.added)
+        fc_xml_map(map, &node, party, agent);
+}
+
+static void add_contact(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                        const struct fc_xml_node *party)
+{
+    struct fc_xml_subject node = {
+        .type = FC_VCARD "Kind", .parent = subject, .property = FC_DCAT "contactPoint"};
+    fc_iso_add_texts(map, &node, FC_VCARD "fn", name_of(party));
+    fc_xml_map(map, &node, party, contact);
+}
+
+static void iso_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const struct fc_xml_node *const *parties =
+        fc_xml_select(map, node,
+                      "identificationInfo/*/pointOfContact/*,identificationInfo/*/citation/*/"
+                      "citedResponsibleParty/*,"
+                      "distributionInfo/*/distributor/*/distributorContact/*");
+    const struct fc_xml_node *publisher = NULL, *reachable = NULL;
+    const struct role *best = NULL;
+    (void)rule;
+    for (; *parties; parties++) {
+        const struct role *role = role_of(*parties);
+        if (name_of(*parties) && (!best || role < best)) {
+            publisher = *parties;
+            best = role;
+        } else if (role == roles) { /* DCAT-AP allows only one publisher */
+            add_agent(map, subject, FC_DCT "contributor", *parties);
+        }
+        if (role->property)
+            add_agent(map, subject, role->property, *parties);
+        else if (role != roles)
+            add_contact(map, subject, *parties);
+        if (!reachable && fc_xml_text(*parties, "**/electronicMailAddress/*")[0])
+            reachable = *parties;
+    }
+    /* The contact for the record itself is the last resort. */
+    const struct fc_xml_node *keeper = fc_xml_first(node, "contact/*");
+    add_agent(map, subject, FC_DCT "publisher", publisher ? publisher : keeper);
+    if (!fc_xml_has(subject, FC_DCAT "contactPoint"))
+        add_contact(map, subject, reachable ? reachable : keeper);
+}
+
 const struct fc_xml_rule fc_iso_rules[] = {
     FC_ISO_CALL(".", NULL, add_identification, .rules = identification),
-    FC_ISO_CALL(".", NULL, fc_iso_parties),
+    FC_ISO_CALL(".", NULL, iso_parties),
     FC_ISO_CALL("fileIdentifier,metadataIdentifier/*/code", FC_DCT "identifier", fc_iso_plain,
                 .once = true),
     FC_ISO_CALL("parentIdentifier,parentMetadata/@uuidref,parentMetadata/*/identifier/*/code",

@@ -1,9 +1,18 @@
 #include "node/ingest/harvesters/oai/harvester.h"
 
+#include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "node/ingest/harvesters/oai/history.h"
+#include "node/formats/dcat_import/catalogue.h"
+#include "node/formats/dsp/upstream.h"
+#include "node/ingest/crawl/newest.h"
 #include "node/ingest/harvesters/oai/paging.h"
+#include "node/ingest/harvesters/oai/record.h"
+#include "node/ingest/harvesters/oai/request.h"
+#include "store/model/document/text.h"
+#include "store/util/percent.h"
+#include "store/util/text.h"
 
 /* Dataverse, OJS and most others; Invenio; DSpace 7 and later, and earlier; EPrints. */
 static const char *const places[] = {"oai?verb=Identify",
@@ -59,11 +68,205 @@ struct reading {
     uint64_t records;
 };
 
+/* The versions of a repository's records. They are collected in the catalogue's graph while pages
+ * are read, and the newest one of each record is then converted. */
+
+enum { LIVE = 'l', LIVE_IN_PIECES = 'p', DELETED = 'd', UNUSABLE = 'u' };
+enum { COMPLETE_LIST = 'c', LIST_OF_CHANGES = 'n' };
+
+/* Identifiers are IRIs or arbitrary strings; the latter are unique only within their repository. */
+static void put_key(struct fc_buf *key, const char *url, const char *id)
+{
+    bool own = strncmp(id, "oai:", 4) == 0 && fc_iri_ok(id); /* includes the repository's name */
+    if (own || fc_dsp_upstream_is_key(id)) {
+        fc_buf_append(key, id, strlen(id));
+    } else {
+        fc_buf_append(key, url, strcspn(url, "?#"));
+        fc_buf_append(key, "#", 1);
+        fc_dsp_upstream_part(id, key);
+    }
+    fc_buf_append(key, "", 1);
+}
+
+/* The GetRecord URL for an entry's key; false if the key does not show the record's identifier. */
+static bool oai_history_address(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
+{
+    size_t base = strcspn(url, "?#");
+    struct fc_buf id = {0};
+    if (strncmp(key, "oai:", 4) == 0)
+        return fc_oai_record_url(url, "oai_dc", key, out);
+    bool found = strncmp(key, url, base) == 0 && key[base] == '#' &&
+                 fc_percent_decode(fc_span_str(key + base + 1), false, &id) == FC_OK;
+    fc_buf_append(&id, "", 1);
+    found = found && !id.failed && fc_oai_record_url(url, "oai_dc", (const char *)id.data, out);
+    fc_buf_finish(&id);
+    return found;
+}
+
+static enum fc_err put_pieces(struct fc_rdf *rdf, struct fc_span content, struct fc_buf *version)
+{
+    while (content.len > 0) {
+        size_t len = fc_utf8_fit(content, FC_RDF_TERM_BYTES_MAX);
+        const struct fc_rdf_term piece = {.kind = FC_RDF_LITERAL,
+                                          .text = fc_span(content.data, len)};
+        char number[16];
+        fc_rdf_id id;
+        enum fc_err err = len > 0 ? fc_rdf_intern(rdf, &piece, &id) : FC_E_FORMAT;
+        if (err != FC_OK)
+            return err;
+        fc_rdf_format(number, sizeof number, " %u", id);
+        fc_buf_append(version, number, strlen(number));
+        content = fc_span(content.data + len, content.len - len);
+    }
+    return FC_OK;
+}
+
+static enum fc_err put_version(struct fc_rdf *rdf, const struct fc_oai_request *request,
+                               const char *key, const struct fc_oai_record *record)
+{
+    char url[FC_FETCH_URL_BYTES] = "";
+    uint8_t letters[] = {record->deleted ? DELETED : LIVE,
+                         request->from[0] ? LIST_OF_CHANGES : COMPLETE_LIST};
+    struct fc_span content = record->metadata;
+    struct fc_buf version = {0};
+    if (record->problem) {
+        letters[0] = UNUSABLE;
+        content = fc_span_str(record->problem);
+    } else if (request->format[0]) {
+        (void)fc_oai_record_url(request->url, request->format, record->id, url);
+    }
+    bool large = sizeof letters + strlen(url) + 1 + content.len > FC_RDF_TERM_BYTES_MAX;
+    large = large && letters[0] == LIVE;
+    letters[0] = large ? LIVE_IN_PIECES : letters[0];
+    fc_buf_append(&version, letters, sizeof letters);
+    fc_buf_append(&version, url, strlen(url));
+    fc_buf_append(&version, "\n", 1);
+    enum fc_err err = large ? put_pieces(rdf, content, &version) : FC_OK;
+    if (!large && content.len > 0 && letters[0] != DELETED)
+        fc_buf_append(&version, content.data, content.len);
+    err = err == FC_OK ? fc_buf_check(&version) : err;
+    if (err == FC_OK)
+        err = fc_newest_put(rdf, key, fc_buf_span(&version));
+    fc_buf_finish(&version);
+    return err;
+}
+
+/* Adds a record of a response; `number` tells apart records without an identifier. The graph must
+ * exist. Errors of both: FC_E_BOUND, FC_E_NOMEM. */
+static enum fc_err oai_history_add(struct fc_catalogue *catalogue,
+                                   const struct fc_oai_request *request,
+                                   const struct fc_oai_record *record, uint64_t number)
+{
+    struct fc_buf key = {0};
+    char place[FC_OAI_TEXT_BYTES];
+    struct fc_span token = fc_oai_parameter(request->url, "resumptionToken");
+    fc_rdf_format(place, sizeof place, "record-%" PRIu64 "-of-page-%.*s", number, (int)token.len,
+                  (const char *)token.data);
+    put_key(&key, request->url, record->id[0] ? record->id : place);
+    enum fc_err err = fc_buf_check(&key);
+    if (err == FC_OK)
+        err = put_version(catalogue->rdf, request, (const char *)key.data, record);
+    if (err == FC_E_FORMAT) {
+        const struct fc_oai_record unusable = {.problem = "it is not text"};
+        err = put_version(catalogue->rdf, request, (const char *)key.data, &unusable);
+    }
+    if (err == FC_E_FORMAT) {
+        fc_oai_record_skip(catalogue, place, "its identifier cannot be a key");
+        err = FC_OK;
+    }
+    fc_buf_finish(&key);
+    return err;
+}
+
+struct settling {
+    struct fc_catalogue *catalogue;
+    const struct fc_rdf *history;
+};
+
+static enum fc_err add_pieces(const struct settling *settling, const char *key, const char *url,
+                              const char *ids)
+{
+    struct fc_buf metadata = {0};
+    for (char *end; *ids; ids = end) {
+        fc_rdf_id id = (fc_rdf_id)strtoul(ids, &end, 10);
+        struct fc_span piece = fc_rdf_term(settling->history, id).text;
+        fc_buf_append(&metadata, piece.data, piece.len);
+    }
+    enum fc_err err = fc_buf_check(&metadata);
+    if (err == FC_OK)
+        err = fc_oai_record_add(settling->catalogue, key, url, fc_buf_span(&metadata));
+    fc_buf_finish(&metadata);
+    return err;
+}
+
+static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version)
+{
+    const struct settling *settling = ctx;
+    struct fc_catalogue *catalogue = settling->catalogue;
+    char url[FC_FETCH_URL_BYTES];
+    const char *text = (const char *)version.data;
+    size_t len = strcspn(text, "\n");
+    fc_rdf_format(url, sizeof url, "%.*s", (int)len - 2, text + 2);
+    if (text[0] == LIVE) {
+        return fc_oai_record_add(catalogue, key, url,
+                                 fc_span(text + len + 1, version.len - len - 1));
+    }
+    if (text[0] == LIVE_IN_PIECES)
+        return add_pieces(settling, key, url, text + len + 1);
+    if (text[0] == DELETED) {
+        fc_inventory_deleted(&catalogue->inventory, key);
+    } else {
+        catalogue->odds.file = "ListRecords";
+        fc_oai_record_skip(catalogue, key, text + len + 1);
+    }
+    return FC_OK;
+}
+
+/* The announced total is that of the complete list, so records that came later are added to it. A
+ * list that repeats records and falls short of its total has shifted while it was read: no list of
+ * changes will bring the records that it skipped. */
+static void check_total(struct fc_inventory *inventory, const struct fc_rdf *history)
+{
+    size_t count;
+    uint64_t listed = 0, later = 0, repeated = 0;
+    const struct fc_rdf_triple *all = fc_rdf_all(history, &count);
+    for (size_t i = 0; i < count; i++) {
+        bool first = i == 0 || all[i].s != all[i - 1].s;
+        bool complete = fc_rdf_term(history, all[i].o).text.data[1] == COMPLETE_LIST;
+        listed += first && complete;
+        later += first && !complete;
+        repeated += !first && complete;
+    }
+    if (inventory->has_total) {
+        inventory->complete_only = listed < inventory->total_max &&
+                                   (repeated > 0 || inventory->total_min < inventory->total_max);
+        inventory->total_min += later;
+        inventory->total_max += later;
+    } else {
+        inventory->complete_only = inventory->broke_off;
+    }
+}
+
+static enum fc_err oai_history_settle(struct fc_catalogue *catalogue)
+{
+    struct fc_rdf *history = catalogue->rdf;
+    enum fc_err err = FC_OK;
+    catalogue->rdf = NULL;
+    if (history) {
+        fc_rdf_sort(history);
+        check_total(&catalogue->inventory, history);
+        struct settling settling = {catalogue, history};
+        err = fc_newest_each(history, &settling, add_newest);
+    }
+    fc_rdf_destroy(history);
+    return err;
+}
+
 static enum fc_err keep(void *ctx, const struct fc_oai_record *record)
 {
     struct reading *reading = ctx;
     reading->catalogue->inventory.unidentified += !record->id[0];
-    return fc_oai_history_add(reading->catalogue, reading->request, record, ++reading->records);
+    return oai_history_add(reading->catalogue, reading->request, record, ++reading->records);
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
@@ -135,13 +338,13 @@ const struct fc_harvester fc_oai_harvester = {.name = "oai-pmh",
                                               .is = is,
                                               .read = read_page,
                                               .next = next,
-                                              .settle = fc_oai_history_settle,
+                                              .settle = oai_history_settle,
                                               .keeps_pages = true,
                                               .reads_errors = true,
                                               .is_finished = is_finished,
                                               .ask = ask,
                                               .without = without,
-                                              .address = fc_oai_history_address,
+                                              .address = oai_history_address,
                                               .is_gone = is_gone,
                                               .is_live = is_live,
                                               .is_filtered = is_filtered};

@@ -2,8 +2,8 @@
 #include <stdlib.h>
 
 #include "store/rdf/shacl/compile/constraints.h"
-#include "store/rdf/shacl/compile/cycles.h"
-#include "store/rdf/shacl/compile/discover.h"
+#include "store/rdf/shacl/compile/reader.h"
+#include "store/rdf/shacl/compiled.h"
 #include "store/util/append.h"
 #include "store/util/list.h"
 
@@ -273,16 +273,236 @@ static void index_targets(struct fc_shacl_reader *reader)
     qsort((void *)shapes->classes, shapes->class_count, sizeof *shapes->classes, by_text);
 }
 
+/* Finds recursive shapes: the strongly connected components of the references between shapes. */
+
+struct vertex {
+    size_t first, next, end; /* its edges, and the next one to follow */
+    uint32_t order, low;     /* 0: not visited */
+    uint32_t caller, below;  /* the previous vertex on the search path, and on the stack */
+    bool finished;
+};
+struct search {
+    struct fc_shacl_traits *traits;
+    struct vertex *vertices;
+    uint32_t *edges;
+    size_t edge_count, edge_cap;
+    uint32_t visited, top;
+};
+
+static bool add_edges(struct search *s, const struct fc_shacl_shape *const *to, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (!fc_list_room(s->edges, s->edge_count, s->edge_cap))
+            return false;
+        s->edges[s->edge_count++] = to[i]->index;
+    }
+    return true;
+}
+
+static bool add_shape(struct search *s, const struct fc_shacl_shape *shape)
+{
+    struct vertex *vertex = &s->vertices[shape->index];
+    vertex->first = vertex->next = s->edge_count;
+    bool added = add_edges(s, shape->properties, shape->property_count);
+    for (size_t i = 0; added && i < shape->constraint_count; i++) {
+        const struct fc_shacl_constraint *c = &shape->constraints[i];
+        added = add_edges(s, c->shapes, c->shape_count) &&
+                add_edges(s, c->operands->siblings, c->operands->sibling_count);
+    }
+    vertex->end = s->edge_count;
+    return added;
+}
+
+static void enter(struct search *s, uint32_t index, uint32_t caller)
+{
+    struct vertex *vertex = &s->vertices[index];
+    vertex->order = vertex->low = ++s->visited;
+    vertex->caller = caller;
+    vertex->below = s->top;
+    s->top = index;
+}
+
+/* Pops the component of `root`. All components that it refers to are finished. */
+static void finish_component(struct search *s, uint32_t root)
+{
+    uint32_t bottom = s->vertices[root].below;
+    bool recursive = false, partial = false;
+    for (uint32_t at = s->top; at != bottom; at = s->vertices[at].below) {
+        partial |= s->traits[at].noticed;
+        for (size_t i = s->vertices[at].first; i < s->vertices[at].end; i++) {
+            recursive |= !s->vertices[s->edges[i]].finished;
+            partial |= s->traits[s->edges[i]].partial;
+        }
+    }
+    for (; s->top != bottom; s->top = s->vertices[s->top].below) {
+        s->vertices[s->top].finished = true;
+        s->traits[s->top].cycle = recursive ? root + 1 : 0;
+        s->traits[s->top].partial = partial;
+    }
+}
+
+static void search_from(struct search *s, uint32_t at)
+{
+    enter(s, at, UINT32_MAX);
+    while (at != UINT32_MAX) {
+        struct vertex *vertex = &s->vertices[at];
+        if (vertex->next == vertex->end) {
+            if (vertex->low == vertex->order)
+                finish_component(s, at);
+            at = vertex->caller;
+            continue;
+        }
+        uint32_t to = s->edges[vertex->next];
+        const struct vertex *target = &s->vertices[to];
+        if (target->order == 0) {
+            enter(s, to, at); /* the edge is looked at again on return */
+            at = to;
+            continue;
+        }
+        if (!target->finished && target->low < vertex->low)
+            vertex->low = target->low;
+        vertex->next++;
+    }
+}
+
+/* Sets `cycle` and `partial` in the traits of all shapes. FC_E_NOMEM. */
+static enum fc_err shacl_find_cycles(struct fc_shacl_shapes *shapes)
+{
+    struct search s = {.traits = shapes->traits,
+                       .vertices = calloc(shapes->count + 1, sizeof *s.vertices),
+                       .edges = calloc(1, sizeof *s.edges),
+                       .edge_cap = 1,
+                       .top = UINT32_MAX};
+    bool built = s.vertices && s.edges;
+    for (size_t i = 0; built && i < shapes->count; i++)
+        built = add_shape(&s, &shapes->list[i]);
+    for (uint32_t i = 0; built && i < shapes->count; i++)
+        if (s.vertices[i].order == 0)
+            search_from(&s, i);
+    free(s.vertices);
+    free(s.edges);
+    return built ? FC_OK : FC_E_NOMEM;
+}
+
+/* Finds the shapes, classes and custom constraint components of a shapes graph (SHACL 2.1). */
+
+static void mark_shape(struct fc_shacl_reader *reader, fc_rdf_id id)
+{
+    reader->terms[id].is_shape = fc_rdf_kind(reader->graph.rdf, id) != FC_RDF_LITERAL;
+}
+
+static void mark_class(struct fc_shacl_reader *reader, fc_rdf_id id)
+{
+    reader->terms[id].is_class = true;
+}
+
+static bool in_shacl_namespace(const struct fc_shacl_reader *reader, fc_rdf_id id)
+{
+    return fc_span_begins(fc_rdf_term(reader->graph.rdf, id).text, fc_span_str(FC_SHACL_NS));
+}
+
+/* A shape uses a custom component if it has one of the component's own mandatory parameters. */
+static void mark_component(struct fc_shacl_reader *reader, fc_rdf_id id)
+{
+    struct fc_shacl_range parameters = fc_shacl_read_all(reader, id, FC_SH_PARAMETER);
+    for (size_t i = 0; i < parameters.count && !in_shacl_namespace(reader, id); i++) {
+        struct fc_shacl_range path = fc_shacl_read_all(reader, parameters.at[i].o, FC_SH_PATH);
+        struct fc_shacl_range optional =
+            fc_shacl_read_all(reader, parameters.at[i].o, FC_SH_OPTIONAL);
+        bool is_optional =
+            optional.count > 0 && fc_shacl_read_flag(reader, FC_SH_OPTIONAL, optional.at[0].o);
+        if (path.count == 1 && !is_optional && !in_shacl_namespace(reader, path.at[0].o))
+            reader->terms[path.at[0].o].component = id;
+    }
+}
+
+static void mark_instances(struct fc_shacl_reader *reader, const char *class_iri,
+                           void (*mark)(struct fc_shacl_reader *reader, fc_rdf_id id))
+{
+    const struct fc_shacl_graph *graph = &reader->graph;
+    fc_rdf_id *classes;
+    size_t count;
+    reader->failed |= fc_shacl_graph_classes(graph, fc_rdf_find_iri(graph->rdf, class_iri), true,
+                                             &classes, &count) != FC_OK;
+    for (size_t i = 0; i < count; i++) {
+        struct fc_shacl_range instances = fc_shacl_graph_to(graph, classes[i], graph->type);
+        for (size_t k = 0; k < instances.count; k++)
+            mark(reader, instances.at[k].s);
+    }
+    free(classes);
+}
+
+static void mark_child(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_id child)
+{
+    mark_shape(reader, child);
+    if (reader->terms[child].parent == FC_RDF_NONE)
+        reader->terms[child].parent = parent;
+}
+
+static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_id cell)
+{
+    while (!reader->terms[cell].is_listed) {
+        struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->first);
+        struct fc_shacl_range rest = fc_shacl_graph_from(&reader->graph, cell, reader->rest);
+        reader->terms[cell].is_listed = true;
+        if (first.count == 1 && rest.count == 1) {
+            mark_child(reader, parent, first.at[0].o);
+            cell = rest.at[0].o;
+        }
+    }
+}
+
+/* Targets and parameters make their subject a shape, and some make their object one. */
+static void mark_statement(struct fc_shacl_reader *reader, const struct fc_rdf_triple *statement)
+{
+    int word = 0;
+    while (word <= FC_SH_QUALIFIED_VALUE_SHAPE && reader->words[word] != statement->p)
+        word++;
+    if (word <= FC_SH_QUALIFIED_VALUE_SHAPE)
+        mark_shape(reader, statement->s);
+    if (word == FC_SHACL_AND || word == FC_SHACL_OR || word == FC_SHACL_XONE) {
+        mark_members(reader, statement->s, statement->o);
+    } else if (word == FC_SHACL_NOT || word == FC_SHACL_NODE || word == FC_SH_PROPERTY ||
+               word == FC_SH_QUALIFIED_VALUE_SHAPE) {
+        mark_child(reader, statement->s, statement->o);
+    }
+}
+
+/* Fills the reader's `terms`, and allocates the shapes in the order of their terms. */
+static void shacl_discover(struct fc_shacl_reader *reader)
+{
+    struct fc_shacl_shapes *shapes = reader->shapes;
+    size_t count = 0;
+    mark_instances(reader, FC_SHACL_NS "NodeShape", mark_shape);
+    mark_instances(reader, FC_SHACL_NS "PropertyShape", mark_shape);
+    mark_instances(reader, FC_SHACL_RDFS "Class", mark_class);
+    mark_instances(reader, FC_SHACL_NS "ConstraintComponent", mark_component);
+    for (size_t i = 0; i < reader->graph.all.count; i++)
+        mark_statement(reader, &reader->graph.all.at[i]);
+    for (fc_rdf_id id = 0; id < reader->graph.terms; id++)
+        count += reader->terms[id].is_shape;
+    shapes->list = fc_shacl_reader_take(reader, count, sizeof *shapes->list);
+    shapes->traits = fc_shacl_reader_take(reader, count, sizeof *shapes->traits);
+    for (fc_rdf_id id = 0; shapes->list && shapes->traits && id < reader->graph.terms; id++) {
+        if (reader->terms[id].is_shape) {
+            uint32_t index = (uint32_t)shapes->count++;
+            reader->terms[id].shape = index;
+            shapes->list[index] = (struct fc_shacl_shape){
+                .node = fc_rdf_term(shapes->graph, id), .id = id, .index = index};
+        }
+    }
+}
+
 static enum fc_err read_shapes(struct fc_shacl_shapes *shapes)
 {
     struct fc_shacl_reader reader;
     enum fc_err err = fc_shacl_reader_init(&reader, shapes);
     if (err == FC_OK) {
-        fc_shacl_discover(&reader);
+        shacl_discover(&reader);
         for (size_t i = 0; i < shapes->count && !reader.failed; i++)
             read_shape(&reader, &shapes->list[i]);
         index_targets(&reader);
-        err = reader.failed ? FC_E_NOMEM : fc_shacl_find_cycles(shapes);
+        err = reader.failed ? FC_E_NOMEM : shacl_find_cycles(shapes);
     }
     fc_shacl_reader_finish(&reader);
     return err;

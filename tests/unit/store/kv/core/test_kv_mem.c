@@ -38,7 +38,6 @@ static void *test_realloc_(void *old, size_t len)
 #include "store/kv/core/btree_node.c"
 
 #include "store/kv/core/btree.c"
-#include "store/kv/core/btree_before.c"
 #include "store/kv/core/mem.c"
 #include "store/kv/core/pool.c"
 #undef malloc
