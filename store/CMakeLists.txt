@@ -57,7 +57,7 @@ set(stop_words ${CMAKE_CURRENT_SOURCE_DIR}/index/thesaurus/words/small.yaml) # m
 list(REMOVE_ITEM words ${stop_words})
 list(PREPEND words ${stop_words})
 add_executable(fc-concepts index/thesaurus/compile.c index/thesaurus/phrase.c model/document/stem.c
-               model/document/endings.c util/text/iso639.c model/document/country.c model/document/text.c util/text/words.c
+               util/text/iso639.c model/document/country.c model/document/text.c util/text/words.c
                util/text/theme.c util/text/name_list.c util/text/value_name.c)
 target_link_libraries(fc-concepts PRIVATE fc_util PkgConfig::UTF8PROC ${STEMMER})
 set(concepts ${CMAKE_CURRENT_BINARY_DIR}/concepts.table)

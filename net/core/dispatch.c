@@ -1,4 +1,5 @@
-#include "net/core/dispatch.h"
+/* Message dispatcher. */
+#include "net/core/internal.h"
 
 #include "net/core/greet.h"
 #include "net/core/ping.h"

@@ -1,8 +1,8 @@
 #include "net/core/greet.h"
 
 #include "net/core/core.h"
+#include "net/core/internal.h"
 #include "net/core/probe.h"
-#include "net/core/refusals.h"
 #include "net/exchange/accept.h"
 #include "net/exchange/sync.h"
 #include "net/session/listed.h"

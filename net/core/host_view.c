@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "net/core/named_hubs.h"
+#include "net/core/internal.h"
 #include "net/session/peer.h"
 #include "net/session/session.h"
 #include "net/view/ledger.h"

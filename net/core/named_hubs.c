@@ -1,4 +1,5 @@
-#include "net/core/named_hubs.h"
+/* Resolves the hubs that the operator named to node keys, for the view. */
+#include "net/core/internal.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,6 @@
-#include "net/core/refusals.h"
+/* Members that refuse this node as a non-member. A revoked node is cut off before the revocation
+ * reaches it, so this is usually its only sign of it. Used for reports only. */
+#include "net/core/internal.h"
 
 #include "net/session/inside.h"
 

@@ -116,7 +116,7 @@ struct fc_core {
     uint64_t tidy_at_us;
     uint64_t deadline_us;
     uint64_t synced_ms;
-    struct fc_key refusing[8]; /* since a member last accepted this node: net/core/refusals.h */
+    struct fc_key refusing[8]; /* since a member last accepted this node: net/core/refusals.c */
     uint32_t refusing_count;
     uint64_t deltas_in, deltas_duplicate, deltas_refused, rollbacks;
 };

@@ -73,7 +73,7 @@ struct fc_session {
     bool active;             /* the spread knows of it */
     bool replaced;           /* it closes because another link with the peer stays */
     bool leaving;            /* and that it will close */
-    bool unproven;           /* open, but not known to be a member: net/core/proof.h */
+    bool unproven;           /* open, but not known to be a member: net/core/core.c */
     bool first_sync;         /* a bootstrap peer that this session has not been in sync with yet */
     struct fc_buf postponed; /* an unproven peer's last SYNC or COMPARE */
     enum fc_session_state state;

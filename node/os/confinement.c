@@ -9,7 +9,6 @@
 
 #include "node/os/address.h"
 #include "node/os/clock.h"
-#include "node/os/network.h"
 
 static const struct fc_confinement *active;
 static uint64_t deadline_us;

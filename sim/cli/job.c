@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "sim/sweep/checksum.h"
 #include "sim/sweep/fail.h"
+#include "sim/sweep/inputs.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 

@@ -19,7 +19,7 @@
 #ifndef FC_SIM_NETWORK_H
 #define FC_SIM_NETWORK_H
 
-#include "sim/network/jitter.h"
+#include "sim/network/sample.h"
 #include "store/util/bytes.h"
 
 enum {

@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/sweep/checksum.h"
 #include "sim/sweep/fail.h"
+#include "sim/sweep/inputs.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"

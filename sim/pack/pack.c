@@ -10,7 +10,6 @@
 #include "sim/pack/archive.h"
 #include "sim/scenario/fields.h"
 #include "sim/scenario/scenario.h"
-#include "sim/sweep/checksum.h"
 #include "sim/sweep/fail.h"
 #include "sim/sweep/inputs.h"
 #include "sim/sweep/rows.h"

@@ -3,7 +3,6 @@
 #include <sys/stat.h>
 
 #include "sim/pack/archive.h"
-#include "sim/sweep/checksum.h"
 #include "sim/sweep/fail.h"
 #include "sim/sweep/inputs.h"
 #include "sim/sweep/rows.h"

@@ -3,6 +3,7 @@
 #define FC_SIM_STUDY_INPUTS_H
 
 #include "sim/scenario/scenario.h"
+#include "store/util/bytes.h"
 
 struct fc_input {
     const char *path;
@@ -16,5 +17,15 @@ bool fc_inputs_each(struct fc_scenario *scenario, bool (*visit)(void *ctx, struc
                     void *ctx);
 /* Sets the file of a module. False: with a message. */
 bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const char *path);
+
+/* SHA-256 checksums in hexadecimal, as sha256sum prints them. */
+
+enum { FC_STUDY_FILE_BYTES_MAX = 1 << 30 }; /* of an input file, or any file in an archive */
+struct fc_checksum {
+    char hex[65];
+};
+struct fc_checksum fc_checksum_of(struct fc_span bytes);
+/* Errors as fc_file_read. */
+FC_MUST_USE enum fc_err fc_checksum_file(const char *path, struct fc_checksum *out);
 
 #endif

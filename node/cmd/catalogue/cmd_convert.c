@@ -7,7 +7,7 @@
 #include "node/formats/input/catalogue_file.h"
 #include "node/formats/input/cause.h"
 #include "node/formats/input/packed.h"
-#include "node/ingest/publish/context_folder.h"
+#include "node/ingest/publish/named_contexts.h"
 #include "store/model/document/text.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/canon.h"

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CMD_GOVERNANCE_RULESET_DRAFT_H
 #define FC_NODE_CMD_GOVERNANCE_RULESET_DRAFT_H
 
-#include "node/control/cli/ruleset_client.h"
+#include "node/control/cli/rules_client.h"
 
 struct fc_ruleset_edit {
     char *const *paths; /* files to add or replace, each FILE or URL=FILE */

@@ -1,4 +1,6 @@
-#include "node/cmd/review/review_charters.h"
+/* Next charters in a governor's review. A refused one leaves the review, so that the other items
+ * are still signed; `*refused` is then set. */
+#include "node/cmd/review/internal.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,4 +1,5 @@
-#include "node/cmd/review/review_declines.h"
+/* Declining in `review`, and showing who has declined (node/state/pending/declines.h). */
+#include "node/cmd/review/internal.h"
 
 #include "node/cmd/review/quorum/signing.h"
 #include "node/os/clock.h"

@@ -1,4 +1,7 @@
-#include "node/cmd/review/review_lapsed.h"
+/* Lapsed decisions in a governor's review: complete ones that a rotation left out, and partly
+ * signed ones that name an earlier charter. Each is offered as a new record under the charter in
+ * force. The partly signed ones are kept in HOME/lapsed.fcr until they are signed or dismissed. */
+#include "node/cmd/review/internal.h"
 
 #include <inttypes.h>
 #include <unistd.h>

@@ -1,4 +1,5 @@
-#include "node/cmd/review/review_warnings.h"
+/* Warnings in `review`: possible duplicates, and a records file that is behind the items. */
+#include "node/cmd/review/internal.h"
 
 #include <string.h>
 

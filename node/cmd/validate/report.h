@@ -3,10 +3,29 @@
 #ifndef FC_NODE_CMD_VALIDATE_REPORT_H
 #define FC_NODE_CMD_VALIDATE_REPORT_H
 
-#include "node/cmd/validate/frequent.h"
 #include "node/cmd/validate/outcome.h"
 #include "node/control/cli/cli.h"
 #include "store/rdf/shacl/report/phrases.h"
+#include "store/rdf/shacl/report/violation.h"
+#include "store/util/hash_table.h"
+
+/* Counts findings by kind, to end a long report with the most frequent ones. */
+
+struct fc_validate_frequent { /* all zero is empty */
+    struct fc_validate_kind {
+        char *text;
+        uint64_t count;
+    } *kinds;
+    size_t count;
+    struct fc_hash_table table;
+    struct fc_buf text;
+};
+/* FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_validate_frequent_add(struct fc_validate_frequent *frequent,
+                                                 const struct fc_violation *violation);
+/* Appends a line for each of the most frequent kinds. Nothing can be added afterwards. */
+void fc_validate_frequent_put(struct fc_validate_frequent *frequent, struct fc_buf *out);
+void fc_validate_frequent_finish(struct fc_validate_frequent *frequent);
 
 enum fc_validate_format { FC_VALIDATE_TEXT, FC_VALIDATE_TURTLE, FC_VALIDATE_JSON };
 

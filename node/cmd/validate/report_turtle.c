@@ -1,4 +1,5 @@
-#include "node/cmd/validate/report_turtle.h"
+/* The validation report of SHACL (section 3.6), written as Turtle one result at a time. */
+#include "node/cmd/validate/internal.h"
 
 #include <inttypes.h>
 

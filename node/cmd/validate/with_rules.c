@@ -1,4 +1,6 @@
-#include "node/cmd/validate/with_rules.h"
+/* Validates against the federation's rules. The input is divided into the entries that `publish` or
+ * `import` would make of it, and each is judged as a node would judge it. */
+#include "node/cmd/validate/internal.h"
 
 #include <inttypes.h>
 

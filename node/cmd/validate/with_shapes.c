@@ -1,8 +1,7 @@
-#include "node/cmd/validate/with_shapes.h"
-
+/* Validates a data graph against shapes that the user named, as SHACL defines it. */
 #include <stdlib.h>
 
-#include "node/cmd/validate/report_turtle.h"
+#include "node/cmd/validate/internal.h"
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_import/kinds.h"
 #include "store/rdf/graph/names.h"

@@ -3,6 +3,7 @@
 #define FC_NODE_CONTROL_CLI_RULES_CLIENT_H
 
 #include "node/control/cli/client.h"
+#include "store/derived/rules/ruleset.h"
 
 /* A block in force, or a lifted one whose document the node still lacks. */
 struct fc_block {
@@ -38,5 +39,12 @@ FC_MUST_USE enum fc_err fc_client_section(struct fc_client *client, const struct
 /* Warns about each of the participant's entries that a block withholds. */
 void fc_blocks_warn(struct fc_cli *cli, struct fc_client *client,
                     const struct fc_hash *participant);
+
+/* Fetches rule sets from the node and compiles them in this process. */
+
+/* The rule set with this hash, or with NULL the one in force. Errors as for fc_ruleset_in_force,
+ * and those of the call; all of them set the fault. A node of an earlier release has none. */
+FC_MUST_USE enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *hash,
+                                          struct fc_ruleset **out, struct fc_ruleset_fault *fault);
 
 #endif

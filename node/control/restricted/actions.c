@@ -1,7 +1,7 @@
 /* Requests that create, change and delete groups, or publish a reading key. */
 #include <stdlib.h>
 
-#include "node/control/restricted/forbidden.h"
+#include "node/control/restricted/checks.h"
 #include "node/control/restricted/rewrite.h"
 
 static enum fc_err add_members(struct fc_rewrite *rewrite, struct fc_group_draft *draft)

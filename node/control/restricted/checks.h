@@ -25,4 +25,19 @@ bool fc_group_checks_has(const struct fc_group_checks *checks, const struct fc_g
 /* Replaces the participant's earlier check. Without memory it does nothing. */
 void fc_group_checks_add(struct fc_group_checks *checks, const struct fc_group_check *check);
 
+/* The section of the governors' rules that forbids restricted offers. Its two values are told apart
+ * by their manifests' hashes, so the ledger alone decides. It binds what a node signs or prepares,
+ * and never makes it refuse another's delta. */
+
+#define FC_RESTRICTED_SECTION "restricted"
+
+/* The section's data. */
+static inline const char *fc_restricted_rule_data(bool forbids)
+{
+    return forbids ? "forbid\n" : "allow\n";
+}
+struct fc_group_context;
+/* FC_E_DENIED, with a text in `context`, if the rules in force forbid them. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context);
+
 #endif

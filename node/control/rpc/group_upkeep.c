@@ -5,7 +5,7 @@
 #include "node/control/restricted/owner.h"
 #include "node/control/restricted/roster.h"
 #include "node/control/rpc/call.h"
-#include "node/state/home/key_set.h"
+#include "node/state/home/key_problems.h"
 
 struct survey {
     struct fc_call *call;

@@ -6,9 +6,10 @@
 #include <sys/stat.h>
 
 #include "node/control/render/record_text.h"
+#include "node/daemon/forward/destination.h"
 #include "node/daemon/forward/follower.h"
-#include "node/daemon/forward/requests.h"
 #include "node/os/clock.h"
+#include "node/state/home/keyfile.h"
 #include "node/state/pending/hash_folder.h"
 #include "store/util/append.h"
 #include "store/util/pack.h"
@@ -24,6 +25,143 @@ enum {
  * loop touches this state only between rounds. */
 
 enum { FC_FORWARD_DESTINATIONS = FC_FORWARD_TO_MAX + 2 }; /* with the sponsor and the webhook */
+
+/* Builds the HTTP requests that carry pending work to a node or announce it to the webhook. */
+
+struct fc_forward_source {
+    const struct fc_home *home;
+    const struct fc_ledger *ledger;
+    struct fc_key node_key;
+    struct fc_hash operator_id; /* zero if not admitted */
+    char operator_name[FC_HOME_NAME_BYTES_MAX + 1];
+};
+
+enum { QUERY_BYTES = 400 };
+
+/* Appends the operator's signature of the receipt, which exempts the application from the
+ * receiver's limit per address. A sealed or absent feed key leaves the query unsigned. */
+static void sign_receipt(const struct fc_forward_source *source, const struct fc_work_item *item,
+                         char query[QUERY_BYTES])
+{
+    struct fc_keyfile key;
+    char *path = NULL, by[65], signature[129];
+    if (!fc_hash_is_zero(&source->operator_id) &&
+        fc_home_key_path(source->home, "feed", source->operator_name, &path) == FC_OK &&
+        fc_keyfile_open(path, fc_span(NULL, 0), &key) == FC_OK) {
+        struct fc_hash hash = fc_receipt_hash(&item->record.hash, &item->receipt);
+        struct fc_sig sig = fc_sign(&key.sign, &hash);
+        size_t len = strlen(query);
+        fc_keyfile_wipe(&key);
+        fc_hex(source->operator_id.b, sizeof source->operator_id.b, by);
+        fc_hex(sig.b, sizeof sig.b, signature);
+        snprintf(query + len, QUERY_BYTES - len, "&by=%s&signature=%s", by, signature);
+    }
+    free(path);
+}
+
+static enum fc_err build_record(const struct fc_forward_source *source, const char *base,
+                                const struct fc_work_item *item,
+                                struct fc_delivery_request *request)
+{
+    static const char *const paths[] = {
+        [FC_WORK_FINISHED] = "/v1/records",
+        [FC_WORK_PARTLY_SIGNED] = "/v1/applications?forwarded=1",
+        [FC_WORK_CHARTER] = "/v1/charter/drafts?forwarded=1",
+        [FC_WORK_APPLICATION] = "/v1/applications?forwarded=1",
+    };
+    char query[QUERY_BYTES] = "";
+    if (item->kind == FC_WORK_APPLICATION) {
+        snprintf(query, sizeof query, "&received=%" PRIu64 "&generation=%" PRIu64,
+                 item->receipt.received_ms, item->receipt.generation);
+        sign_receipt(source, item, query);
+    }
+    if (asprintf(&request->url, "%s%s%s", base, paths[item->kind], query) < 0) {
+        request->url = NULL;
+        return FC_E_NOMEM;
+    }
+    request->finished = item->kind == FC_WORK_FINISHED;
+    fc_buf_put(&request->body, fc_buf_span(&item->bytes));
+    return fc_buf_check(&request->body);
+}
+
+static void item_json(struct fc_json *json, const struct fc_work_item *item)
+{
+    char line[FC_RECORD_LINE_BYTES];
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "id", &item->record.hash);
+    fc_json_text(json, "type", fc_record_type_name(item->record.type));
+    fc_json_text(json, "summary", fc_record_line(&item->record, line));
+    fc_json_uint(json, "signatures",
+                 item->kind == FC_WORK_APPLICATION ? 0 : item->record.signature_count);
+    fc_json_time(json, "since", item->since_ms);
+    fc_json_end(json);
+}
+
+/* Chat services render "text" as markup, so it never contains what an applicant wrote. */
+static enum fc_err build_notice(const struct fc_forward_source *source, const struct fc_work *work,
+                                const struct fc_work_item *const *news, uint32_t news_count,
+                                struct fc_buf *out)
+{
+    const struct fc_held *first = fc_ledger_charter_version(source->ledger, 1);
+    char text[160], node[65];
+    size_t decisions = 0;
+    for (size_t i = 0; i < work->count; i++)
+        decisions += fc_work_is_decision(&work->items[i]);
+    fc_hex(source->node_key.b, sizeof source->node_key.b, node);
+    snprintf(text, sizeof text, "fedcat node %.12s: %zu pending for governors; run fedcat review",
+             node, decisions);
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "event", "pending");
+    fc_json_text(json, "text", text);
+    if (first)
+        fc_json_hash(json, "federation", &first->record.hash);
+    fc_json_text(json, "node", node);
+    fc_json_uint(json, "pending", decisions);
+    fc_json_array(json, "items");
+    for (uint32_t i = 0; i < news_count; i++)
+        item_json(json, news[i]);
+    fc_json_end(json);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, out);
+    fc_json_destroy(json);
+    return err;
+}
+
+/* Starts a delivery of the items that are due, unless one is in progress. Errors: FC_E_NOMEM. */
+static enum fc_err forward_send_due(const struct fc_forward_source *source,
+                                    struct fc_destination *destination, const struct fc_work *work,
+                                    uint64_t now_ms)
+{
+    struct fc_delivery *delivery = &destination->delivery;
+    const struct fc_work_item *due[FC_DELIVERY_REQUESTS];
+    uint32_t count = 0;
+    enum fc_err err = FC_OK;
+    if (delivery->count > 0)
+        return FC_OK;
+    for (size_t i = 0; i < work->count && count < FC_DELIVERY_REQUESTS; i++)
+        if (fc_destination_is_due(destination, &work->items[i], now_ms))
+            due[count++] = &work->items[i];
+    delivery->webhook = destination->role == FC_DESTINATION_WEBHOOK;
+    delivery->stop = &destination->stop;
+    delivery->count = count;
+    for (uint32_t i = 0; i < count && err == FC_OK; i++) {
+        delivery->requests[i].version = due[i]->version;
+        if (!delivery->webhook)
+            err = build_record(source, destination->url, due[i], &delivery->requests[i]);
+    }
+    if (delivery->webhook && count > 0) {
+        delivery->requests[0].url = strdup(destination->url);
+        err = delivery->requests[0].url
+                  ? build_notice(source, work, due, count, &delivery->requests[0].body)
+                  : FC_E_NOMEM;
+    }
+    if (err == FC_OK && delivery->count > 0)
+        fc_delivery_start(delivery);
+    else
+        fc_delivery_finish(delivery);
+    return err;
+}
 
 struct fc_forward_round {
     /* Input. */
@@ -220,7 +358,7 @@ static enum fc_err forward(struct fc_forward_round *round, const struct fc_work 
         fc_destination_update(destination, work, round->log, now_ms);
         fc_destination_note_recoveries(destination, recoveries);
         enum fc_err saved = fc_destination_save(destination, round->source.home);
-        enum fc_err sent = fc_forward_send_due(&round->source, destination, work, now_ms);
+        enum fc_err sent = forward_send_due(&round->source, destination, work, now_ms);
         first = first != FC_OK ? first : saved != FC_OK ? saved : sent;
         round->busy = round->busy || destination->delivery.count > 0;
     }

@@ -8,10 +8,7 @@
 #include <sys/signalfd.h>
 #include <unistd.h>
 
-#include "node/daemon/loop/early_send.h"
 #include "node/daemon/loop/inside.h"
-#include "node/daemon/loop/notify.h"
-#include "node/daemon/loop/steps.h"
 #include "node/os/clock.h"
 
 enum {

@@ -1,6 +1,15 @@
-#include "node/daemon/loop/early_send.h"
+/* Early send: broadcasts a locally signed delta before the store has committed it.
+ *
+ * A signed delta is made durable in the key's counter before it leaves the signer
+ * (node/state/home/counter.h), so it reaches the store whatever happens, and peers may receive it
+ * while the store is still writing. Nothing else is sent before its commit: not data from peers,
+ * deltas signed elsewhere or large deltas.
+ *
+ * A push carries this node's arrival number. If the commit fails or the node crashes first, the
+ * next arrival would reuse that number and peers would mistake it for one they have. So the node
+ * then renumbers all arrivals in a new epoch. */
+#include "node/daemon/loop/inside.h"
 
-#include "node/daemon/loop/steps.h"
 #include "node/os/clock.h"
 #include "node/state/home/author.h"
 

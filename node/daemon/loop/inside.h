@@ -2,6 +2,8 @@
 #ifndef FC_NODE_DAEMON_LOOP_INSIDE_H
 #define FC_NODE_DAEMON_LOOP_INSIDE_H
 
+#include <stdint.h>
+
 #include "net/transport/transport.h"
 #include "net/transport/verify_pool.h"
 #include "node/control/rpc/snapshot.h"
@@ -108,7 +110,7 @@ struct fc_daemon {
     size_t failed_count, failed_cap;
     bool lost; /* the core is to be told that a transaction was lost */
     bool
-        led; /* peers heard of an arrival that is not in the store: node/daemon/loop/early_send.h */
+        led; /* peers heard of an arrival that is not in the store: node/daemon/loop/early_send.c */
     uint64_t backoff_ms;                           /* 0: the store takes writes */
     uint64_t resume_us;                            /* when to try writing again */
     uint64_t task_resume_us[FC_DAEMON_TASK_SLOTS]; /* the same for a task; 0: it has not failed */
@@ -149,5 +151,32 @@ void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err);
 void fc_daemon_note_success(struct fc_daemon *d); /* it took one */
 /* Answers one request of a command (fc_clients_config). */
 void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response);
+
+/* -- early_send.c ------------------------------------------------------------------------------ */
+
+/* Whether this request qualifies for an early send now. */
+bool fc_early_send_is_for(const struct fc_daemon *d, enum fc_verb verb, struct fc_span request);
+/* Handles the request like fc_service_run, with the same errors. */
+FC_MUST_USE enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request,
+                                          struct fc_buf *response);
+/* Starts a new epoch, in its own transaction, if an early send was not committed. Call it before
+ * any write that peers could see; if it returns a store error, do not write. */
+FC_MUST_USE enum fc_err fc_early_send_settle(struct fc_daemon *d);
+/* At startup: detects whether the node crashed between an early send and its commit. */
+void fc_early_send_look_back(struct fc_daemon *d);
+
+/* -- notify.c ---------------------------------------------------------------------------------- */
+
+void fc_notify(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* The watchdog timeout; 0: none. */
+uint64_t fc_notify_watchdog_us(void);
+
+/* -- steps.c ----------------------------------------------------------------------------------- */
+
+/* Steps the core at the current time. A replica transaction must be open. Errors: the store's. */
+FC_MUST_USE enum fc_err fc_daemon_step(struct fc_daemon *d, struct fc_event *event);
+FC_MUST_USE enum fc_err fc_daemon_step_kind(struct fc_daemon *d, enum fc_event_kind kind);
+/* Executes the pending effects: sends, dials, closes and log lines. */
+void fc_daemon_carry_out(struct fc_daemon *d);
 
 #endif

@@ -1,4 +1,5 @@
-#include "node/daemon/loop/notify.h"
+/* systemd notifications, as in sd_notify(3). They do nothing without systemd. */
+#include "node/daemon/loop/inside.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "node/daemon/loop/inside.h"
-#include "node/daemon/loop/notify.h"
 #include "node/formats/dsp/policy.h"
 #include "node/formats/vc_proofs/roots.h"
 #include "node/http/interop/scanner.h"

@@ -2,9 +2,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "node/daemon/loop/early_send.h"
 #include "node/daemon/loop/inside.h"
-#include "node/daemon/loop/notify.h"
 #include "node/os/clock.h"
 
 enum { BACKOFF_FIRST_MS = 1000, BACKOFF_MAX_MS = 60000 };

@@ -15,7 +15,6 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/journal_error.h"
 #include "node/control/cli/passphrase.h"
-#include "node/daemon/loop/early_send.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"

@@ -1,4 +1,5 @@
-#include "node/daemon/loop/steps.h"
+/* Core driver: feeds events to the protocol core and executes the resulting effects. */
+#include "node/daemon/loop/inside.h"
 
 #include "node/os/clock.h"
 #include "store/util/list.h"

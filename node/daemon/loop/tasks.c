@@ -1,7 +1,6 @@
 /* The daemon's periodic tasks. The table at the end lists them in the order in which they run. */
 #include "node/control/render/show.h"
 #include "node/daemon/loop/inside.h"
-#include "node/daemon/loop/notify.h"
 #include "node/os/clock.h"
 #include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"

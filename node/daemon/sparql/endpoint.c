@@ -1,4 +1,6 @@
-#include "node/daemon/sparql/endpoint.h"
+/* Triple store client: replaces, drops and reads named graphs, with SPARQL 1.1 Update or the Graph
+ * Store Protocol. For one thread at a time. */
+#include "node/daemon/sparql/internal.h"
 
 #include <stdlib.h>
 

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "node/daemon/sparql/worker.h"
+#include "node/daemon/sparql/internal.h"
 #include "node/state/sparql/status.h"
 #include "store/util/thread.h"
 

@@ -1,4 +1,9 @@
-#include "node/daemon/sparql/shard.h"
+/* Reconciles one shard of the triple store with the replica.
+ *
+ * The store has a manifest for each shard: a graph that lists the shard's graphs with their stamps.
+ * A graph is listed without a stamp before it is touched, and gets its stamp afterwards. So the
+ * manifest stays true wherever either side stops, and whichever backup of either is restored. */
+#include "node/daemon/sparql/internal.h"
 
 #include <stdlib.h>
 

@@ -1,10 +1,10 @@
-#include "node/daemon/sparql/worker.h"
-
+/* The thread that keeps a triple store in step: finds the shards that changed, notices when the
+ * store was emptied or restored, retries after errors, and reports its progress. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "node/daemon/sparql/shard.h"
+#include "node/daemon/sparql/internal.h"
 #include "node/os/clock.h"
 #include "store/core/rules/privacy.h"
 

@@ -5,7 +5,7 @@
 
 #include "node/control/render/record_text.h"
 #include "node/state/home/author.h"
-#include "node/state/home/key_set.h"
+#include "node/state/home/key_problems.h"
 #include "node/state/home/lapsed.h"
 #include "node/state/home/revocation.h"
 #include "store/util/os/file.h"

@@ -6,7 +6,27 @@
 #include <sys/stat.h>
 
 #include "node/control/rpc/service.h"
-#include "node/daemon/tasks/seed_poller.h"
+#include "node/state/config/log.h"
+#include "node/state/config/seed_record.h"
+
+/* Keeps one DNS seed's list of peers up to date, without blocking the event loop. */
+
+struct fc_seed_poller { /* all zero except `address`: the first lookup is due */
+    struct fc_seed_address address;
+    struct fc_bootfile peers; /* of the last answer; kept while the DNS server fails */
+    enum fc_seed_state { FC_SEED_PENDING, FC_SEED_RESOLVED, FC_SEED_FAILED } state;
+    char summary[200];
+    struct fc_dns_lookup *lookup; /* in progress, or NULL */
+    uint64_t started_us;          /* of the last lookup; 0: the next is due at once */
+    uint32_t ttl_seconds, retries;
+};
+/* `isolated`: the node has no peers, so the seed is asked again sooner. Returns whether `peers` was
+ * replaced. */
+bool fc_seed_poller_run(struct fc_seed_poller *seed, const struct fc_hash *federation,
+                        bool isolated, const struct fc_log *log, uint64_t now_us);
+/* Abandons any lookup in progress, and makes the next one due at once. */
+void fc_seed_poller_restart(struct fc_seed_poller *seed);
+void fc_seed_poller_finish(struct fc_seed_poller *seed);
 
 struct fc_bootstrapper { /* set `service` and `log`, and leave the rest zero */
     const struct fc_service *service;

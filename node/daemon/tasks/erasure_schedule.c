@@ -7,7 +7,6 @@
 #include "node/os/clock.h"
 #include "node/os/spawn_self.h"
 #include "node/state/erasure/erasure.h"
-#include "node/state/erasure/set_aside.h"
 
 enum {
     CHECK_MS = 1000,

@@ -1,5 +1,5 @@
 /* Converter interface, one per catalogue format that is not RDF: recognises a file and converts its
- * records to DCAT statements. node/formats/input/converters.c lists them. */
+ * records to DCAT statements. node/formats/input/catalogue_file.c lists them. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_CONVERTER_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_CONVERTER_H
 

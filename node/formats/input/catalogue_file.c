@@ -3,6 +3,12 @@
 #include <string.h>
 #include <strings.h>
 
+#include "node/formats/convert/ckan_package.h"
+#include "node/formats/convert/data_json.h"
+#include "node/formats/convert/datacite.h"
+#include "node/formats/convert/iso/record.h"
+#include "node/formats/convert/ogc_record.h"
+#include "node/formats/convert/schema_org_documents.h"
 #include "node/formats/input/cause.h"
 #include "node/formats/input/packed.h"
 #include "node/formats/sheet/converter.h"
@@ -218,3 +224,13 @@ enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
     }
     return err == FC_OK && catalogue->strict && catalogue->unread_files > 0 ? FC_E_FORMAT : err;
 }
+
+/* -- converters -------------------------------------------------------------------------------- */
+
+/* The list of converters, more specific ones first. */
+
+const struct fc_converter *const fc_converters[] = {
+    &fc_web_page_converter,    &fc_croissant_converter, &fc_ckan_converter,
+    &fc_ogc_records_converter, &fc_datacite_converter,  &fc_iso_converter,
+    &fc_data_json_converter,   &fc_sheet_converter,     NULL,
+};

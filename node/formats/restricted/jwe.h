@@ -6,6 +6,7 @@
 
 #include "node/formats/restricted/jwa.h"
 #include "store/util/arena.h"
+#include "store/util/json/view.h"
 
 enum fc_jwe_alg { FC_JWE_A256KW, FC_JWE_ECDH_ES_A256KW };
 enum { FC_JWE_KID_BYTES = 16 };
@@ -65,5 +66,18 @@ FC_MUST_USE enum fc_err fc_jwe_decrypt(const struct fc_jwe *jwe,
                                        const uint8_t kek[FC_JWA_KEY_BYTES], struct fc_buf *plain);
 /* Wipes and frees a buffer. */
 void fc_jwe_plain_finish(struct fc_buf *plain);
+
+/* X25519 public keys as JSON Web Keys (RFC 8037), and JSON members that hold base64url. */
+
+/* Appends `"name":"BASE64URL"`. */
+void fc_jwk_bytes_write(const char *name, struct fc_span bytes, struct fc_buf *out);
+/* Reads a member of exactly `len` bytes, at most 64. `object` may be NULL. */
+bool fc_jwk_bytes_read(const struct fc_json_view *object, const char *name, uint8_t *out,
+                       size_t len);
+
+/* Appends the key's three members, without braces. */
+void fc_jwk_x25519_write(const struct fc_key *key, struct fc_buf *out);
+/* False for any other kind of key, a point that is not valid, or NULL. */
+bool fc_jwk_x25519_read(const struct fc_json_view *jwk, struct fc_key *key);
 
 #endif

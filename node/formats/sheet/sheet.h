@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_SHEET_SHEET_H
 #define FC_NODE_FORMATS_SHEET_SHEET_H
 
-#include "node/formats/table/problem.h"
+#include "node/formats/table/workbook.h"
 
 struct fc_hash;
 enum fc_sheet_dates { FC_SHEET_DATES_DETECT, FC_SHEET_DAY_FIRST, FC_SHEET_MONTH_FIRST };

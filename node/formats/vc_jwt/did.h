@@ -6,6 +6,7 @@
 #include "node/formats/vc_jwt/certificate.h"
 #include "node/formats/vc_jwt/jose.h"
 #include "store/model/document/members.h"
+#include "store/util/bytes.h"
 
 enum fc_did_use {
     FC_DID_ASSERTION,
@@ -34,5 +35,11 @@ FC_MUST_USE enum fc_err fc_did_self_key(const char *did, const char *key_id,
 FC_MUST_USE enum fc_err fc_did_document_key(struct fc_span document, const char *did,
                                             const char *key_id, enum fc_did_use use,
                                             struct fc_did_key *out);
+
+/* Multibase base58btc decoder, for Data Integrity keys and signatures: a "z" followed by the bytes
+ * as a base 58 number. */
+
+/* False: the input is invalid, or needs more than `room` bytes. */
+bool fc_multibase_decode(struct fc_span text, uint8_t *out, size_t room, size_t *len);
 
 #endif

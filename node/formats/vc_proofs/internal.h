@@ -22,11 +22,6 @@ struct fc_proofs { /* a parsed document */
     const struct fc_credential_resolver *resolver;
 };
 
-/* -- text.c ------------------------------------------------------------------------------------ */
-
-/* A NUL-terminated copy of a string; NULL if the value is not a string or memory runs out. */
-const char *fc_proofs_text(struct fc_proofs *of, const struct fc_json_view *value);
-
 /* -- suite.c: what a proof signs --------------------------------------------------------------- */
 
 enum fc_suite_kind { FC_SUITE_EDDSA, FC_SUITE_ECDSA, FC_SUITE_JWS };

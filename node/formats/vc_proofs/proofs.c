@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "node/formats/vc_jwt/multibase.h"
+#include "node/formats/vc_jwt/did.h"
 #include "node/formats/vc_jwt/verdict.h"
 #include "node/formats/vc_proofs/internal.h"
 #include "store/model/document/members.h"
@@ -25,11 +25,25 @@ static bool has_type(const struct fc_json_view *document, const char *name)
     return false;
 }
 
+static const char *proofs_text(struct fc_proofs *of, const struct fc_json_view *value)
+{
+    if (!value || value->kind != FC_JSON_TEXT || value->text.len == 0 ||
+        memchr(value->text.data, 0, value->text.len))
+        return NULL;
+    char *text = fc_arena_take(&of->arena, value->text.len + 1);
+    of->starved = of->starved || !text;
+    if (text) {
+        memcpy(text, value->text.data, value->text.len);
+        text[value->text.len] = '\0';
+    }
+    return text;
+}
+
 static const char *identifier(struct fc_proofs *of, const char *name)
 {
     const struct fc_json_view *value = fc_json_view_get(of->document, name);
     bool within = value && value->kind == FC_JSON_OBJECT;
-    return fc_proofs_text(of, within ? fc_json_view_get(value, "id") : value);
+    return proofs_text(of, within ? fc_json_view_get(value, "id") : value);
 }
 
 /* -- all proofs -------------------------------------------------------------------------------- */
@@ -47,7 +61,7 @@ static void conclude(const struct fc_proofs *of, const char *issuer, bool own, c
 
 static const char *text_of(struct fc_proofs *of, const struct fc_json_view *proof, const char *name)
 {
-    return fc_proofs_text(of, fc_json_view_get(proof, name));
+    return proofs_text(of, fc_json_view_get(proof, name));
 }
 
 /* Sets a verdict that names the invalid member. */
@@ -162,13 +176,13 @@ static enum fc_err explain(struct fc_proofs *of, enum fc_err err, struct fc_cred
         refuse(one, "previousProof");
     else if (err == FC_E_UNKNOWN)
         fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT,
-                   fc_proofs_text(of, &gap), NULL);
+                   proofs_text(of, &gap), NULL);
     else if (err == FC_E_CORRUPT)
         fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT_FILE,
-                   fc_proofs_text(of, &gap), NULL);
+                   proofs_text(of, &gap), NULL);
     else if (err == FC_E_GAP)
         fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_GAP,
-                   fc_proofs_text(of, &gap), NULL);
+                   proofs_text(of, &gap), NULL);
     else
         return err;
     return FC_OK;
@@ -185,7 +199,7 @@ static void allow_for_approximation(struct fc_proofs *of, struct fc_credential *
                                      one->code == FC_CREDENTIAL_PROOF_FORM;
     if (url.text.len > 0 && depends_on_contexts) {
         fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_APPROXIMATION,
-                   fc_proofs_text(of, &url), NULL);
+                   proofs_text(of, &url), NULL);
     }
 }
 
@@ -364,7 +378,7 @@ static enum fc_err proofs_judge(struct fc_proofs *of, const struct fc_json_view 
     if (method) {
         struct fc_json_view did = {.kind = FC_JSON_TEXT,
                                    .text = fc_span(method, strcspn(method, "#?"))};
-        who.did = *signer = fc_proofs_text(of, &did);
+        who.did = *signer = proofs_text(of, &did);
     }
     if (!fc_suite_of(proof))
         name_kind(of, proof, one);

@@ -3,7 +3,7 @@
 
 #include "node/http/server/browser.h"
 #include "node/state/access/hosting.h"
-#include "node/state/home/key_name.h"
+#include "node/state/home/keyfile.h"
 #include "node/state/home/token.h"
 #include "store/util/os/entropy.h"
 

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/http/html/internal.h"
 #include "node/http/html/pages.h"
-#include "node/http/html/search_params.h"
-#include "node/http/html/times.h"
+#include "node/http/html/values.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/search_form.h"
 #include "store/core/record/restricted.h"

@@ -2,9 +2,9 @@
 #include <string.h>
 
 #include "node/control/render/show.h"
+#include "node/http/html/internal.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/title.h"
-#include "node/http/html/verdicts.h"
 #include "node/http/i18n/names.h"
 #include "store/model/description/document.h"
 #include "store/util/append.h"

@@ -2,7 +2,7 @@
  * describe themselves and ask for JavaScript. */
 #include <stdio.h>
 
-#include "node/http/html/branding.h"
+#include "node/http/html/layout.h"
 #include "node/http/html/pages.h"
 #include "node/http/i18n/names.h"
 #include "store/util/append.h"

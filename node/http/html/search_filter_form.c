@@ -1,4 +1,5 @@
-#include "node/http/html/search_filter_form.h"
+/* The filters of the server-rendered search page, as fields of its search form. */
+#include "node/http/html/internal.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,4 +1,5 @@
-#include "node/http/html/search_params.h"
+/* Parser for the search page's query string: "?q=storage&country=FR&country=DE". */
+#include "node/http/html/internal.h"
 
 #include <stdio.h>
 

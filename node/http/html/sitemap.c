@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "node/http/html/pages.h"
-#include "node/http/html/times.h"
+#include "node/http/html/values.h"
 #include "store/util/date.h"
 
 enum {

@@ -189,3 +189,20 @@ void fc_html_size(const struct fc_value_writer *to, uint64_t bytes)
     fc_markup(to->out, NULL, "%.*s\u00a0%s", TEXT(number), units[unit]);
     fc_buf_finish(&number);
 }
+
+/* -- times ------------------------------------------------------------------------------------- */
+
+uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *replica,
+                             const struct fc_hash *participant, fc_version version)
+{
+    struct fc_feed_times *heads = &times->heads;
+    if (!times->known || !fc_hash_eq(participant, &times->participant)) {
+        heads->count = 0;
+        times->participant = *participant;
+        times->known = fc_feed_times_read(heads, replica, participant) == FC_OK;
+    }
+    /* An entry older than the oldest stored head would get that head's time, and would seem newer
+     * each time a head is dropped. */
+    bool kept = times->known && heads->count > 0 && version >= heads->versions[heads->count - 1];
+    return kept ? fc_feed_times_of(heads, version) : 0;
+}

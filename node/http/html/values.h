@@ -3,7 +3,9 @@
 #ifndef FC_NODE_HTTP_HTML_VALUES_H
 #define FC_NODE_HTTP_HTML_VALUES_H
 
+#include "node/control/rpc/feed_times.h"
 #include "node/http/i18n/markup.h"
+#include "store/core/replica/replica.h"
 #include "store/model/description/description.h"
 
 struct fc_value_writer {
@@ -35,5 +37,16 @@ void fc_html_day(const struct fc_value_writer *to, const char *date);
 void fc_html_updated(const struct fc_value_writer *to, const char *date);
 /* Appends "1.2 MB". */
 void fc_html_size(const struct fc_value_writer *to, uint64_t bytes);
+
+/* Modification times of entries, as signed by their participants and so the same on every node. */
+
+struct fc_entry_times { /* zero-initialise; caches the last feed used */
+    struct fc_hash participant;
+    struct fc_feed_times heads;
+    bool known;
+};
+/* Unix milliseconds; 0: older than the stored heads. */
+uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *replica,
+                             const struct fc_hash *participant, fc_version version);
 
 #endif

@@ -1,4 +1,6 @@
-#include "node/http/html/verdicts.h"
+/* Verdicts on server-rendered pages; node/web/js/verdict_view.js shows the same. Without rules in
+ * force, these append nothing. */
+#include "node/http/html/internal.h"
 
 #include <inttypes.h>
 #include <string.h>

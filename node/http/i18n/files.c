@@ -1,6 +1,7 @@
 /* The page's files, under the version of them all, so that a browser keeps them for good. */
 #include "node/http/i18n/files.h"
 
+#include <pthread.h>
 #include <string.h>
 
 #include "node/http/server/http.h"
@@ -73,3 +74,19 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/assets/" FC_WEB_VERSION "/{name*}", get_asset, 0, FC_HTTP_OPEN},
 };
 const struct fc_http_group fc_page_assets = {"assets", routes, sizeof routes / sizeof routes[0]};
+
+/* -- lazy json --------------------------------------------------------------------------------- */
+
+static pthread_mutex_t parsing = PTHREAD_MUTEX_INITIALIZER; /* guards changes of each `value` */
+
+const struct fc_json_value *fc_lazy_json_get(struct fc_lazy_json *file)
+{
+    if (!file->value) {
+        struct fc_json_value *parsed;
+        pthread_mutex_lock(&parsing);
+        if (!file->value && fc_json_parse(file->bytes, &parsed, NULL) == FC_OK)
+            file->value = parsed;
+        pthread_mutex_unlock(&parsing);
+    }
+    return file->value;
+}

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "node/http/i18n/files.h"
-#include "node/http/i18n/lazy_json.h"
 #include "store/util/date.h"
 
 /* Read once for the whole process, and never freed. */

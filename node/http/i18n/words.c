@@ -6,7 +6,6 @@
 #include <strings.h>
 
 #include "node/http/i18n/files.h"
-#include "node/http/i18n/lazy_json.h"
 
 enum { LANGUAGES_MAX = 64 };
 struct fc_words {

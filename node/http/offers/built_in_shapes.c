@@ -1,4 +1,6 @@
-#include "node/http/offers/built_in_shapes.h"
+/* The shapes behind the built-in forms for a dataset, an API and a service. They are never used for
+ * validation. A warning's sh:minCount marks a field as recommended. */
+#include "node/http/offers/internal.h"
 
 #include <stdio.h>
 

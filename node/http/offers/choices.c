@@ -1,4 +1,5 @@
-#include "node/http/offers/choices.h"
+/* The values that a form offers for a field. */
+#include "node/http/offers/internal.h"
 
 #include <ctype.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
-#include "node/http/offers/form.h"
-
+/* Form descriptions, as JSON, from the rules' shapes and the built-in ones. Where both describe a
+ * property, the rules win and the built-in shapes fill in what they leave open. */
 #include <stdlib.h>
 
-#include "node/http/offers/built_in_shapes.h"
+#include "node/http/offers/internal.h"
 #include "store/model/description/document.h"
 
 #define LANG_STRING "http://www.w3.org/1999/02/22-rdf-syntax-ns#langString"

@@ -2,8 +2,7 @@
  * a job thread. */
 #include <stdlib.h>
 
-#include "node/http/offers/built_in_shapes.h"
-#include "node/http/offers/form.h"
+#include "node/http/offers/internal.h"
 #include "node/http/offers/offers.h"
 #include "node/http/server/rules.h"
 

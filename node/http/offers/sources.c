@@ -1,6 +1,6 @@
 /* A participant's own sources. These handlers only read and write the sources' files, on a job
  * thread; the scheduler's child process makes the requests, confined by
- * node/ingest/harvest/provider_source.h. */
+ * node/ingest/harvest/provider_source.c. */
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -5,7 +5,7 @@
 
 #include "node/http/server/forwarded.h"
 #include "node/http/server/inside.h"
-#include "node/os/network.h"
+#include "node/os/address.h"
 
 static bool is_proxy(const struct fc_config_http *config, const struct fc_http_address *address)
 {

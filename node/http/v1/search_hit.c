@@ -8,7 +8,7 @@
 #include "node/control/render/show.h"
 #include "node/http/v1/search_form.h"
 #include "node/http/v1/v1.h"
-#include "store/search/read/card.h"
+#include "store/search/read/result.h"
 #include "store/util/date.h"
 
 /* Inlined, a literal has a constant length. */

@@ -4,6 +4,7 @@
 #define FC_NODE_INGEST_CRAWL_PAGE_LIST_H
 
 #include "node/ingest/crawl/crawl.h"
+#include "store/rdf/graph/rdf.h"
 
 struct fc_page_list { /* sorted by URL */
     struct fc_crawl_page *pages;
@@ -30,5 +31,16 @@ FC_MUST_USE enum fc_err fc_page_list_copy(struct fc_crawl_page *page, const char
 FC_MUST_USE enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char *url);
 FC_MUST_USE enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url); /* if new */
 void fc_page_list_free(struct fc_crawl_page *pages, size_t count);
+
+/* Last-write-wins document set, stored in a graph, for sources whose pages are a history of
+ * documents. Each statement holds a document's name, arrival order and bytes. */
+
+/* `name` is an IRI. Errors as for fc_rdf_add: FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_newest_put(struct fc_rdf *rdf, const char *name, struct fc_span bytes);
+/* Calls back with the newest document of each name; the graph is sorted. A result other than FC_OK
+ * stops and is returned. */
+FC_MUST_USE enum fc_err fc_newest_each(const struct fc_rdf *rdf, void *ctx,
+                                       enum fc_err (*each)(void *ctx, const char *name,
+                                                           struct fc_span bytes));
 
 #endif

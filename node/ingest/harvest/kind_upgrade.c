@@ -1,4 +1,6 @@
-#include "node/ingest/harvest/kind_upgrade.h"
+/* Earlier releases stored a CSW GetRecords URL as a source of kind "dcat", and read only its first
+ * page. Such a source becomes one of kind "csw", and keeps its entries. */
+#include "node/ingest/harvest/internal.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -12,7 +12,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/ingest/crawl/newest.h"
+#include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvest/download.h"
 #include "store/core/record/part.h"
 #include "store/util/bytes.h"

@@ -1,4 +1,6 @@
-#include "node/ingest/harvest/provider_source.h"
+/* Harvests of sources that a provider added in the browser. The provider chooses the URL, so these
+ * are confined (node/os/confinement.h), and the search for the catalogue is part of the harvest. */
+#include "node/ingest/harvest/internal.h"
 
 #include <stdio.h>
 

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "node/control/cli/rules_client.h"
-#include "node/ingest/harvest/source_keys.h"
+#include "node/ingest/harvest/internal.h"
 #include "store/util/os/file.h"
 
 static const char list_file[] = "published";

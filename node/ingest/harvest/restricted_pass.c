@@ -5,7 +5,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/formats/dcat_import/origins.h"
-#include "node/ingest/harvest/source_keys.h"
+#include "node/ingest/harvest/internal.h"
 #include "node/ingest/harvesters/offer_ids.h"
 #include "node/ingest/harvesters/signed.h"
 #include "node/ingest/import/deletions.h"

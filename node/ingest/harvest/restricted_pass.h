@@ -1,7 +1,7 @@
 /* The second pass of a harvest, which publishes to the source's group every record that is not
  * public. The source's folder keeps only hashes of these records:
  *
- *     restricted_keys     like `keys` (node/ingest/harvest/source_keys.h)
+ *     restricted_keys     like `keys` (node/ingest/harvest/source_keys.c)
  *     restricted_ledger   like `ledger` (node/ingest/harvest/state.h)
  *     restricted_offers   a connector's offer ids (node/ingest/harvesters/offer_ids.h)
  *

@@ -1,4 +1,6 @@
-#include "node/ingest/harvest/source_keys.h"
+/* Per-source key lists, so that a source deletes only the entries it published: sources/NAME/keys
+ * holds the hashes of their keys. */
+#include "node/ingest/harvest/internal.h"
 
 #include <stdlib.h>
 #include <string.h>

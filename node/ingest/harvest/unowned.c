@@ -1,4 +1,10 @@
-#include "node/ingest/harvest/unowned.h"
+/* Unowned entries. A source deletes only what its key list names, and that list is lost with its
+ * machine. So an entry that left the source before the first harvest on a new machine would stay
+ * for ever. Such entries cannot be told from those of `fedcat import`, so they are only reported.
+ *
+ * sources/NAME/unowned lists their keys, one per line. A first harvest creates the file, and later
+ * ones refresh it until none is left or the operator removes it. */
+#include "node/ingest/harvest/internal.h"
 
 #include <errno.h>
 #include <stdlib.h>

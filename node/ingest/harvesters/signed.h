@@ -1,10 +1,10 @@
 /* Harvesting of signed documents, mainly credentials, which are published byte for byte rather than
- * as statements. A catalogue stores them by key as described in node/ingest/crawl/newest.h. */
+ * as statements. A catalogue stores them by key as described in node/ingest/crawl/page_list.h. */
 #ifndef FC_NODE_INGEST_HARVESTERS_SIGNED_H
 #define FC_NODE_INGEST_HARVESTERS_SIGNED_H
 
 #include "node/formats/dcat_import/catalogue.h"
-#include "node/ingest/crawl/newest.h"
+#include "node/ingest/crawl/page_list.h"
 #include "node/ingest/import/import.h"
 
 /* Adds a document; the last one added under a key wins. One that cannot be an entry is reported in

@@ -61,4 +61,10 @@ struct fc_batch_counts fc_batch_counts(const struct fc_batch *batch);
 /* A fault that was found elsewhere counts, too. */
 void fc_batch_fault(struct fc_batch *batch, const char *place, const char *text);
 
+/* File position of an error in a document. */
+
+/* A document may start in the middle of its file. `place` and the result are "FILE", "FILE:LINE" or
+ * "FILE:LINE:COLUMN". Free the result. NULL: out of memory. */
+char *fc_error_position(const char *place, const struct fc_document_fault *fault);
+
 #endif

@@ -2,7 +2,7 @@
 
 #include <inttypes.h>
 
-#include "node/control/cli/ruleset_client.h"
+#include "node/control/cli/rules_client.h"
 #include "store/util/append.h"
 
 enum {

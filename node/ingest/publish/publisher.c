@@ -12,7 +12,7 @@
 #include "node/os/clock.h"
 #include "node/state/config/config.h"
 #include "node/state/home/expiry.h"
-#include "node/state/home/key_name.h"
+#include "node/state/home/keyfile.h"
 #include "store/util/date.h"
 
 static enum fc_err fail(struct fc_cli *cli, enum fc_err err, const char *what)

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/ingest/publish/pace.h"
 #include "node/os/clock.h"
 #include "store/util/os/resident.h"
 
@@ -226,4 +225,13 @@ enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spoo
         take_items(shipment, spool);
     }
     return err;
+}
+
+/* -- pace -------------------------------------------------------------------------------------- */
+
+size_t fc_pace_next(struct fc_pace *pace, uint64_t changes, uint64_t now_us)
+{
+    if (changes >= (now_us < pace->busy_until_us ? 1 : 2))
+        pace->busy_until_us = now_us + FC_PACE_QUIET_US;
+    return now_us < pace->busy_until_us ? FC_PACE_DELTA_BYTES : SIZE_MAX;
 }

@@ -3,6 +3,9 @@
 #ifndef FC_NODE_INGEST_PUBLISH_UPLOAD_H
 #define FC_NODE_INGEST_PUBLISH_UPLOAD_H
 
+#include <stddef.h>
+#include <stdint.h>
+
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/spool.h"
 
@@ -26,5 +29,23 @@ struct fc_shipment_outcome {
 FC_MUST_USE enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spool,
                                          const struct fc_shipment_faults *faults,
                                          struct fc_shipment_outcome *outcome);
+
+/* Pacing of a bulk publish. The node commits one delta at a time, so other writers wait for each.
+ * While there are any, deltas are kept small. Without them, full deltas are twice as fast. */
+
+enum {
+    /* Much smaller deltas take the node just as long: each rewrites the common words' postings. */
+    FC_PACE_DELTA_BYTES = 640 * 1024,
+    FC_PACE_ENTRY_BYTES = 512,          /* an entry costs as much as so many bytes of content */
+    FC_PACE_QUIET_US = 2 * 1000 * 1000, /* without other writers, before deltas are full again */
+};
+
+struct fc_pace { /* all zero: no other writer has been seen */
+    uint64_t busy_until_us;
+};
+
+/* The size of the next delta; SIZE_MAX: full. `changes` is how many changes of others the node has
+ * accepted since the last call. One alone, such as a heartbeat, does not start the pacing. */
+size_t fc_pace_next(struct fc_pace *pace, uint64_t changes, uint64_t now_us);
 
 #endif

@@ -6,7 +6,6 @@
 
 #include "node/state/access/grant.h"
 #include "node/state/home/applications.h"
-#include "node/state/home/key_name.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/token.h"
 #include "node/state/pending/hash_folder.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/os/network.h"
+#include "node/os/address.h"
 #include "node/state/config/bootfile.h"
 #include "node/state/config/config.h"
 #include "node/state/home/home.h"

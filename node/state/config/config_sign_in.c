@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "node/os/network.h"
+#include "node/os/address.h"
 #include "store/util/config/quantity.h"
 #include "store/util/config/yaml.h"
 

@@ -35,4 +35,15 @@ void fc_erasure_json(struct fc_json *json, const struct fc_home *home, uint64_t 
 /* Appends the fedcat_erasure_ metrics in the Prometheus text format. */
 void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_buf *out);
 
+/* Set-aside stores: HOME/store.MILLISECONDS, the name under which a replaced store is kept until
+ * erasure deletes it. */
+
+/* To be shown whenever a store is set aside. */
+extern const char fc_set_aside_warning[];
+
+/* When the store with this file name was set aside; 0 if it is not such a name. */
+uint64_t fc_set_aside_time_ms(const char *name);
+/* Their file names, oldest first; free them with fc_home_names_free. File errors. */
+FC_MUST_USE enum fc_err fc_set_aside_list(const struct fc_home *home, char ***names, size_t *count);
+
 #endif

@@ -8,6 +8,7 @@
 #ifndef FC_NODE_STATE_HOME_KEYFILE_H
 #define FC_NODE_STATE_HOME_KEYFILE_H
 
+#include "node/state/home/home.h"
 #include "store/util/crypto.h"
 
 enum fc_key_kind { FC_KEY_NODE = 1, FC_KEY_FEED, FC_KEY_RECOVERY, FC_KEY_GOVERNOR, FC_KEY_READING };
@@ -50,5 +51,10 @@ FC_MUST_USE enum fc_err fc_keyfile_parse(struct fc_span text, bool with_secret,
                                          struct fc_span passphrase, struct fc_keyfile *out);
 /* Overwrites a buffer that held a secret, and frees it. */
 void fc_keyfile_wipe_buf(struct fc_buf *buf);
+
+/* Names of hosted participants' keys in keys/. */
+
+/* The key name for a URL or DID: "alpha.example" for https://alpha.example/. */
+void fc_hosted_key(const char *url, char out[FC_HOME_NAME_BYTES_MAX + 1]);
 
 #endif

@@ -11,7 +11,6 @@
 #include "node/formats/restricted/restricted.h"
 #include "node/state/home/home.h"
 #include "node/state/sources/login.h"
-#include "node/state/sources/token_supply.h"
 #include "store/util/json/json.h"
 
 enum {
@@ -81,7 +80,7 @@ struct fc_source {
     uint64_t every_ms;
     bool paused;
     bool any_address; /* it may be on this machine or in a private network */
-    /* It was added in the browser (node/ingest/harvest/provider_source.h); while `kind` is empty,
+    /* It was added in the browser (node/ingest/harvest/provider_source.c); while `kind` is empty,
      * its catalogue has not been found. */
     bool provider_added;
     char token_file[FC_SOURCE_URL_BYTES_MAX + 1]; /* holds the access token; empty: none */

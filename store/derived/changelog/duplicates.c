@@ -1,4 +1,9 @@
-#include "store/derived/changelog/duplicates.h"
+/* Changelog internals: changes of entries whose key another participant's entry represents in the
+ * main log. Only the tail (store/derived/changelog/tail.h) shows them.
+ *
+ * 'A' 'D' H(key) participant -> its last activity; that of a deletion expires
+ * 'A' 'T' time -> H(key) participant; expires */
+#include "store/derived/changelog/internal.h"
 
 #include <string.h>
 

@@ -6,7 +6,7 @@
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/taken_down.h"
-#include "store/derived/changelog/duplicates.h"
+#include "store/derived/changelog/internal.h"
 
 enum {
     EXPIRE_MAX = 256,

@@ -1,6 +1,6 @@
 #include "store/derived/changelog/tail.h"
 
-#include "store/derived/changelog/duplicates.h"
+#include "store/derived/changelog/internal.h"
 
 enum fc_err fc_activity_end(struct fc_replica *replica, struct fc_activity_end *end)
 {

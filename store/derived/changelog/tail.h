@@ -1,7 +1,7 @@
 /* Changelog tail: the latest changes of each participant's entries, for a reader that keeps up.
  *
  * The changelog follows one entry per key. The tail also has the changes of other participants'
- * entries under the same key (store/derived/changelog/duplicates.h), which it keeps for a day. */
+ * entries under the same key (store/derived/changelog/duplicates.c), which it keeps for a day. */
 #ifndef FC_STORE_DERIVED_CHANGELOG_TAIL_H
 #define FC_STORE_DERIVED_CHANGELOG_TAIL_H
 

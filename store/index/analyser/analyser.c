@@ -5,7 +5,6 @@
 #include "store/index/analyser/filter_terms.h"
 #include "store/index/analyser/identifier_terms.h"
 #include "store/index/thesaurus/concepts.h"
-#include "store/index/thesaurus/language.h"
 #include "store/model/description/document.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"

@@ -1,11 +1,11 @@
-#include "store/index/postings/bulk.h"
+/* Bulk indexing: collects many entries in memory and writes them to the index together. */
+#include "store/index/postings/internal.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "store/index/analyser/preanalysis.h"
 #include "store/index/analyser/team.h"
-#include "store/index/postings/doc_pages.h"
 #include "store/index/postings/lexicon.h"
 #include "store/index/postings/merge_priv.h"
 #include "store/index/postings/priv.h"

@@ -1,4 +1,6 @@
-#include "store/index/postings/doc_pages.h"
+/* Writer for DOCS, ENTRY and WRITTEN_NAME rows. Documents mostly arrive in number order, so their
+ * shared page stays open and is written once. */
+#include "store/index/postings/internal.h"
 
 #include <string.h>
 

@@ -2,12 +2,10 @@
  * batches. Each feed's generation is current from the start and has a mark up to which it is
  * indexed; entries above the mark are pending, as in a full sync, and otherwise handled normally.
  * So entries may be added, changed and deleted between batches, and no final step is needed. */
-#include "store/index/postings/fill.h"
-
 #include <stdatomic.h>
 #include <stdlib.h>
 
-#include "store/index/postings/bulk.h"
+#include "store/index/postings/internal.h"
 #include "store/index/postings/merge_priv.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/util/thread_pool.h"

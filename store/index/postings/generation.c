@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "store/index/analyser/preanalysis.h"
-#include "store/index/postings/bulk.h"
+#include "store/index/postings/internal.h"
 #include "store/index/postings/verdict_rows.h"
 
 enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,

@@ -1,4 +1,6 @@
-#include "store/index/postings/held_names.h"
+/* NAME rows of a chunk, held back during a rebuild. Entries are indexed in hash order, so a batch
+ * of names would dirty a page for each name; sorted, a chunk's names dirty each page once. */
+#include "store/index/postings/internal.h"
 
 #include <stdlib.h>
 #include <string.h>

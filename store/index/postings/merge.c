@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "store/index/postings/facet_columns.h"
+#include "store/index/postings/internal.h"
 #include "store/index/postings/merge_priv.h"
-#include "store/index/postings/purge_rows.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/util/quick_hash.h"

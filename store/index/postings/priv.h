@@ -103,7 +103,7 @@ struct fc_index {
     uint32_t held_max;          /* of them: FC_INDEX_HELD_MAX; less, for tests */
     uint32_t word_prefixes_after; /* FC_WORD_PREFIXES_AFTER; less, for tests */
     uint32_t purge_step_bytes;    /* FC_PURGE_STEP_BYTES; less, for tests */
-    struct fc_merge *purging;     /* see store/index/postings/purge_steps.h; or NULL */
+    struct fc_merge *purging;     /* see store/index/postings/purge_steps.c; or NULL */
     struct fc_buf value;
 };
 static inline void fc_index_drop_filler(struct fc_index *index)

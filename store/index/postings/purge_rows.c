@@ -1,4 +1,6 @@
-#include "store/index/postings/purge_rows.h"
+/* PURGED rows that hold a removed entry and its content instead of its terms. The terms are needed
+ * only when the document is purged, so a catch-up need not wait for their analysis. */
+#include "store/index/postings/internal.h"
 
 #include <string.h>
 

@@ -1,12 +1,12 @@
-/* The search index made again from the entries, a part at a time (store/index/postings/fill.h). */
+/* The search index made again from the entries, a part at a time (store/index/postings/fill.c). */
 #include "store/index/postings/rebuild.h"
 
 #include <assert.h>
 
 #include "store/core/replica/load_priv.h"
 #include "store/core/replica/priv.h"
-#include "store/index/postings/fill.h"
 #include "store/index/postings/indexes.h"
+#include "store/index/postings/internal.h"
 #include "store/index/postings/priv.h"
 
 enum {

@@ -8,6 +8,7 @@
 #define FC_STORE_INDEX_THESAURUS_CONCEPTS_H
 
 #include "store/index/thesaurus/phrase.h"
+#include "store/model/document/stem.h"
 
 enum {
     FC_CONCEPT_WORDS_MAX = 5, /* in a phrase */
@@ -78,5 +79,17 @@ void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t l
  * (store/model/document/country.h, store/util/text/theme.h, value_name.h). Most do not, and those
  * lookups are slower. */
 bool fc_may_be_named(struct fc_span text);
+
+/* Language detection for untagged text, from its stop words ("für", "avec") and thesaurus words. */
+
+struct fc_language_guess { /* all zero: nothing was read */
+    uint32_t scores[FC_STEM_LANGUAGES];
+    uint32_t words;
+};
+void fc_language_guess_add(struct fc_language_guess *guess, struct fc_span text);
+/* Counts one word that exists in this set of languages. */
+void fc_language_guess_count(struct fc_language_guess *guess, uint32_t languages);
+/* As fc_stem_language; the default language if there is no evidence for another. */
+int fc_language_guess_end(const struct fc_language_guess *guess);
 
 #endif

@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/kv/journal/changes.h"
 #include "store/kv/journal/journal.h"
+#include "store/kv/journal/records.h"
 #include "store/kv/lmdb/advice.h"
 #include "store/kv/lmdb/deferred.h"
 #include "store/kv/lmdb/files.h"

@@ -1,7 +1,7 @@
 /* Snowball stems of folded words: what inflections have in common. Taken of the folded word, so
  * that a document and who looks for it agree however accents were typed. The
  * languages of the EU that have no algorithm lose their commonest endings
- * (store/model/document/endings.h), others keep the word itself; text whose language is not said is
+ * (store/model/document/stem.h), others keep the word itself; text whose language is not said is
  * read as English, in which most documents that do not say are written. */
 #ifndef FC_STORE_MODEL_DOCUMENT_STEM_H
 #define FC_STORE_MODEL_DOCUMENT_STEM_H
@@ -27,5 +27,15 @@ uint32_t fc_stemmer_fingerprint(struct fc_stemmer *stemmer);
 
 /* Whether stems of folded words begin with the letter that the word begins with. */
 bool fc_stem_keeps_first(int language);
+
+/* Light stemmer for languages without a Snowball algorithm: strips the most common inflectional
+ * suffixes from a folded word, as long as a stem remains. */
+
+/* ISO 639-1, in the order in which struct fc_stemmer numbers them after Snowball's. */
+#define FC_ENDINGS_TABLE(X) X("pl") X("cs") X("sk") X("sl") X("hr") X("bg") X("et") X("lv") X("mt")
+enum { FC_ENDINGS_LANGUAGES = 9 };
+
+/* The word without its suffix, as a subspan; `language` is an index into the table. */
+struct fc_span fc_without_ending(int language, struct fc_span word);
 
 #endif

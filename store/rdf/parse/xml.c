@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "store/rdf/parse/xml_events.h"
-#include "store/rdf/parse/xml_grammar.h"
+#include "store/rdf/parse/xml_internal.h"
 #include "store/rdf/parse/xml_text.h"
 
 #if XML_MAJOR_VERSION == 2 && XML_MINOR_VERSION < 9 /* 2.9 deprecates these three */

@@ -1,4 +1,5 @@
-#include "store/rdf/parse/xml_attributes.h"
+/* RDF/XML name resolution and attribute classification. */
+#include "store/rdf/parse/xml_internal.h"
 
 #include <stdlib.h>
 #include <string.h>

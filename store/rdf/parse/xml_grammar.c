@@ -1,13 +1,11 @@
-#include "store/rdf/parse/xml_grammar.h"
-
+/* RDF/XML grammar (RDF 1.1 XML Syntax, section 7), driven by XML parser events. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
-#include "store/rdf/parse/xml_attributes.h"
-#include "store/rdf/parse/xml_literal.h"
+#include "store/rdf/parse/xml_internal.h"
 
 enum { DEPTH_MAX = 512 };
 

@@ -1,4 +1,6 @@
-#include "store/rdf/parse/xml_literal.h"
+/* XML literals (rdf:parseType="Literal"), serialised with Exclusive XML Canonicalization 1.0 with
+ * comments. */
+#include "store/rdf/parse/xml_internal.h"
 
 #include <stdlib.h>
 #include <string.h>

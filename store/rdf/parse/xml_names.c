@@ -1,4 +1,5 @@
-#include "store/rdf/parse/xml_names.h"
+/* XML namespace scopes (Namespaces in XML 1.0), for a parser that tolerates undeclared prefixes. */
+#include "store/rdf/parse/xml_internal.h"
 
 #include <stdlib.h>
 #include <string.h>

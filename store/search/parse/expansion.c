@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/index/thesaurus/language.h"
+#include "store/index/thesaurus/concepts.h"
 #include "store/util/text.h"
 
 enum { CANDIDATES_MAX = 8 };

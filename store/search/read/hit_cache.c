@@ -7,7 +7,7 @@
 #include "store/model/description/document.h"
 #include "store/model/document/stem.h"
 #include "store/model/document/text.h"
-#include "store/search/read/card.h"
+#include "store/search/read/result.h"
 #include "store/util/date.h"
 
 enum { SETS = 4096, WAYS = 4 }; /* where a hit may stand: one of four places */

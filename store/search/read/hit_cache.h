@@ -26,7 +26,7 @@ struct fc_cached_hit { /* spans with NULL data: absent from the document */
     const struct fc_document_fact
         *facts; /* its names in all languages, and the facts shown in results */
     uint32_t fact_count;
-    struct fc_span card; /* store/search/read/card.h */
+    struct fc_span card; /* store/search/read/result.h */
 };
 
 struct fc_hit_cache;

@@ -4,6 +4,7 @@
 
 #include "store/core/replica/replica.h"
 #include "store/derived/rules/verdict.h"
+#include "store/model/description/description.h"
 #include "store/model/description/document.h"
 #include "store/search/parse/question.h"
 
@@ -77,7 +78,7 @@ struct fc_query_hit {
     uint64_t valid_until_ms; /* from the document or its credential; 0: neither has it */
     const struct fc_document_fact *facts; /* key facts (store/model/description/facts.h) */
     uint32_t fact_count;
-    struct fc_span card; /* modification date, licences and formats (store/search/read/card.h) */
+    struct fc_span card; /* modification date, licences and formats (store/search/read/result.h) */
     const struct fc_query_origin
         *others; /* duplicates from other participants; only with `together` */
     uint32_t other_count;
@@ -102,7 +103,7 @@ struct fc_query_also { /* an expansion of a query word that had matches */
 struct fc_query_result {
     uint64_t total;   /* entries that match, exact unless `at_most` */
     bool at_most;     /* a phrase was too frequent to check in every text that has its words */
-    uint64_t loose;   /* loose matches that were left out (store/search/run/loose.h) */
+    uint64_t loose;   /* loose matches that were left out (store/search/run/loose.c) */
     uint64_t entries; /* searchable entries */
     uint64_t
         truncated;     /* of those, with more words than are indexed; 0 for a query without words */
@@ -121,5 +122,15 @@ struct fc_query_result {
     struct fc_span next; /* cursor of the next page; empty: this was the last */
 };
 void fc_query_result_destroy(struct fc_query_result *result); /* NULL is fine */
+
+/* What a list of results shows of an entry's description: its modification date, and the names of
+ * its licences and formats. They are packed into one span, which is cheap to cache and to copy. */
+
+enum fc_card_field { FC_CARD_MODIFIED = 1, FC_CARD_LICENSE, FC_CARD_FORMAT };
+
+/* Returns the size in bytes, and writes them unless `out` is NULL. */
+size_t fc_card_pack(const struct fc_description *about, uint8_t *out);
+/* Returns the field's next value and moves `*rest` past it; NULL after the last. */
+const char *fc_card_next(struct fc_span *rest, enum fc_card_field field);
 
 #endif

@@ -1,4 +1,5 @@
-#include "store/search/run/columns.h"
+/* Column scans: range filters, and the order by modification date. */
+#include "store/search/run/priv.h"
 
 #include <stdlib.h>
 #include <string.h>

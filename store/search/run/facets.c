@@ -10,7 +10,6 @@
 #include "store/search/read/tally.h"
 #include "store/search/read/values.h"
 #include "store/search/run/priv.h"
-#include "store/search/run/verdicts.h"
 #include "store/util/hash_table.h"
 #include "store/util/text/theme.h"
 

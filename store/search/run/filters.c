@@ -1,11 +1,10 @@
-#include "store/search/run/filters.h"
-
+/* Filters on an entry's description: licence, format, place, dates, price and the like. */
 #include <string.h>
 
 #include "store/index/analyser/filter_values.h"
 #include "store/model/document/country.h"
 #include "store/search/parse/ranges.h"
-#include "store/search/run/columns.h"
+#include "store/search/run/priv.h"
 
 const char *fc_country_part(const char *code, size_t index)
 {

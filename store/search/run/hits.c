@@ -7,7 +7,6 @@
 #include "store/search/read/members.h"
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"
-#include "store/search/run/verdicts.h"
 #include "store/search/views/arrival.h"
 #include "store/search/views/joint_page.h"
 #include "store/util/quick_hash.h"

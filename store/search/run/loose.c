@@ -1,5 +1,5 @@
-#include "store/search/run/loose.h"
-
+/* Loose matches: entries that only mention a synonym in passing, while others are named after what
+ * the query asks for. They are left out and counted, unless the query says match:all. */
 #include "store/search/run/priv.h"
 
 /* In a long list, loose matches are far behind the first pages, and not worth the time. */

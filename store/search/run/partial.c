@@ -1,5 +1,4 @@
-#include "store/search/run/partial.h"
-
+/* Groups documents by how many of the query's words they have. */
 #include "store/search/run/priv.h"
 
 void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1])

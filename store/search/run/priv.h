@@ -4,6 +4,7 @@
 
 #include "store/search/parse/fields.h"
 #include "store/search/read/parts.h"
+#include "store/search/read/run.h"
 #include "store/search/run/query.h"
 #include "store/search/thesaurus/match.h"
 
@@ -110,5 +111,56 @@ FC_MUST_USE enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page,
                                     struct fc_buf *next);
 FC_MUST_USE enum fc_err fc_run_facets(struct fc_run *run);
 FC_MUST_USE enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *page, uint32_t count);
+
+/* -- columns.c --------------------------------------------------------------------------------- */
+
+/* Keeps those of `docs` whose value is in low..high. Only their pages are read. */
+FC_MUST_USE enum fc_err fc_run_narrow(struct fc_run *run, enum fc_column column, uint32_t low,
+                                      uint32_t high, struct fc_docs *docs);
+/* The first `wanted` documents of run->found that come after `after`, in the query's order by
+ * modification date; those without one come last. `list` has room for twice as many. */
+FC_MUST_USE enum fc_err fc_run_by_modified(struct fc_run *run, struct fc_ranked after,
+                                           uint32_t wanted, struct fc_ranked *list,
+                                           uint32_t *count);
+
+/* -- filters.c --------------------------------------------------------------------------------- */
+
+/* Adds the documents that match a term of such a field, or of valid-from or valid-until. FC_E_ARG:
+ * its value is not valid (fc_query_value). */
+FC_MUST_USE enum fc_err fc_run_filter(struct fc_run *run, const struct fc_query_term *term,
+                                      struct fc_docs *docs);
+/* Iterates over the country codes that a code stands for: itself and, for "EU", the member states.
+ * `index` counts from 0; NULL after the last. */
+const char *fc_country_part(const char *code, size_t index);
+/* Adds the documents with a whole value of a facet in FC_FACET_DESCRIPTION_TABLE. */
+FC_MUST_USE enum fc_err fc_run_filter_value(struct fc_run *run, enum fc_facet facet,
+                                            struct fc_span value, struct fc_docs *docs);
+
+/* -- loose.c ----------------------------------------------------------------------------------- */
+
+/* Call it when all clauses have been applied. An entry that has a typed word always stays. */
+FC_MUST_USE enum fc_err fc_run_drop_loose(struct fc_run *run);
+
+/* -- partial.c --------------------------------------------------------------------------------- */
+
+/* Sets `levels[n]`, for n up to the number of units, to those of `docs` that have at least n words.
+ * A phrase counts once; general words and related concepts do not count. Finish `levels`
+ * afterwards, also after an error. */
+FC_MUST_USE enum fc_err fc_run_by_word_count(const struct fc_run *run, const struct fc_docs *docs,
+                                             struct fc_docs *levels[FC_UNITS_MAX + 1]);
+void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1]);
+
+/* -- verdicts.c -------------------------------------------------------------------------------- */
+
+/* Opens run->verdicts and, if the query filters by them, notes in the result what is pending. */
+FC_MUST_USE enum fc_err fc_run_verdicts_open(struct fc_run *run);
+/* Adds the documents with the named verdict. FC_E_ARG: there is no such verdict. */
+FC_MUST_USE enum fc_err fc_run_verdict_docs(struct fc_run *run, struct fc_span name,
+                                            struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_run_verdict_of(const struct fc_run *run, uint32_t doc,
+                                          enum fc_verdict *verdict);
+/* Counts run->found by verdict. */
+FC_MUST_USE enum fc_err fc_run_verdict_counts(const struct fc_run *run,
+                                              uint64_t counts[FC_VERDICTS]);
 
 #endif

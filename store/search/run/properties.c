@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "store/model/document/country.h"
-#include "store/search/run/partial.h"
 #include "store/search/run/priv.h"
 #include "store/util/text/theme.h"
 #include "store/util/text/value_name.h"

@@ -2,8 +2,6 @@
 #include <string.h>
 
 #include "store/search/read/by_name.h"
-#include "store/search/run/columns.h"
-#include "store/search/run/partial.h"
 #include "store/search/run/priv.h"
 #include "store/search/views/joint_page.h"
 

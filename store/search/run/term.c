@@ -3,9 +3,7 @@
 
 #include "store/search/read/names.h"
 #include "store/search/read/places.h"
-#include "store/search/run/filters.h"
 #include "store/search/run/priv.h"
-#include "store/search/run/verdicts.h"
 
 static enum fc_err equal_provider(struct fc_run *run, struct fc_span value, struct fc_docs *docs)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/index/thesaurus/compounds.h"
-#include "store/index/thesaurus/language.h"
+#include "store/index/thesaurus/concepts.h"
 #include "store/search/read/members.h"
 #include "store/search/read/unmerged.h"
 #include "store/search/run/priv.h"

@@ -1,4 +1,6 @@
-#include "store/search/run/verdicts.h"
+/* The facet `conforms`, whose values are the stored verdicts (store/derived/rules) and not terms.
+ */
+#include "store/search/run/priv.h"
 
 #include "store/search/read/parts.h"
 

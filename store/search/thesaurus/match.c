@@ -1,6 +1,6 @@
 #include "store/search/thesaurus/match.h"
 
-#include "store/index/thesaurus/language.h"
+#include "store/index/thesaurus/concepts.h"
 #include "store/util/text.h"
 
 enum {

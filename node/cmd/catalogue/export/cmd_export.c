@@ -13,7 +13,7 @@
 #include "node/control/cli/output.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/own_offer.h"
-#include "node/ingest/publish/context_folder.h"
+#include "node/ingest/publish/named_contexts.h"
 #include "store/util/os/file.h"
 
 struct input {

@@ -5,15 +5,16 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/export/export_line.h"
-#include "node/cmd/catalogue/export/holders.h"
+#include "node/control/cli/client.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/feed_times.h"
 #include "node/formats/dcat_ap/described.h"
 #include "node/formats/dcat_import/origins.h"
-#include "node/ingest/publish/context_folder.h"
+#include "node/ingest/publish/named_contexts.h"
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
 #include "store/model/document/text.h"
+#include "store/util/list.h"
 
 bool fc_export_is_absent(struct fc_export_absent *absent, enum fc_err err)
 {
@@ -33,6 +34,108 @@ void fc_export_note(const struct fc_cli *cli, const char *what, uint64_t written
         snprintf(withheld, sizeof withheld, ", %" PRIu64 " %s taken down", absent->withheld,
                  absent->withheld == 1 ? "was" : "were");
     fc_cli_note(cli, "%" PRIu64 " %s exported%s%s", written, what, missing, withheld);
+}
+
+/* Key-to-feed index: finds the feed that has an entry with a given key. After many lookups it loads
+ * all entries from the node at once, instead of making one request per key. */
+
+struct fc_holders { /* set the first two fields and zero the rest */
+    struct fc_client *client;
+    bool (*counts)(const struct fc_message_entry *entry); /* false: ignore the entry */
+    uint64_t asked;
+    struct fc_hash *feeds;
+    size_t feed_count;
+    struct fc_holding *list; /* sorted, each key once */
+    size_t count, cap;
+};
+
+enum { ASKED_ALONE = 200 }; /* individual lookups before all keys are loaded */
+
+#define SEVERAL UINT32_MAX
+struct fc_holding {
+    uint8_t key[16]; /* hash prefix, long enough to be unique */
+    uint32_t feed;   /* or SEVERAL */
+};
+
+static int by_key(const void *a, const void *b)
+{
+    const struct fc_holding *x = a, *y = b;
+    return memcmp(x->key, y->key, sizeof x->key);
+}
+
+static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry)
+{
+    struct fc_holders *holders = ctx;
+    if (!holders->counts(entry))
+        return FC_OK;
+    if (!fc_list_room(holders->list, holders->count, holders->cap))
+        return FC_E_NOMEM;
+    struct fc_holding *holding = &holders->list[holders->count++];
+    memcpy(holding->key, entry->entry.key_hash.b, sizeof holding->key);
+    holding->feed = (uint32_t)holders->feed_count - 1;
+    return FC_OK;
+}
+
+static enum fc_err add_feed(void *ctx, const struct fc_message_participant *participant)
+{
+    struct fc_holders *holders = ctx;
+    struct fc_hash id = participant->id;
+    if (participant->feed.version == 0)
+        return FC_OK;
+    if (!fc_list_room_of(holders->feeds, holders->feed_count))
+        return FC_E_NOMEM;
+    holders->feeds[holders->feed_count++] = id;
+    return fc_client_entries(holders->client, &id, add_entry, holders);
+}
+
+static enum fc_err learn(struct fc_holders *holders)
+{
+    size_t kept = 0;
+    enum fc_err err = fc_client_participants(holders->client, add_feed, holders);
+    if (holders->count > 1)
+        qsort(holders->list, holders->count, sizeof *holders->list, by_key);
+    for (size_t i = 0; i < holders->count; i++)
+        if (kept > 0 && by_key(&holders->list[kept - 1], &holders->list[i]) == 0)
+            holders->list[kept - 1].feed = SEVERAL;
+        else
+            holders->list[kept++] = holders->list[i];
+    holders->count = kept;
+    return err;
+}
+
+/* Errors: FC_E_MISSING if no feed has the key; FC_E_AGAIN if several do or the index is not loaded
+ * yet, so that the caller must query the node; the node's errors; FC_E_NOMEM. */
+static enum fc_err holders_find(struct fc_holders *holders, struct fc_span key,
+                                struct fc_hash *participant)
+{
+    struct fc_holding sought;
+    struct fc_hash key_hash = fc_key_hash(key);
+    if (holders->asked < ASKED_ALONE) {
+        holders->asked++;
+        return FC_E_AGAIN;
+    }
+    enum fc_err err = holders->asked == ASKED_ALONE ? learn(holders) : FC_OK;
+    if (err != FC_OK)
+        return err;
+    holders->asked = ASKED_ALONE + 1;
+    memcpy(sought.key, key_hash.b, sizeof sought.key);
+    const struct fc_holding *found =
+        holders->count > 0
+            ? bsearch(&sought, holders->list, holders->count, sizeof *holders->list, by_key)
+            : NULL;
+    if (!found)
+        return FC_E_MISSING;
+    if (found->feed == SEVERAL)
+        return FC_E_AGAIN;
+    *participant = holders->feeds[found->feed];
+    return FC_OK;
+}
+
+static void holders_finish(struct fc_holders *holders)
+{
+    free(holders->feeds);
+    free(holders->list);
+    *holders = (struct fc_holders){0};
 }
 
 /* Lookups of participants and other entries for `fedcat export`. */
@@ -78,7 +181,7 @@ static enum fc_err export_others_init(struct fc_export_others *others, struct fc
 static void export_others_finish(struct fc_export_others *others)
 {
     fc_dcat_members_finish(&others->members);
-    fc_holders_finish(&others->holders);
+    holders_finish(&others->holders);
 }
 
 struct choosing {
@@ -110,7 +213,7 @@ static enum fc_err choose(void *ctx, const struct fc_message_entry *entry)
 static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *participant)
 {
     struct fc_export_others *others = ctx;
-    enum fc_err known = fc_holders_find(&others->holders, fc_span_str(key), participant);
+    enum fc_err known = holders_find(&others->holders, fc_span_str(key), participant);
     if (known != FC_E_AGAIN)
         return known;
     struct choosing choosing = {.others = others, .key = key, .best = participant};

@@ -9,18 +9,19 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "node/cmd/node/erase/pass.h"
 #include "node/cmd/review/quorum/governance.h"
+#include "node/control/cli/client.h"
 #include "node/ingest/harvest/removed_text.h"
 #include "node/os/clock.h"
 #include "node/os/directory.h"
 #include "node/os/terminal.h"
-#include "node/state/erasure/set_aside.h"
+#include "node/state/erasure/erasure.h"
 #include "node/state/home/applications.h"
 #include "node/state/home/counter.h"
 #include "node/state/pending/hash_folder.h"
 #include "node/state/sources/source.h"
 #include "store/util/date.h"
+#include "store/util/list.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
@@ -62,6 +63,109 @@ struct verdict {
     bool stored;     /* the store has this version or a later one */
     bool superseded; /* it can never be applied: the key was replaced or its owner revoked */
 };
+
+/* One erasure pass over a node's home: its steps, and the report that they share. A step that fails
+ * reports what it left and does not stop the others. Every step can be interrupted and repeated. */
+
+struct fc_erase_item {
+    char *path; /* relative to the home */
+    char *text; /* what was done, or why not and what to do */
+    bool erased;
+};
+struct fc_erase_pass {
+    struct fc_cli *cli;
+    struct fc_client *client;
+    uint64_t now_ms;
+    uint64_t keep_after_ms; /* stores set aside after this time wait for a later pass */
+    bool feed_behind;       /* a key here has signed a version that the store lacks */
+    bool out_of_memory;     /* the report is incomplete */
+    struct fc_erase_item *items;
+    size_t count, cap;
+};
+
+static void add(struct fc_erase_pass *pass, const char *path, const char *text, bool erased)
+{
+    struct fc_erase_item item = {strdup(path), strdup(text), erased};
+    if (item.path && item.text && fc_list_room(pass->items, pass->count, pass->cap)) {
+        pass->items[pass->count++] = item;
+        return;
+    }
+    free(item.path);
+    free(item.text);
+    pass->out_of_memory = true;
+}
+
+static void erase_done(struct fc_erase_pass *pass, const char *path, const char *text)
+{
+    add(pass, path, text, true);
+}
+
+static void erase_left(struct fc_erase_pass *pass, const char *path, const char *text)
+{
+    add(pass, path, text, false);
+}
+
+static void erase_failed(struct fc_erase_pass *pass, const char *path, enum fc_err err)
+{
+    erase_left(pass, path, err == FC_E_IO && errno ? strerror(errno) : fc_err_text(err));
+}
+
+static void erase_pass_finish(struct fc_erase_pass *pass)
+{
+    for (size_t i = 0; i < pass->count; i++) {
+        free(pass->items[i].path);
+        free(pass->items[i].text);
+    }
+    free(pass->items);
+}
+
+/* Calls `visit` with the path (relative to the home) and name of everything in `folder`; "" is the
+ * home itself. */
+static void erase_each(struct fc_erase_pass *pass, const char *folder,
+                       void (*visit)(struct fc_erase_pass *pass, const char *path,
+                                     const char *name))
+{
+    char **names = NULL;
+    size_t count = 0;
+    char *full = fc_home_path(&pass->cli->home, folder);
+    enum fc_err err = full ? fc_directory_names(full, &names, &count) : FC_E_NOMEM;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        char *path = folder[0] ? fc_path_join(folder, names[i]) : strdup(names[i]);
+        if (path)
+            visit(pass, path, names[i]);
+        else
+            err = FC_E_NOMEM;
+        free(path);
+    }
+    if (err != FC_OK)
+        erase_failed(pass, folder[0] ? folder : ".", err);
+    fc_home_names_free(names, count);
+    free(full);
+}
+
+/* Removes a file or directory, and reports it with `text`. */
+static void erase_remove(struct fc_erase_pass *pass, const char *path, const char *text)
+{
+    char *full = fc_home_path(&pass->cli->home, path);
+    enum fc_err err = full ? fc_directory_remove(full) : FC_E_NOMEM;
+    if (err == FC_OK)
+        erase_done(pass, path, text);
+    else
+        erase_failed(pass, path, err);
+    free(full);
+}
+
+/* The length of NAME if `name` has the form NAME.XXXXXX of a temporary file (store/util/os/file.h),
+ * else 0. */
+static size_t erase_draft_stem(const char *name)
+{
+    enum { RANDOM_CHARACTERS = 6 };
+    static const char alphabet[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+    const char *dot = strrchr(name, '.');
+    bool matches =
+        dot && strspn(dot + 1, alphabet) == RANDOM_CHARACTERS && dot[1 + RANDOM_CHARACTERS] == 0;
+    return matches ? (size_t)(dot - name) : 0;
+}
 
 static enum fc_err judge(struct fc_erase_pass *pass, const struct fc_counter_state *last,
                          struct verdict *verdict)
@@ -110,17 +214,17 @@ static void erase_counter(struct fc_erase_pass *pass, const char *path, const ch
     bool behind = err == FC_OK && !verdict.stored && !verdict.superseded;
     pass->feed_behind = pass->feed_behind || behind;
     if (err == FC_E_COUNTER && strstr(path, ".key.retired-"))
-        fc_erase_remove(pass, path, "deleted the damaged counter of a retired key");
+        erase_remove(pass, path, "deleted the damaged counter of a retired key");
     else if (err == FC_E_COUNTER)
-        fc_erase_left(pass, path, "the counter is damaged; replace the key with fedcat recover");
+        erase_left(pass, path, "the counter is damaged; replace the key with fedcat recover");
     else if (err == FC_E_LOCKED)
-        fc_erase_left(pass, path, in_use);
+        erase_left(pass, path, in_use);
     else if (err != FC_OK)
-        fc_erase_failed(pass, path, err);
+        erase_failed(pass, path, err);
     else if (behind && result.has_contents)
-        fc_erase_left(pass, path, not_stored);
+        erase_left(pass, path, not_stored);
     else if (result.changed)
-        fc_erase_done(pass, path, "erased the documents in the counter");
+        erase_done(pass, path, "erased the documents in the counter");
 }
 
 static void visit(struct fc_erase_pass *pass, const char *path, const char *name)
@@ -131,7 +235,7 @@ static void visit(struct fc_erase_pass *pass, const char *path, const char *name
         return;
     char *key_path = fc_home_path(&pass->cli->home, path);
     if (!key_path) {
-        fc_erase_failed(pass, path, FC_E_NOMEM);
+        erase_failed(pass, path, FC_E_NOMEM);
         return;
     }
     size_t len = strlen(key_path);
@@ -146,7 +250,7 @@ static void visit(struct fc_erase_pass *pass, const char *path, const char *name
 /* The steps. */
 static void erase_counters(struct fc_erase_pass *pass)
 {
-    fc_erase_each(pass, "keys", visit);
+    erase_each(pass, "keys", visit);
 }
 
 /* A running node answers with a ticket and scrubs in the background; a stopped one at once. */
@@ -173,11 +277,11 @@ static void erase_store(struct fc_erase_pass *pass)
 {
     enum fc_err err = scrub(pass->client);
     if (err == FC_OK)
-        fc_erase_done(pass, "store", "erased deleted text in the database, index and journal");
+        erase_done(pass, "store", "erased deleted text in the database, index and journal");
     else if (err == FC_E_CLOSED)
-        fc_erase_left(pass, "store", "the node stopped during the pass; erase again");
+        erase_left(pass, "store", "the node stopped during the pass; erase again");
     else
-        fc_erase_left(pass, "store", fc_client_explain(pass->client, err));
+        erase_left(pass, "store", fc_client_explain(pass->client, err));
 }
 
 /* A set-aside store gets its grace period from the start of the schedule at the earliest, because
@@ -203,7 +307,7 @@ static void record(struct fc_erase_pass *pass, struct fc_erasure *erasure)
         erasure->last_pass_ms = pass->now_ms;
     enum fc_err err = fc_erasure_write(&pass->cli->home, erasure);
     if (err != FC_OK)
-        fc_erase_failed(pass, "erasure.json", err);
+        erase_failed(pass, "erasure.json", err);
 }
 
 static void put_items(struct fc_json *json, const char *key, const struct fc_erase_pass *pass,
@@ -306,32 +410,32 @@ static void visit_pending(struct fc_erase_pass *pass, const char *path, const ch
     enum { HASH_DIGITS = 64 };
     if (strspn(name, "0123456789abcdef") != HASH_DIGITS)
         return;
-    if (fc_erase_draft_stem(name) > 0 && is_older(pass, path, WRITING_MS))
-        fc_erase_remove(pass, path, "deleted a temporary file");
+    if (erase_draft_stem(name) > 0 && is_older(pass, path, WRITING_MS))
+        erase_remove(pass, path, "deleted a temporary file");
     else if (is_older(pass, path, FC_APPLICATION_DAYS * 24ULL * 60 * 60 * 1000))
-        fc_erase_remove(pass, path, "deleted an expired application or pending record");
+        erase_remove(pass, path, "deleted an expired application or pending record");
 }
 
 /* Operators keep copies such as to-sign.fcr.backup here, so only a suffix that looks random counts:
  * one with both a small letter and, after its first character, a capital. */
 static void visit_home(struct fc_erase_pass *pass, const char *path, const char *name)
 {
-    size_t stem = fc_erase_draft_stem(name);
+    size_t stem = erase_draft_stem(name);
     if (stem < 4 || memcmp(name + stem - 4, ".fcr", 4) != 0 || !is_older(pass, path, WRITING_MS))
         return;
     const char *suffix = name + stem + 1;
     if (strpbrk(suffix + 1, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") &&
         strpbrk(suffix, "abcdefghijklmnopqrstuvwxyz"))
-        fc_erase_remove(pass, path, "deleted a temporary file");
+        erase_remove(pass, path, "deleted a temporary file");
 }
 
 /* expired applications, temporary files */
 static void erase_leftovers(struct fc_erase_pass *pass)
 {
-    fc_erase_each(pass, fc_folder_applications.path, visit_pending);
-    fc_erase_each(pass, fc_folder_drafts.path, visit_pending);
-    fc_erase_each(pass, fc_folder_receipts.path, visit_pending);
-    fc_erase_each(pass, "", visit_home);
+    erase_each(pass, fc_folder_applications.path, visit_pending);
+    erase_each(pass, fc_folder_drafts.path, visit_pending);
+    erase_each(pass, fc_folder_receipts.path, visit_pending);
+    erase_each(pass, "", visit_home);
 }
 
 /* Deletes the stores that fedcat set aside, and reports copies that the operator made. */
@@ -355,7 +459,7 @@ static void erase_old_store(struct fc_erase_pass *pass, const char *path, const 
     struct stat status;
     char *full = fc_home_path(&pass->cli->home, path);
     if (!full) {
-        fc_erase_failed(pass, path, FC_E_NOMEM);
+        erase_failed(pass, path, FC_E_NOMEM);
         return;
     }
     bool directory = lstat(full, &status) == 0 && S_ISDIR(status.st_mode);
@@ -365,21 +469,21 @@ static void erase_old_store(struct fc_erase_pass *pass, const char *path, const 
     if (set_aside_ms > pass->keep_after_ms && set_aside_ms <= pass->now_ms)
         return;
     if (set_aside_ms > 0 && pass->feed_behind)
-        fc_erase_left(pass, path, maybe_needed);
+        erase_left(pass, path, maybe_needed);
     else if (set_aside_ms > 0)
-        fc_erase_remove(pass, path, "deleted a set-aside store");
+        erase_remove(pass, path, "deleted a set-aside store");
     else if (directory && strcmp(name, "store.restore") == 0)
-        fc_erase_remove(pass, path, "deleted the copy left by an interrupted restore");
+        erase_remove(pass, path, "deleted the copy left by an interrupted restore");
     else if (directory && has_store && strcmp(name, "store") != 0)
-        fc_erase_left(pass, path, not_ours);
+        erase_left(pass, path, not_ours);
     else if (has_store && fc_set_aside_time_ms(name) > 0)
-        fc_erase_left(pass, path, "a link to a previous store; delete the store and the link");
+        erase_left(pass, path, "a link to a previous store; delete the store and the link");
 }
 
 /* needs `feed_behind` from the counters */
 static void erase_old_stores(struct fc_erase_pass *pass)
 {
-    fc_erase_each(pass, "", erase_old_store);
+    erase_each(pass, "", erase_old_store);
 }
 
 /* Erases what harvests keep of other catalogues' text: downloaded pages, and the values quoted in
@@ -420,7 +524,7 @@ static bool is_harvest_draft(const char *name)
 {
     static const char *const written[] = {"report.json", "state.json", "seen.ndjson", "offers",
                                           "keys",        "published",  "ledger"};
-    size_t stem = fc_erase_draft_stem(name);
+    size_t stem = erase_draft_stem(name);
     for (size_t i = 0; i < sizeof written / sizeof written[0]; i++)
         if (stem == strlen(written[i]) && memcmp(name, written[i], stem) == 0)
             return true;
@@ -430,7 +534,7 @@ static bool is_harvest_draft(const char *name)
 static void visit_file(struct fc_erase_pass *pass, const char *path, const char *name)
 {
     if (is_harvest_draft(name))
-        fc_erase_remove(pass, path, "deleted a temporary file");
+        erase_remove(pass, path, "deleted a temporary file");
 }
 
 static void erase_pages(struct fc_erase_pass *pass, const char *name)
@@ -439,7 +543,7 @@ static void erase_pages(struct fc_erase_pass *pass, const char *name)
     char path[sizeof "sources//pages" + NAME_MAX];
     snprintf(path, sizeof path, "sources/%s/pages", name);
     if (!is_empty(home, path) && fc_removed_text_in_pages(home, pass->client, name))
-        fc_erase_remove(pass, path, "deleted the harvested pages");
+        erase_remove(pass, path, "deleted the harvested pages");
 }
 
 static void visit_source(struct fc_erase_pass *pass, const char *path, const char *name)
@@ -449,22 +553,22 @@ static void visit_source(struct fc_erase_pass *pass, const char *path, const cha
     enum fc_err err = lock_source(&pass->cli->home, name, &fd);
     if (err == FC_OK) {
         erase_pages(pass, name);
-        fc_erase_each(pass, path, visit_file);
+        erase_each(pass, path, visit_file);
         err = fc_source_erase_report(&pass->cli->home, name, &changed);
     }
     if (err == FC_E_LOCKED)
-        fc_erase_left(pass, path, "a harvest is running; erase again when it has ended");
+        erase_left(pass, path, "a harvest is running; erase again when it has ended");
     else if (err != FC_OK && err != FC_E_MISSING)
-        fc_erase_failed(pass, path, err);
+        erase_failed(pass, path, err);
     else if (changed)
-        fc_erase_done(pass, path, "erased the details of the last report");
+        erase_done(pass, path, "erased the details of the last report");
     if (fd >= 0)
         close(fd);
 }
 
 static void erase_sources(struct fc_erase_pass *pass)
 {
-    fc_erase_each(pass, "sources", visit_source);
+    erase_each(pass, "sources", visit_source);
 }
 
 static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ctx)
@@ -493,7 +597,7 @@ static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ct
     record(&pass, &erasure);
     close(lock);
     enum fc_exit status = report(&pass, caught_up);
-    fc_erase_pass_finish(&pass);
+    erase_pass_finish(&pass);
     return status;
 }
 

@@ -1,9 +1,17 @@
-#include "node/cmd/node/recovery/announce.h"
+/* Announcing a replacement node. Peers accept a node only after its operator's feed key has signed
+ * for it, but a new feed key needs a floor, which is known only after catching up from those peers.
+ *
+ * A provisional recovery breaks the circle. Its floor is so high that it rolls nothing back, and
+ * its key signs only descriptors: one for the new node, and one that retires the dead node. The key
+ * is derived from the recovery key and never stored, so it cannot sign a head, and a repeated
+ * attempt makes the same certificate instead of a conflicting one. The takeover then replaces it.
+ *
+ * These are ordinary records, which nodes of every release accept. */
+#include "node/cmd/node/recovery/internal.h"
 
 #include <string.h>
 
 #include "node/cmd/node/descriptor.h"
-#include "node/cmd/node/recovery/feed_recovery.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/state/config/config.h"
 #include "store/util/append.h"

@@ -11,12 +11,12 @@
 #include <unistd.h>
 
 #include "node/cmd/catalogue/groups/gap_report.h"
-#include "node/cmd/node/recovery/inventory.h"
+#include "node/cmd/node/recovery/internal.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/os/clock.h"
 #include "node/os/directory.h"
-#include "node/state/erasure/set_aside.h"
+#include "node/state/erasure/erasure.h"
 #include "node/state/home/restored.h"
 #include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"

@@ -4,12 +4,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/node/recovery/announce.h"
 #include "node/cmd/node/recovery/catch_up.h"
 #include "node/cmd/node/recovery/cmd_backup.h"
-#include "node/cmd/node/recovery/inventory.h"
-#include "node/cmd/node/recovery/members.h"
-#include "node/cmd/node/recovery/progress.h"
+#include "node/cmd/node/recovery/internal.h"
 #include "node/cmd/node/recovery/takeover.h"
 #include "node/cmd/node/setup/operator.h"
 #include "node/cmd/review/quorum/governance.h"

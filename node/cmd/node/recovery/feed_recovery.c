@@ -1,4 +1,6 @@
-#include "node/cmd/node/recovery/feed_recovery.h"
+/* Feed recovery: the recovery key opens a new incarnation of a feed under a new feed key. Shared by
+ * `recover`, `takeover` and `restore`. All these functions print their errors. */
+#include "node/cmd/node/recovery/internal.h"
 
 #include <errno.h>
 #include <stdlib.h>

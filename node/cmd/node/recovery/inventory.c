@@ -1,4 +1,10 @@
-#include "node/cmd/node/recovery/inventory.h"
+/* Backup inventory: what a node has besides its store, without any secret. A backup keeps it as
+ * node.json and sources/; a restore keeps the former in the home as restored-from.json.
+ *
+ *     {"node_key": "<hex>", "feed_keys": {"<hex>": "NAME", ...}, "tokens": ["NAME", ...], ...}
+ *
+ * Backups of the first releases have none. */
+#include "node/cmd/node/recovery/internal.h"
 
 #include <stdlib.h>
 #include <unistd.h>

@@ -1,7 +1,7 @@
-#include "node/cmd/node/recovery/kept_nodes.h"
-
+/* The nodes that stay after a recovery. The new feed key signs for each, and then a cut-off
+ * (store/core/ledger/cut_off.h), so that the old key can add no other. */
 #include "node/cmd/node/descriptor.h"
-#include "node/cmd/node/recovery/announce.h"
+#include "node/cmd/node/recovery/internal.h"
 #include "node/control/cli/passphrase.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"

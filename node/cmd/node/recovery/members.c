@@ -1,4 +1,6 @@
-#include "node/cmd/node/recovery/members.h"
+/* Members' pages during a restore: the way to the federation for a node that peers still refuse.
+ * With no URL, every function does nothing. All print their errors. */
+#include "node/cmd/node/recovery/internal.h"
 
 #include <stdlib.h>
 

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "node/cmd/catalogue/groups/key_transfer.h"
-#include "node/cmd/node/recovery/inventory.h"
+#include "node/cmd/node/recovery/internal.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/passphrase.h"
 #include "node/state/config/config.h"

@@ -1,4 +1,6 @@
-#include "node/cmd/node/recovery/progress.h"
+/* Restore progress: HOME/restoring names the backup of an unfinished restore, so that a repeated
+ * command continues only that one. */
+#include "node/cmd/node/recovery/internal.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -5,7 +5,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/formats/table/workbook.h"
-#include "node/state/home/key_name.h"
+#include "node/state/home/keyfile.h"
 #include "store/core/ledger/ledger.h"
 
 struct fc_hosted {

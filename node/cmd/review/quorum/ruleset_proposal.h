@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CMD_REVIEW_QUORUM_RULESET_PROPOSAL_H
 #define FC_NODE_CMD_REVIEW_QUORUM_RULESET_PROPOSAL_H
 
-#include "node/control/cli/ruleset_client.h"
+#include "node/control/cli/rules_client.h"
 
 /* Whether the takedown is a rule that names a rule set. Its hash is the commitment. */
 bool fc_proposal_is_ruleset(const struct fc_takedown *takedown);

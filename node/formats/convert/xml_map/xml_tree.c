@@ -160,3 +160,41 @@ enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_records *rec
     fc_buf_finish(&r.text);
     return err;
 }
+
+/* -- xml sniff --------------------------------------------------------------------------------- */
+
+bool fc_xml_begins(struct fc_span text)
+{
+    size_t at = fc_ascii_begins(text, "\xef\xbb\xbf") ? 3 : 0;
+    while (at < text.len && fc_ascii_space(text.data[at]))
+        at++;
+    if (at == text.len || text.data[at] != '<')
+        return false;
+    while (at < text.len && text.data[at] != '>' && !fc_ascii_space(text.data[at])) {
+        if (fc_ascii_begins(fc_span(text.data + at, text.len - at), "://"))
+            return false;
+        at++;
+    }
+    return true;
+}
+
+bool fc_xml_next_name(struct fc_span *text, char name[FC_XML_NAME_BYTES])
+{
+    const uint8_t *data = text->data;
+    for (size_t at = 0; at + 1 < text->len; at++) {
+        if (fc_ascii_begins(fc_span(data + at, text->len - at), "<!--")) {
+            const uint8_t *end = memmem(data + at, text->len - at, "-->", 3);
+            at = end ? (size_t)(end - data) : text->len;
+        } else if (data[at] == '<' && fc_ascii_letter(data[at + 1])) {
+            size_t len = 0;
+            for (at++; at < text->len && !memchr(" \t\r\n/>", data[at], 6); at++) {
+                name[len] = (char)data[at];
+                len = data[at] == ':' ? 0 : len + (len + 1 < FC_XML_NAME_BYTES);
+            }
+            name[len] = 0;
+            *text = fc_span(data + at, text->len - at);
+            return true;
+        }
+    }
+    return false;
+}

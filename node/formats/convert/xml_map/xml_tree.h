@@ -4,6 +4,7 @@
 #define FC_NODE_FORMATS_CONVERT_XML_MAP_XML_TREE_H
 
 #include "store/rdf/parse/xml_events.h"
+#include "store/util/bytes.h"
 
 struct fc_xml_node {  /* an element or an attribute */
     const char *name; /* without its prefix */
@@ -39,5 +40,14 @@ bool fc_xml_each(const struct fc_xml_node *node, const char *path,
  */
 const struct fc_xml_node *fc_xml_first(const struct fc_xml_node *node, const char *path);
 const char *fc_xml_text(const struct fc_xml_node *node, const char *path);
+
+/* Looks at the first element names of a text without parsing it, to recognise its format. */
+
+enum { FC_XML_NAME_BYTES = 64 };
+
+/* Whether the text begins as XML does, and not as Turtle's "<http://...>". */
+bool fc_xml_begins(struct fc_span text);
+/* Moves past the next start tag's name and writes it without its prefix. False at the end. */
+bool fc_xml_next_name(struct fc_span *text, char name[FC_XML_NAME_BYTES]);
 
 #endif

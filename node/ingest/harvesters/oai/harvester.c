@@ -6,7 +6,7 @@
 
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/formats/dsp/upstream.h"
-#include "node/ingest/crawl/newest.h"
+#include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvesters/oai/paging.h"
 #include "node/ingest/harvesters/oai/record.h"
 #include "node/ingest/harvesters/oai/request.h"

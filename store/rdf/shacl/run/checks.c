@@ -1,7 +1,7 @@
-#include "store/rdf/shacl/run/checks.h"
+/* The constraint components that do not refer to other shapes. */
+#include "store/rdf/shacl/run/internal.h"
 
 #include "store/rdf/graph/names.h"
-#include "store/rdf/shacl/run/paths.h"
 #include "store/util/ascii.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"

@@ -6,12 +6,9 @@
  *   are pushed, and the evaluation is repeated once they are done.
  * - A pair that has been started is assumed to conform, and its reader is noted as a dependent.
  * - When a pair fails, its dependents are evaluated again. A failure is final, so this ends. */
-#include "store/rdf/shacl/run/evaluate.h"
-
 #include <stdlib.h>
 
-#include "store/rdf/shacl/run/checks.h"
-#include "store/rdf/shacl/run/paths.h"
+#include "store/rdf/shacl/run/internal.h"
 
 enum { MEMO_WORTH_STEPS = 64 }; /* a cheaper answer is computed again rather than stored */
 

@@ -1,4 +1,6 @@
-#include "store/rdf/shacl/run/paths.h"
+/* Evaluates property paths and class membership over the data and background graphs. Sets are
+ * pushed on the run's stack, without duplicates; the caller pops them. */
+#include "store/rdf/shacl/run/internal.h"
 
 #include <stdlib.h>
 

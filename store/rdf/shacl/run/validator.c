@@ -2,8 +2,7 @@
 
 #include <stdlib.h>
 
-#include "store/rdf/shacl/run/evaluate.h"
-#include "store/rdf/shacl/run/paths.h"
+#include "store/rdf/shacl/run/internal.h"
 #include "store/rdf/shacl/run/run.h"
 #include "store/util/list.h"
 

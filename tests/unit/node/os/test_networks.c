@@ -9,7 +9,7 @@
 #include <arpa/inet.h>
 #include <string.h>
 
-#include "node/os/network.h"
+#include "node/os/address.h"
 
 static bool has(const char *text, const char *address)
 {

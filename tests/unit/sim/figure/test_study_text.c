@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "sim/figure/axis.h"
+#include "sim/figure/plot.h"
 #include "sim/figure/units.h"
 #include "sim/sweep/eta.h"
 #include "sim/sweep/means.h"

@@ -7,7 +7,6 @@
 
 #include <cmocka.h>
 
-#include "sim/network/jitter.h"
 #include "sim/network/sample.h"
 
 enum { DRAWS = 40000, LATENCY_US = 100000, JITTER_US = 10000, POINTS = 6 };

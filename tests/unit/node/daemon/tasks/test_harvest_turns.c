@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "node/daemon/tasks/harvest_turns.h"
+#include "node/daemon/tasks/harvest_schedule.h"
 
 enum { SLOW_MS = FC_HARVEST_SLOW_MS };
 

@@ -8,7 +8,7 @@
 #include <sodium.h>
 
 #include "node/formats/restricted/jwa.h"
-#include "node/formats/restricted/jwk.h"
+#include "node/formats/restricted/jwe.h"
 #include "store/util/json/base64.h"
 
 static void from_hex(const char *text, uint8_t *out)

@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-#include "node/ingest/publish/error_position.h"
+#include "node/ingest/publish/batch.h"
 
 static void expect(const char *place, unsigned line, unsigned column, const char *expected)
 {

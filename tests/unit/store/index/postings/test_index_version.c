@@ -13,7 +13,7 @@
 #include "store/core/replica/priv.h"
 #include "store/index/postings/rebuild.h"
 #include "store/index/thesaurus/concepts.h"
-#include "store/model/document/endings.h"
+#include "store/model/document/stem.h"
 #include "tests/support/replica.h"
 
 #define OK(call) assert_int_equal(call, FC_OK)

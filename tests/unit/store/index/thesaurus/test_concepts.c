@@ -7,7 +7,6 @@
 
 #include "store/index/thesaurus/compounds.h"
 #include "store/index/thesaurus/concepts.h"
-#include "store/index/thesaurus/language.h"
 #include "store/util/text/words.h"
 
 /* Every word is found again by its stems, and every general concept has words in all official

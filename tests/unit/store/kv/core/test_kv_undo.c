@@ -10,8 +10,8 @@
 
 #include "store/kv/core/mem.h"
 #include "store/kv/core/undo.h"
-#include "store/kv/journal/changes.h"
 #include "store/kv/journal/journal.h"
+#include "store/kv/journal/records.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/util/crypto.h"
 #include "tests/support/kv_fault.h"

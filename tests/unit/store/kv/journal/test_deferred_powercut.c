@@ -13,7 +13,7 @@
 
 #include <cmocka.h>
 
-#include "store/kv/journal/changes.h"
+#include "store/kv/journal/records.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/util/crypto.h"
 #include "tests/support/iolog.h"

@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "store/kv/journal/changes.h"
+#include "store/kv/journal/records.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "tests/support/iolog.h"
 #include "tests/support/numbered.h"

@@ -1,0 +1,62 @@
+/* What the files of node/cmd/review share with each other only. */
+#ifndef FC_NODE_CMD_REVIEW_INTERNAL_H
+#define FC_NODE_CMD_REVIEW_INTERNAL_H
+
+#include "node/cmd/review/quorum/own_keys.h"
+#include "node/cmd/review/quorum/review.h"
+#include "node/cmd/review/quorum/rotation_guard.h"
+
+/* -- review_charters.c ------------------------------------------------------------------------- */
+
+/* Removes the drafts that are rivals, or that omit decisions in force or complete in this review.
+ * It is a refusal only if the governor named the draft's file, chose it, or is `signing` all items.
+ * Other drafts leave silently if they have been replaced. */
+enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                      bool signing, struct fc_review *review, bool *refused);
+/* Signs the chosen charters. Call it after the other items were signed. */
+enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                     const struct fc_signing *signing, struct fc_review *review,
+                                     bool *refused);
+/* Warns if a charter was completed in this home and has not been submitted. */
+void fc_review_warn_unsubmitted(struct fc_cli *cli, const struct fc_ledger *ledger);
+
+/* -- review_declines.c ------------------------------------------------------------------------- */
+
+/* Declines the chosen items with these keys, and leaves none chosen. Prints any error. */
+enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own,
+                               const struct fc_ledger *ledger, const char *reason,
+                               struct fc_review *review);
+/* Sets `declined_here`. */
+void fc_review_find_declined(const struct fc_cli *cli, const struct fc_own_keys *own,
+                             const struct fc_ledger *ledger, struct fc_review *review);
+/* Deselects those items. */
+void fc_review_skip_declined(const struct fc_cli *cli, struct fc_review *review);
+void fc_review_declines_print(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                              const struct fc_review_item *item);
+void fc_review_declines_json(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                             const struct fc_review_item *item, struct fc_json *json);
+
+/* -- review_lapsed.c --------------------------------------------------------------------------- */
+
+/* Call it when all other items are in the review. It holds back applications and renewals of the
+ * participants concerned, because a newer certificate would end a lapsed revocation. */
+enum fc_exit fc_review_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
+                              struct fc_review *review);
+/* Prints who had signed a lapsed item and whether to trust it; nothing for other items. */
+void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_ledger *ledger);
+/* Dismisses lapsed items in this home and removes them from the review. Each of `ids` is an id
+ * prefix, or "unverified" for all the items that no current governor has signed. */
+enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint32_t count,
+                               struct fc_review *review);
+
+/* -- review_warnings.c ------------------------------------------------------------------------- */
+
+/* Fills in each item's `duplicates`. `records` is the file that `ledger` is from, or NULL. */
+enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                       const char *records, struct fc_review *review);
+void fc_review_duplicates_print(const struct fc_review_item *item);
+void fc_review_duplicates_json(struct fc_json *json, const struct fc_review_item *item);
+/* Deselects the possible duplicates after "all" was chosen, and says how to sign each. */
+void fc_review_skip_duplicates(const struct fc_cli *cli, struct fc_review *review);
+
+#endif

@@ -1,0 +1,44 @@
+/* What the files of node/cmd/validate share with each other only. */
+#ifndef FC_NODE_CMD_VALIDATE_INTERNAL_H
+#define FC_NODE_CMD_VALIDATE_INTERNAL_H
+
+#include "node/cmd/validate/data.h"
+#include "node/cmd/validate/outcome.h"
+#include "store/derived/rules/judge.h"
+
+/* -- report_turtle.c --------------------------------------------------------------------------- */
+
+/* The standard properties of a result, for a finding's `turtle`; in the outcome's arena. */
+const char *fc_validate_turtle_result(const struct fc_shacl_result *result,
+                                      struct fc_validate_outcome *outcome);
+
+void fc_validate_turtle_begin(struct fc_buf *out);
+/* `place` is its file and line. */
+void fc_validate_turtle_finding(struct fc_buf *out, const struct fc_validate_finding *finding,
+                                struct fc_span place);
+void fc_validate_turtle_comment(struct fc_buf *out, const char *text);
+void fc_validate_turtle_end(struct fc_buf *out, bool conforms);
+
+/* -- with_rules.c ------------------------------------------------------------------------------ */
+
+/* `judge` belongs to the calling thread. */
+void fc_validate_unit_with_rules(struct fc_judge *judge, const struct fc_validate_reading *reading,
+                                 const struct fc_validate_unit *unit,
+                                 struct fc_validate_outcome *outcome);
+/* The same for a catalogue that was read already. */
+void fc_validate_with_rules(struct fc_judge *judge, struct fc_validate_data *data,
+                            struct fc_validate_outcome *outcome);
+
+/* -- with_shapes.c ----------------------------------------------------------------------------- */
+
+struct fc_validate_shapes {
+    const struct fc_shacl_shapes *shapes;
+    const struct fc_short_names *names;
+    bool turtle; /* findings are for a SHACL report */
+};
+/* `validator` belongs to the calling thread. A large graph is shared among all cores. */
+void fc_validate_with_shapes(const struct fc_validate_shapes *shapes,
+                             struct fc_shacl_validator *validator, struct fc_validate_data *data,
+                             struct fc_validate_outcome *outcome);
+
+#endif

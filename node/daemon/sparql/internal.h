@@ -1,0 +1,80 @@
+/* What the files of node/daemon/sparql share with each other only. */
+#ifndef FC_NODE_DAEMON_SPARQL_INTERNAL_H
+#define FC_NODE_DAEMON_SPARQL_INTERNAL_H
+
+#include <pthread.h>
+#include <stdatomic.h>
+
+#include "node/daemon/sparql/graphs.h"
+#include "node/os/fetch.h"
+#include "node/state/access/privacy_state.h"
+#include "node/state/config/log.h"
+#include "node/state/sparql/status.h"
+#include "store/core/replica/reader.h"
+
+/* -- endpoint.c -------------------------------------------------------------------------------- */
+
+struct fc_sparql_endpoint {
+    const struct fc_config_sparql *config; /* borrowed */
+    struct fc_fetch *fetch;                /* NULL: closed */
+    struct fc_buf authorization, url, body, response;
+    char fault[FC_SPARQL_TEXT_BYTES]; /* why the last call failed */
+};
+
+/* Reads the credentials; sends nothing. Close it even if this fails. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sparql_open(struct fc_sparql_endpoint *endpoint,
+                                       const struct fc_config_sparql *config,
+                                       const struct fc_home *home, const atomic_bool *stop);
+void fc_sparql_close(struct fc_sparql_endpoint *endpoint);
+
+struct fc_sparql_graph {
+    const char *name;       /* a valid IRI */
+    struct fc_span triples; /* N-Triples without blank nodes; empty: drop the graph */
+};
+/* Replaces the graphs. After a failure, any of them may have changed. FC_E_FORMAT: the store
+ * answered with an error that the data may have caused. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sparql_write(struct fc_sparql_endpoint *endpoint,
+                                        const struct fc_sparql_graph *graphs, size_t count);
+/* A text that contains the graph's literals, in the store's choice of format; valid until the next
+ * call. Errors as above. */
+FC_MUST_USE enum fc_err fc_sparql_read(struct fc_sparql_endpoint *endpoint, const char *name,
+                                       struct fc_span *text);
+
+/* -- shard.c ----------------------------------------------------------------------------------- */
+
+struct fc_sparql_shard_job {
+    struct fc_sparql_endpoint *endpoint;
+    const char *prefix;
+    unsigned shard;
+    struct fc_span wanted; /* from fc_sparql_list */
+    void *ctx;
+    /* As fc_sparql_render. */
+    enum fc_err (*render)(void *ctx, const struct fc_sparql_item *item,
+                          struct fc_sparql_rendered *out);
+    void (*refused)(void *ctx, const char *graph, const char *key, const char *reason);
+
+    /* Results: */
+    uint64_t graphs;  /* that are up to date */
+    uint64_t written; /* graphs replaced or dropped */
+    bool unfinished;  /* some graphs were refused or are provisional: try again later */
+};
+/* Errors of the endpoint and of `render`. */
+FC_MUST_USE enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job);
+
+/* -- worker.c ---------------------------------------------------------------------------------- */
+
+struct fc_sparql_setup {
+    const struct fc_home *home;
+    const struct fc_log *log;
+    struct fc_readers *readers;
+    struct fc_config_sparql config; /* these two are constant while the worker runs */
+    char *contexts;
+    atomic_bool stop;
+    pthread_mutex_t mutex; /* guards `privacy` */
+    struct fc_privacy_state privacy;
+};
+
+/* Takes a struct fc_sparql_setup, and returns when its `stop` is set. */
+void fc_sparql_work(void *setup);
+
+#endif

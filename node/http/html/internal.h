@@ -1,0 +1,44 @@
+/* What the files of node/http/html share with each other only. */
+#ifndef FC_NODE_HTTP_HTML_INTERNAL_H
+#define FC_NODE_HTTP_HTML_INTERNAL_H
+
+#include "node/http/html/layout.h"
+#include "node/http/v1/search_filters.h"
+#include "node/state/sources/source.h"
+#include "store/search/read/result.h"
+#include "store/search/run/query.h"
+
+/* -- search_filter_form.c ---------------------------------------------------------------------- */
+
+enum {
+    /* The facets that the form lists. */
+    FC_FORM_FACETS = 1 << FC_FACET_OPEN | 1 << FC_FACET_LICENSE | 1 << FC_FACET_FORMAT |
+                     1 << FC_FACET_PLACE | 1 << FC_FACET_CONFORMS | 1 << FC_FACET_RESTRICTED,
+};
+
+/* Appends the fields, filled in from the request, whose other filters become hidden fields.
+ * `result` has the counts; NULL: there are none. */
+void fc_page_filter_form(struct fc_page *page, const struct fc_query_result *result);
+
+/* -- search_params.c --------------------------------------------------------------------------- */
+
+/* Adds the text and the filters to `query`, as fc_search_filters_read does for the filters. */
+bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *query,
+                           struct fc_search_filters *filters);
+
+/* -- verdicts.c -------------------------------------------------------------------------------- */
+
+/* A badge, unless no rule applies. */
+void fc_page_verdict_badge(struct fc_page *page, enum fc_verdict verdict);
+/* Says so if a search by verdict is incomplete, or has no rules to go by. */
+void fc_page_verdict_note(struct fc_page *page, const struct fc_query_result *result);
+/* A section with the entry's violations. */
+void fc_page_entry_verdict(struct fc_page *page, struct fc_replica *replica,
+                           const struct fc_hash *participant, const struct fc_hash *key_hash);
+/* A section with the report. */
+void fc_page_participant_violations(struct fc_page *page, struct fc_replica *replica,
+                                    const struct fc_hash *participant);
+void fc_page_source_violations(struct fc_page *page, struct fc_replica *replica,
+                               const struct fc_source *source);
+
+#endif

@@ -1,0 +1,50 @@
+/* What the files of node/http/offers share with each other only. */
+#ifndef FC_NODE_HTTP_OFFERS_INTERNAL_H
+#define FC_NODE_HTTP_OFFERS_INTERNAL_H
+
+#include "store/rdf/shacl/fields.h"
+#include "store/rdf/shacl/shapes.h"
+#include "store/util/json/json.h"
+
+/* -- built_in_shapes.c ------------------------------------------------------------------------- */
+
+struct fc_built_in_shapes {
+    struct fc_rdf *graph;
+    struct fc_shacl_shapes *shapes;
+};
+/* Call fc_built_in_shapes_finish even after an error. FC_E_NOMEM, FC_E_IO. */
+FC_MUST_USE enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in);
+void fc_built_in_shapes_finish(struct fc_built_in_shapes *built_in);
+
+/* The class of the built-in form for a kind of entry; NULL: there is none. */
+const char *fc_built_in_class(const char *kind);
+
+/* -- choices.c --------------------------------------------------------------------------------- */
+
+struct fc_choice_source {
+    const struct fc_shacl_shapes *shapes; /* of the rules; may be NULL */
+    const struct fc_rdf *vocabulary;      /* of the rules; may be NULL */
+    const char *language;                 /* of the labels */
+};
+/* Writes "choices", "closed" and "list" into an open object. The choices come from the first of:
+ * sh:in or sh:hasValue; the concept scheme that the field's sh:node requires; the property's code
+ * list; the vocabulary's instances of its class. Returns false, having written nothing, if there
+ * are none. */
+bool fc_choices_json(struct fc_json *json, const struct fc_choice_source *source,
+                     const struct fc_shacl_field *field);
+
+/* -- form.c ------------------------------------------------------------------------------------ */
+
+struct fc_form_source {
+    const struct fc_shacl_shapes *built_in;
+    struct fc_choice_source rules;
+};
+/* Appends to an open array the classes that a new offer of this kind can have. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_form_classes_json(struct fc_json *json,
+                                             const struct fc_form_source *source, const char *kind);
+/* Writes the object that describes the form for a class, for a node shape of the rules, or for
+ * both; either may be NULL. Nested forms are named, not included. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *source,
+                                     const char *class_iri, const struct fc_shacl_shape *shape);
+
+#endif

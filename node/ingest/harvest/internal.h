@@ -1,0 +1,72 @@
+/* What the files of node/ingest/harvest share with each other only. */
+#ifndef FC_NODE_INGEST_HARVEST_INTERNAL_H
+#define FC_NODE_INGEST_HARVEST_INTERNAL_H
+
+#include "node/ingest/crawl/credential.h"
+#include "node/ingest/import/import.h"
+#include "node/os/confinement.h"
+#include "node/state/sources/source.h"
+
+/* -- kind_upgrade.c ---------------------------------------------------------------------------- */
+
+/* Changes `source->kind` if the server answers as CSW, and stores it unless `dry_run`. If the
+ * server fails, nothing changes. The caller holds the source's lock. File errors; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source *source,
+                                               struct fc_credential *credential, bool dry_run);
+
+/* -- provider_source.c ------------------------------------------------------------------------- */
+
+enum {
+    FC_PROVIDER_HARVEST_BYTES_MAX = 256 * 1024 * 1024,
+    FC_PROVIDER_HARVEST_REQUESTS_MAX = 10000,
+    FC_PROVIDER_HARVEST_MS_MAX = 30 * 60 * 1000,
+};
+
+struct fc_provider_harvest {
+    struct fc_config *config;
+    struct fc_confinement confinement;
+};
+/* Confines the process until _end, if a provider added the source. */
+void fc_provider_harvest_begin(struct fc_provider_harvest *harvest, const struct fc_home *home,
+                               const struct fc_source *source);
+void fc_provider_harvest_end(struct fc_provider_harvest *harvest);
+
+/* Finds and stores the catalogue of such a source, unless it is known. Errors of
+ * fc_discover_catalogue, with `fault`, and of fc_source_write. */
+FC_MUST_USE enum fc_err fc_provider_source_discover(const struct fc_home *home,
+                                                    struct fc_source *source, bool dry_run,
+                                                    char *fault, size_t fault_bytes);
+
+/* -- source_keys.c ----------------------------------------------------------------------------- */
+
+/* Reads the keys of a source, and those of the other sources that publish to the same feed.
+ * FC_E_IO, FC_E_NOMEM; FC_E_FORMAT: the file is damaged. */
+FC_MUST_USE enum fc_err fc_harvested_read(const struct fc_home *home,
+                                          const struct fc_source *source,
+                                          struct fc_harvest_keys *mine,
+                                          struct fc_harvest_keys *others);
+/* Appends the keys of one source, with the same errors. */
+FC_MUST_USE enum fc_err fc_harvested_add(const struct fc_home *home, const char *name,
+                                         struct fc_harvest_keys *keys);
+FC_MUST_USE enum fc_err fc_harvested_write(const struct fc_home *home, const char *name,
+                                           const struct fc_harvest_keys *keys);
+/* The same for the keys of its restricted entries. */
+FC_MUST_USE enum fc_err fc_harvested_add_restricted(const struct fc_home *home, const char *name,
+                                                    struct fc_harvest_keys *keys);
+FC_MUST_USE enum fc_err fc_harvested_write_restricted(const struct fc_home *home, const char *name,
+                                                      const struct fc_harvest_keys *keys);
+
+/* -- unowned.c --------------------------------------------------------------------------------- */
+
+struct fc_unowned {
+    const struct fc_harvest *harvest; /* which has just run */
+    const char *source;               /* its name */
+    bool first;                       /* the source had no keys before */
+    bool documents;                   /* it brings signed documents, not DCAT */
+};
+
+/* Lists the imported entries that no source owns and that share a host with the source's entries.
+ * File errors, and those of calls to the node. */
+FC_MUST_USE enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count);
+
+#endif
