@@ -182,7 +182,7 @@ static void send_charters(struct fc_core *core, struct fc_session *session)
 
 static void open_session(struct fc_core *core, struct fc_session *session)
 {
-    const struct fc_source from = {.session = session};
+    const struct fc_pending_source from = {.session = session};
     struct fc_span certificate = fc_buf_span(&session->certificate);
     struct fc_span descriptor = fc_buf_span(&session->descriptor);
     if (certificate.len != 0 && !fc_accept_record(core, &from, 0, certificate))
@@ -263,7 +263,7 @@ void fc_greet_hello(struct fc_core *core, struct fc_session *session,
 void fc_greet_charters(struct fc_core *core, struct fc_session *session,
                        const struct fc_wire_charters *charters)
 {
-    const struct fc_source from = {.session = session};
+    const struct fc_pending_source from = {.session = session};
     struct fc_unpack at;
     if (session->state != FC_SESSION_CHARTERS) {
         fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "unexpected charters message");

@@ -22,7 +22,7 @@ static bool is_invalid(enum fc_err err)
 }
 
 /* A tree of the spread's may have a link too many; what was asked for says nothing of that. */
-static void tell_duplicate(struct fc_core *core, const struct fc_source *from,
+static void tell_duplicate(struct fc_core *core, const struct fc_pending_source *from,
                            const struct fc_arrival *arrival)
 {
     if (from->pushed)
@@ -90,7 +90,7 @@ static void contest(struct fc_core *core, const struct judged_head *line)
     core->deltas_refused++;
 }
 
-static void settle(struct fc_core *core, const struct fc_source *from,
+static void settle(struct fc_core *core, const struct fc_pending_source *from,
                    const struct judged_head *line)
 {
     enum fc_err verdict = line->verdict;
@@ -115,8 +115,8 @@ static void settle(struct fc_core *core, const struct fc_source *from,
 }
 
 /* Heads that were judged, by what came out. */
-static bool settle_all(struct fc_core *core, const struct fc_source *from, struct judged_head *list,
-                       uint32_t count)
+static bool settle_all(struct fc_core *core, const struct fc_pending_source *from,
+                       struct judged_head *list, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
         if (is_invalid(list[i].verdict)) {
@@ -139,7 +139,7 @@ static enum fc_err parse_head(struct fc_span bytes, struct judged_head *line)
     return err == FC_OK ? fc_head_parse(&line->record, &line->head) : err;
 }
 
-static bool accept_head(struct fc_core *core, const struct fc_source *from, uint64_t index,
+static bool accept_head(struct fc_core *core, const struct fc_pending_source *from, uint64_t index,
                         struct fc_span bytes)
 {
     struct judged_head line = {.index = index};
@@ -169,7 +169,7 @@ enum fc_err fc_accept_judge(struct fc_core *core, struct fc_span bytes, struct f
 
 /* -- records and deltas ----------------------------------------------------------------------- */
 
-bool fc_accept_record(struct fc_core *core, const struct fc_source *from, uint64_t index,
+bool fc_accept_record(struct fc_core *core, const struct fc_pending_source *from, uint64_t index,
                       struct fc_span bytes)
 {
     struct fc_record record;
@@ -200,7 +200,7 @@ bool fc_accept_record(struct fc_core *core, const struct fc_source *from, uint64
 bool fc_accept_records(struct fc_core *core, struct fc_session *session, const uint64_t *indexes,
                        const struct fc_span *records, uint32_t count)
 {
-    const struct fc_source from = {.session = session};
+    const struct fc_pending_source from = {.session = session};
     struct judged_head *heads = calloc(count ? count : 1, sizeof *heads);
     uint32_t head_count = 0;
     bool open = true;
@@ -245,7 +245,7 @@ static enum fc_err apply(struct fc_core *core, const struct fc_delta *delta,
     return err;
 }
 
-static void applied(struct fc_core *core, const struct fc_source *from,
+static void applied(struct fc_core *core, const struct fc_pending_source *from,
                     const struct fc_delta *delta, uint32_t bad)
 {
     struct fc_feed feed;
@@ -258,7 +258,7 @@ static void applied(struct fc_core *core, const struct fc_source *from,
         fc_session_punish(core, from->session, "documents that do not match the signed delta");
 }
 
-bool fc_accept_delta(struct fc_core *core, const struct fc_source *from, uint64_t index,
+bool fc_accept_delta(struct fc_core *core, const struct fc_pending_source *from, uint64_t index,
                      const struct fc_delta *delta, const struct fc_wire_list *contents)
 {
     struct judged_head line = {.index = index, .record = delta->record, .head = delta->head};

@@ -80,7 +80,7 @@ static bool is_lift(const struct fc_core *core, const struct fc_arrival *arrival
 }
 
 /* `is_theirs`: it is the record from that peer, not another that arrived meanwhile. */
-static void tell(struct fc_core *core, const struct fc_source *from,
+static void tell(struct fc_core *core, const struct fc_pending_source *from,
                  const struct fc_arrival *arrival, bool is_theirs)
 {
     const struct fc_core_observer *observer = &core->config.observer;
@@ -124,7 +124,7 @@ static void tell(struct fc_core *core, const struct fc_source *from,
     }
 }
 
-void fc_arrivals_tell(struct fc_core *core, const struct fc_source *from,
+void fc_arrivals_tell(struct fc_core *core, const struct fc_pending_source *from,
                       const struct fc_hash *hash)
 {
     struct arrivals all = {0};

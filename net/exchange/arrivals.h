@@ -14,7 +14,7 @@ enum {
 
 /* Reports everything that arrived since the last call. `hash`: the record from that peer; all
  * others originate at this node. Both NULL: all of them do. */
-void fc_arrivals_tell(struct fc_core *core, const struct fc_source *from,
+void fc_arrivals_tell(struct fc_core *core, const struct fc_pending_source *from,
                       const struct fc_hash *hash);
 
 #endif

@@ -263,7 +263,7 @@ static void finished(struct fc_core *core, struct fc_catchup *load, const struct
                      fc_version before)
 {
     struct fc_session *session = load->session;
-    const struct fc_source from = {.session = session};
+    const struct fc_pending_source from = {.session = session};
     struct fc_hash participant = load->participant;
     struct fc_hash hash = record->hash;
     struct fc_feed feed;

@@ -22,7 +22,7 @@ static void drop_announced(struct fc_core *core, struct fc_session *session, str
 void fc_news_record(struct fc_core *core, struct fc_session *session,
                     const struct fc_wire_record *message)
 {
-    const struct fc_source from = {.session = session, .pushed = true, .tag = message->tag};
+    const struct fc_pending_source from = {.session = session, .pushed = true, .tag = message->tag};
     session->no_room = false;
     /* Where it stands in the peer's log is not said when the mark stays, only that it is above. */
     if (!fc_accept_record(core, &from, message->mark.prev + 1, message->record))
@@ -35,7 +35,7 @@ void fc_news_record(struct fc_core *core, struct fc_session *session,
 void fc_news_delta(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_delta *message)
 {
-    const struct fc_source from = {.session = session, .pushed = true, .tag = message->tag};
+    const struct fc_pending_source from = {.session = session, .pushed = true, .tag = message->tag};
     const struct fc_core_observer *observer = &core->config.observer;
     struct fc_delta delta;
     enum fc_err err = fc_delta_parse(message->delta, &delta);

@@ -5,7 +5,7 @@
 
 bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at)
 {
-    const struct fc_source from = {.session = session};
+    const struct fc_pending_source from = {.session = session};
     struct fc_pending taken = fc_pending_take(session, at);
     bool open = fc_accept_record(core, &from, taken.index, taken.bytes);
     fc_pending_finish(&taken);

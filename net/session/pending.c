@@ -108,7 +108,7 @@ static bool is_better(const struct fc_core *core, const struct fc_pending *pendi
         (struct fc_frozen_head){head->version, fc_frozen_names(&freeze, &record->hash)});
 }
 
-bool fc_pending_add(struct fc_core *core, const struct fc_source *from, enum fc_wait wait,
+bool fc_pending_add(struct fc_core *core, const struct fc_pending_source *from, enum fc_wait wait,
                     uint64_t index, const struct fc_record *record, const struct fc_head *head)
 {
     struct fc_session *session = from->session;

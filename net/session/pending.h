@@ -32,7 +32,7 @@ struct fc_pending {
 };
 
 /* Where a record came from. */
-struct fc_source {
+struct fc_pending_source {
     struct fc_session *session;
     bool pushed;  /* broadcast; otherwise it was requested, or sent in the handshake */
     uint32_t tag; /* of the push */
@@ -40,7 +40,7 @@ struct fc_source {
 
 bool fc_pending_has_room(const struct fc_session *session);
 /* False: the list is full. The cursor then stays where it is, and the record is requested again. */
-bool fc_pending_add(struct fc_core *core, const struct fc_source *from, enum fc_wait wait,
+bool fc_pending_add(struct fc_core *core, const struct fc_pending_source *from, enum fc_wait wait,
                     uint64_t index, const struct fc_record *record, const struct fc_head *head);
 /* The peer announced it, and it is not here. */
 bool fc_pending_add_news(struct fc_core *core, struct fc_session *session,

@@ -58,10 +58,10 @@ struct fc_view {
     struct fc_view_notes avoided, missed, favoured;
     struct fc_visits visits;
     struct fc_redraw redraw;
-    struct fc_served served; /* links with dial-only nodes */
-    bool dial_only;          /* this node has no endpoint */
-    struct fc_hubs hubs;     /* if so */
-    struct fc_key *named;    /* the named hubs; NULL until there is one */
+    struct fc_served_nodes served; /* links with dial-only nodes */
+    bool dial_only;                /* this node has no endpoint */
+    struct fc_hubs hubs;           /* if so */
+    struct fc_key *named;          /* the named hubs; NULL until there is one */
     uint32_t named_count;
     uint64_t named_at_us;           /* when to dial those without a link */
     uint64_t evicted_us[EVICTIONS]; /* from when on the next may be */

@@ -5,43 +5,43 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-void fc_served_init(struct fc_served *served, const struct fc_view_host *host)
+void fc_served_init(struct fc_served_nodes *served, const struct fc_view_host *host)
 {
-    *served = (struct fc_served){.host = host, .deadline_us = NEVER};
+    *served = (struct fc_served_nodes){.host = host, .deadline_us = NEVER};
 }
 
-void fc_served_finish(struct fc_served *served)
+void fc_served_finish(struct fc_served_nodes *served)
 {
     free(served->peers);
     fc_served_init(served, served->host);
 }
 
-static size_t position(const struct fc_served *served, const struct fc_key *key)
+static size_t position(const struct fc_served_nodes *served, const struct fc_key *key)
 {
     return fc_lower_bound(i, served->count, fc_key_cmp(&served->peers[i].key, key) < 0);
 }
 
-static struct fc_served_peer *find(const struct fc_served *served, const struct fc_key *key)
+static struct fc_served_peer *find(const struct fc_served_nodes *served, const struct fc_key *key)
 {
     size_t at = position(served, key);
     return at < served->count && fc_key_eq(&served->peers[at].key, key) ? &served->peers[at] : NULL;
 }
 
-bool fc_served_has(const struct fc_served *served, const struct fc_key *key)
+bool fc_served_has(const struct fc_served_nodes *served, const struct fc_key *key)
 {
     return find(served, key) != NULL;
 }
 
 /* Rounds up to a whole second, so that the table is scanned at most once a second. */
-static void close_at(struct fc_served *served, struct fc_served_peer *peer, uint64_t at_us)
+static void close_at(struct fc_served_nodes *served, struct fc_served_peer *peer, uint64_t at_us)
 {
     peer->close_us = (at_us + SECOND_US - 1) / SECOND_US * SECOND_US;
     if (peer->close_us < served->deadline_us)
         served->deadline_us = peer->close_us;
 }
 
-bool fc_served_add(struct fc_served *served, const struct fc_key *key, enum fc_served_state state,
-                   uint64_t now_us)
+bool fc_served_add(struct fc_served_nodes *served, const struct fc_key *key,
+                   enum fc_served_state state, uint64_t now_us)
 {
     if (!fc_list_room(served->peers, served->count, served->cap))
         return false;
@@ -58,7 +58,7 @@ bool fc_served_add(struct fc_served *served, const struct fc_key *key, enum fc_s
     return true;
 }
 
-bool fc_served_remove(struct fc_served *served, const struct fc_key *key)
+bool fc_served_remove(struct fc_served_nodes *served, const struct fc_key *key)
 {
     struct fc_served_peer *peer = find(served, key);
     if (!peer)
@@ -69,14 +69,14 @@ bool fc_served_remove(struct fc_served *served, const struct fc_key *key)
     return true;
 }
 
-static void drop(struct fc_served *served, struct fc_key key)
+static void drop(struct fc_served_nodes *served, struct fc_key key)
 {
     fc_served_remove(served, &key);
     served->host->drop(served->host->ctx, &key);
 }
 
 /* Make before break: the link carries updates until `until_us`. */
-static void retire(struct fc_served *served, struct fc_served_peer *peer, uint64_t until_us)
+static void retire(struct fc_served_nodes *served, struct fc_served_peer *peer, uint64_t until_us)
 {
     struct fc_key key = peer->key;
     peer->state = FC_SERVED_LEAVING;
@@ -92,7 +92,7 @@ static int urgency(enum fc_view_priority priority)
 
 /* Frees a slot that its holder needs less than the requester does: a node's third link gives way to
  * another's second, and both to a first. */
-static bool evict(struct fc_served *served, enum fc_view_priority priority, uint64_t now_us)
+static bool evict(struct fc_served_nodes *served, enum fc_view_priority priority, uint64_t now_us)
 {
     if (priority == FC_VIEW_LOW)
         return false;
@@ -114,7 +114,7 @@ static bool evict(struct fc_served *served, enum fc_view_priority priority, uint
     return true;
 }
 
-static void on_neighbor(struct fc_served *served, const struct fc_key *key,
+static void on_neighbor(struct fc_served_nodes *served, const struct fc_key *key,
                         enum fc_view_priority priority, uint64_t now_us)
 {
     const struct fc_view_host *host = served->host;
@@ -137,7 +137,7 @@ static void on_neighbor(struct fc_served *served, const struct fc_key *key,
     }
 }
 
-void fc_served_on_message(struct fc_served *served, const struct fc_key *key,
+void fc_served_on_message(struct fc_served_nodes *served, const struct fc_key *key,
                           const struct fc_view_message *message, uint64_t now_us)
 {
     struct fc_served_peer *peer = find(served, key);
@@ -151,7 +151,7 @@ void fc_served_on_message(struct fc_served *served, const struct fc_key *key,
         drop(served, *key);
 }
 
-void fc_served_on_tick(struct fc_served *served, uint64_t now_us)
+void fc_served_on_tick(struct fc_served_nodes *served, uint64_t now_us)
 {
     if (served->deadline_us > now_us)
         return;

@@ -97,11 +97,11 @@ static bool read_bits(const char *text, unsigned max, unsigned *bits)
     return value <= max;
 }
 
-bool fc_network_read(const char *text, struct fc_network *out)
+bool fc_network_read(const char *text, struct fc_ip_network *out)
 {
     char host[INET6_ADDRSTRLEN];
     size_t len = strcspn(text, "/");
-    *out = (struct fc_network){.six = strchr(text, ':') != NULL};
+    *out = (struct fc_ip_network){.six = strchr(text, ':') != NULL};
     unsigned whole = out->six ? 128 : 32;
     out->bits = whole;
     if (len >= sizeof host)
@@ -112,7 +112,7 @@ bool fc_network_read(const char *text, struct fc_network *out)
            (text[len] == 0 || read_bits(text + len + 1, whole, &out->bits));
 }
 
-bool fc_network_has(const struct fc_network *network, const uint8_t *address, bool six)
+bool fc_network_has(const struct fc_ip_network *network, const uint8_t *address, bool six)
 {
     unsigned whole = network->bits / 8, rest = network->bits % 8;
     if (six != network->six || memcmp(address, network->bytes, whole) != 0)

@@ -13,14 +13,14 @@ bool fc_address_is_public(const struct sockaddr *address);
 
 /* IP networks in CIDR notation: "192.0.2.7", "10.0.0.0/8", "2001:db8::/32". */
 
-struct fc_network {
+struct fc_ip_network {
     uint8_t bytes[16]; /* IPv4 uses the first four */
     unsigned bits;     /* prefix length */
     bool six;
 };
 /* Returns false if the string is not a valid network. */
-bool fc_network_read(const char *text, struct fc_network *out);
+bool fc_network_read(const char *text, struct fc_ip_network *out);
 /* Whether the network contains `address`, which has 16 bytes if `six` and 4 otherwise. */
-bool fc_network_has(const struct fc_network *network, const uint8_t *address, bool six);
+bool fc_network_has(const struct fc_ip_network *network, const uint8_t *address, bool six);
 
 #endif

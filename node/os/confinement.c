@@ -36,7 +36,7 @@ static bool is_listed(const struct fc_confinement *confinement, const struct soc
         (const uint8_t *)address +
         (six ? offsetof(struct sockaddr_in6, sin6_addr) : offsetof(struct sockaddr_in, sin_addr));
     for (size_t i = 0; i < confinement->network_count; i++) {
-        struct fc_network network;
+        struct fc_ip_network network;
         if (fc_network_read(confinement->networks[i], &network) &&
             fc_network_has(&network, bytes, six)) {
             return true;

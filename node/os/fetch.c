@@ -608,12 +608,3 @@ enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *
     curl_slist_free_all(headers);
     return err;
 }
-
-enum fc_err fc_fetch_get_newer(struct fc_fetch *fetch, const char *url,
-                               const struct fc_fetch_head *known, struct fc_buf *out,
-                               struct fc_fetch_head *head, unsigned *status, char *fault,
-                               size_t fault_bytes)
-{
-    const struct fc_fetch_request request = {.url = url, .known = known};
-    return fc_fetch_ask(fetch, &request, out, head, status, fault, fault_bytes);
-}

@@ -69,11 +69,6 @@ struct fc_fetch_request {
 FC_MUST_USE enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *request,
                                      struct fc_buf *out, struct fc_fetch_head *head,
                                      unsigned *status, char *fault, size_t fault_bytes);
-/* The same without a credential or a body. */
-FC_MUST_USE enum fc_err fc_fetch_get_newer(struct fc_fetch *fetch, const char *url,
-                                           const struct fc_fetch_head *known, struct fc_buf *out,
-                                           struct fc_fetch_head *head, unsigned *status,
-                                           char *fault, size_t fault_bytes);
 /* Whether the same request may succeed later. */
 static inline bool fc_fetch_status_is_temporary(unsigned status)
 {

@@ -54,7 +54,7 @@ static bool list_measures(const struct input *input)
     for (int i = 0; ok && i < input->count; i++)
         ok = fc_rows_read(input->paths[i], false, add_measures, &names);
     for (uint32_t i = 0; ok && i < names.count; i++) {
-        struct fc_label label = fc_label_of_measure(names.list[i]);
+        struct fc_measure_label label = fc_label_of_measure(names.list[i]);
         printf("%-32s %s\n", names.list[i], label.text);
     }
     fc_strings_finish(&names);

@@ -24,7 +24,7 @@ struct input {
     uint64_t workers, max_size;
     bool run_modules, quiet;
     /* while running */
-    struct fc_unpacked unpacked;
+    struct fc_unpacked_results unpacked;
     struct fc_eta progress;
     uint32_t identical, different, first_different;
 };
@@ -56,7 +56,7 @@ static const struct fc_option table[] = {
 
 /* -- one run, in a worker --------------------------------------------------------------------- */
 
-static bool compare_files(const struct fc_unpacked *unpacked, const struct fc_job *job,
+static bool compare_files(const struct fc_unpacked_results *unpacked, const struct fc_job *job,
                           struct fc_buf *out)
 {
     const struct fc_json_value *names = fc_json_get(unpacked->manifest, "results");
@@ -103,7 +103,7 @@ static bool compare_per_node(const struct fc_json_value *sweep, uint64_t seed,
     return ok;
 }
 
-static bool rerun(const struct fc_unpacked *unpacked, const struct fc_json_value *archived,
+static bool rerun(const struct fc_unpacked_results *unpacked, const struct fc_json_value *archived,
                   const struct fc_scenario *scenario, struct fc_buf *differences)
 {
     const struct fc_json_value *sweep = fc_json_get(archived, "sweep");
@@ -135,7 +135,7 @@ static bool read_seed(const char *row, uint64_t *seed)
 /* Writes the differences. */
 static int work(void *ctx, uint32_t index, FILE *out)
 {
-    const struct fc_unpacked *unpacked = &((const struct input *)ctx)->unpacked;
+    const struct fc_unpacked_results *unpacked = &((const struct input *)ctx)->unpacked;
     const char *row = unpacked->rows[index];
     struct fc_json_value *archived = NULL;
     struct fc_scenario scenario;
@@ -177,7 +177,7 @@ static void progress(void *ctx, uint32_t count, double elapsed_s)
     fc_eta_show(&((struct input *)ctx)->progress, count, elapsed_s);
 }
 
-static bool print_builds(const struct fc_unpacked *unpacked)
+static bool print_builds(const struct fc_unpacked_results *unpacked)
 {
     const struct fc_json_value *builds = fc_json_get(unpacked->manifest, "builds");
     char own[160];
@@ -200,7 +200,7 @@ static bool print_builds(const struct fc_unpacked *unpacked)
 
 static void print_replay_hint(const struct input *input, bool temporary)
 {
-    const struct fc_unpacked *unpacked = &input->unpacked;
+    const struct fc_unpacked_results *unpacked = &input->unpacked;
     const char *name = fc_unpacked_scenario_name(unpacked, input->first_different);
     struct fc_scenario scenario = {0};
     struct fc_buf command = {0};
@@ -216,7 +216,7 @@ static void print_replay_hint(const struct input *input, bool temporary)
 
 static int reproduce(struct input *input, bool temporary)
 {
-    const struct fc_unpacked *unpacked = &input->unpacked;
+    const struct fc_unpacked_results *unpacked = &input->unpacked;
     if (!input->run_modules && fc_json_count(fc_json_get(unpacked->manifest, "modules")) > 0) {
         (void)fc_fail("%s contains modules, which are native code and would run with all your "
                       "privileges; if you trust it, add --run-modules",

@@ -178,11 +178,11 @@ static bool check_roles(const struct figure *figure)
 /* -- points ----------------------------------------------------------------------------------- */
 
 /* Several measures share an axis named by what their names have in common: "Latency". */
-static struct fc_label common_label(const struct fc_figure_spec *spec)
+static struct fc_measure_label common_label(const struct fc_figure_spec *spec)
 {
-    struct fc_label label = fc_label_of_measure(spec->measures[0]);
+    struct fc_measure_label label = fc_label_of_measure(spec->measures[0]);
     for (uint32_t i = 1; i < spec->measure_count; i++) {
-        struct fc_label other = fc_label_of_measure(spec->measures[i]);
+        struct fc_measure_label other = fc_label_of_measure(spec->measures[i]);
         size_t len = strlen(label.text);
         while (len > 0 && (strncmp(label.text, other.text, len) != 0 ||
                            !strchr(",:", label.text[len]) || !strchr(",:", other.text[len])))
@@ -202,12 +202,12 @@ static void name_line(const struct figure *figure, const struct fc_sample *sampl
                       char out[TEXT_SIZE])
 {
     const struct fc_strings *keys = &figure->samples.keys;
-    struct fc_label label = fc_label_of_measure(figure->spec.measures[measure]);
+    struct fc_measure_label label = fc_label_of_measure(figure->spec.measures[measure]);
     out[0] = 0;
     for (uint32_t i = 0; i < keys->count; i++)
         if (strcmp(keys->list[i], figure->x_key) != 0)
             append(out, "; ", fc_sample_value(sample, keys->list[i]));
-    struct fc_label common = common_label(&figure->spec);
+    struct fc_measure_label common = common_label(&figure->spec);
     size_t len = strlen(common.text); /* the axis says "Latency", so the line says "median" */
     bool shortens = strncmp(label.text, common.text, len) == 0 && label.text[len] != 0 &&
                     strchr(",:", label.text[len]) && label.text[len + 1] == ' ';
@@ -293,7 +293,7 @@ static bool collect(struct figure *figure)
     double largest = 0;
     for (uint32_t i = 0; i < figure->entry_count; i++)
         largest = fmax(largest, fabs(figure->entries[i].figure.mean));
-    struct fc_label x = fc_label_of_key(figure->x_key), y = common_label(&figure->spec);
+    struct fc_measure_label x = fc_label_of_key(figure->x_key), y = common_label(&figure->spec);
     figure->y_unit = fc_unit_of_measure(y.unit, largest);
     label_axis(figure->x_label, figure->spec.x_label, x.text,
                figure->numeric ? figure->x_unit.name : "");
@@ -369,7 +369,7 @@ static bool draw(const struct figure *figure, struct fc_plot_sheet *sheet)
     for (uint32_t i = 0; i < figure->entry_count; i++)
         points[i] = point_of(figure, &figure->entries[i]);
     for (uint32_t i = 0; i < figure->samples.keys.count; i++) {
-        struct fc_label label = fc_label_of_key(figure->samples.keys.list[i]);
+        struct fc_measure_label label = fc_label_of_key(figure->samples.keys.list[i]);
         if (strcmp(figure->samples.keys.list[i], figure->x_key) != 0)
             append(legend, "; ", label.text);
     }

@@ -13,7 +13,7 @@ struct reader {
     const struct fc_figure_spec *spec;
     struct fc_samples *samples;
     struct fc_strings settings; /* a text for each sample, to find it by */
-    struct fc_coverage coverage;
+    struct fc_sweep_coverage coverage;
     struct fc_warnings warnings;
     bool known[FC_FIGURE_OPTIONS_MAX]; /* some run has the measure, if only as null */
     uint32_t failures;

@@ -180,7 +180,7 @@ struct pack {
     bool is_folder;
     struct kept_row *rows;
     uint32_t row_count, scenario_count;
-    struct fc_coverage coverage;
+    struct fc_sweep_coverage coverage;
     char **bases; /* the base scenario of each sweep; NULL until it is found */
     uint32_t base_count;
     struct fc_archive *archive;

@@ -14,7 +14,7 @@ enum { NAME_AT = 66 }; /* in a line of SHA256SUMS */
 
 /* The name in the folder of what a path really leads to, for the caller to free. NULL unless that
  * is a regular file inside the folder. */
-static char *name_inside(const struct fc_unpacked *unpacked, const char *path)
+static char *name_inside(const struct fc_unpacked_results *unpacked, const char *path)
 {
     struct stat about;
     size_t len = strlen(unpacked->real_folder);
@@ -26,7 +26,7 @@ static char *name_inside(const struct fc_unpacked *unpacked, const char *path)
     return NULL;
 }
 
-static bool check_covered(const struct fc_unpacked *unpacked, const char *path)
+static bool check_covered(const struct fc_unpacked_results *unpacked, const char *path)
 {
     char *name = name_inside(unpacked, path), *line = NULL;
     if (name && asprintf(&line, "  %s\n", name) < 0)
@@ -37,7 +37,7 @@ static bool check_covered(const struct fc_unpacked *unpacked, const char *path)
     return covered || fc_fail("refused: %s is not a file of the archive", path ? path : "a file");
 }
 
-static bool verify_line(const struct fc_unpacked *unpacked, const char *line, size_t len)
+static bool verify_line(const struct fc_unpacked_results *unpacked, const char *line, size_t len)
 {
     char *name = len > NAME_AT ? strndup(line + NAME_AT, len - NAME_AT) : NULL;
     char *path = name ? fc_path_join(unpacked->folder, name) : NULL;
@@ -58,7 +58,7 @@ static bool verify_line(const struct fc_unpacked *unpacked, const char *line, si
     return ok;
 }
 
-static bool verify(struct fc_unpacked *unpacked)
+static bool verify(struct fc_unpacked_results *unpacked)
 {
     char *path = fc_path_join(unpacked->folder, "SHA256SUMS");
     enum fc_err err =
@@ -78,7 +78,8 @@ static bool verify(struct fc_unpacked *unpacked)
     return true;
 }
 
-bool fc_unpacked_read(const struct fc_unpacked *unpacked, const char *name, struct fc_buf *out)
+bool fc_unpacked_read(const struct fc_unpacked_results *unpacked, const char *name,
+                      struct fc_buf *out)
 {
     char *path = fc_path_join(unpacked->folder, name);
     bool ok = check_covered(unpacked, path);
@@ -88,7 +89,7 @@ bool fc_unpacked_read(const struct fc_unpacked *unpacked, const char *name, stru
     return ok;
 }
 
-static bool read_manifest(struct fc_unpacked *unpacked)
+static bool read_manifest(struct fc_unpacked_results *unpacked)
 {
     struct fc_buf text = {0};
     uint64_t format = 0;
@@ -101,14 +102,14 @@ static bool read_manifest(struct fc_unpacked *unpacked)
                   fc_fail("the archive has a newer format; use the release named in its README"));
 }
 
-const char *fc_unpacked_scenario_name(const struct fc_unpacked *unpacked, uint32_t row)
+const char *fc_unpacked_scenario_name(const struct fc_unpacked_results *unpacked, uint32_t row)
 {
     return fc_json_as_text(fc_json_at(fc_json_get(unpacked->manifest, "scenarios"), row));
 }
 
 static bool keep_row(void *ctx, const struct fc_run_row *row)
 {
-    struct fc_unpacked *unpacked = ctx;
+    struct fc_unpacked_results *unpacked = ctx;
     if (!fc_unpacked_scenario_name(unpacked, unpacked->row_count))
         return fc_fail("the archive is damaged: manifest.json lacks a run's scenario");
     if (!fc_list_room_of(unpacked->rows, unpacked->row_count))
@@ -118,9 +119,9 @@ static bool keep_row(void *ctx, const struct fc_run_row *row)
     return text || fc_fail_memory();
 }
 
-bool fc_unpacked_open(const char *folder, struct fc_unpacked *out)
+bool fc_unpacked_open(const char *folder, struct fc_unpacked_results *out)
 {
-    *out = (struct fc_unpacked){.folder = folder, .real_folder = realpath(folder, NULL)};
+    *out = (struct fc_unpacked_results){.folder = folder, .real_folder = realpath(folder, NULL)};
     if (!out->real_folder)
         return fc_fail_file(folder, FC_E_IO);
     char *path = fc_path_join(folder, "runs.jsonl");
@@ -137,10 +138,11 @@ static bool check_input(void *ctx, struct fc_input *input)
     return check_covered(ctx, input->path);
 }
 
-bool fc_unpacked_scenario(const struct fc_unpacked *unpacked, uint32_t row, struct fc_scenario *out)
+bool fc_unpacked_scenario(const struct fc_unpacked_results *unpacked, uint32_t row,
+                          struct fc_scenario *out)
 {
     struct fc_scenario_error error = {"out of memory"};
-    struct fc_unpacked borrowed = *unpacked;
+    struct fc_unpacked_results borrowed = *unpacked;
     char *path = fc_path_join(unpacked->folder, fc_unpacked_scenario_name(unpacked, row));
     *out = (struct fc_scenario){0};
     bool ok = check_covered(unpacked, path) &&
@@ -152,7 +154,7 @@ bool fc_unpacked_scenario(const struct fc_unpacked *unpacked, uint32_t row, stru
     return ok;
 }
 
-void fc_unpacked_finish(struct fc_unpacked *unpacked)
+void fc_unpacked_finish(struct fc_unpacked_results *unpacked)
 {
     for (uint32_t i = 0; i < unpacked->row_count; i++)
         free(unpacked->rows[i]);

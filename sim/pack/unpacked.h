@@ -5,7 +5,7 @@
 #include "sim/scenario/scenario.h"
 #include "store/util/json/json.h"
 
-struct fc_unpacked {
+struct fc_unpacked_results {
     const char *folder; /* borrowed */
     char *real_folder;
     struct fc_buf sums;
@@ -14,15 +14,16 @@ struct fc_unpacked {
     uint32_t row_count;
 };
 /* All functions print a message when they fail. `out` needs a finish in either case. */
-bool fc_unpacked_open(const char *folder, struct fc_unpacked *out);
+bool fc_unpacked_open(const char *folder, struct fc_unpacked_results *out);
 /* Reads a file that the checksums cover. */
-bool fc_unpacked_read(const struct fc_unpacked *unpacked, const char *name, struct fc_buf *out);
+bool fc_unpacked_read(const struct fc_unpacked_results *unpacked, const char *name,
+                      struct fc_buf *out);
 /* The name of a row's scenario file within the folder. */
-const char *fc_unpacked_scenario_name(const struct fc_unpacked *unpacked, uint32_t row);
+const char *fc_unpacked_scenario_name(const struct fc_unpacked_results *unpacked, uint32_t row);
 /* Loads a row's scenario, and refuses it if it reads a file that the checksums do not cover. This
  * loads its modules, unless fc_module_confine forbids it. */
-bool fc_unpacked_scenario(const struct fc_unpacked *unpacked, uint32_t row,
+bool fc_unpacked_scenario(const struct fc_unpacked_results *unpacked, uint32_t row,
                           struct fc_scenario *out);
-void fc_unpacked_finish(struct fc_unpacked *unpacked);
+void fc_unpacked_finish(struct fc_unpacked_results *unpacked);
 
 #endif

@@ -130,7 +130,7 @@ static const char *look_up(const struct name *table, const char *name)
 }
 
 /* Appends a name with spaces for its dots and underscores, and without list indices. */
-static void append_words(struct fc_label *label, const char *name, size_t len)
+static void append_words(struct fc_measure_label *label, const char *name, size_t len)
 {
     size_t end = strlen(label->text);
     for (size_t i = 0; i < len && end + 1 < sizeof label->text; i++) {
@@ -143,7 +143,7 @@ static void append_words(struct fc_label *label, const char *name, size_t len)
     label->text[end] = 0;
 }
 
-static void capitalise(struct fc_label *label)
+static void capitalise(struct fc_measure_label *label)
 {
     if (label->text[0] >= 'a' && label->text[0] <= 'z')
         label->text[0] = (char)(label->text[0] - 'a' + 'A');
@@ -160,9 +160,9 @@ static const struct fc_measure_info *find_info(const char *name, bool of_class)
     return NULL;
 }
 
-struct fc_label fc_label_of_measure(const char *name)
+struct fc_measure_label fc_label_of_measure(const char *name)
 {
-    struct fc_label label = {0};
+    struct fc_measure_label label = {0};
     bool of_class = fnmatch("classes.*.*", name, 0) == 0;
     const char *own = of_class ? strrchr(name, '.') + 1 : name;
     const struct fc_measure_info *info = find_info(own, of_class);
@@ -188,9 +188,9 @@ struct fc_label fc_label_of_measure(const char *name)
     return label;
 }
 
-struct fc_label fc_label_of_key(const char *key)
+struct fc_measure_label fc_label_of_key(const char *key)
 {
-    struct fc_label label = {.unit = ""};
+    struct fc_measure_label label = {.unit = ""};
     const char *text = look_up(keys, key);
     if (fnmatch("federation.*", key, 0) == 0 || fnmatch("links.*", key, 0) == 0 ||
         fnmatch("modules.*", key, 0) == 0)

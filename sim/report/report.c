@@ -64,7 +64,7 @@ static void add_string(struct fc_buf *out, const char *text)
 
 static void add_measure(struct fc_buf *out, const char *name, const struct fc_measure_info *info)
 {
-    struct fc_label label = fc_label_of_measure(name);
+    struct fc_measure_label label = fc_label_of_measure(name);
     bool share = strcmp(label.unit, "share") == 0;
     fc_buf_text(out, "{\"name\":");
     add_string(out, name);
@@ -123,7 +123,7 @@ static void add_key_labels(const struct fc_join *join, struct fc_buf *out)
             const char *key = join->runs[at].sets[i].key;
             if (!is_new(&seen, key))
                 continue;
-            struct fc_label label = fc_label_of_key(key);
+            struct fc_measure_label label = fc_label_of_key(key);
             fc_buf_text(out, ",");
             add_string(out, key);
             fc_buf_text(out, ":");

@@ -28,7 +28,7 @@ struct recovery {
     struct record *records;
     uint32_t count;
     struct range header; /* of the per-node table */
-    struct fc_coverage coverage;
+    struct fc_sweep_coverage coverage;
 };
 
 char *fc_sweep_folder(const struct fc_sweep *sweep, const char *results, uint32_t number)

@@ -86,7 +86,8 @@ bool fc_rows_read(const char *path, bool skip_torn,
     return ok;
 }
 
-bool fc_coverage_add(struct fc_coverage *coverage, const struct fc_run_row *row, uint32_t *index)
+bool fc_coverage_add(struct fc_sweep_coverage *coverage, const struct fc_run_row *row,
+                     uint32_t *index)
 {
     uint32_t at = 0;
     while (at < coverage->count && strcmp(coverage->sweeps[at].id, row->sweep_id) != 0)
@@ -112,7 +113,7 @@ bool fc_coverage_add(struct fc_coverage *coverage, const struct fc_run_row *row,
     return true;
 }
 
-bool fc_coverage_missing(const struct fc_coverage *coverage, char *out, size_t size)
+bool fc_coverage_missing(const struct fc_sweep_coverage *coverage, char *out, size_t size)
 {
     enum { LISTED = 6 };
     for (uint32_t i = 0; i < coverage->count; i++) {
@@ -131,7 +132,7 @@ bool fc_coverage_missing(const struct fc_coverage *coverage, char *out, size_t s
     return false;
 }
 
-void fc_coverage_finish(struct fc_coverage *coverage)
+void fc_coverage_finish(struct fc_sweep_coverage *coverage)
 {
     for (uint32_t i = 0; i < coverage->count; i++)
         free(coverage->sweeps[i].has);

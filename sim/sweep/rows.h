@@ -22,7 +22,7 @@ bool fc_rows_read(const char *path, bool skip_torn,
                   bool (*visit)(void *ctx, const struct fc_run_row *row), void *ctx);
 
 /* Tracks which runs of which sweeps have been read. Zero it first. */
-struct fc_coverage {
+struct fc_sweep_coverage {
     struct fc_coverage_sweep {
         char id[65];
         uint32_t runs, found;
@@ -32,9 +32,10 @@ struct fc_coverage {
 };
 /* Counts a row that has `sweep`, and gives the index of its sweep. False, with a message, if the
  * run has been counted before. */
-bool fc_coverage_add(struct fc_coverage *coverage, const struct fc_run_row *row, uint32_t *index);
+bool fc_coverage_add(struct fc_sweep_coverage *coverage, const struct fc_run_row *row,
+                     uint32_t *index);
 /* Describes what is missing: "3 of 8 runs are missing (2, 5, 8)". False if nothing is. */
-bool fc_coverage_missing(const struct fc_coverage *coverage, char *out, size_t size);
-void fc_coverage_finish(struct fc_coverage *coverage);
+bool fc_coverage_missing(const struct fc_sweep_coverage *coverage, char *out, size_t size);
+void fc_coverage_finish(struct fc_sweep_coverage *coverage);
 
 #endif

@@ -237,7 +237,7 @@ static enum fc_exit follow_on(struct work *work, struct fc_follow *follow)
 }
 
 static enum fc_exit open_credential(struct fc_cli *cli, const char *path,
-                                    struct fc_credential **credential)
+                                    struct fc_crawl_credential **credential)
 {
     char fault[400] = "";
     struct fc_source *source = calloc(1, sizeof *source);

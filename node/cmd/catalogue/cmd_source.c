@@ -117,7 +117,7 @@ static bool is_relative(const char *command)
 
 /* fc_credential_create that reports its errors. */
 static enum fc_exit token_options_open(struct fc_cli *cli, const struct fc_source *source,
-                                       struct fc_credential **credential)
+                                       struct fc_crawl_credential **credential)
 {
     char fault[FC_SOURCE_TEXT_BYTES] = "";
     enum fc_err err = fc_credential_create(source, credential, fault, sizeof fault);
@@ -401,7 +401,7 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
         source->token_file[0] = 0;
         source->token = (struct fc_token_supply){.command = ""};
     }
-    struct fc_credential *credential = NULL;
+    struct fc_crawl_credential *credential = NULL;
     enum fc_exit status = set_access(cli, input, source);
     if (status == FC_EXIT_OK && token_options_given(&input->token)) /* is its file readable? */
         status = token_options_open(cli, source, &credential);
@@ -476,7 +476,7 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
 static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.paused = false};
-    struct fc_credential *credential = NULL;
+    struct fc_crawl_credential *credential = NULL;
     enum fc_exit status = token_options_apply(cli, &input->token, &source);
     if (status == FC_EXIT_OK)
         status = token_options_open(cli, &source, &credential);

@@ -26,7 +26,7 @@ static enum fc_exit download(struct fc_cli *cli, const struct input *input,
                              struct fc_ledger **ledger)
 {
     const char *url = input->url;
-    struct fc_member *member = NULL;
+    struct fc_member_client *member = NULL;
     struct fc_record_file file = {0};
     enum fc_exit status = fc_member_open(cli, url, &member);
     if (status == FC_EXIT_OK)

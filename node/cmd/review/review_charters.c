@@ -12,7 +12,7 @@ static enum fc_err collect_complete(const struct fc_review *review, const struct
 {
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
-        struct fc_tally tally = fc_tally_of(&item->parsed, ledger, NULL);
+        struct fc_signature_tally tally = fc_tally_of(&item->parsed, ledger, NULL);
         if (fc_record_is_governed(item->parsed.type) && fc_tally_complete(&tally) &&
             !fc_review_is_on_hold(item))
             fc_buf_append(out, item->record.data, item->record.len);
@@ -24,7 +24,7 @@ static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guar
                                const struct fc_review_item *item,
                                const struct fc_next_charter *draft)
 {
-    struct fc_tally tally = fc_tally_of(draft->record, guard->ledger, NULL);
+    struct fc_signature_tally tally = fc_tally_of(draft->record, guard->ledger, NULL);
     if (fc_tally_complete(&tally) && !item->came_complete)
         return fc_rotation_check_merged(cli, guard, draft);
     if (tally.have_before > 0) { /* for charter refresh, and the warning of a pending rotation */

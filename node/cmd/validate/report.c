@@ -56,8 +56,8 @@ static void begin(struct fc_validate_report *report)
     report->begun = true;
 }
 
-static void put_between(struct fc_phrase *out, const char *before, const char *text, size_t bytes,
-                        const char *after)
+static void put_between(struct fc_violation_phrase *out, const char *before, const char *text,
+                        size_t bytes, const char *after)
 {
     if (!text)
         return;
@@ -66,7 +66,7 @@ static void put_between(struct fc_phrase *out, const char *before, const char *t
     fc_phrase_add(out, after);
 }
 
-static void put_place(struct fc_phrase *out, const struct fc_rdf_location *location)
+static void put_place(struct fc_violation_phrase *out, const struct fc_rdf_location *location)
 {
     put_between(out, "", location->file, NAME_BYTES, "");
     if (location->line > 0) {
@@ -77,7 +77,7 @@ static void put_place(struct fc_phrase *out, const struct fc_rdf_location *locat
 
 static void put_heading(struct fc_validate_report *report, const struct fc_validate_entry *entry)
 {
-    struct fc_phrase *out = &report->out;
+    struct fc_violation_phrase *out = &report->out;
     fc_phrase_add(out, findings(report) > 0 ? "\n" : "");
     fc_phrase_add(out, fc_cli_bold(report->cli));
     put_between(out, "", entry->class_name ? entry->class_name : "resource", NAME_BYTES, "");
@@ -91,7 +91,7 @@ static void put_text(struct fc_validate_report *report, const struct fc_validate
 {
     const struct fc_violation *violation = &finding->violation;
     const bool grave = violation->severity == FC_SHACL_VIOLATION;
-    struct fc_phrase *out = &report->out;
+    struct fc_violation_phrase *out = &report->out;
     if (finding->first)
         put_heading(report, &finding->entry);
     fc_phrase_add(out, "  ");
@@ -159,7 +159,7 @@ void fc_validate_report_finding(void *ctx, const struct fc_validate_finding *fin
 static void show_notice(struct fc_validate_report *report, enum fc_validate_notice_kind kind,
                         const char *text)
 {
-    struct fc_phrase line = {.names = NULL};
+    struct fc_violation_phrase line = {.names = NULL};
     fc_phrase_plain(&line, fc_span_str(text), SIZE_MAX);
     (void)fflush(stdout);
     if (!line.text.failed && line.text.len > 0)
@@ -187,8 +187,8 @@ enum fc_err fc_validate_report_take(struct fc_validate_report *report,
     return report->err;
 }
 
-static void put_count(struct fc_phrase *out, const char *lead, uint64_t count, const char *one,
-                      const char *several)
+static void put_count(struct fc_violation_phrase *out, const char *lead, uint64_t count,
+                      const char *one, const char *several)
 {
     fc_phrase_add(out, lead);
     fc_phrase_number(out, count);
@@ -220,7 +220,7 @@ static void end_text(struct fc_validate_report *report, uint64_t files)
 {
     static const char *const words[][2] = {
         {"violation", "violations"}, {"warning", "warnings"}, {"info", "infos"}};
-    struct fc_phrase *out = &report->out;
+    struct fc_violation_phrase *out = &report->out;
     const char *lead = ": ";
     fc_phrase_add(out, findings(report) > 0 ? "\n" : "");
     if (findings(report) >= LONG_REPORT)

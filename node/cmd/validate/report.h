@@ -39,7 +39,7 @@ struct fc_validate_report { /* set the first members, and zero the others */
     uint64_t counts[3], entries, checked, notice_counts[FC_VALIDATE_NOTICE_KINDS];
     struct fc_validate_outcome shown; /* holds the notices that were printed */
     struct fc_validate_frequent frequent;
-    struct fc_phrase out, place;
+    struct fc_violation_phrase out, place;
     struct fc_json *json;
     bool begun;
     enum fc_err err; /* the first failure */

@@ -222,7 +222,7 @@ static const char *local_name(const char *iri)
 }
 
 /* Names a target class that differs from one of the data's only in its namespace, or else some. */
-static void put_targets(struct fc_phrase *phrase, const struct fc_shacl_shapes *shapes,
+static void put_targets(struct fc_violation_phrase *phrase, const struct fc_shacl_shapes *shapes,
                         const struct fc_rdf *rdf, const fc_rdf_id *classes, size_t found)
 {
     size_t count;
@@ -250,7 +250,7 @@ static void report_no_target(const struct fc_validate_shapes *shapes,
                              const struct fc_validate_data *data,
                              struct fc_validate_outcome *outcome)
 {
-    struct fc_phrase phrase = {.names = shapes->names};
+    struct fc_violation_phrase phrase = {.names = shapes->names};
     fc_rdf_id classes[CLASSES_NAMED];
     const size_t found = find_classes(data->catalogue.rdf, classes);
     fc_phrase_add(&phrase, found > 0 ? "It has " : "Nothing in it has a class");

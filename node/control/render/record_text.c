@@ -178,7 +178,8 @@ static void show_certificate(const struct shown *at, const struct fc_certificate
 }
 
 /* Of a kind whose fields say all that there is to show. */
-static void show_field(const struct shown *at, const struct fc_field *field, const void *object)
+static void show_field(const struct shown *at, const struct fc_body_field *field,
+                       const void *object)
 {
     const struct fc_span *span = (const void *)((const uint8_t *)object + field->offset);
     uint64_t number = fc_field_number(field, object);
@@ -197,9 +198,9 @@ static void show_field(const struct shown *at, const struct fc_field *field, con
     }
 }
 
-static const struct fc_field *field_named(const struct fc_body *layout, const char *name)
+static const struct fc_body_field *field_named(const struct fc_body *layout, const char *name)
 {
-    const struct fc_field *field = layout->fields;
+    const struct fc_body_field *field = layout->fields;
     while (strcmp(field->name, name) != 0)
         field++;
     return field;
@@ -449,7 +450,7 @@ static void governed_line(char out[FC_RECORD_LINE_BYTES], enum fc_record_type ty
     if (type == FC_RECORD_TAKEDOWN && fc_privacy_rule_is(&body->takedown, &on))
         title = on ? "rule (private on)" : "rule (private off)";
     for (uint32_t i = 0; i < layout->field_count; i++) {
-        const struct fc_field *field = &layout->fields[i];
+        const struct fc_body_field *field = &layout->fields[i];
         if (field->shown == FC_SHOWN_WORD)
             snprintf(word, sizeof word, " (%s)",
                      field->words[fc_field_number(field, body) - field->least]);

@@ -4,7 +4,7 @@
 #include "node/control/restricted/checks.h"
 #include "node/control/restricted/rewrite.h"
 
-static enum fc_err add_members(struct fc_rewrite *rewrite, struct fc_group_draft *draft)
+static enum fc_err add_members(struct fc_group_rewrite *rewrite, struct fc_group_draft *draft)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     struct fc_restricted_group *group = &draft->group;
@@ -36,7 +36,7 @@ static enum fc_err add_members(struct fc_rewrite *rewrite, struct fc_group_draft
     return fc_roster_update(&rewrite->roster, &rewrite->owner.participant, group, &change);
 }
 
-static enum fc_err check_known(struct fc_rewrite *rewrite)
+static enum fc_err check_known(struct fc_group_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     for (uint32_t i = 0; i < audience->member_count; i++) {
@@ -51,7 +51,7 @@ static enum fc_err check_known(struct fc_rewrite *rewrite)
     return FC_OK;
 }
 
-static enum fc_err check_new_name(struct fc_rewrite *rewrite, const char *name)
+static enum fc_err check_new_name(struct fc_group_rewrite *rewrite, const char *name)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
@@ -78,7 +78,7 @@ static enum fc_err check_new_name(struct fc_rewrite *rewrite, const char *name)
     return err == FC_E_MISSING ? fc_restricted_check_allowed(&owner->context) : err;
 }
 
-static enum fc_err create_or_add(struct fc_rewrite *rewrite, const char *name, bool is_new)
+static enum fc_err create_or_add(struct fc_group_rewrite *rewrite, const char *name, bool is_new)
 {
     struct fc_group_draft *draft = NULL;
     enum fc_err err = is_new ? check_new_name(rewrite, name) : FC_OK;
@@ -91,7 +91,7 @@ static enum fc_err create_or_add(struct fc_rewrite *rewrite, const char *name, b
     return err == FC_OK ? check_known(rewrite) : err;
 }
 
-static enum fc_err remove_members(struct fc_rewrite *rewrite, const char *name)
+static enum fc_err remove_members(struct fc_group_rewrite *rewrite, const char *name)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     struct fc_group_draft *draft = NULL;
@@ -117,7 +117,7 @@ static enum fc_err remove_members(struct fc_rewrite *rewrite, const char *name)
     return err;
 }
 
-static enum fc_err delete_group(struct fc_rewrite *rewrite, const char *name)
+static enum fc_err delete_group(struct fc_group_rewrite *rewrite, const char *name)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     struct fc_restricted_group group, *index = &owner->index;
@@ -148,7 +148,7 @@ static enum fc_err delete_group(struct fc_rewrite *rewrite, const char *name)
     return fc_rewrite_delete(rewrite, fc_span_str(id.text));
 }
 
-static enum fc_err publish_reading_key(struct fc_rewrite *rewrite)
+static enum fc_err publish_reading_key(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_key *wanted = &rewrite->request->audience.reading_key;
@@ -166,7 +166,7 @@ static enum fc_err publish_reading_key(struct fc_rewrite *rewrite)
 
 static enum fc_err discard_entry(void *ctx, const struct fc_entry *entry)
 {
-    struct fc_rewrite *rewrite = ctx;
+    struct fc_group_rewrite *rewrite = ctx;
     enum fc_restricted_kind kind = fc_restricted_kind(entry->key);
     struct fc_restricted_id index = fc_group_index_id();
     if ((kind != FC_RESTRICTED_OFFER && kind != FC_RESTRICTED_GROUP) ||
@@ -178,7 +178,7 @@ static enum fc_err discard_entry(void *ctx, const struct fc_entry *entry)
 }
 
 /* The index goes last: while it is there, no restricted offer is published in the clear. */
-static enum fc_err discard(struct fc_rewrite *rewrite)
+static enum fc_err discard(struct fc_group_rewrite *rewrite)
 {
     struct fc_restricted_id index = fc_group_index_id();
     enum fc_err err = fc_replica_entries_all(rewrite->roster.replica, &rewrite->owner.participant,
@@ -188,7 +188,7 @@ static enum fc_err discard(struct fc_rewrite *rewrite)
     return err == FC_E_CLOSED || err == FC_E_MISSING ? FC_OK : err;
 }
 
-enum fc_err fc_rewrite_action(struct fc_rewrite *rewrite)
+enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     const char *name = audience->group ? audience->group : "";

@@ -2,7 +2,7 @@
 #include "node/control/restricted/rewrite.h"
 #include "store/util/list.h"
 
-enum fc_err fc_rewrite_keep(struct fc_rewrite *rewrite, const struct fc_op *op,
+enum fc_err fc_rewrite_keep(struct fc_group_rewrite *rewrite, const struct fc_op *op,
                             const struct fc_content *content)
 {
     struct fc_encrypted_batch *out = rewrite->out;
@@ -37,8 +37,8 @@ static bool set_key(struct fc_encrypted_batch *out, struct fc_span key, struct f
     return own(out, copy);
 }
 
-enum fc_err fc_rewrite_put(struct fc_rewrite *rewrite, struct fc_span key, const char *media_type,
-                           struct fc_buf *document)
+enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
+                           const char *media_type, struct fc_buf *document)
 {
     struct fc_content content = {.bytes = fc_buf_span(document)};
     struct fc_op op = {
@@ -55,7 +55,7 @@ enum fc_err fc_rewrite_put(struct fc_rewrite *rewrite, struct fc_span key, const
     return fc_rewrite_keep(rewrite, &op, &content);
 }
 
-enum fc_err fc_rewrite_delete(struct fc_rewrite *rewrite, struct fc_span key)
+enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key)
 {
     struct fc_op op = {.kind = FC_OP_DELETE};
     return set_key(rewrite->out, key, &op) ? fc_rewrite_keep(rewrite, &op, NULL) : FC_E_NOMEM;

@@ -6,7 +6,7 @@
 #include "store/util/list.h"
 #include "store/util/os/entropy.h"
 
-enum fc_err fc_rewrite_publish_key(struct fc_rewrite *rewrite)
+enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite)
 {
     struct fc_buf document = {0};
     enum fc_err err = fc_reading_key_entry_write(&rewrite->owner.key.public_key, &document);
@@ -19,7 +19,7 @@ enum fc_err fc_rewrite_publish_key(struct fc_rewrite *rewrite)
     return err;
 }
 
-enum fc_err fc_rewrite_need_key(struct fc_rewrite *rewrite)
+enum fc_err fc_rewrite_need_key(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     enum fc_err err = owner->has_key ? FC_OK : fc_group_owner_find_key(owner);
@@ -73,7 +73,7 @@ enum fc_err fc_rewrite_rotate(struct fc_group_draft *draft)
 }
 
 /* Takes over `group`, whose members are up to date. */
-static enum fc_err add_draft(struct fc_rewrite *rewrite, struct fc_restricted_group *group,
+static enum fc_err add_draft(struct fc_group_rewrite *rewrite, struct fc_restricted_group *group,
                              enum fc_roster_change change, struct fc_group_draft **out)
 {
     struct fc_group_draft *draft = calloc(1, sizeof *draft);
@@ -87,7 +87,7 @@ static enum fc_err add_draft(struct fc_rewrite *rewrite, struct fc_restricted_gr
     return change == FC_ROSTER_SHRANK ? fc_rewrite_rotate(draft) : FC_OK;
 }
 
-static struct fc_group_draft *find_draft(const struct fc_rewrite *rewrite, const char *name)
+static struct fc_group_draft *find_draft(const struct fc_group_rewrite *rewrite, const char *name)
 {
     struct fc_group_draft *draft = rewrite->drafts;
     while (draft && strcmp(draft->group.name, name) != 0)
@@ -95,7 +95,7 @@ static struct fc_group_draft *find_draft(const struct fc_rewrite *rewrite, const
     return draft;
 }
 
-static enum fc_err add_to_index(struct fc_rewrite *rewrite, const char *name)
+static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *name)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     struct fc_restricted_group *index = &owner->index;
@@ -125,7 +125,7 @@ static enum fc_err add_to_index(struct fc_rewrite *rewrite, const char *name)
     return FC_OK;
 }
 
-enum fc_err fc_rewrite_new_group(struct fc_rewrite *rewrite, const char *name,
+enum fc_err fc_rewrite_new_group(struct fc_group_rewrite *rewrite, const char *name,
                                  struct fc_group_draft **out)
 {
     struct fc_restricted_group group = {0};
@@ -144,7 +144,7 @@ enum fc_err fc_rewrite_new_group(struct fc_rewrite *rewrite, const char *name,
     return err;
 }
 
-enum fc_err fc_rewrite_use_group(struct fc_rewrite *rewrite, const char *name,
+enum fc_err fc_rewrite_use_group(struct fc_group_rewrite *rewrite, const char *name,
                                  struct fc_group_draft **out)
 {
     struct fc_restricted_group group;
@@ -183,7 +183,7 @@ struct room {
     bool is_complete;  /* no group had to be left for a later delta */
 };
 
-static enum fc_err refresh_group(struct fc_rewrite *rewrite, const struct fc_hash *key_hash,
+static enum fc_err refresh_group(struct fc_group_rewrite *rewrite, const struct fc_hash *key_hash,
                                  struct room *room)
 {
     struct fc_restricted_group group;
@@ -213,7 +213,7 @@ static enum fc_err refresh_group(struct fc_rewrite *rewrite, const struct fc_has
     return err;
 }
 
-enum fc_err fc_rewrite_refresh(struct fc_rewrite *rewrite)
+enum fc_err fc_rewrite_refresh(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_group_context *context = &owner->context;
@@ -241,7 +241,8 @@ enum fc_err fc_rewrite_refresh(struct fc_rewrite *rewrite)
     return err;
 }
 
-static enum fc_err write_group(struct fc_rewrite *rewrite, const struct fc_restricted_group *group,
+static enum fc_err write_group(struct fc_group_rewrite *rewrite,
+                               const struct fc_restricted_group *group,
                                const struct fc_restricted_id *id)
 {
     struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(id->text)};
@@ -268,7 +269,7 @@ static enum fc_err write_group(struct fc_rewrite *rewrite, const struct fc_restr
     return err;
 }
 
-enum fc_err fc_rewrite_write_groups(struct fc_rewrite *rewrite)
+enum fc_err fc_rewrite_write_groups(struct fc_group_rewrite *rewrite)
 {
     const struct fc_restricted_group *index = &rewrite->owner.index;
     enum fc_err err = fc_rewrite_drop_unused_keys(rewrite);

@@ -22,7 +22,7 @@ void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const st
 }
 
 /* Only the node writes encrypted entries and reading keys. */
-static enum fc_err check_reserved(const struct fc_rewrite *rewrite, const struct fc_op *op)
+static enum fc_err check_reserved(const struct fc_group_rewrite *rewrite, const struct fc_op *op)
 {
     static const char *const protections[] = {
         [FC_RESTRICTED_GROUP] =
@@ -52,7 +52,7 @@ static enum fc_err check_reserved(const struct fc_rewrite *rewrite, const struct
                                      "deleting a restricted offer needs the right to read");
 }
 
-static enum fc_err check_request(struct fc_rewrite *rewrite)
+static enum fc_err check_request(struct fc_group_rewrite *rewrite)
 {
     const struct fc_publish_request *request = rewrite->request;
     const struct fc_audience *audience = &request->audience;
@@ -84,7 +84,7 @@ static enum fc_err stop_at_offer(void *ctx, const struct fc_entry *entry)
 
 /* Without the index nothing tells which keys a feed's restricted offers have, and a new index would
  * hide that. Finding out takes a pass over the feed, so the result is remembered. */
-static enum fc_err lock_if_index_is_lost(struct fc_rewrite *rewrite)
+static enum fc_err lock_if_index_is_lost(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_audience *audience = &rewrite->request->audience;
@@ -109,7 +109,7 @@ static uint32_t ops_max_of(struct fc_replica *replica, const struct fc_hash *par
     return quota > 0 && quota < FC_OPS_MAX ? quota : FC_OPS_MAX;
 }
 
-static enum fc_err rewrite_request(struct fc_rewrite *rewrite)
+static enum fc_err rewrite_request(struct fc_group_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     enum fc_group_action action = audience->action;
@@ -139,7 +139,7 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
                             struct fc_encrypted_batch *out)
 {
     const struct fc_hash *participant = &request->author->participant;
-    struct fc_rewrite rewrite = {
+    struct fc_group_rewrite rewrite = {
         .request = request,
         .out = out,
         .roster = {.replica = context->replica, .now_ms = context->now_ms},

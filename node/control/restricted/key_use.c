@@ -70,7 +70,7 @@ static void drop(struct fc_restricted_group *group, const struct search *search)
     group->key_count = kept;
 }
 
-enum fc_err fc_rewrite_drop_unused_keys(struct fc_rewrite *rewrite)
+enum fc_err fc_rewrite_drop_unused_keys(struct fc_group_rewrite *rewrite)
 {
     struct search search = {.owner = &rewrite->owner};
     size_t count = 0;
@@ -94,7 +94,7 @@ enum fc_err fc_rewrite_drop_unused_keys(struct fc_rewrite *rewrite)
     return err;
 }
 
-enum fc_err fc_rewrite_group_has_offers(struct fc_rewrite *rewrite,
+enum fc_err fc_rewrite_group_has_offers(struct fc_group_rewrite *rewrite,
                                         const struct fc_restricted_group *group, bool *has_offers)
 {
     size_t bytes = group->key_count * sizeof *group->keys;

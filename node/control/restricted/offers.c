@@ -16,12 +16,12 @@ struct target {
     const char *group; /* NULL unless it was opened */
 };
 
-static enum fc_err refuse(const struct fc_rewrite *rewrite, enum fc_err err, const char *why)
+static enum fc_err refuse(const struct fc_group_rewrite *rewrite, enum fc_err err, const char *why)
 {
     return fc_group_owner_fail(&rewrite->owner, err, "%s", why);
 }
 
-static enum fc_err look_up(struct fc_rewrite *rewrite, struct target *target)
+static enum fc_err look_up(struct fc_group_rewrite *rewrite, struct target *target)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     struct fc_entry entry;
@@ -46,7 +46,7 @@ static enum fc_err look_up(struct fc_rewrite *rewrite, struct target *target)
     return fc_group_error_is_fatal(err) ? err : FC_OK;
 }
 
-static enum fc_err check_confirmed(const struct fc_rewrite *rewrite)
+static enum fc_err check_confirmed(const struct fc_group_rewrite *rewrite)
 {
     const struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_home *home = owner->context.home;
@@ -57,7 +57,7 @@ static enum fc_err check_confirmed(const struct fc_rewrite *rewrite)
                   "the node's operator must check them, and then run fedcat group confirm");
 }
 
-static enum fc_err seal(struct fc_rewrite *rewrite, const struct target *target,
+static enum fc_err seal(struct fc_group_rewrite *rewrite, const struct target *target,
                         const struct fc_restricted_offer *offer, const struct fc_group_draft *draft)
 {
     struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(target->id.text)};
@@ -84,7 +84,7 @@ static enum fc_err seal(struct fc_rewrite *rewrite, const struct target *target,
 /* Deletes a part of a restricted offer, unless the request or the delta deals with it already. */
 static enum fc_err delete_part(void *ctx, struct fc_span key)
 {
-    struct fc_rewrite *rewrite = ctx;
+    struct fc_group_rewrite *rewrite = ctx;
     const struct fc_author *author = rewrite->request->author;
     struct fc_hash real = fc_key_hash(key);
     struct fc_restricted_id id = fc_group_owner_offer_id(&rewrite->owner, &real);
@@ -104,7 +104,7 @@ static enum fc_err delete_part(void *ctx, struct fc_span key)
     return fc_rewrite_delete(rewrite, fc_span_str(id.text));
 }
 
-static enum fc_err delete_restricted(struct fc_rewrite *rewrite, const struct target *target)
+static enum fc_err delete_restricted(struct fc_group_rewrite *rewrite, const struct target *target)
 {
     enum fc_err err = fc_rewrite_delete(rewrite, fc_span_str(target->id.text));
     const struct fc_restricted_offer *offer = &target->opened.offer;
@@ -114,13 +114,14 @@ static enum fc_err delete_restricted(struct fc_rewrite *rewrite, const struct ta
 }
 
 /* An entry keeps its status when it is published again, also when it moves. */
-static enum fc_status status_of_put(const struct fc_rewrite *rewrite, const struct target *target)
+static enum fc_status status_of_put(const struct fc_group_rewrite *rewrite,
+                                    const struct target *target)
 {
     bool keeps = target->status != 0 && !rewrite->request->author->puts_set_status;
     return keeps ? target->status : target->op->status;
 }
 
-static enum fc_err put_restricted(struct fc_rewrite *rewrite, const struct target *target,
+static enum fc_err put_restricted(struct fc_group_rewrite *rewrite, const struct target *target,
                                   const struct fc_group_draft *draft)
 {
     const struct fc_op *op = target->op;
@@ -139,7 +140,7 @@ static enum fc_err put_restricted(struct fc_rewrite *rewrite, const struct targe
     return err;
 }
 
-static enum fc_err put_public(struct fc_rewrite *rewrite, const struct target *target)
+static enum fc_err put_public(struct fc_group_rewrite *rewrite, const struct target *target)
 {
     struct fc_op op = *target->op;
     bool is_meant = rewrite->request->audience.is_public;
@@ -165,7 +166,7 @@ static enum fc_err put_public(struct fc_rewrite *rewrite, const struct target *t
     return err == FC_OK ? delete_restricted(rewrite, target) : err;
 }
 
-static enum fc_err set_status(struct fc_rewrite *rewrite, const struct target *target)
+static enum fc_err set_status(struct fc_group_rewrite *rewrite, const struct target *target)
 {
     struct fc_restricted_offer offer = target->opened.offer;
     struct fc_group_draft *draft;
@@ -181,7 +182,8 @@ static enum fc_err set_status(struct fc_rewrite *rewrite, const struct target *t
     return err == FC_OK ? seal(rewrite, target, &offer, draft) : err;
 }
 
-static enum fc_err delete_or_set_status(struct fc_rewrite *rewrite, const struct target *target)
+static enum fc_err delete_or_set_status(struct fc_group_rewrite *rewrite,
+                                        const struct target *target)
 {
     const struct fc_op *op = target->op;
     enum fc_err err = target->is_public ? fc_rewrite_keep(rewrite, op, NULL) : FC_OK;
@@ -206,7 +208,7 @@ static const struct fc_content *find_content(const struct fc_author *author, con
 }
 
 /* For a request without documents: whether the group could be used, without creating anything. */
-static enum fc_err check_group(struct fc_rewrite *rewrite, const char *name)
+static enum fc_err check_group(struct fc_group_rewrite *rewrite, const char *name)
 {
     struct fc_restricted_group group = {0};
     bool is_stale;
@@ -217,7 +219,7 @@ static enum fc_err check_group(struct fc_rewrite *rewrite, const char *name)
     return err;
 }
 
-static enum fc_err open_group(struct fc_rewrite *rewrite, const char *name,
+static enum fc_err open_group(struct fc_group_rewrite *rewrite, const char *name,
                               struct fc_group_draft **draft)
 {
     enum fc_err err = FC_OK;
@@ -231,7 +233,7 @@ static enum fc_err open_group(struct fc_rewrite *rewrite, const char *name,
 }
 
 /* `draft` is the group that the request names, or NULL. */
-static enum fc_err change(struct fc_rewrite *rewrite, struct target *target,
+static enum fc_err change(struct fc_group_rewrite *rewrite, struct target *target,
                           struct fc_group_draft *draft)
 {
     const struct fc_publish_request *request = rewrite->request;
@@ -260,7 +262,7 @@ static enum fc_err change(struct fc_rewrite *rewrite, struct target *target,
     return draft ? put_restricted(rewrite, target, draft) : put_public(rewrite, target);
 }
 
-enum fc_err fc_rewrite_offers(struct fc_rewrite *rewrite)
+enum fc_err fc_rewrite_offers(struct fc_group_rewrite *rewrite)
 {
     const struct fc_author *author = rewrite->request->author;
     const char *group = rewrite->request->audience.group;

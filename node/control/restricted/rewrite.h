@@ -20,7 +20,7 @@ struct fc_group_draft {
     struct fc_group_draft *next;
 };
 
-struct fc_rewrite {
+struct fc_group_rewrite {
     const struct fc_publish_request *request;
     struct fc_encrypted_batch *out;
     struct fc_group_owner owner;
@@ -34,41 +34,41 @@ struct fc_rewrite {
 
 /* The operations of the delta (delta_ops.c). All return FC_OK or FC_E_NOMEM. */
 /* Adds an operation of the request as it is; `content` may be NULL. */
-FC_MUST_USE enum fc_err fc_rewrite_keep(struct fc_rewrite *rewrite, const struct fc_op *op,
+FC_MUST_USE enum fc_err fc_rewrite_keep(struct fc_group_rewrite *rewrite, const struct fc_op *op,
                                         const struct fc_content *content);
 /* Takes over `document`, also when it fails. */
-FC_MUST_USE enum fc_err fc_rewrite_put(struct fc_rewrite *rewrite, struct fc_span key,
+FC_MUST_USE enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
                                        const char *media_type, struct fc_buf *document);
-FC_MUST_USE enum fc_err fc_rewrite_delete(struct fc_rewrite *rewrite, struct fc_span key);
+FC_MUST_USE enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key);
 
 /* Groups (drafts.c). */
 /* Makes sure that the owner has a published reading key in the home, generating one if needed. */
-FC_MUST_USE enum fc_err fc_rewrite_need_key(struct fc_rewrite *rewrite);
+FC_MUST_USE enum fc_err fc_rewrite_need_key(struct fc_group_rewrite *rewrite);
 /* Publishes the reading key in `owner.key` with this delta. */
-FC_MUST_USE enum fc_err fc_rewrite_publish_key(struct fc_rewrite *rewrite);
+FC_MUST_USE enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite);
 /* An existing group, checked against the roster. The built-in group is created when first used. */
-FC_MUST_USE enum fc_err fc_rewrite_use_group(struct fc_rewrite *rewrite, const char *name,
+FC_MUST_USE enum fc_err fc_rewrite_use_group(struct fc_group_rewrite *rewrite, const char *name,
                                              struct fc_group_draft **out);
 /* A new group without members. */
-FC_MUST_USE enum fc_err fc_rewrite_new_group(struct fc_rewrite *rewrite, const char *name,
+FC_MUST_USE enum fc_err fc_rewrite_new_group(struct fc_group_rewrite *rewrite, const char *name,
                                              struct fc_group_draft **out);
 /* Gives the group a new key, once per delta. */
 FC_MUST_USE enum fc_err fc_rewrite_rotate(struct fc_group_draft *draft);
 /* Adds drafts for all other groups that are out of date, as far as they fit the delta. */
-FC_MUST_USE enum fc_err fc_rewrite_refresh(struct fc_rewrite *rewrite);
+FC_MUST_USE enum fc_err fc_rewrite_refresh(struct fc_group_rewrite *rewrite);
 /* Adds the entries of changed groups and of the index to the delta. */
-FC_MUST_USE enum fc_err fc_rewrite_write_groups(struct fc_rewrite *rewrite);
+FC_MUST_USE enum fc_err fc_rewrite_write_groups(struct fc_group_rewrite *rewrite);
 
 /* Which group keys offers still use (key_use.c). */
 /* Drops the older keys that no offer uses from the changed drafts. */
-FC_MUST_USE enum fc_err fc_rewrite_drop_unused_keys(struct fc_rewrite *rewrite);
-FC_MUST_USE enum fc_err fc_rewrite_group_has_offers(struct fc_rewrite *rewrite,
+FC_MUST_USE enum fc_err fc_rewrite_drop_unused_keys(struct fc_group_rewrite *rewrite);
+FC_MUST_USE enum fc_err fc_rewrite_group_has_offers(struct fc_group_rewrite *rewrite,
                                                     const struct fc_restricted_group *group,
                                                     bool *has_offers);
 
 /* Carries out an action other than FC_GROUP_PUBLISH (actions.c). */
-FC_MUST_USE enum fc_err fc_rewrite_action(struct fc_rewrite *rewrite);
+FC_MUST_USE enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite);
 /* Rewrites the request's operations (offers.c). */
-FC_MUST_USE enum fc_err fc_rewrite_offers(struct fc_rewrite *rewrite);
+FC_MUST_USE enum fc_err fc_rewrite_offers(struct fc_group_rewrite *rewrite);
 
 #endif

@@ -159,7 +159,7 @@ static bool is_of(const struct fc_json_view *payload, const struct fc_jwt *shown
 }
 
 /* Finds the holder's key that the credential names, either inline or through a DID. */
-static enum fc_err find_key(const struct fc_token *token,
+static enum fc_err find_key(const struct fc_vc_token *token,
                             const struct fc_credential_resolver *resolver, struct fc_did_key *key)
 {
     const struct fc_json_view *named = fc_json_view_get(token->payload, "cnf");
@@ -177,7 +177,7 @@ static enum fc_err find_key(const struct fc_token *token,
     return err;
 }
 
-static enum fc_err check_signature(const struct fc_token *binding, const struct fc_did_key *key,
+static enum fc_err check_signature(const struct fc_vc_token *binding, const struct fc_did_key *key,
                                    struct fc_credential *one)
 {
     const char *name = fc_json_view_text(fc_json_view_get(binding->header, "alg"));
@@ -200,7 +200,7 @@ static enum fc_err check_signature(const struct fc_token *binding, const struct 
     return err;
 }
 
-static enum fc_err binding_judge(const struct fc_token *token, const struct fc_token *binding,
+static enum fc_err binding_judge(const struct fc_vc_token *token, const struct fc_vc_token *binding,
                                  const struct fc_credential_resolver *resolver,
                                  struct fc_credential *one)
 {
@@ -226,11 +226,11 @@ static enum fc_err binding_judge(const struct fc_token *token, const struct fc_t
 /* Downgrades the verdict on a valid credential if its binding is invalid or cannot be checked. The
  * values that a verifier requests (FC_CREDENTIAL_TOKEN_ASKED) are checked in the binding.
  * FC_E_NOMEM, resolver errors. */
-static enum fc_err fc_binding_judge(const struct fc_token *token,
+static enum fc_err fc_binding_judge(const struct fc_vc_token *token,
                                     const struct fc_credential_resolver *resolver,
                                     struct fc_credential *one)
 {
-    struct fc_token binding;
+    struct fc_vc_token binding;
     if (token->jwt.binding.len == 0 || one->state != FC_CREDENTIAL_VERIFIED)
         return FC_OK;
     enum fc_err err = fc_token_open(token->jwt.binding, &binding);
@@ -246,7 +246,7 @@ static enum fc_err fc_binding_judge(const struct fc_token *token,
     return err;
 }
 
-static enum fc_err judge(const struct checking *c, unsigned wraps, struct fc_token *token,
+static enum fc_err judge(const struct checking *c, unsigned wraps, struct fc_vc_token *token,
                          struct fc_credential *one)
 {
     struct period period = {.of = one};
@@ -262,7 +262,7 @@ static enum fc_err judge(const struct checking *c, unsigned wraps, struct fc_tok
 static void visit_token(struct checking *c, struct fc_span text, unsigned wraps)
 {
     struct fc_credential one = {.state = FC_CREDENTIAL_WRONG};
-    struct fc_token token;
+    struct fc_vc_token token;
     if (!count_token(c, wraps))
         return;
     enum fc_err err = fc_token_open(text, &token);

@@ -448,7 +448,7 @@ static void visit_members(struct checker *c, json object)
 
 static void visit_token(struct checker *c, json holder, struct fc_span text)
 {
-    struct fc_token token;
+    struct fc_vc_token token;
     json outer = c->token;
     enum fc_err err = fc_token_open(text, &token);
     c->token = outer ? outer : holder;

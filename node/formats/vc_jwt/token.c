@@ -21,11 +21,11 @@ static enum fc_err load_part(struct fc_arena *arena, struct fc_span part, struct
     return err == FC_OK && !fc_json_view_is_object(*json) ? FC_E_JSON : err;
 }
 
-enum fc_err fc_token_open(struct fc_span text, struct fc_token *token)
+enum fc_err fc_token_open(struct fc_span text, struct fc_vc_token *token)
 {
     struct fc_buf header = {0};
     enum fc_err err = FC_E_JSON;
-    *token = (struct fc_token){0};
+    *token = (struct fc_vc_token){0};
     if (!fc_jwt_split(text, &token->jwt))
         return err;
     err = load_part(&token->arena, token->jwt.header, &header, &token->header);
@@ -46,7 +46,7 @@ enum fc_err fc_token_open(struct fc_span text, struct fc_token *token)
     return FC_OK;
 }
 
-void fc_token_close(struct fc_token *token)
+void fc_token_close(struct fc_vc_token *token)
 {
     fc_arena_finish(&token->arena);
     fc_buf_finish(&token->text);
@@ -62,7 +62,7 @@ const char *fc_token_id(const struct fc_json_view *value)
 
 /* The issuer must be the same wherever the token names it. Otherwise returns NULL and sets *clash.
  */
-static const char *issuer_of(const struct fc_token *token, bool *clash)
+static const char *issuer_of(const struct fc_vc_token *token, bool *clash)
 {
     const char *said[] = {
         fc_token_id(fc_json_view_get(token->statement, token->presentation ? "holder" : "issuer")),
@@ -81,7 +81,7 @@ static const char *issuer_of(const struct fc_token *token, bool *clash)
 }
 
 /* Finds the signer's DID: the part of "kid" before the fragment, else the issuer. */
-static enum fc_err name_key(struct fc_token *token, const char *issuer)
+static enum fc_err name_key(struct fc_vc_token *token, const char *issuer)
 {
     const char *kid = fc_json_view_text(fc_json_view_get(token->header, "kid"));
     const char *did = kid && strncmp(kid, "did:", 4) == 0 ? kid : issuer;
@@ -113,7 +113,7 @@ static bool is_credential_type(const char *type)
 }
 
 /* The content type, "cty", may be any more specific type; a nested JWT is not a credential. */
-static bool check_type(const struct fc_token *token, const char *name, struct fc_credential *one)
+static bool check_type(const struct fc_vc_token *token, const char *name, struct fc_credential *one)
 {
     const struct fc_json_view *value = fc_json_view_get(token->header, name);
     const char *type = fc_json_view_text(value);
@@ -129,7 +129,7 @@ static bool check_type(const struct fc_token *token, const char *name, struct fc
 
 /* Checks that the header allows verification; extensions change what is signed (RFC 7515 section
  * 4.1.11, RFC 7797). False: the verdict has been set. */
-static bool check_header(const struct fc_token *token, enum fc_jose_alg *alg,
+static bool check_header(const struct fc_vc_token *token, enum fc_jose_alg *alg,
                          struct fc_credential *one)
 {
     const char *name = fc_json_view_text(fc_json_view_get(token->header, "alg"));
@@ -186,7 +186,7 @@ static void judge_certificates(const struct fc_credential_resolver *resolver,
         memcpy(one->chain.address, certificates->address, sizeof one->chain.address);
 }
 
-static enum fc_err judge_signature(const struct fc_token *token,
+static enum fc_err judge_signature(const struct fc_vc_token *token,
                                    const struct fc_credential_resolver *resolver,
                                    enum fc_jose_alg alg, struct fc_credential *one)
 {
@@ -216,7 +216,7 @@ static enum fc_err judge_signature(const struct fc_token *token,
     return err;
 }
 
-enum fc_err fc_token_judge(struct fc_token *token, const struct fc_credential_resolver *resolver,
+enum fc_err fc_token_judge(struct fc_vc_token *token, const struct fc_credential_resolver *resolver,
                            struct fc_credential *one)
 {
     bool clash = false;

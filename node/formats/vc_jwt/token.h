@@ -7,7 +7,7 @@
 #include "store/model/document/members.h"
 #include "store/model/document/text.h"
 
-struct fc_token {
+struct fc_vc_token {
     struct fc_jwt jwt;
     struct fc_buf text;    /* the decoded payload */
     struct fc_arena arena; /* holds the JSON below */
@@ -19,8 +19,8 @@ struct fc_token {
 };
 /* FC_E_JSON, FC_E_FORMAT, FC_E_BOUND: it cannot be parsed; FC_E_DENIED, FC_E_UNKNOWN: invalid
  * disclosures (store/model/document/sd_jwt.h); FC_E_NOMEM. Close the token even on error. */
-FC_MUST_USE enum fc_err fc_token_open(struct fc_span text, struct fc_token *token);
-void fc_token_close(struct fc_token *token);
+FC_MUST_USE enum fc_err fc_token_open(struct fc_span text, struct fc_vc_token *token);
+void fc_token_close(struct fc_vc_token *token);
 
 /* The id of an issuer, holder or key: the string itself, or the object's id. NULL: absent. */
 const char *fc_token_id(const struct fc_json_view *value);
@@ -30,7 +30,7 @@ const char *fc_token_id(const struct fc_json_view *value);
 void fc_token_asked(const struct fc_json_view *payload, const struct fc_credential_asked *asked,
                     struct fc_credential *one);
 /* FC_OK with the verdict on its signature; FC_E_NOMEM, resolver errors. */
-FC_MUST_USE enum fc_err fc_token_judge(struct fc_token *token,
+FC_MUST_USE enum fc_err fc_token_judge(struct fc_vc_token *token,
                                        const struct fc_credential_resolver *resolver,
                                        struct fc_credential *one);
 

@@ -69,7 +69,7 @@ static void status_list_finish(struct fc_status_list *list)
 
 /* A credential as it was signed: the JSON object, or the payload of the token. */
 struct reading {
-    struct fc_token token;
+    struct fc_vc_token token;
     struct fc_arena arena;
     const struct fc_json_view *root;
     const struct fc_json_view *statement;

@@ -16,7 +16,7 @@ struct attempt {
     struct fc_oidc_login login;
     struct fc_oidc *oidc;
     struct fc_span code;
-    struct fc_session session;
+    struct fc_web_session session;
     enum fc_err err;
     char fault[FC_OIDC_FAULT_BYTES];
 };

@@ -113,7 +113,7 @@ static void get_session(struct fc_http_call *call)
 
 static void sign_in(struct fc_http_call *call, const char *token)
 {
-    struct fc_session session;
+    struct fc_web_session session;
     const struct fc_identity *identity =
         fc_http_identify_token(call, fc_span_str(token), &session.basis);
     if (identity->state != FC_IDENTITY_VALID) {

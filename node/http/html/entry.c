@@ -18,7 +18,7 @@
 #include "store/search/run/query.h"
 
 struct shown {
-    struct fc_page page;
+    struct fc_html_page page;
     struct fc_readable readable;
     struct fc_replica *from; /* one of `readable`, which has the entry */
     struct fc_hash participant, key_hash;
@@ -231,7 +231,7 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
 
 /* Appends one page of files to the page's main part, with a link to the next; nothing if there are
  * none. The query parameter "files" selects the page. */
-static void page_file_list(struct fc_page *page, struct fc_files files)
+static void page_file_list(struct fc_html_page *page, struct fc_files files)
 {
     char cursor[FC_FILES_CURSOR_BYTES];
     struct fc_buf items = {0}, *out = &page->main;
@@ -262,7 +262,7 @@ static void page_file_list(struct fc_page *page, struct fc_files files)
 
 static void put_restricted(struct shown *shown)
 {
-    struct fc_page *page = &shown->page;
+    struct fc_html_page *page = &shown->page;
     const char *text = fc_word(page->words, "restricted.notice");
     const char *gap = text ? strstr(text, "{name}") : NULL;
     page->restricted = true;
@@ -307,7 +307,7 @@ static void put_citation(struct shown *shown)
 /* A dataset's files come first, and its key facts stand beside them. */
 static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_span provider)
 {
-    struct fc_page *page = &shown->page;
+    struct fc_html_page *page = &shown->page;
     const struct fc_description *about = &shown->document.about;
     struct fc_files_feed feed = {shown->from, &shown->participant};
     bool dataset = about->kind && strcmp(about->kind, "dataset") == 0;
@@ -333,7 +333,7 @@ static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_sp
 
 static void put_entry(struct shown *shown, bool hidden)
 {
-    struct fc_page *page = &shown->page;
+    struct fc_html_page *page = &shown->page;
     char path[FC_API_PAGE_PATH_BYTES], key[FC_KEY_BYTES_MAX + 1], id[65], address[512];
     struct fc_entry_times times = {.known = false};
     snprintf(key, sizeof key, "%.*s", TEXT(shown->entry.key));

@@ -11,13 +11,14 @@
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 
 struct list {
-    struct fc_page *page;
+    struct fc_html_page *page;
     const struct fc_description *about;
     struct fc_buf rows, value;
     struct fc_value_writer to; /* writes to `value` */
 };
 
-static void begin_list(struct list *list, struct fc_page *page, const struct fc_description *about)
+static void begin_list(struct list *list, struct fc_html_page *page,
+                       const struct fc_description *about)
 {
     *list = (struct list){.page = page, .about = about};
     list->to = (struct fc_value_writer){&list->value, page->words, about->language};
@@ -268,7 +269,7 @@ static void agent_rows(struct list *list, struct fc_span provider)
 
 /* -- the lists --------------------------------------------------------------------------------- */
 
-void fc_page_key_facts(struct fc_page *page, const struct fc_description *about)
+void fc_page_key_facts(struct fc_html_page *page, const struct fc_description *about)
 {
     struct list list;
     begin_list(&list, page, about);
@@ -276,7 +277,7 @@ void fc_page_key_facts(struct fc_page *page, const struct fc_description *about)
     end_list(&list);
 }
 
-void fc_page_facts(struct fc_page *page, const struct fc_description *about,
+void fc_page_facts(struct fc_html_page *page, const struct fc_description *about,
                    struct fc_span provider)
 {
     struct list list;
@@ -299,7 +300,7 @@ static void code_row(struct list *list, const char *label, const char *text)
     end_row(list, label);
 }
 
-void fc_page_negotiation(struct fc_page *page, const struct fc_description *about,
+void fc_page_negotiation(struct fc_html_page *page, const struct fc_description *about,
                          const struct fc_json_value *negotiation)
 {
     const char *connector =

@@ -8,14 +8,14 @@
 #include "store/util/json/json.h"
 
 /* A dataset's licence, dates and coverage; else the price, certifications and location. */
-void fc_page_key_facts(struct fc_page *page, const struct fc_description *about);
+void fc_page_key_facts(struct fc_html_page *page, const struct fc_description *about);
 /* All other facts. `provider`: its name from its own entry; may be empty. */
-void fc_page_facts(struct fc_page *page, const struct fc_description *about,
+void fc_page_facts(struct fc_html_page *page, const struct fc_description *about,
                    struct fc_span provider);
 
 /* The values that the reader's connector needs. `negotiation`: from fc_dsp_negotiation; if NULL,
  * only mentions that there is a connector. */
-void fc_page_negotiation(struct fc_page *page, const struct fc_description *about,
+void fc_page_negotiation(struct fc_html_page *page, const struct fc_description *about,
                          const struct fc_json_value *negotiation);
 
 #endif

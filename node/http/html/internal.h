@@ -18,7 +18,7 @@ enum {
 
 /* Appends the fields, filled in from the request, whose other filters become hidden fields.
  * `result` has the counts; NULL: there are none. */
-void fc_page_filter_form(struct fc_page *page, const struct fc_query_result *result);
+void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result *result);
 
 /* -- search_params.c --------------------------------------------------------------------------- */
 
@@ -29,16 +29,16 @@ bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *que
 /* -- verdicts.c -------------------------------------------------------------------------------- */
 
 /* A badge, unless no rule applies. */
-void fc_page_verdict_badge(struct fc_page *page, enum fc_verdict verdict);
+void fc_page_verdict_badge(struct fc_html_page *page, enum fc_verdict verdict);
 /* Says so if a search by verdict is incomplete, or has no rules to go by. */
-void fc_page_verdict_note(struct fc_page *page, const struct fc_query_result *result);
+void fc_page_verdict_note(struct fc_html_page *page, const struct fc_query_result *result);
 /* A section with the entry's violations. */
-void fc_page_entry_verdict(struct fc_page *page, struct fc_replica *replica,
+void fc_page_entry_verdict(struct fc_html_page *page, struct fc_replica *replica,
                            const struct fc_hash *participant, const struct fc_hash *key_hash);
 /* A section with the report. */
-void fc_page_participant_violations(struct fc_page *page, struct fc_replica *replica,
+void fc_page_participant_violations(struct fc_html_page *page, struct fc_replica *replica,
                                     const struct fc_hash *participant);
-void fc_page_source_violations(struct fc_page *page, struct fc_replica *replica,
+void fc_page_source_violations(struct fc_html_page *page, struct fc_replica *replica,
                                const struct fc_source *source);
 
 #endif

@@ -24,16 +24,16 @@ const char *fc_page_catalogue(const struct fc_http_call *call, char base[FC_HTTP
     return main_url[0] ? main_url : fc_http_base(call, base);
 }
 
-void fc_page_begin(struct fc_http_call *call, struct fc_page *page)
+void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page)
 {
     struct fc_span asked = fc_span(NULL, 0);
-    *page = (struct fc_page){.call = call, .root = fc_http_root(call)};
+    *page = (struct fc_html_page){.call = call, .root = fc_http_root(call)};
     page->catalogue = fc_page_catalogue(call, page->base);
     (void)fc_http_query(call, "lang", &asked);
     page->words = fc_words_choose(asked, fc_http_header(call, "Accept-Language"));
 }
 
-void fc_page_view(struct fc_page *page, const char *path, const char *title, const char *lead)
+void fc_page_view(struct fc_html_page *page, const char *path, const char *title, const char *lead)
 {
     title = fc_word(page->words, title);
     lead = fc_word(page->words, lead);
@@ -44,7 +44,7 @@ void fc_page_view(struct fc_page *page, const char *path, const char *title, con
     fc_markup(&page->main, NULL, "<h1>%s</h1>\n<p class=\"lead\">%s</p>\n", title, lead);
 }
 
-void fc_page_finish(struct fc_page *page)
+void fc_page_finish(struct fc_html_page *page)
 {
     struct fc_buf *texts[] = {&page->title, &page->about, &page->path,
                               &page->feed,  &page->head,  &page->main};
@@ -57,7 +57,7 @@ void fc_page_finish(struct fc_page *page)
 #define TEXT(buf) (int)(buf).len, (const char *)(buf).data
 
 /* Links to the page in each language, which has its own URL. */
-static void put_languages(struct fc_buf *out, const struct fc_page *page)
+static void put_languages(struct fc_buf *out, const struct fc_html_page *page)
 {
     const char *mark = memchr(page->path.data, '?', page->path.len) ? "&" : "?";
     const struct fc_words *words;
@@ -74,7 +74,7 @@ static void put_languages(struct fc_buf *out, const struct fc_page *page)
 
 /* Writes the canonical URL. A page requested in a specific language is its own canonical version.
  */
-static void put_canonical(struct fc_buf *out, const struct fc_page *page)
+static void put_canonical(struct fc_buf *out, const struct fc_html_page *page)
 {
     struct fc_span asked;
     const char *mark = memchr(page->path.data, '?', page->path.len) ? "&lang=" : "?lang=";
@@ -87,7 +87,7 @@ static void put_canonical(struct fc_buf *out, const struct fc_page *page)
               page->catalogue, TEXT(page->path), own ? mark : "", language);
 }
 
-static void put_feeds(struct fc_buf *out, const struct fc_page *page)
+static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
 {
     static const struct {
         const char *type, *path;
@@ -102,7 +102,7 @@ static void put_feeds(struct fc_buf *out, const struct fc_page *page)
     }
 }
 
-static void put_head(struct fc_buf *out, const struct fc_page *page)
+static void put_head(struct fc_buf *out, const struct fc_html_page *page)
 {
     bool cut;
     struct fc_span about = fc_text_begin(fc_buf_span(&page->about), ABOUT_BYTES, &cut);
@@ -139,7 +139,7 @@ static void put_head(struct fc_buf *out, const struct fc_page *page)
 
 /* -- the document ------------------------------------------------------------------------------ */
 
-static void put_account_link(struct fc_buf *out, const struct fc_page *page)
+static void put_account_link(struct fc_buf *out, const struct fc_html_page *page)
 {
     const struct fc_caller *caller = fc_http_caller(page->call);
     fc_markup(out, page->words, "<li><a href=\"%s/account\">{nav.account}", page->root);
@@ -149,7 +149,7 @@ static void put_account_link(struct fc_buf *out, const struct fc_page *page)
 }
 
 /* Expands a "{key}" placeholder of node/web/index.html: a part of the page, else a message. */
-static void put_part(struct fc_buf *out, const struct fc_page *page, struct fc_span key)
+static void put_part(struct fc_buf *out, const struct fc_html_page *page, struct fc_span key)
 {
     char name[64], base[FC_HTTP_BASE_BYTES];
     snprintf(name, sizeof name, "%.*s", TEXT(key));
@@ -180,7 +180,7 @@ static void put_part(struct fc_buf *out, const struct fc_page *page, struct fc_s
     }
 }
 
-static void put_document(struct fc_buf *out, const struct fc_page *page)
+static void put_document(struct fc_buf *out, const struct fc_html_page *page)
 {
     struct fc_span rest = fc_page_document();
     const uint8_t *at, *end;
@@ -193,7 +193,7 @@ static void put_document(struct fc_buf *out, const struct fc_page *page)
     fc_buf_append(out, rest.data, rest.len);
 }
 
-void fc_page_reply(struct fc_page *page, unsigned status)
+void fc_page_reply(struct fc_html_page *page, unsigned status)
 {
     struct fc_http_call *call = page->call;
     struct fc_buf body = {0};
@@ -216,7 +216,7 @@ void fc_page_reply(struct fc_page *page, unsigned status)
 
 /* -- branding ---------------------------------------------------------------------------------- */
 
-void fc_page_brand(struct fc_buf *out, const struct fc_page *page)
+void fc_page_brand(struct fc_buf *out, const struct fc_html_page *page)
 {
     struct fc_span name = fc_site_name(page->call);
     if (fc_site_logo(page->call)->media_type)
@@ -224,7 +224,7 @@ void fc_page_brand(struct fc_buf *out, const struct fc_page *page)
     fc_markup(out, NULL, "<bdi>%.*s</bdi>", (int)name.len, (const char *)name.data);
 }
 
-void fc_page_site_links(struct fc_buf *out, const struct fc_page *page)
+void fc_page_site_links(struct fc_buf *out, const struct fc_html_page *page)
 {
     const struct fc_config_site *site = fc_site_config(page->call);
     const struct {

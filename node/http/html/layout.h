@@ -6,7 +6,7 @@
 #include "node/http/i18n/markup.h"
 #include "node/http/server/http.h"
 
-struct fc_page {
+struct fc_html_page {
     struct fc_http_call *call;
     const struct fc_words *words; /* the reader's language */
     const char *root;             /* prefix of internal links (fc_http_root) */
@@ -25,17 +25,17 @@ struct fc_page {
 /* The canonical base URL of entries: http.catalogue_url, else this server's. Returns `base`, or a
  * string that lives as long as the server. */
 const char *fc_page_catalogue(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES]);
-void fc_page_begin(struct fc_http_call *call, struct fc_page *page);
+void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page);
 /* Sends the response and frees the page. */
-void fc_page_reply(struct fc_page *page, unsigned status);
+void fc_page_reply(struct fc_html_page *page, unsigned status);
 /* Starts a view whose title and lead text are message keys. */
-void fc_page_view(struct fc_page *page, const char *path, const char *title, const char *lead);
-void fc_page_finish(struct fc_page *page); /* frees without responding */
+void fc_page_view(struct fc_html_page *page, const char *path, const char *title, const char *lead);
+void fc_page_finish(struct fc_html_page *page); /* frees without responding */
 
 /* The operator's part of every page: the logo, the federation's name and the footer's links. */
 
-void fc_page_brand(struct fc_buf *out, const struct fc_page *page);
-void fc_page_site_links(struct fc_buf *out, const struct fc_page *page);
+void fc_page_brand(struct fc_buf *out, const struct fc_html_page *page);
+void fc_page_site_links(struct fc_buf *out, const struct fc_html_page *page);
 fc_http_handler fc_page_logo; /* GET /logo */
 
 #endif

@@ -5,7 +5,7 @@
 
 static void say(struct fc_http_call *call, unsigned status, const char *title, const char *text)
 {
-    struct fc_page page;
+    struct fc_html_page page;
     fc_page_begin(call, &page);
     title = fc_word(page.words, title);
     fc_buf_append(&page.title, title, strlen(title));

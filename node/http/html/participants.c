@@ -23,7 +23,7 @@ static bool read_after(const struct fc_http_call *call, struct fc_hash *after)
     return fc_unhex(digits, after->b, 32) == FC_OK;
 }
 
-static void put_next(struct fc_page *page, const struct fc_hash *last)
+static void put_next(struct fc_html_page *page, const struct fc_hash *last)
 {
     char digits[65];
     fc_hex(last->b, 32, digits);
@@ -35,7 +35,7 @@ static void put_next(struct fc_page *page, const struct fc_hash *last)
 void fc_page_participants(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct fc_page page;
+    struct fc_html_page page;
     struct fc_hash after;
     struct fc_participant it;
     size_t left = PAGE_PARTICIPANTS;
@@ -77,7 +77,7 @@ void fc_page_participants(struct fc_http_call *call)
 /* -- one participant --------------------------------------------------------------------------- */
 
 struct list {
-    struct fc_page *page;
+    struct fc_html_page *page;
     struct fc_replica *replica;
     const struct fc_hash *participant;
     struct fc_hash last;
@@ -126,7 +126,7 @@ void fc_page_participant(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_participant it;
-    struct fc_page page;
+    struct fc_html_page page;
     struct fc_hash after;
     char id[65];
     if (!replica)

@@ -11,7 +11,7 @@
 static void reply_view(struct fc_http_call *call, const char *path, const char *title,
                        const char *lead)
 {
-    struct fc_page page;
+    struct fc_html_page page;
     fc_page_begin(call, &page);
     fc_page_view(&page, path, title, lead);
     fc_markup(&page.main, page.words, "<noscript><p>{plain.script}</p></noscript>\n");
@@ -41,7 +41,7 @@ static void get_compare(struct fc_http_call *call)
 /* The same empty frame for everyone; what it shows comes from routes that need a sign-in. */
 static void get_account(struct fc_http_call *call)
 {
-    struct fc_page page;
+    struct fc_html_page page;
     fc_page_begin(call, &page);
     page.unlisted = true;
     fc_buf_text(&page.title, fc_word(page.words, "nav.account"));
@@ -54,7 +54,7 @@ static void get_account(struct fc_http_call *call)
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 
-static void put_governors(struct fc_page *page, const struct fc_charter *charter)
+static void put_governors(struct fc_html_page *page, const struct fc_charter *charter)
 {
     fc_markup(&page->main, page->words, "<dt>{charter.governors}</dt><dd>");
     for (uint32_t i = 0; i < charter->governor_count; i++) {
@@ -65,7 +65,7 @@ static void put_governors(struct fc_page *page, const struct fc_charter *charter
     fc_markup(&page->main, NULL, "</dd>\n");
 }
 
-static void put_facts(struct fc_page *page, struct fc_replica *replica)
+static void put_facts(struct fc_html_page *page, struct fc_replica *replica)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     const struct fc_held *held = fc_ledger_charter(ledger, NULL);
@@ -88,7 +88,7 @@ static void put_facts(struct fc_page *page, struct fc_replica *replica)
 static void page_federation(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct fc_page page;
+    struct fc_html_page page;
     if (!replica)
         return;
     fc_page_begin(call, &page);
@@ -99,7 +99,7 @@ static void page_federation(struct fc_http_call *call)
 
 /* "Take part" page: the ways to join the federation and to publish in it. */
 
-static void put_hosted(struct fc_page *page, const struct fc_config_sign_in *config)
+static void put_hosted(struct fc_html_page *page, const struct fc_config_sign_in *config)
 {
     fc_markup(
         &page->main, page->words,
@@ -113,7 +113,7 @@ static void put_hosted(struct fc_page *page, const struct fc_config_sign_in *con
     fc_markup(&page->main, NULL, "</section>\n");
 }
 
-static void put_own_node(struct fc_page *page, const struct fc_hash *federation)
+static void put_own_node(struct fc_html_page *page, const struct fc_hash *federation)
 {
     char id[65], base[FC_HTTP_BASE_BYTES];
     fc_hex(federation->b, sizeof federation->b, id);
@@ -124,7 +124,7 @@ static void put_own_node(struct fc_page *page, const struct fc_hash *federation)
               fc_http_base(page->call, base), id);
 }
 
-static void put_publishing(struct fc_page *page, const struct fc_config_sign_in *config)
+static void put_publishing(struct fc_html_page *page, const struct fc_config_sign_in *config)
 {
     fc_markup(
         &page->main, page->words,
@@ -140,7 +140,7 @@ static void put_publishing(struct fc_page *page, const struct fc_config_sign_in 
 static void page_take_part(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct fc_page page;
+    struct fc_html_page page;
     if (!replica)
         return;
     struct fc_hash federation = fc_replica_federation(replica);

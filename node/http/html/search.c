@@ -29,7 +29,8 @@ static bool is_field(const struct fc_query_reason *reason, const char *field)
 }
 
 /* Falls back to the field's name in the API. */
-static struct fc_span field_label(const struct fc_page *page, const struct fc_query_reason *reason)
+static struct fc_span field_label(const struct fc_html_page *page,
+                                  const struct fc_query_reason *reason)
 {
     static const char *const keys[][2] = {
         {"name", "field.name"},         {"keyword", "field.keywords"},
@@ -46,7 +47,8 @@ static struct fc_span field_label(const struct fc_page *page, const struct fc_qu
 }
 
 /* The entry's word, or the name of a filter's value. */
-static struct fc_span found_word(const struct fc_page *page, const struct fc_query_reason *reason)
+static struct fc_span found_word(const struct fc_html_page *page,
+                                 const struct fc_query_reason *reason)
 {
     char key[64];
     if (reason->via != FC_VIA_PROPERTY || reason->word.len == 0)
@@ -61,7 +63,7 @@ static struct fc_span found_word(const struct fc_page *page, const struct fc_que
 }
 
 /* "Name: Feuerwehr → brandweer"; related words get "≈" instead of the arrow. */
-static void put_reason(struct fc_page *page, const struct fc_query_reason *reason)
+static void put_reason(struct fc_html_page *page, const struct fc_query_reason *reason)
 {
     struct fc_span label = field_label(page, reason);
     struct fc_span found = found_word(page, reason);
@@ -76,7 +78,7 @@ static void put_reason(struct fc_page *page, const struct fc_query_reason *reaso
 }
 
 /* Appends the same line as node/web/js/search_reasons.js; nothing if the query has no words. */
-static void page_hit_reasons(struct fc_page *page, const struct fc_query_hit *hit)
+static void page_hit_reasons(struct fc_html_page *page, const struct fc_query_hit *hit)
 {
     if (hit->reason_count == 0)
         return;
@@ -89,7 +91,7 @@ static void page_hit_reasons(struct fc_page *page, const struct fc_query_hit *hi
 }
 
 /* Lists the other publishers of the same offer, each with a link to its entry. */
-static void put_others(struct fc_page *page, const struct fc_query_hit *hit)
+static void put_others(struct fc_html_page *page, const struct fc_query_hit *hit)
 {
     if (hit->other_count == 0)
         return;
@@ -105,7 +107,7 @@ static void put_others(struct fc_page *page, const struct fc_query_hit *hit)
 }
 
 /* Lists the first few names. A URL alone tells the reader nothing. */
-static void put_names(struct fc_page *page, struct fc_span card, enum fc_card_field field,
+static void put_names(struct fc_html_page *page, struct fc_span card, enum fc_card_field field,
                       unsigned shown)
 {
     unsigned count = 0;
@@ -114,7 +116,7 @@ static void put_names(struct fc_page *page, struct fc_span card, enum fc_card_fi
             fc_markup(&page->main, NULL, "<span>%s</span> ", count++ < shown ? name : "…");
 }
 
-static void put_card_facts(struct fc_page *page, struct fc_span card)
+static void put_card_facts(struct fc_html_page *page, struct fc_span card)
 {
     if (card.len == 0)
         return;
@@ -127,7 +129,7 @@ static void put_card_facts(struct fc_page *page, struct fc_span card)
     fc_markup(&page->main, NULL, "</p>");
 }
 
-static void put_hit(struct fc_page *page, const struct fc_query_hit *hit)
+static void put_hit(struct fc_html_page *page, const struct fc_query_hit *hit)
 {
     struct fc_span provider = fc_title_host(hit->provider.len ? hit->provider : hit->member);
     const struct fc_title title = {hit->name.text, hit->kind, hit->provider, hit->key};
@@ -164,7 +166,7 @@ static void put_hit(struct fc_page *page, const struct fc_query_hit *hit)
 }
 
 /* Leaves the form open for the filters, which need the result. */
-static void put_form(struct fc_page *page, struct fc_span text)
+static void put_form(struct fc_html_page *page, struct fc_span text)
 {
     fc_markup(&page->main, page->words,
               "<h1>{search.title}</h1>\n<p class=\"lead\">{search.lead}</p>\n"
@@ -176,14 +178,14 @@ static void put_form(struct fc_page *page, struct fc_span text)
               page->root, TEXT(text));
 }
 
-static void end_form(struct fc_page *page, const struct fc_query_result *result)
+static void end_form(struct fc_html_page *page, const struct fc_query_result *result)
 {
     fc_page_filter_form(page, result);
     fc_markup(&page->main, NULL, "</form>\n");
 }
 
 /* Lists starting points: the themes that have a label in all languages. */
-static void put_themes(struct fc_page *page, const struct fc_query_facet *themes)
+static void put_themes(struct fc_html_page *page, const struct fc_query_facet *themes)
 {
     char key[64];
     fc_markup(&page->main, NULL, "<ul class=\"themes\">\n");
@@ -205,7 +207,7 @@ static void put_themes(struct fc_page *page, const struct fc_query_facet *themes
 }
 
 /* Uses the names of the first hits as the page's description. */
-static void tell_names(struct fc_page *page, const struct fc_query_result *result)
+static void tell_names(struct fc_html_page *page, const struct fc_query_result *result)
 {
     for (uint32_t i = 0; i < result->hit_count && i < 5; i++) {
         struct fc_span name = result->hits[i].name.text;
@@ -214,7 +216,7 @@ static void tell_names(struct fc_page *page, const struct fc_query_result *resul
     }
 }
 
-static void put_result(struct fc_page *page, const struct fc_query_result *result)
+static void put_result(struct fc_html_page *page, const struct fc_query_result *result)
 {
     page->has_results = true;
     fc_markup(
@@ -240,7 +242,7 @@ static void put_result(struct fc_page *page, const struct fc_query_result *resul
 }
 
 /* Requests names and descriptions in the reader's language, where available. */
-static void speak(struct fc_query *query, const struct fc_page *page)
+static void speak(struct fc_query *query, const struct fc_html_page *page)
 {
     snprintf(query->language, sizeof query->language, "%s", fc_words_language(page->words));
 }
@@ -263,7 +265,7 @@ static bool has_hits_without(const struct fc_readable *readable, const struct fc
     return has;
 }
 
-static void put_blocking(struct fc_page *page, const struct fc_readable *readable,
+static void put_blocking(struct fc_html_page *page, const struct fc_readable *readable,
                          const struct fc_query *query)
 {
     enum { TRIED = 8 }; /* each costs a search */
@@ -288,7 +290,7 @@ static void put_blocking(struct fc_page *page, const struct fc_readable *readabl
 
 /* For an empty result, names the filters without which there would be hits. Also says how many
  * entries are searched only in part, if any. */
-static void page_search_notes(struct fc_page *page, const struct fc_readable *readable,
+static void page_search_notes(struct fc_html_page *page, const struct fc_readable *readable,
                               const struct fc_query *query, const struct fc_query_result *result)
 {
     const char *text = fc_word(page->words, "search.truncated");
@@ -310,7 +312,8 @@ static void page_search_notes(struct fc_page *page, const struct fc_readable *re
     }
 }
 
-static void run(struct fc_page *page, const struct fc_readable *readable, struct fc_query *query)
+static void run(struct fc_html_page *page, const struct fc_readable *readable,
+                struct fc_query *query)
 {
     struct fc_query_result *result = NULL;
     struct fc_span sort;
@@ -347,7 +350,7 @@ static void run(struct fc_page *page, const struct fc_readable *readable, struct
 
 void fc_page_search(struct fc_http_call *call)
 {
-    struct fc_page page;
+    struct fc_html_page page;
     struct fc_query query;
     struct fc_span text = fc_span(NULL, 0), cursor;
     struct fc_readable readable;
@@ -383,7 +386,7 @@ void fc_page_search(struct fc_http_call *call)
 /* "/provider?id=<IRI or name>": the provider's offers. */
 void fc_page_provider(struct fc_http_call *call)
 {
-    struct fc_page page;
+    struct fc_html_page page;
     struct fc_query query;
     struct fc_query_result *result = NULL;
     struct fc_span id = fc_span(NULL, 0);

@@ -10,13 +10,13 @@
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 
-static struct fc_span given(const struct fc_page *page, const char *name)
+static struct fc_span given(const struct fc_html_page *page, const char *name)
 {
     struct fc_span value;
     return fc_http_query(page->call, name, &value) ? value : fc_span_str("");
 }
 
-static struct fc_span label_of(const struct fc_page *page, enum fc_facet facet,
+static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet facet,
                                const struct fc_query_value *value)
 {
     char key[32];
@@ -33,8 +33,8 @@ static struct fc_span label_of(const struct fc_page *page, enum fc_facet facet,
     return facet == FC_FACET_PLACE ? fc_name_of_country(page->words, value->name) : value->name;
 }
 
-static void put_box(struct fc_page *page, enum fc_facet facet, const struct fc_query_value *value,
-                    bool ticked)
+static void put_box(struct fc_html_page *page, enum fc_facet facet,
+                    const struct fc_query_value *value, bool ticked)
 {
     char count[24] = "";
     if (value->count > 0)
@@ -46,7 +46,7 @@ static void put_box(struct fc_page *page, enum fc_facet facet, const struct fc_q
               TEXT(label_of(page, facet, value)), count);
 }
 
-static bool is_ticked(const struct fc_page *page, enum fc_facet facet, struct fc_span value)
+static bool is_ticked(const struct fc_html_page *page, enum fc_facet facet, struct fc_span value)
 {
     struct fc_span other;
     for (size_t i = 0; fc_http_query_at(page->call, fc_facet_name(facet), i, &other); i++)
@@ -73,7 +73,7 @@ static bool is_numbered(struct fc_span place)
 }
 
 /* The selected values that are not among the counted ones come first. */
-static void put_boxes(struct fc_page *page, const struct fc_query_facet *counts)
+static void put_boxes(struct fc_html_page *page, const struct fc_query_facet *counts)
 {
     struct fc_span value;
     fc_markup(&page->main, NULL, "<ul>\n");
@@ -90,7 +90,7 @@ static void put_boxes(struct fc_page *page, const struct fc_query_facet *counts)
     fc_markup(&page->main, NULL, "</ul>");
 }
 
-static void put_facet(struct fc_page *page, const struct fc_query_result *result,
+static void put_facet(struct fc_html_page *page, const struct fc_query_result *result,
                       enum fc_facet facet)
 {
     struct fc_query_facet counts = {.facet = facet};
@@ -113,7 +113,8 @@ static void put_facet(struct fc_page *page, const struct fc_query_result *result
     fc_markup(&page->main, NULL, "</fieldset>\n");
 }
 
-static void put_dates(struct fc_page *page, const char *title, const char *from, const char *to)
+static void put_dates(struct fc_html_page *page, const char *title, const char *from,
+                      const char *to)
 {
     fc_markup(&page->main, page->words,
               "<fieldset><legend>%s</legend><div class=\"typed\">"
@@ -125,7 +126,7 @@ static void put_dates(struct fc_page *page, const char *title, const char *from,
 }
 
 /* Whether the order is this one, by the parameter or else by "sort:" in the query. */
-static bool is_sorted_by(struct fc_page *page, const char *name)
+static bool is_sorted_by(struct fc_html_page *page, const char *name)
 {
     struct fc_query query;
     enum fc_query_sort sort;
@@ -139,7 +140,7 @@ static bool is_sorted_by(struct fc_page *page, const char *name)
     return sort == query.sort;
 }
 
-static void put_sort(struct fc_page *page)
+static void put_sort(struct fc_html_page *page)
 {
     static const char *const sorts[][2] = {{"", "sort.best"},
                                            {"modified", "sort.modified"},
@@ -158,7 +159,7 @@ static void put_sort(struct fc_page *page)
 }
 
 /* Keeps the filters that have no field. Returns whether the request has any filter. */
-static bool put_hidden(struct fc_page *page)
+static bool put_hidden(struct fc_html_page *page)
 {
     static const char *const names[] = {FC_SEARCH_FILTER_NAMES};
     static const char shown[] = " open license format place place_name modified_from modified_to "
@@ -179,7 +180,7 @@ static bool put_hidden(struct fc_page *page)
     return any;
 }
 
-void fc_page_filter_form(struct fc_page *page, const struct fc_query_result *result)
+void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result *result)
 {
     bool filtered = put_hidden(page);
     fc_markup(&page->main, page->words,

@@ -21,7 +21,7 @@ static const char *state_of(const struct fc_source *source)
     return source->reading ? "source.reading" : results[source->end];
 }
 
-static void put_time(struct fc_page *page, const char *name, uint64_t time_ms)
+static void put_time(struct fc_html_page *page, const char *name, uint64_t time_ms)
 {
     char text[FC_DATE_TEXT_BYTES], *at = fc_date_text(time_ms, text);
     if (time_ms > 0)
@@ -34,7 +34,7 @@ void fc_page_sources(struct fc_http_call *call)
 {
     struct fc_source *list = NULL;
     size_t count = 0;
-    struct fc_page page;
+    struct fc_html_page page;
     enum fc_err err = fc_api_sources(call, &list, &count);
     if (err != FC_OK) {
         fc_http_fail_err(call, err, "sources");
@@ -60,7 +60,7 @@ void fc_page_sources(struct fc_http_call *call)
 
 /* -- one source -------------------------------------------------------------------------------- */
 
-static void put_count(struct fc_page *page, const char *name, uint64_t count)
+static void put_count(struct fc_html_page *page, const char *name, uint64_t count)
 {
     char digits[24];
     snprintf(digits, sizeof digits, "%" PRIu64, count);
@@ -69,7 +69,7 @@ static void put_count(struct fc_page *page, const char *name, uint64_t count)
                   fc_word(page->words, name), digits);
 }
 
-static void put_facts(struct fc_page *page, const struct fc_source *source)
+static void put_facts(struct fc_html_page *page, const struct fc_source *source)
 {
     const struct fc_source_counts *counts = &source->counts;
     fc_markup(&page->main, page->words, "<dl class=\"facts\">\n");
@@ -84,7 +84,7 @@ static void put_facts(struct fc_page *page, const struct fc_source *source)
     fc_markup(&page->main, NULL, "</dl>\n");
 }
 
-static void put_list(struct fc_page *page, const char *title, const struct fc_json_value *list,
+static void put_list(struct fc_html_page *page, const char *title, const struct fc_json_value *list,
                      const char *place)
 {
     if (fc_json_count(list) == 0)
@@ -105,7 +105,7 @@ static void put_list(struct fc_page *page, const char *title, const struct fc_js
     fc_markup(&page->main, NULL, "</ul>\n");
 }
 
-static void put_missing(struct fc_page *page, const struct fc_json_value *harvest)
+static void put_missing(struct fc_html_page *page, const struct fc_json_value *harvest)
 {
     const struct fc_json_value *keys = fc_json_get(harvest, "missing_entries");
     const char *reason = fc_json_get_text(harvest, "missing_reason");
@@ -120,7 +120,7 @@ static void put_missing(struct fc_page *page, const struct fc_json_value *harves
     fc_markup(&page->main, NULL, "</ul>\n");
 }
 
-static void put_report(struct fc_page *page, const struct fc_source *source)
+static void put_report(struct fc_html_page *page, const struct fc_source *source)
 {
     struct fc_buf text = {0};
     struct fc_json_value *report = NULL;
@@ -143,7 +143,7 @@ static void put_report(struct fc_page *page, const struct fc_source *source)
 void fc_page_source(struct fc_http_call *call)
 {
     struct fc_source source;
-    struct fc_page page;
+    struct fc_html_page page;
     if (!fc_api_source(call, &source)) {
         fc_page_nowhere(call);
         return;

@@ -14,7 +14,7 @@
 static const char section[] = "<section class=\"card stack\" aria-labelledby=\"verdict\"><h2 "
                               "id=\"verdict\">{facet.name.conforms}</h2>\n";
 
-static const char *verdict_word(const struct fc_page *page, enum fc_verdict verdict)
+static const char *verdict_word(const struct fc_html_page *page, enum fc_verdict verdict)
 {
     char key[32];
     snprintf(key, sizeof key, "verdict.%s", fc_verdict_name(verdict));
@@ -30,7 +30,7 @@ static const char *tone_of(enum fc_verdict verdict)
     return verdict == FC_VERDICT_UNCHECKED ? " warn" : "";
 }
 
-void fc_page_verdict_badge(struct fc_page *page, enum fc_verdict verdict)
+void fc_page_verdict_badge(struct fc_html_page *page, enum fc_verdict verdict)
 {
     if (verdict != FC_VERDICT_NONE && verdict != FC_VERDICT_NO_RULE)
         fc_markup(&page->main, NULL, "<p><span class=\"badge verdict%s\">%s</span></p>\n",
@@ -38,7 +38,7 @@ void fc_page_verdict_badge(struct fc_page *page, enum fc_verdict verdict)
 }
 
 /* A paragraph with a message that has {count}; nothing for 0. */
-static void put_counted(struct fc_page *page, const char *key, int64_t count)
+static void put_counted(struct fc_html_page *page, const char *key, int64_t count)
 {
     const char *text = fc_word(page->words, key), *gap = text ? strstr(text, "{count}") : NULL;
     char digits[24];
@@ -48,7 +48,7 @@ static void put_counted(struct fc_page *page, const char *key, int64_t count)
                   digits, gap + strlen("{count}"));
 }
 
-void fc_page_verdict_note(struct fc_page *page, const struct fc_query_result *result)
+void fc_page_verdict_note(struct fc_html_page *page, const struct fc_query_result *result)
 {
     if (result->by_verdict && !result->has_rules)
         fc_markup(&page->main, page->words, "<p class=\"small\">{verdict.no_rules}</p>\n");
@@ -60,7 +60,7 @@ static int64_t number_of(const struct fc_json_value *object, const char *member)
     return fc_json_as_int(fc_json_get(object, member));
 }
 
-static void put_violation(struct fc_page *page, const struct fc_json_value *violation)
+static void put_violation(struct fc_html_page *page, const struct fc_json_value *violation)
 {
     const char *severity = fc_json_get_text(violation, "severity");
     const char *message = fc_json_get_text(violation, "message");
@@ -91,7 +91,7 @@ static struct fc_json_value *parse(enum fc_err err, struct fc_buf *text)
     return value;
 }
 
-void fc_page_entry_verdict(struct fc_page *page, struct fc_replica *replica,
+void fc_page_entry_verdict(struct fc_html_page *page, struct fc_replica *replica,
                            const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
     struct fc_buf text = {0};
@@ -122,7 +122,8 @@ void fc_page_entry_verdict(struct fc_page *page, struct fc_replica *replica,
     fc_json_free(answer);
 }
 
-static void put_row(struct fc_page *page, const char *participant, const struct fc_json_value *row)
+static void put_row(struct fc_html_page *page, const char *participant,
+                    const struct fc_json_value *row)
 {
     const struct fc_json_value *examples = fc_json_get(row, "examples");
     fc_markup(&page->main, NULL, "<li>");
@@ -139,7 +140,7 @@ static void put_row(struct fc_page *page, const char *participant, const struct 
     fc_markup(&page->main, NULL, "</p></li>\n");
 }
 
-static void put_report(struct fc_page *page, struct fc_json_value *report)
+static void put_report(struct fc_html_page *page, struct fc_json_value *report)
 {
     if (!report)
         return;
@@ -168,7 +169,7 @@ static void put_report(struct fc_page *page, struct fc_json_value *report)
     fc_json_free(report);
 }
 
-void fc_page_participant_violations(struct fc_page *page, struct fc_replica *replica,
+void fc_page_participant_violations(struct fc_html_page *page, struct fc_replica *replica,
                                     const struct fc_hash *participant)
 {
     const struct fc_verdict_scope scope = {*participant, NULL, FC_VERDICT_REPORT_ROWS};
@@ -176,7 +177,7 @@ void fc_page_participant_violations(struct fc_page *page, struct fc_replica *rep
     put_report(page, parse(fc_verdict_report(replica, &scope, true, &text), &text));
 }
 
-void fc_page_source_violations(struct fc_page *page, struct fc_replica *replica,
+void fc_page_source_violations(struct fc_html_page *page, struct fc_replica *replica,
                                const struct fc_source *source)
 {
     struct fc_ruleset_ruling ruling;

@@ -210,14 +210,6 @@ enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica 
     return err;
 }
 
-size_t fc_name_index_count(struct fc_name_index *index)
-{
-    pthread_mutex_lock(&index->mutex);
-    size_t count = index->count;
-    pthread_mutex_unlock(&index->mutex);
-    return count;
-}
-
 /* -- look-up ----------------------------------------------------------------------------------- */
 
 /* Rows may move between calls. Some are then repeated or skipped, but the iteration still ends. */

@@ -27,8 +27,6 @@ FC_MUST_USE enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t 
 FC_MUST_USE enum fc_err fc_name_index_update(struct fc_name_index *index,
                                              struct fc_replica *replica, uint64_t until_us,
                                              fc_names_of *names, void *ctx);
-/* The number of names in memory, including outdated ones. */
-size_t fc_name_index_count(struct fc_name_index *index);
 
 /* An entry that had a name at some time; the caller must verify it. */
 struct fc_named {

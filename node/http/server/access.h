@@ -36,7 +36,7 @@ const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, stru
                                                  struct fc_hash *basis);
 /* Starts a session, sets its cookie, and makes its user the call's caller. */
 FC_MUST_USE enum fc_err fc_http_start_session(struct fc_http_call *call,
-                                              const struct fc_session *session);
+                                              const struct fc_web_session *session);
 void fc_http_csrf_token(const struct fc_http_call *call, char token[65]);
 
 /* access.c */

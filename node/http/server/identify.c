@@ -130,7 +130,7 @@ static bool has_csrf_token(const struct fc_http_call *call)
     return fc_hash_eq(&a, &b);
 }
 
-static bool basis_holds(const struct fc_http *http, struct fc_session *session)
+static bool basis_holds(const struct fc_http *http, struct fc_web_session *session)
 {
     struct fc_token token;
     if (session->caller.method == FC_CALLER_OIDC)
@@ -151,7 +151,7 @@ static enum fc_identity_state read_session(struct fc_http_call *call)
         config->lifetime_seconds ? config->lifetime_seconds : LIFETIME_SECONDS_DEFAULT;
     const struct fc_session_limits limits = {idle_s * 1000, lifetime_s * 1000};
     struct fc_hash *secret = &call->identity.session_secret;
-    struct fc_session session;
+    struct fc_web_session session;
     if (!fc_cookie_get(call, FC_COOKIE_SESSION, secret) || !fc_http_offers_sign_in(call) ||
         !fc_sessions_find(http->sessions, secret, limits, call->now_ms, &session))
         return FC_IDENTITY_NONE;
@@ -185,7 +185,7 @@ const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, stru
     return settle(call, read_token(call, text, basis));
 }
 
-enum fc_err fc_http_start_session(struct fc_http_call *call, const struct fc_session *session)
+enum fc_err fc_http_start_session(struct fc_http_call *call, const struct fc_web_session *session)
 {
     struct fc_sessions *sessions = call->server->sessions;
     struct fc_hash old, secret;

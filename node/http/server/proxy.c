@@ -9,7 +9,7 @@
 
 static bool is_proxy(const struct fc_config_http *config, const struct fc_http_address *address)
 {
-    struct fc_network network;
+    struct fc_ip_network network;
     for (uint32_t i = 0; i < config->proxies_count; i++) {
         if (fc_network_read(config->proxies[i], &network) &&
             fc_network_has(&network, address->bytes, address->six)) {

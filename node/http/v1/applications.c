@@ -71,9 +71,9 @@ static void query_hex(const struct fc_http_call *call, const char *name, uint8_t
 }
 
 /* Returns false if the call has been answered. */
-static bool read_intake(struct fc_http_call *call, struct fc_intake *intake)
+static bool read_intake(struct fc_http_call *call, struct fc_pending_intake *intake)
 {
-    *intake = (struct fc_intake){.now_ms = fc_http_now_ms(call)};
+    *intake = (struct fc_pending_intake){.now_ms = fc_http_now_ms(call)};
     query_hex(call, "by", intake->voucher.b, sizeof intake->voucher.b);
     query_hex(call, "signature", intake->signature.b, sizeof intake->signature.b);
     return fc_http_query_bool(call, "forwarded", &intake->forwarded) &&
@@ -82,7 +82,7 @@ static bool read_intake(struct fc_http_call *call, struct fc_intake *intake)
 }
 
 static void take(struct fc_http_call *call, const struct fc_ledger *ledger,
-                 const struct fc_intake *intake, const struct fc_record *record)
+                 const struct fc_pending_intake *intake, const struct fc_record *record)
 {
     const struct fc_home *home = fc_http_home(call);
     if (fc_record_is_governed(record->type)) {
@@ -100,7 +100,7 @@ static void take(struct fc_http_call *call, const struct fc_ledger *ledger,
 
 static void post_application(struct fc_http_call *call)
 {
-    struct fc_intake intake;
+    struct fc_pending_intake intake;
     struct fc_record record;
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica || !read_intake(call, &intake))

@@ -56,9 +56,9 @@ struct fc_crawl { /* all zero is empty */
 struct fc_crawl_setup {
     const struct fc_harvester *kind; /* the source's harvester */
     const char *url, *folder;
-    struct fc_credential *credential; /* sent only to the host of `url`; NULL: none */
-    bool any_address;                 /* allow this machine and private networks */
-    bool anew;                        /* ignore cached pages */
+    struct fc_crawl_credential *credential; /* sent only to the host of `url`; NULL: none */
+    bool any_address;                       /* allow this machine and private networks */
+    bool anew;                              /* ignore cached pages */
     void *ctx;
     /* Examines a body and calls fc_links_add for each following page. FC_E_FORMAT: it is not a
      * catalogue page, and `fault` describes it. */

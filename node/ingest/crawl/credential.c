@@ -200,7 +200,7 @@ static enum fc_err token_service_get(struct fc_token_service *service, struct fc
     return err;
 }
 
-struct fc_credential {
+struct fc_crawl_credential {
     struct fc_token_supply supply;
     struct fc_buf secret; /* the token, the password's header or the client secret */
     struct fc_token_service *service;
@@ -234,13 +234,14 @@ enum fc_err fc_credential_read_secret(const char *what, const char *path, struct
     return err;
 }
 
-enum fc_err fc_credential_create(const struct fc_source *source, struct fc_credential **credential,
-                                 char *fault, size_t fault_bytes)
+enum fc_err fc_credential_create(const struct fc_source *source,
+                                 struct fc_crawl_credential **credential, char *fault,
+                                 size_t fault_bytes)
 {
     *credential = NULL;
     if (!fc_source_has_credential(source))
         return FC_OK;
-    struct fc_credential *made = calloc(1, sizeof *made);
+    struct fc_crawl_credential *made = calloc(1, sizeof *made);
     if (!made)
         return FC_E_NOMEM;
     enum fc_err err = FC_OK;
@@ -264,7 +265,7 @@ enum fc_err fc_credential_create(const struct fc_source *source, struct fc_crede
     return err;
 }
 
-void fc_credential_destroy(struct fc_credential *credential)
+void fc_credential_destroy(struct fc_crawl_credential *credential)
 {
     if (!credential)
         return;
@@ -273,8 +274,8 @@ void fc_credential_destroy(struct fc_credential *credential)
     free(credential);
 }
 
-static enum fc_err get_token(struct fc_credential *credential, struct fc_buf *token, char *fault,
-                             size_t fault_bytes)
+static enum fc_err get_token(struct fc_crawl_credential *credential, struct fc_buf *token,
+                             char *fault, size_t fault_bytes)
 {
     char why[160];
     if (credential->service)
@@ -290,8 +291,8 @@ static enum fc_err get_token(struct fc_credential *credential, struct fc_buf *to
     return err;
 }
 
-static enum fc_err get_header(struct fc_credential *credential, struct fc_buf *header, char *fault,
-                              size_t fault_bytes)
+static enum fc_err get_header(struct fc_crawl_credential *credential, struct fc_buf *header,
+                              char *fault, size_t fault_bytes)
 {
     struct fc_buf token = {0};
     enum fc_err err = get_token(credential, &token, fault, fault_bytes);
@@ -311,7 +312,7 @@ static enum fc_err get_header(struct fc_credential *credential, struct fc_buf *h
     return err == FC_OK || err == FC_E_IO || err == FC_E_NOMEM ? err : FC_E_AGAIN;
 }
 
-enum fc_err fc_credential_fetch(struct fc_credential *credential, const char *source_url,
+enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const char *source_url,
                                 struct fc_fetch *fetch, const struct fc_fetch_request *request,
                                 struct fc_buf *out, struct fc_fetch_head *head, unsigned *status,
                                 char *fault, size_t fault_bytes)
@@ -330,7 +331,7 @@ enum fc_err fc_credential_fetch(struct fc_credential *credential, const char *so
     return err;
 }
 
-const char *fc_credential_wanted(const struct fc_credential *used)
+const char *fc_credential_wanted(const struct fc_crawl_credential *used)
 {
     if (!used)
         return "the server requires a token: put one in a file and add the source with "

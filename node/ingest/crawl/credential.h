@@ -7,26 +7,26 @@
 #include "node/os/fetch.h"
 #include "node/state/sources/source.h"
 
-struct fc_credential;
+struct fc_crawl_credential;
 /* Reads the source's token file or client secret. `*credential` is NULL if the source has no
  * credential. FC_E_FORMAT: the file is not a single line; FC_E_MISSING, FC_E_IO, FC_E_BOUND, each
  * with a message in `fault`; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_credential_create(const struct fc_source *source,
-                                             struct fc_credential **credential, char *fault,
+                                             struct fc_crawl_credential **credential, char *fault,
                                              size_t fault_bytes);
-void fc_credential_destroy(struct fc_credential *credential); /* NULL is fine */
+void fc_credential_destroy(struct fc_crawl_credential *credential); /* NULL is fine */
 
 /* fc_fetch_ask, with the credential (NULL: none) if the request goes to the host of `source_url`. A
  * bare token is sent as "Bearer TOKEN", anything else unchanged. If no token can be obtained,
  * nothing is sent, and the error is FC_E_IO if an immediate retry may help, else FC_E_AGAIN: never
  * one that would mean that the page is gone. */
-FC_MUST_USE enum fc_err fc_credential_fetch(struct fc_credential *credential,
+FC_MUST_USE enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential,
                                             const char *source_url, struct fc_fetch *fetch,
                                             const struct fc_fetch_request *request,
                                             struct fc_buf *out, struct fc_fetch_head *head,
                                             unsigned *status, char *fault, size_t fault_bytes);
 /* The message for a server that demands a credential. `used` is the one that was sent, or NULL. */
-const char *fc_credential_wanted(const struct fc_credential *used);
+const char *fc_credential_wanted(const struct fc_crawl_credential *used);
 
 /* Reads a file of one line into the empty `text`. `fault` calls the file `what`. */
 FC_MUST_USE enum fc_err fc_credential_read_secret(const char *what, const char *path,

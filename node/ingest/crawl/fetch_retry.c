@@ -30,7 +30,7 @@ static bool may_pass(enum fc_err err, unsigned status)
 static enum fc_err judge(const struct fc_answer *answer, char *fault, size_t fault_bytes)
 {
     unsigned status = answer->status;
-    const struct fc_credential *credential = answer->setup->credential;
+    const struct fc_crawl_credential *credential = answer->setup->credential;
     const char *why = status == 401 || status == 403   ? fc_credential_wanted(credential)
                       : status == 404 || status == 410 ? "nothing was found at this URL"
                       : may_pass(FC_OK, status)        ? "the server is temporarily unavailable"

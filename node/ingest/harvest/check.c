@@ -87,7 +87,7 @@ static enum fc_err look_into(struct checking *checking, struct fc_download *gath
 }
 
 enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
-                             struct fc_credential *credential)
+                             struct fc_crawl_credential *credential)
 {
     struct checking checking = {.cli = cli};
     char folder[PATH_MAX];

@@ -45,16 +45,16 @@ static bool lost_a_guess(const struct fc_download *download)
     return false;
 }
 
-static void assess(struct fc_coverage *coverage, const struct fc_ledger *ledger,
+static void assess(struct fc_coverage *coverage, const struct fc_harvest_state *ledger,
                    struct fc_download *download)
 {
     struct fc_catalogue *catalogue = &download->catalogue;
     const struct fc_inventory *inventory = &catalogue->inventory;
     char *doubt = coverage->doubt;
     const size_t size = sizeof coverage->doubt;
-    fc_ledger_prepare(&catalogue->inventory);
+    fc_harvest_state_prepare(&catalogue->inventory);
     uint64_t total = inventory->has_total ? inventory->total_max : catalogue->pages.total;
-    uint64_t got = fc_ledger_count_listed(inventory);
+    uint64_t got = fc_harvest_state_count_listed(inventory);
     if (got == 0 && total > 0)
         got = count_in_graph(catalogue->rdf, total);
     coverage->has_total = inventory->has_total || total > 0;
@@ -80,7 +80,7 @@ static void assess(struct fc_coverage *coverage, const struct fc_ledger *ledger,
         (void)snprintf(doubt, size, "the source no longer announces its total");
 }
 
-static bool are_changes_due(struct fc_coverage *coverage, const struct fc_ledger *ledger,
+static bool are_changes_due(struct fc_coverage *coverage, const struct fc_harvest_state *ledger,
                             const struct fc_download *download)
 {
     uint64_t now_ms = fc_clock_wall_ms();
@@ -92,16 +92,18 @@ static bool are_changes_due(struct fc_coverage *coverage, const struct fc_ledger
 }
 
 /* Whether the changes account for every record that may have been withdrawn. */
-static bool do_changes_suffice(const struct fc_coverage *coverage, const struct fc_ledger *ledger,
+static bool do_changes_suffice(const struct fc_coverage *coverage,
+                               const struct fc_harvest_state *ledger,
                                const struct fc_inventory *inventory)
 {
     if (inventory->has_size)
-        return !coverage->partial && inventory->size == fc_ledger_count_known(ledger, inventory);
+        return !coverage->partial &&
+               inventory->size == fc_harvest_state_count_known(ledger, inventory);
     return inventory->reports_deletions;
 }
 
 /* Leaves `coverage->changes` false if a complete harvest must follow. */
-static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_ledger *ledger,
+static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harvest_state *ledger,
                                     struct fc_download *download, char *fault, size_t fault_bytes)
 {
     const struct fc_download unused = *download;
@@ -123,10 +125,10 @@ static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_ledg
     *download = unused;
     coverage->changes = false;
     ledger->complete_ms = 0; /* so that the complete harvest is resumed if it is interrupted */
-    return err == FC_OK ? fc_ledger_write(download->folder, ledger) : err;
+    return err == FC_OK ? fc_harvest_state_write(download->folder, ledger) : err;
 }
 
-static bool awaits_confirmation(const struct fc_ledger *ledger)
+static bool awaits_confirmation(const struct fc_harvest_state *ledger)
 {
     for (size_t i = 0; i < ledger->absences.count; i++)
         if (!ledger->absences.list[i].proven)
@@ -134,7 +136,7 @@ static bool awaits_confirmation(const struct fc_ledger *ledger)
     return false;
 }
 
-enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_ledger *ledger,
+enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest_state *ledger,
                                  struct fc_download *download, bool allowed, char *fault,
                                  size_t fault_bytes)
 {
@@ -153,7 +155,7 @@ enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_ledger 
     return FC_OK;
 }
 
-void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_ledger *ledger,
+void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_state *ledger,
                          const struct fc_inventory *inventory, uint64_t started_ms)
 {
     if (!coverage->changes) {

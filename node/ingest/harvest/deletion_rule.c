@@ -241,7 +241,7 @@ static enum fc_liveness probes_ask_live(struct fc_probes *probes, const char *ke
 
 struct judging {
     const struct fc_deletion_rule *rule;
-    struct fc_ledger_keys keys;
+    struct fc_harvest_state_keys keys;
     struct fc_harvest_keys suspects; /* sorted: entries that may be missing */
     struct fc_harvest_names missing; /* those of them that are in the feed */
     struct fc_harvest_names parts;   /* and their parts */
@@ -284,8 +284,8 @@ static enum fc_err find_suspects(struct judging *judging)
     const struct fc_deletion_rule *rule = judging->rule;
     const struct fc_absences *earlier = &rule->ledger->absences;
     bool whole = is_whole(rule->coverage);
-    enum fc_err err =
-        fc_ledger_update(rule->ledger, &rule->download->catalogue.inventory, whole, &judging->keys);
+    enum fc_err err = fc_harvest_state_update(rule->ledger, &rule->download->catalogue.inventory,
+                                              whole, &judging->keys);
     if (err == FC_OK)
         err = suspect_all(judging, whole ? rule->harvest->absent : &judging->keys.deleted);
     if (err == FC_OK && !whole)
@@ -326,7 +326,7 @@ static enum fc_err note_missing(void *ctx, const struct fc_message_entry *messag
         free(missing->list[--missing->count]);
         return FC_OK;
     }
-    const struct fc_absence *earlier = fc_ledger_absence(rule->ledger, &hash);
+    const struct fc_absence *earlier = fc_harvest_state_absence(rule->ledger, &hash);
     absences->list[absences->count++] = earlier ? *earlier : (struct fc_absence){.key = hash};
     return FC_OK;
 }
@@ -539,7 +539,7 @@ enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,
     result->too_many = !within && !rule->coverage->partial;
     explain(&judging, result);
     probes_destroy(judging.probes);
-    fc_ledger_keys_finish(&judging.keys);
+    fc_harvest_state_keys_finish(&judging.keys);
     fc_harvest_names_finish(&judging.missing);
     fc_harvest_names_finish(&judging.parts);
     free(judging.suspects.list);

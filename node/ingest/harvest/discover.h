@@ -11,7 +11,7 @@ struct fc_find {
      * "data.example" means https://data.example. */
     const char *url;
     bool any_address;
-    struct fc_credential *credential; /* NULL: none */
+    struct fc_crawl_credential *credential; /* NULL: none */
     /* Results. */
     char found[FC_FETCH_URL_BYTES];
     const struct fc_harvester *kind;

@@ -11,8 +11,8 @@
 
 struct fc_download {
     const struct fc_harvester *kind;
-    const char *url, *folder;         /* as in struct fc_crawl_setup */
-    struct fc_credential *credential; /* NULL: none */
+    const char *url, *folder;               /* as in struct fc_crawl_setup */
+    struct fc_crawl_credential *credential; /* NULL: none */
     bool any_address, anew;
     const struct fc_cli *cli; /* for progress output */
     const char *contexts;     /* context folder (store/rdf/contexts/contexts.h), or NULL */

@@ -12,7 +12,8 @@
 /* Changes `source->kind` if the server answers as CSW, and stores it unless `dry_run`. If the
  * server fails, nothing changes. The caller holds the source's lock. File errors; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source *source,
-                                               struct fc_credential *credential, bool dry_run);
+                                               struct fc_crawl_credential *credential,
+                                               bool dry_run);
 
 /* -- provider_source.c ------------------------------------------------------------------------- */
 

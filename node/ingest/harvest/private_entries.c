@@ -131,7 +131,7 @@ static void folder_guard_finish(struct fc_folder_guard *guard)
 }
 
 enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
-                                    struct fc_credential *credential,
+                                    struct fc_crawl_credential *credential,
                                     struct fc_private_crawl *crawl, struct fc_private_entries *out,
                                     char *fault, size_t fault_bytes)
 {
@@ -177,7 +177,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
 void fc_private_crawl_finish(struct fc_private_crawl *crawl)
 {
     fc_download_finish(&crawl->download);
-    fc_ledger_finish(&crawl->ledger);
+    fc_harvest_state_finish(&crawl->ledger);
     *crawl = (struct fc_private_crawl){.coverage.changes = false};
 }
 

@@ -17,7 +17,7 @@ struct fc_private_entries {          /* all zero is empty */
 struct fc_private_crawl {        /* all zero is empty */
     struct fc_download download; /* its pages are no longer on disk */
     struct fc_coverage coverage;
-    struct fc_ledger ledger; /* an input */
+    struct fc_harvest_state ledger; /* an input */
 };
 void fc_private_crawl_finish(struct fc_private_crawl *crawl);
 
@@ -25,7 +25,7 @@ void fc_private_crawl_finish(struct fc_private_crawl *crawl);
  * `shown`: the anonymous crawl succeeded; otherwise everything is hidden. Errors and `fault` as for
  * fc_download_run. Finish `crawl` and `out` in any case. */
 FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
-                                                struct fc_credential *credential,
+                                                struct fc_crawl_credential *credential,
                                                 struct fc_private_crawl *crawl,
                                                 struct fc_private_entries *out, char *fault,
                                                 size_t fault_bytes);

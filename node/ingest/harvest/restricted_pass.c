@@ -35,7 +35,8 @@ enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass, const struc
     *pass = (struct fc_restricted_pass){.source = source, .folder = folder};
     enum fc_err err = fc_harvested_add_restricted(home, source->name, &pass->mine);
     fc_harvest_keys_sort(&pass->mine);
-    return err == FC_OK ? fc_ledger_read_file(folder, ledger_file, &pass->crawl.ledger) : err;
+    return err == FC_OK ? fc_harvest_state_read_file(folder, ledger_file, &pass->crawl.ledger)
+                        : err;
 }
 
 void fc_restricted_pass_finish(struct fc_restricted_pass *pass)
@@ -149,7 +150,7 @@ static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harv
         return err;
     fc_coverage_advance(&crawl->coverage, &crawl->ledger, &catalogue->inventory,
                         fc_clock_wall_ms());
-    return fc_ledger_write_file(pass->folder, ledger_file, &crawl->ledger);
+    return fc_harvest_state_write_file(pass->folder, ledger_file, &crawl->ledger);
 }
 
 static enum fc_err note_selected(void *ctx, const struct fc_message_entry *entry)

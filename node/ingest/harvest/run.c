@@ -38,13 +38,13 @@ struct work {
     struct fc_source *source;
     const struct fc_harvest_order *order;
     struct fc_download gather;
-    struct fc_credential *credential; /* NULL: none */
+    struct fc_crawl_credential *credential; /* NULL: none */
     struct fc_client *client;
     struct fc_publisher publisher;
     struct fc_import_report report;
     struct fc_harvest_keys mine, others, now, absent;
     struct fc_harvest_keys not_restricted; /* that the restricted pass leaves alone */
-    struct fc_ledger ledger;
+    struct fc_harvest_state ledger;
     struct fc_coverage coverage;
     struct fc_deletion_result deletion;
     struct fc_private_entries held_back;
@@ -184,7 +184,7 @@ static enum fc_err withdraw(struct work *work)
         struct fc_span key = fc_span_str(hidden->list[i]);
         struct fc_hash key_hash = fc_key_hash(key);
         if (fc_harvest_keys_have(&work->mine, &key_hash) &&
-            (certain || fc_ledger_absence(&work->ledger, &key_hash))) {
+            (certain || fc_harvest_state_absence(&work->ledger, &key_hash))) {
             err = fc_harvest_names_add(&names, key);
             err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
         }
@@ -541,7 +541,7 @@ static enum fc_err publish_nothing(struct work *work)
 /* What could not be published must be delivered again, so the next harvest does not skip it. */
 static enum fc_err write_ledger(struct work *work)
 {
-    struct fc_ledger *ledger = &work->ledger;
+    struct fc_harvest_state *ledger = &work->ledger;
     const struct fc_harvest_counts *counts = &work->report.counts;
     /* A resumed harvest has pages from earlier attempts. */
     uint64_t started_ms = work->source->started_ms - (work->source->failures > 0 ? DAY_MS : 0);
@@ -552,7 +552,7 @@ static enum fc_err write_ledger(struct work *work)
     ledger->entries =
         counts->fresh + counts->changed + counts->unchanged + counts->elsewhere + counts->failed;
     ledger->filtered = work->source->access == FC_SOURCE_FILTERED;
-    return fc_ledger_write(work->gather.folder, ledger);
+    return fc_harvest_state_write(work->gather.folder, ledger);
 }
 
 static enum fc_err harvest_public(struct work *work)
@@ -564,7 +564,7 @@ static enum fc_err harvest_public(struct work *work)
     }
     enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->others);
     if (err == FC_OK)
-        err = fc_ledger_read(work->gather.folder, &work->ledger);
+        err = fc_harvest_state_read(work->gather.folder, &work->ledger);
     if (err == FC_OK)
         err = fc_restricted_pass_init(&work->restricted, home, work->source, work->gather.folder);
     if (err == FC_OK)
@@ -622,7 +622,7 @@ static void finish(struct work *work)
     free(work->not_restricted.list);
     free(work->now.list);
     free(work->absent.list);
-    fc_ledger_finish(&work->ledger);
+    fc_harvest_state_finish(&work->ledger);
     fc_harvest_names_finish(&work->deletion.kept);
 }
 

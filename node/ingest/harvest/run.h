@@ -19,7 +19,7 @@ FC_MUST_USE enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source 
 
 /* Previews a URL before it is added as a source; needs no node. */
 FC_MUST_USE enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
-                                         struct fc_credential *credential);
+                                         struct fc_crawl_credential *credential);
 /* Reports why a URL is unusable (node/ingest/harvest/discover.h) and returns the exit status. */
 enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err err,
                               const char *fault);

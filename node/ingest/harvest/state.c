@@ -23,7 +23,7 @@ enum field {
 enum { THIS_FORMAT = 1, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
 _Static_assert(sizeof(struct fc_absence) == sizeof(struct fc_hash) + 3, "stored without padding");
 
-static enum fc_err decode(struct fc_span file, struct fc_ledger *ledger)
+static enum fc_err decode(struct fc_span file, struct fc_harvest_state *ledger)
 {
     uint64_t fields[FIELDS] = {0};
     for (size_t i = 0; i < HEADER_BYTES && file.len >= HEADER_BYTES; i++)
@@ -35,18 +35,18 @@ static enum fc_err decode(struct fc_span file, struct fc_ledger *ledger)
     size_t absence_bytes = absences * sizeof(struct fc_absence);
     if (HEADER_BYTES + record_bytes + absence_bytes != file.len)
         return FC_OK;
-    *ledger = (struct fc_ledger){.records = {malloc(record_bytes + 1), records, records},
-                                 .absences = {malloc(absence_bytes + 1), absences, absences},
-                                 .complete_ms = fields[COMPLETE_MS],
-                                 .since_ms = fields[SINCE_MS],
-                                 .entries = fields[ENTRIES],
-                                 .rereads = fields[REREADS],
-                                 .unidentified = fields[UNIDENTIFIED],
-                                 .server_clock = fields[SERVER_CLOCK] != 0,
-                                 .had_total = fields[HAD_TOTAL] != 0,
-                                 .filtered = fields[FILTERED] != 0};
+    *ledger = (struct fc_harvest_state){.records = {malloc(record_bytes + 1), records, records},
+                                        .absences = {malloc(absence_bytes + 1), absences, absences},
+                                        .complete_ms = fields[COMPLETE_MS],
+                                        .since_ms = fields[SINCE_MS],
+                                        .entries = fields[ENTRIES],
+                                        .rereads = fields[REREADS],
+                                        .unidentified = fields[UNIDENTIFIED],
+                                        .server_clock = fields[SERVER_CLOCK] != 0,
+                                        .had_total = fields[HAD_TOTAL] != 0,
+                                        .filtered = fields[FILTERED] != 0};
     if (!ledger->records.list || !ledger->absences.list) {
-        fc_ledger_finish(ledger);
+        fc_harvest_state_finish(ledger);
         return FC_E_NOMEM;
     }
     memcpy(ledger->records.list, file.data + HEADER_BYTES, record_bytes);
@@ -54,21 +54,22 @@ static enum fc_err decode(struct fc_span file, struct fc_ledger *ledger)
     return FC_OK;
 }
 
-enum fc_err fc_ledger_read(const char *folder, struct fc_ledger *ledger)
+enum fc_err fc_harvest_state_read(const char *folder, struct fc_harvest_state *ledger)
 {
-    return fc_ledger_read_file(folder, "ledger", ledger);
+    return fc_harvest_state_read_file(folder, "ledger", ledger);
 }
 
-enum fc_err fc_ledger_write(const char *folder, const struct fc_ledger *ledger)
+enum fc_err fc_harvest_state_write(const char *folder, const struct fc_harvest_state *ledger)
 {
-    return fc_ledger_write_file(folder, "ledger", ledger);
+    return fc_harvest_state_write_file(folder, "ledger", ledger);
 }
 
-enum fc_err fc_ledger_read_file(const char *folder, const char *name, struct fc_ledger *ledger)
+enum fc_err fc_harvest_state_read_file(const char *folder, const char *name,
+                                       struct fc_harvest_state *ledger)
 {
     struct fc_buf file = {0};
     char *path = fc_path_join(folder, name);
-    *ledger = (struct fc_ledger){.entries = 0};
+    *ledger = (struct fc_harvest_state){.entries = 0};
     enum fc_err err = path ? fc_file_read(path, INT32_MAX, &file) : FC_E_NOMEM;
     if (err == FC_OK)
         err = decode(fc_buf_span(&file), ledger);
@@ -77,8 +78,8 @@ enum fc_err fc_ledger_read_file(const char *folder, const char *name, struct fc_
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
 }
 
-enum fc_err fc_ledger_write_file(const char *folder, const char *name,
-                                 const struct fc_ledger *ledger)
+enum fc_err fc_harvest_state_write_file(const char *folder, const char *name,
+                                        const struct fc_harvest_state *ledger)
 {
     const uint64_t fields[FIELDS] = {[FORMAT] = THIS_FORMAT,
                                      [RECORDS] = ledger->records.count,
@@ -111,15 +112,15 @@ enum fc_err fc_ledger_write_file(const char *folder, const char *name,
     return err;
 }
 
-void fc_ledger_finish(struct fc_ledger *ledger)
+void fc_harvest_state_finish(struct fc_harvest_state *ledger)
 {
     free(ledger->records.list);
     free(ledger->absences.list);
-    *ledger = (struct fc_ledger){.entries = 0};
+    *ledger = (struct fc_harvest_state){.entries = 0};
 }
 
-const struct fc_absence *fc_ledger_absence(const struct fc_ledger *ledger,
-                                           const struct fc_hash *key)
+const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state *ledger,
+                                                  const struct fc_hash *key)
 {
     const struct fc_absences *all = &ledger->absences;
     return all->count > 0
@@ -145,7 +146,7 @@ static void sort(struct fc_inventory_records *records)
     records->count = kept;
 }
 
-void fc_ledger_prepare(struct fc_inventory *inventory)
+void fc_harvest_state_prepare(struct fc_inventory *inventory)
 {
     sort(&inventory->records);
     sort(&inventory->deleted);
@@ -173,19 +174,20 @@ static uint64_t count_ids(const struct fc_inventory_records *records,
     return count;
 }
 
-uint64_t fc_ledger_count_listed(const struct fc_inventory *inventory)
+uint64_t fc_harvest_state_count_listed(const struct fc_inventory *inventory)
 {
     return count_ids(&inventory->records, &inventory->deleted, NULL) + inventory->deleted.count;
 }
 
-uint64_t fc_ledger_count_known(const struct fc_ledger *ledger, const struct fc_inventory *changes)
+uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *ledger,
+                                      const struct fc_inventory *changes)
 {
     return count_ids(&ledger->records, &changes->deleted, &changes->records) +
            count_ids(&changes->records, &changes->deleted, NULL);
 }
 
 static enum fc_err add(struct fc_inventory_records *records,
-                       const struct fc_inventory_record *record, struct fc_ledger_keys *keys)
+                       const struct fc_inventory_record *record, struct fc_harvest_state_keys *keys)
 {
     if (!fc_list_room(records->list, records->count, records->cap))
         return FC_E_NOMEM;
@@ -193,8 +195,9 @@ static enum fc_err add(struct fc_inventory_records *records,
     return fc_harvest_keys_add(&keys->live, &record->key);
 }
 
-enum fc_err fc_ledger_update(struct fc_ledger *ledger, const struct fc_inventory *inventory,
-                             bool whole, struct fc_ledger_keys *keys)
+enum fc_err fc_harvest_state_update(struct fc_harvest_state *ledger,
+                                    const struct fc_inventory *inventory, bool whole,
+                                    struct fc_harvest_state_keys *keys)
 {
     struct fc_inventory_records next = {0};
     enum fc_err err = FC_OK;
@@ -222,10 +225,10 @@ enum fc_err fc_ledger_update(struct fc_ledger *ledger, const struct fc_inventory
     return err;
 }
 
-void fc_ledger_keys_finish(struct fc_ledger_keys *keys)
+void fc_harvest_state_keys_finish(struct fc_harvest_state_keys *keys)
 {
     free(keys->live.list);
     free(keys->deleted.list);
     free(keys->replaced.list);
-    *keys = (struct fc_ledger_keys){.live.count = 0};
+    *keys = (struct fc_harvest_state_keys){.live.count = 0};
 }

@@ -11,14 +11,14 @@ struct fc_absence {
     struct fc_hash key;
     uint8_t harvests; /* complete harvests that lacked it */
     uint8_t probes;   /* requests for its own address that did not show it to be gone */
-    uint8_t proven;   /* an fc_proof; not 0: there is enough evidence to delete it */
+    uint8_t proven;   /* an fc_absence_proof; not 0: there is enough evidence to delete it */
 };
-enum fc_proof { FC_PROOF_NONE, FC_PROOF_STATED, FC_PROOF_ABSENT };
+enum fc_absence_proof { FC_PROOF_NONE, FC_PROOF_STATED, FC_PROOF_ABSENT };
 struct fc_absences { /* sorted by key */
     struct fc_absence *list;
     size_t count, cap;
 };
-struct fc_ledger {                       /* all zero is empty */
+struct fc_harvest_state {                /* all zero is empty */
     struct fc_inventory_records records; /* sorted */
     struct fc_absences absences;
     uint64_t complete_ms;  /* start of the complete harvest that changes can build on; 0: none */
@@ -32,35 +32,37 @@ struct fc_ledger {                       /* all zero is empty */
 };
 
 /* A missing or damaged file reads as empty. File errors. */
-FC_MUST_USE enum fc_err fc_ledger_read(const char *folder, struct fc_ledger *ledger);
-FC_MUST_USE enum fc_err fc_ledger_write(const char *folder, const struct fc_ledger *ledger);
+FC_MUST_USE enum fc_err fc_harvest_state_read(const char *folder, struct fc_harvest_state *ledger);
+FC_MUST_USE enum fc_err fc_harvest_state_write(const char *folder,
+                                               const struct fc_harvest_state *ledger);
 /* The same with another file name. */
-FC_MUST_USE enum fc_err fc_ledger_read_file(const char *folder, const char *name,
-                                            struct fc_ledger *ledger);
-FC_MUST_USE enum fc_err fc_ledger_write_file(const char *folder, const char *name,
-                                             const struct fc_ledger *ledger);
-void fc_ledger_finish(struct fc_ledger *ledger);
+FC_MUST_USE enum fc_err fc_harvest_state_read_file(const char *folder, const char *name,
+                                                   struct fc_harvest_state *ledger);
+FC_MUST_USE enum fc_err fc_harvest_state_write_file(const char *folder, const char *name,
+                                                    const struct fc_harvest_state *ledger);
+void fc_harvest_state_finish(struct fc_harvest_state *ledger);
 /* NULL if the entry was not missing. */
-const struct fc_absence *fc_ledger_absence(const struct fc_ledger *ledger,
-                                           const struct fc_hash *key);
+const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state *ledger,
+                                                  const struct fc_hash *key);
 
 /* Sorts the inventory's lists and removes duplicates, as the functions below require. */
-void fc_ledger_prepare(struct fc_inventory *inventory);
+void fc_harvest_state_prepare(struct fc_inventory *inventory);
 /* The number of distinct records in the inventory, deleted ones included. */
-uint64_t fc_ledger_count_listed(const struct fc_inventory *inventory);
+uint64_t fc_harvest_state_count_listed(const struct fc_inventory *inventory);
 /* The number of records that exist once the inventory's changes are applied. */
-uint64_t fc_ledger_count_known(const struct fc_ledger *ledger, const struct fc_inventory *changes);
+uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *ledger,
+                                      const struct fc_inventory *changes);
 
-struct fc_ledger_keys {              /* each sorted */
+struct fc_harvest_state_keys {       /* each sorted */
     struct fc_harvest_keys live;     /* of the records that exist now */
     struct fc_harvest_keys deleted;  /* of the records that were deleted explicitly */
     struct fc_harvest_keys replaced; /* that records of the inventory had before */
 };
 /* Updates the records from an inventory. Unless it is `whole`, records that it does not mention
  * stay. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ledger_update(struct fc_ledger *ledger,
-                                         const struct fc_inventory *inventory, bool whole,
-                                         struct fc_ledger_keys *keys);
-void fc_ledger_keys_finish(struct fc_ledger_keys *keys);
+FC_MUST_USE enum fc_err fc_harvest_state_update(struct fc_harvest_state *ledger,
+                                                const struct fc_inventory *inventory, bool whole,
+                                                struct fc_harvest_state_keys *keys);
+void fc_harvest_state_keys_finish(struct fc_harvest_state_keys *keys);
 
 #endif

@@ -16,12 +16,12 @@ enum {
 
 struct fc_follow_setup {
     const struct fc_home *home;
-    const char *url;                   /* of the service, or of its list of events */
-    const char *type;                  /* NULL: events of any type */
-    const struct fc_hash *participant; /* whose feed receives the documents */
-    struct fc_credential *credential;  /* for the list of events; NULL: none */
-    bool pointers;                     /* fetch the documents that v1 events refer to */
-    bool any_address;                  /* also from this machine and private networks */
+    const char *url;                        /* of the service, or of its list of events */
+    const char *type;                       /* NULL: events of any type */
+    const struct fc_hash *participant;      /* whose feed receives the documents */
+    struct fc_crawl_credential *credential; /* for the list of events; NULL: none */
+    bool pointers;                          /* fetch the documents that v1 events refer to */
+    bool any_address;                       /* also from this machine and private networks */
     uint64_t patience_ms; /* how long a page waits for a temporarily unavailable document */
     void *ctx;
     /* Receives a document. After an error, the page is read again. */

@@ -13,7 +13,7 @@ struct item {
     enum fc_err held;
     bool same;
 };
-struct fc_compare {
+struct fc_feed_comparison {
     struct fc_compare_plan plan;
     struct item items[ITEMS];
     size_t count;
@@ -23,7 +23,8 @@ struct fc_compare {
     size_t asked_count;
 };
 
-enum fc_err fc_compare_create(const struct fc_compare_plan *plan, struct fc_compare **compare)
+enum fc_err fc_compare_create(const struct fc_compare_plan *plan,
+                              struct fc_feed_comparison **compare)
 {
     *compare = calloc(1, sizeof **compare);
     if (!*compare)
@@ -32,7 +33,7 @@ enum fc_err fc_compare_create(const struct fc_compare_plan *plan, struct fc_comp
     return FC_OK;
 }
 
-static void clear(struct fc_compare *compare)
+static void clear(struct fc_feed_comparison *compare)
 {
     for (size_t i = 0; i < compare->count; i++)
         if (compare->items[i].made)
@@ -41,7 +42,7 @@ static void clear(struct fc_compare *compare)
     fc_buf_clear(&compare->texts);
 }
 
-void fc_compare_destroy(struct fc_compare *compare)
+void fc_compare_destroy(struct fc_feed_comparison *compare)
 {
     if (!compare)
         return;
@@ -50,12 +51,12 @@ void fc_compare_destroy(struct fc_compare *compare)
     free(compare);
 }
 
-static struct fc_span document_of(const struct fc_compare *compare, const struct item *item)
+static struct fc_span document_of(const struct fc_feed_comparison *compare, const struct item *item)
 {
     return fc_span(compare->texts.data + item->document, item->document_len);
 }
 
-static void note(struct fc_compare *compare, struct item *item, enum fc_err code,
+static void note(struct fc_feed_comparison *compare, struct item *item, enum fc_err code,
                  struct fc_span content)
 {
     item->held = code;
@@ -64,18 +65,18 @@ static void note(struct fc_compare *compare, struct item *item, enum fc_err code
 
 static enum fc_err take_held(void *ctx, size_t index, enum fc_err code, struct fc_span content)
 {
-    struct fc_compare *compare = ctx;
+    struct fc_feed_comparison *compare = ctx;
     note(compare, &compare->items[compare->asked_items[index]], code, content);
     return FC_OK;
 }
 
-static enum fc_err make_way(const struct fc_compare *compare)
+static enum fc_err make_way(const struct fc_feed_comparison *compare)
 {
     return compare->plan.before_asking ? compare->plan.before_asking(compare->plan.ctx) : FC_OK;
 }
 
 /* Repeats a failed look-up on its own, to get the node's error message. */
-static enum fc_err ask_again(struct fc_compare *compare, struct item *item)
+static enum fc_err ask_again(struct fc_feed_comparison *compare, struct item *item)
 {
     const struct fc_publisher *publisher = compare->plan.publisher;
     struct fc_hash key_hash =
@@ -92,7 +93,7 @@ static enum fc_err ask_again(struct fc_compare *compare, struct item *item)
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
 }
 
-enum fc_err fc_compare_flush(struct fc_compare *compare)
+enum fc_err fc_compare_flush(struct fc_feed_comparison *compare)
 {
     const struct fc_publisher *publisher = compare->plan.publisher;
     const struct fc_client_wanted wanted = {
@@ -124,8 +125,8 @@ enum fc_err fc_compare_flush(struct fc_compare *compare)
     return err;
 }
 
-enum fc_err fc_compare_add(struct fc_compare *compare, const char *key, struct fc_span document,
-                           void *made)
+enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
+                           struct fc_span document, void *made)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     const struct fc_harvest_keys *known = compare->plan.known;

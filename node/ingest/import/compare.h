@@ -21,15 +21,15 @@ struct fc_compare_plan {
     enum fc_err (*each)(void *ctx, const struct fc_compared *compared);
     void (*forget)(void *made); /* frees `made` of dropped items; or NULL */
 };
-struct fc_compare;
+struct fc_feed_comparison;
 FC_MUST_USE enum fc_err fc_compare_create(const struct fc_compare_plan *plan,
-                                          struct fc_compare **compare);
-void fc_compare_destroy(struct fc_compare *compare); /* NULL is fine */
+                                          struct fc_feed_comparison **compare);
+void fc_compare_destroy(struct fc_feed_comparison *compare); /* NULL is fine */
 /* Copies the strings and takes ownership of `made`, even on error. FC_E_NOMEM, or errors from the
  * node or `each`, possibly for an earlier document. */
-FC_MUST_USE enum fc_err fc_compare_add(struct fc_compare *compare, const char *key,
+FC_MUST_USE enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
                                        struct fc_span document, void *made);
 /* Processes all pending documents. */
-FC_MUST_USE enum fc_err fc_compare_flush(struct fc_compare *compare);
+FC_MUST_USE enum fc_err fc_compare_flush(struct fc_feed_comparison *compare);
 
 #endif

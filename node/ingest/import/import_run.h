@@ -20,7 +20,7 @@ struct fc_harvesting {
     struct fc_harvest_memory *memory; /* in which case this is NULL */
     /* Used while documents are published: */
     struct fc_batch *batch;
-    struct fc_compare *compare;
+    struct fc_feed_comparison *compare;
     enum fc_err err; /* from a callback that could not return it */
     uint64_t done, total;
 };

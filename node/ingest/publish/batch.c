@@ -24,7 +24,7 @@ enum {
 
 enum { FC_WARNING_KINDS = 20, FC_WARNING_BYTES = 400 };
 
-struct fc_warnings { /* all zero is empty */
+struct warnings { /* all zero is empty */
     struct {
         char text[FC_WARNING_BYTES], place[FC_WARNING_BYTES]; /* of the first occurrence */
         uint64_t documents, last_document;
@@ -48,8 +48,7 @@ static bool same_kind(const char *a, const char *b)
 }
 
 /* Adds those of one document. Warnings that are equal up to a quotation mark are of one kind. */
-static void warnings_add(struct fc_warnings *warnings, const char *place,
-                         struct fc_desc_strings texts)
+static void warnings_add(struct warnings *warnings, const char *place, struct fc_desc_strings texts)
 {
     warnings->documents++;
     for (uint32_t i = 0; i < texts.count; i++) {
@@ -74,7 +73,7 @@ static void warnings_add(struct fc_warnings *warnings, const char *place,
 }
 
 /* Prints them as notes and forgets them. */
-static void publish_warnings_print(struct fc_warnings *warnings, const struct fc_cli *cli)
+static void publish_warnings_print(struct warnings *warnings, const struct fc_cli *cli)
 {
     for (size_t i = 0; i < warnings->kind_count; i++) {
         const char *place = warnings->kinds[i].place;
@@ -108,7 +107,7 @@ struct fc_batch {
     struct fc_shipment_outcome sent;
     enum fc_err answer;
     struct fc_faults refused, met_meanwhile; /* told in this order */
-    struct fc_warnings warnings;
+    struct warnings warnings;
     struct fc_desc_cache names;
 };
 

@@ -261,7 +261,7 @@ static enum fc_err write_keys(const struct fc_home *home, const struct fc_hostin
 
 static enum fc_err queue(const struct settling *at, const struct fc_record *application)
 {
-    const struct fc_intake intake = {.now_ms = at->now_ms};
+    const struct fc_pending_intake intake = {.now_ms = at->now_ms};
     fc_intake_lock();
     enum fc_err err = fc_intake_check(at->home, at->ledger, &intake, application);
     if (err == FC_OK)

@@ -8,7 +8,7 @@
 struct slot {
     struct fc_hash name; /* derived from the secret, so that the time of a search reveals nothing */
     uint64_t started_ms, used_ms;
-    struct fc_session *session;
+    struct fc_web_session *session;
 };
 
 struct fc_sessions {
@@ -104,11 +104,11 @@ static void make_room(struct fc_sessions *sessions, const struct fc_hash *user)
         remove_slot(sessions, without_role ? without_role : any);
 }
 
-enum fc_err fc_sessions_start(struct fc_sessions *sessions, const struct fc_session *session,
+enum fc_err fc_sessions_start(struct fc_sessions *sessions, const struct fc_web_session *session,
                               uint64_t now_ms, struct fc_hash *secret)
 {
     enum fc_err err = fc_entropy_fill(secret, sizeof *secret);
-    struct fc_session *copy = err == FC_OK ? malloc(sizeof *copy) : NULL;
+    struct fc_web_session *copy = err == FC_OK ? malloc(sizeof *copy) : NULL;
     if (!copy)
         return err == FC_OK ? FC_E_NOMEM : err;
     *copy = *session;
@@ -121,7 +121,7 @@ enum fc_err fc_sessions_start(struct fc_sessions *sessions, const struct fc_sess
 }
 
 bool fc_sessions_find(struct fc_sessions *sessions, const struct fc_hash *secret,
-                      struct fc_session_limits limits, uint64_t now_ms, struct fc_session *out)
+                      struct fc_session_limits limits, uint64_t now_ms, struct fc_web_session *out)
 {
     pthread_mutex_lock(&sessions->mutex);
     struct slot *slot = find_slot(sessions, secret);

@@ -7,7 +7,7 @@
 
 enum { FC_SESSIONS_MAX = 4096, FC_SESSIONS_PER_USER_MAX = 16 };
 
-struct fc_session {
+struct fc_web_session {
     struct fc_caller caller; /* without grants, which are read on every request */
     /* The session is valid only while this is: the hash of its token, or of the identity
      * provider's settings. */
@@ -30,11 +30,11 @@ struct fc_hash fc_sessions_derive(const struct fc_sessions *sessions, const char
 /* Starts a session and returns its secret. At a limit, it replaces the least recently used one: of
  * the same user, else of those without a role, else of all. FC_E_NOMEM, FC_E_IO. */
 FC_MUST_USE enum fc_err fc_sessions_start(struct fc_sessions *sessions,
-                                          const struct fc_session *session, uint64_t now_ms,
+                                          const struct fc_web_session *session, uint64_t now_ms,
                                           struct fc_hash *secret);
 /* Copies a session and counts that as activity. False: it is unknown or has expired. */
 bool fc_sessions_find(struct fc_sessions *sessions, const struct fc_hash *secret,
-                      struct fc_session_limits limits, uint64_t now_ms, struct fc_session *out);
+                      struct fc_session_limits limits, uint64_t now_ms, struct fc_web_session *out);
 void fc_sessions_end(struct fc_sessions *sessions, const struct fc_hash *secret);
 
 #endif

@@ -33,7 +33,7 @@ static bool is_seed(const char *text)
 
 static bool is_network(const char *text)
 {
-    struct fc_network network;
+    struct fc_ip_network network;
     return fc_network_read(text, &network);
 }
 

@@ -188,7 +188,7 @@ static void read_networks(struct reader *reader, const struct fc_yaml_node *list
                           struct fc_config_sign_in *out)
 {
     static const char form[] = "source_networks must be a list of networks, such as [10.2.0.0/16]";
-    struct fc_network network;
+    struct fc_ip_network network;
     if (!list || fc_yaml_is_null(list) || reader->err != FC_OK)
         return;
     if (list->kind != FC_YAML_LIST) {

@@ -21,7 +21,7 @@ void fc_intake_unlock(void)
     pthread_mutex_unlock(&queue_lock);
 }
 
-bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_intake *intake,
+bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_pending_intake *intake,
                           const struct fc_hash *application)
 {
     struct fc_participant member;
@@ -32,7 +32,8 @@ bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_intake
 }
 
 /* A certificate's start decides precedence among publishers, so strangers may not backdate it. */
-static struct fc_receipt receipt_of(const struct fc_ledger *ledger, const struct fc_intake *intake,
+static struct fc_receipt receipt_of(const struct fc_ledger *ledger,
+                                    const struct fc_pending_intake *intake,
                                     const struct fc_record *application)
 {
     struct fc_receipt own = {intake->now_ms, fc_receipt_generation(ledger, application)};
@@ -46,7 +47,8 @@ static struct fc_receipt receipt_of(const struct fc_ledger *ledger, const struct
 }
 
 enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *ledger,
-                            const struct fc_intake *intake, const struct fc_record *application)
+                            const struct fc_pending_intake *intake,
+                            const struct fc_record *application)
 {
     const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
     struct fc_receipt stored;
@@ -74,7 +76,8 @@ enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *
 }
 
 enum fc_err fc_intake_keep(const struct fc_home *home, const struct fc_ledger *ledger,
-                           const struct fc_intake *intake, const struct fc_record *application)
+                           const struct fc_pending_intake *intake,
+                           const struct fc_record *application)
 {
     const struct fc_hash *hash = &application->hash;
     struct fc_receipt receipt = receipt_of(ledger, intake, application);
@@ -87,7 +90,7 @@ enum fc_err fc_intake_keep(const struct fc_home *home, const struct fc_ledger *l
 }
 
 enum fc_err fc_intake_signed(const struct fc_home *home, const struct fc_ledger *ledger,
-                             const struct fc_intake *intake, const struct fc_record *record)
+                             const struct fc_pending_intake *intake, const struct fc_record *record)
 {
     struct fc_buf merged = {0};
     if (intake->forwarded && (fc_hash_folder_has(home, &fc_folder_dropped, &record->hash) ||

@@ -4,7 +4,7 @@
 
 #include "node/state/pending/receipt.h"
 
-struct fc_intake {
+struct fc_pending_intake {
     bool forwarded; /* by a node, which must not bring back what was dropped or answered here */
     struct fc_receipt receipt; /* of a forwarded application, as the sender claims it */
     struct fc_hash voucher;    /* the member who signed the receipt; zero: nobody */
@@ -18,21 +18,21 @@ void fc_intake_lock(void);
 void fc_intake_unlock(void);
 
 /* Whether a member in good standing has signed the receipt. */
-bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_intake *intake,
+bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_pending_intake *intake,
                           const struct fc_hash *application);
 /* Checks an application. Errors as for fc_applications_check; FC_E_KNOWN if there is nothing to
  * store, in which case the receipt may have been updated. */
 FC_MUST_USE enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *ledger,
-                                        const struct fc_intake *intake,
+                                        const struct fc_pending_intake *intake,
                                         const struct fc_record *application);
 /* Stores a checked application with its receipt. Errors as for fc_applications_keep. */
 FC_MUST_USE enum fc_err fc_intake_keep(const struct fc_home *home, const struct fc_ledger *ledger,
-                                       const struct fc_intake *intake,
+                                       const struct fc_pending_intake *intake,
                                        const struct fc_record *application);
 /* Checks, merges and stores a partly signed record. Errors as for fc_cosigned_check and
  * fc_applications_keep. */
 FC_MUST_USE enum fc_err fc_intake_signed(const struct fc_home *home, const struct fc_ledger *ledger,
-                                         const struct fc_intake *intake,
+                                         const struct fc_pending_intake *intake,
                                          const struct fc_record *record);
 
 #endif

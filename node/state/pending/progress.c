@@ -109,7 +109,7 @@ enum fc_err fc_progress_answer(const struct fc_home *home, const struct fc_chart
 static enum fc_err keep_certificate(const struct fc_home *home, const struct fc_ledger *ledger,
                                     const char *hex, uint64_t now_ms)
 {
-    const struct fc_intake intake = {.forwarded = true, .now_ms = now_ms};
+    const struct fc_pending_intake intake = {.forwarded = true, .now_ms = now_ms};
     uint8_t bytes[FC_APPLICATION_BYTES_MAX];
     struct fc_record record;
     size_t len = hex ? strlen(hex) / 2 : 0;

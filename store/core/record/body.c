@@ -14,21 +14,21 @@ static const void *at_const(const void *object, size_t offset)
     return (const uint8_t *)object + offset;
 }
 
-uint64_t fc_field_number(const struct fc_field *field, const void *object)
+uint64_t fc_field_number(const struct fc_body_field *field, const void *object)
 {
     return field->kind == FC_FIELD_NUMBER
                ? fc_member_number(at_const(object, field->offset), field->size)
                : 0;
 }
 
-static uint32_t get_count(const struct fc_field *field, const void *object)
+static uint32_t get_count(const struct fc_body_field *field, const void *object)
 {
     uint32_t count;
     memcpy(&count, at_const(object, field->offset_count), sizeof count);
     return count;
 }
 
-static void set_count(const struct fc_field *field, void *object, uint32_t count)
+static void set_count(const struct fc_body_field *field, void *object, uint32_t count)
 {
     memcpy(at(object, field->offset_count), &count, sizeof count);
 }
@@ -72,7 +72,7 @@ static bool governors_valid(const struct fc_governor *governors, uint32_t count)
 }
 
 /* The one place that says whether a member may be in a record, for reader and writer. */
-static bool field_valid(const struct fc_field *field, const void *object)
+static bool field_valid(const struct fc_body_field *field, const void *object)
 {
     const void *from = at_const(object, field->offset);
     const struct fc_span *span = from;
@@ -103,7 +103,7 @@ static bool field_valid(const struct fc_field *field, const void *object)
     return false;
 }
 
-static void read_endpoints(struct fc_unpack *in, const struct fc_field *field, void *object)
+static void read_endpoints(struct fc_unpack *in, const struct fc_body_field *field, void *object)
 {
     struct fc_span *endpoints = at(object, field->offset);
     uint32_t count = fc_unpack_array(in, 0, (uint32_t)field->most);
@@ -112,7 +112,8 @@ static void read_endpoints(struct fc_unpack *in, const struct fc_field *field, v
     set_count(field, object, count);
 }
 
-static void write_endpoints(struct fc_buf *out, const struct fc_field *field, const void *object)
+static void write_endpoints(struct fc_buf *out, const struct fc_body_field *field,
+                            const void *object)
 {
     const struct fc_span *endpoints = at_const(object, field->offset);
     uint32_t count = get_count(field, object);
@@ -121,7 +122,7 @@ static void write_endpoints(struct fc_buf *out, const struct fc_field *field, co
         fc_pack_str(out, endpoints[i]);
 }
 
-static void read_governors(struct fc_unpack *in, const struct fc_field *field, void *object)
+static void read_governors(struct fc_unpack *in, const struct fc_body_field *field, void *object)
 {
     struct fc_governor *governors = at(object, field->offset);
     uint32_t count = fc_unpack_array(in, 1, (uint32_t)field->most);
@@ -134,7 +135,8 @@ static void read_governors(struct fc_unpack *in, const struct fc_field *field, v
     set_count(field, object, count);
 }
 
-static void write_governors(struct fc_buf *out, const struct fc_field *field, const void *object)
+static void write_governors(struct fc_buf *out, const struct fc_body_field *field,
+                            const void *object)
 {
     const struct fc_governor *governors = at_const(object, field->offset);
     uint32_t count = get_count(field, object);
@@ -147,14 +149,14 @@ static void write_governors(struct fc_buf *out, const struct fc_field *field, co
     }
 }
 
-static void read_hashes(struct fc_unpack *in, const struct fc_field *field, void *object)
+static void read_hashes(struct fc_unpack *in, const struct fc_body_field *field, void *object)
 {
     struct fc_span *hashes = at(object, field->offset);
     *hashes = fc_unpack_bin(in, field->most * sizeof(struct fc_hash));
     set_count(field, object, (uint32_t)(hashes->len / sizeof(struct fc_hash)));
 }
 
-static void read_field(struct fc_unpack *in, const struct fc_field *field, void *object)
+static void read_field(struct fc_unpack *in, const struct fc_body_field *field, void *object)
 {
     struct fc_span *span = at(object, field->offset);
     switch (field->kind) {
@@ -185,7 +187,7 @@ static void read_field(struct fc_unpack *in, const struct fc_field *field, void 
     }
 }
 
-static void write_field(struct fc_buf *out, const struct fc_field *field, const void *object)
+static void write_field(struct fc_buf *out, const struct fc_body_field *field, const void *object)
 {
     const struct fc_span *span = at_const(object, field->offset);
     switch (field->kind) {

@@ -5,7 +5,7 @@
 
 #include "store/core/record/record.h"
 
-enum fc_field_kind {
+enum fc_body_field_kind {
     FC_FIELD_HASH,      /* 32 bytes of binary; least 1: not all zero */
     FC_FIELD_NUMBER,    /* from least to most; or a bool as 0 or 1 */
     FC_FIELD_TEXT,      /* span of least to most bytes */
@@ -16,14 +16,14 @@ enum fc_field_kind {
     FC_FIELD_GOVERNORS, /* array of [name, country, key], keys ascending strictly */
 };
 
-enum fc_shown { FC_SHOWN_AS_IS, FC_SHOWN_TIME, FC_SHOWN_VERSION, FC_SHOWN_WORD };
+enum fc_body_shown { FC_SHOWN_AS_IS, FC_SHOWN_TIME, FC_SHOWN_VERSION, FC_SHOWN_WORD };
 
-struct fc_field {
-    enum fc_field_kind kind;
+struct fc_body_field {
+    enum fc_body_field_kind kind;
     size_t offset, size; /* of the member */
     uint64_t least, most;
     const char *name; /* for people and in JSON */
-    enum fc_shown shown;
+    enum fc_body_shown shown;
     const char *const *words; /* WORD: from that of `least` on */
     size_t offset_count;      /* of the uint32_t with the count, where there is one */
 };
@@ -31,7 +31,7 @@ struct fc_field {
 struct fc_body {
     enum fc_record_type type;
     size_t size; /* of the struct */
-    const struct fc_field *fields;
+    const struct fc_body_field *fields;
     uint32_t field_count;
     bool (*rule)(const void *object); /* what no field can say alone; NULL: nothing */
     const char *title;                /* in a line for people; NULL: the type's name */
@@ -53,6 +53,6 @@ FC_MUST_USE enum fc_err fc_body_write(const struct fc_body *body, const void *ob
                                       struct fc_buf *out);
 
 /* What a field of NUMBER has; else 0. */
-uint64_t fc_field_number(const struct fc_field *field, const void *object);
+uint64_t fc_field_number(const struct fc_body_field *field, const void *object);
 
 #endif

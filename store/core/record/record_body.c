@@ -3,7 +3,7 @@
 
 #include "store/core/record/body_rows.h"
 
-static const struct fc_field charter_fields[] = {
+static const struct fc_body_field charter_fields[] = {
     HASH(fc_charter, federation),
     U64(fc_charter, version, 1),
     TEXT(fc_charter, name, 1),
@@ -43,7 +43,7 @@ static bool charter_rule(const void *object)
 const struct fc_body fc_charter_layout = {FC_RECORD_CHARTER, sizeof(struct fc_charter),
                                           charter_fields, COUNT(charter_fields), charter_rule};
 
-static const struct fc_field carry_fields[] = {
+static const struct fc_body_field carry_fields[] = {
     HASH_SET(fc_carry, federation),
     U64(fc_carry, version, 2),
     MANY(FC_FIELD_HASHES, fc_carry, hashes, count, 0, FC_CARRIED_MAX),
@@ -52,7 +52,7 @@ static const struct fc_field carry_fields[] = {
 const struct fc_body fc_carry_layout = {FC_RECORD_CARRY, sizeof(struct fc_carry), carry_fields,
                                         COUNT(carry_fields), NULL};
 
-static const struct fc_field certificate_fields[] = {
+static const struct fc_body_field certificate_fields[] = {
     HASH_SET(fc_certificate, federation),
     HASH_SET(fc_certificate, participant),
     U64(fc_certificate, g, 0),
@@ -115,7 +115,7 @@ const struct fc_body fc_application_layout = {FC_RECORD_APPLICATION, sizeof(stru
                                               certificate_fields, COUNT(certificate_fields),
                                               application_rule};
 
-static const struct fc_field descriptor_fields[] = {
+static const struct fc_body_field descriptor_fields[] = {
     HASH_SET(fc_descriptor, federation),
     HASH_SET(fc_descriptor, participant),
     HASH_SET(fc_descriptor, node_key),
@@ -129,7 +129,7 @@ static const struct fc_field descriptor_fields[] = {
 const struct fc_body fc_descriptor_layout = {FC_RECORD_DESCRIPTOR, sizeof(struct fc_descriptor),
                                              descriptor_fields, COUNT(descriptor_fields), NULL};
 
-static const struct fc_field evidence_fields[] = {
+static const struct fc_body_field evidence_fields[] = {
     HASH_SET(fc_evidence, federation),
     BINARY(fc_evidence, first, FC_RECORD_BYTES_MAX),
     BINARY(fc_evidence, second, FC_RECORD_BYTES_MAX),
@@ -159,7 +159,7 @@ static bool evidence_rule(const void *object)
 const struct fc_body fc_evidence_layout = {FC_RECORD_EVIDENCE, sizeof(struct fc_evidence),
                                            evidence_fields, COUNT(evidence_fields), evidence_rule};
 
-static const struct fc_field checkpoint_fields[] = {
+static const struct fc_body_field checkpoint_fields[] = {
     HASH_SET(fc_checkpoint, federation), HASH_SET(fc_checkpoint, participant),
     HASH_SET(fc_checkpoint, node_key),   HASH_SET(fc_checkpoint, charter),
     HASH(fc_checkpoint, digest),         U64(fc_checkpoint, feeds, 0),
@@ -169,7 +169,7 @@ static const struct fc_field checkpoint_fields[] = {
 const struct fc_body fc_checkpoint_layout = {FC_RECORD_CHECKPOINT, sizeof(struct fc_checkpoint),
                                              checkpoint_fields, COUNT(checkpoint_fields), NULL};
 
-static const struct fc_field head_fields[] = {
+static const struct fc_body_field head_fields[] = {
     HASH_SET(fc_head, federation),  HASH_SET(fc_head, certificate),
     HASH_SET(fc_head, participant), VERSION(fc_head, version),
     TIME(fc_head, time_ms, "time"), HASH(fc_head, previous),

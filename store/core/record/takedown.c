@@ -1,7 +1,7 @@
 /* Takedown records: one document is withheld on all nodes. */
 #include "store/core/record/body_rows.h"
 
-static const struct fc_field fields[] = {
+static const struct fc_body_field fields[] = {
     HASH_SET(fc_takedown, federation),  HASH_SET(fc_takedown, charter),
     HASH_SET(fc_takedown, participant), HASH_NAMED(fc_takedown, key, "key_hash"),
     HASH_SET(fc_takedown, commitment),  TEXT(fc_takedown, reason, 0),

@@ -317,12 +317,6 @@ const struct fc_ruleset_profile *fc_ruleset_profile(const struct fc_ruleset *rul
     return kind < FC_RULESET_KINDS ? rules->profiles[kind] : NULL;
 }
 
-const struct fc_rdf *fc_ruleset_shapes_graph(const struct fc_ruleset *rules, unsigned kind)
-{
-    const struct fc_ruleset_profile *profile = fc_ruleset_profile(rules, kind);
-    return profile ? profile->graph : NULL;
-}
-
 const struct fc_rdf *fc_ruleset_vocabulary_graph(const struct fc_ruleset *rules, unsigned kind)
 {
     const struct fc_ruleset_profile *profile = fc_ruleset_profile(rules, kind);

@@ -37,7 +37,6 @@ const char *fc_ruleset_warning(const struct fc_ruleset *rules, uint32_t index);
 
 /* The sorted union of the shapes files for a kind (an index), for making forms; NULL: none. */
 struct fc_rdf;
-const struct fc_rdf *fc_ruleset_shapes_graph(const struct fc_ruleset *rules, unsigned kind);
 /* The same of its vocabularies. */
 const struct fc_rdf *fc_ruleset_vocabulary_graph(const struct fc_ruleset *rules, unsigned kind);
 /* Its compiled shapes; NULL: none. */

@@ -49,7 +49,8 @@ static struct fc_property_meaning property_by_text(struct fc_desc_cache *cache,
     return slot ? slot->property : fc_vocabulary_property(name);
 }
 
-static enum fc_class class_by_text(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
+static enum fc_term_class class_by_text(struct fc_desc_cache *cache,
+                                        const struct fc_stmt_name *name)
 {
     bool known;
     struct fc_desc_cache_slot *slot = find_name(cache, CLASS, name, &known);
@@ -82,7 +83,7 @@ struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
     return slot->property;
 }
 
-enum fc_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
+enum fc_term_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
 {
     if (!cache || name->serial == 0)
         return class_by_text(cache, name);

@@ -13,7 +13,7 @@ struct fc_desc_cache { /* all zero is empty */
     struct fc_desc_cache_slot {
         union {
             struct fc_property_meaning property;
-            enum fc_class class;
+            enum fc_term_class class;
             const struct fc_code *code;
         };
         uint8_t kind, len; /* kind 0: the slot is free */
@@ -23,7 +23,7 @@ struct fc_desc_cache { /* all zero is empty */
         uint64_t key;
         union {
             struct fc_property_meaning property;
-            enum fc_class class;
+            enum fc_term_class class;
         };
     } serials[2 * FC_DESC_CACHE_SLOTS];
 };
@@ -31,7 +31,8 @@ struct fc_desc_cache { /* all zero is empty */
 /* As fc_vocabulary_property, fc_vocabulary_class and fc_code_find. */
 struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
                                                   const struct fc_stmt_name *name);
-enum fc_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name);
+enum fc_term_class fc_desc_cache_class(struct fc_desc_cache *cache,
+                                       const struct fc_stmt_name *name);
 const struct fc_code *fc_desc_cache_code(struct fc_desc_cache *cache, enum fc_code_list list,
                                          struct fc_span text);
 

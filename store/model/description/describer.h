@@ -32,7 +32,7 @@ struct fc_desc_node {
     struct fc_desc_objects objects; /* by property, then by rank, then in canonical order */
     uint64_t properties[2];         /* a bit for each enum fc_property that it has */
     uint64_t fingerprints[FC_DESC_FINGERPRINT_LEVELS]; /* 0: not computed yet */
-    enum fc_class class;
+    enum fc_term_class class;
     uint32_t visit;               /* the last search that reached it */
     bool subject, hidden, listed; /* hidden: not searched; listed: among the distributions */
     bool language_map;
@@ -50,7 +50,7 @@ struct fc_describer {
     struct fc_description *about;
     struct fc_desc_node *nodes;             /* by their numbers */
     struct fc_desc_node *main, *credential; /* either may be NULL */
-    enum fc_class class;                    /* of the main subject */
+    enum fc_term_class class;               /* of the main subject */
     struct fc_desc_list {
         void *items;
         uint32_t count, room;

@@ -215,7 +215,7 @@ static void map_properties(struct fc_describer *d, struct fc_desc_node *node)
 static void add_class(struct fc_describer *d, struct fc_desc_node *node,
                       const struct fc_stmt_name *name)
 {
-    enum fc_class class = fc_desc_cache_class(d->cache, name);
+    enum fc_term_class class = fc_desc_cache_class(d->cache, name);
     node->class = class < node->class ? class : node->class;
 }
 

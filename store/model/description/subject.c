@@ -9,13 +9,13 @@ static const struct {
 } classes[] = {FC_CLASS_TABLE(ROW)};
 #undef ROW
 
-static enum fc_class class_of(const struct fc_desc_node *node,
-                              const struct fc_desc_node *credential)
+static enum fc_term_class class_of(const struct fc_desc_node *node,
+                                   const struct fc_desc_node *credential)
 {
     const char *id = fc_desc_id(node);
     /* Compliance credentials make statements about other credentials, whose classes these are not.
      */
-    enum fc_class stated =
+    enum fc_term_class stated =
         credential && !credential->subject ? credential->class : FC_CLASS_UNKNOWN;
     /* A compliance credential is not the service that it names. Until October 2022, Gaia-X put the
      * subject's class on the credential. */
@@ -38,7 +38,7 @@ static bool has_key(const struct fc_describer *d, const struct fc_desc_node *nod
 
 /* Lower is better. The key decides between equals, and for any subject that is not an offer. */
 static unsigned rank_of(const struct fc_describer *d, const struct fc_desc_node *node,
-                        const struct fc_desc_node *credential, enum fc_class class)
+                        const struct fc_desc_node *credential, enum fc_term_class class)
 {
     unsigned rank = classes[class].rank;
     if (!credential && has_key(d, node) && class == FC_CLASS_UNKNOWN)
@@ -58,7 +58,7 @@ void fc_describe_subject(struct fc_describer *d)
         struct fc_desc_node *node = &d->nodes[subject->node->number];
         struct fc_desc_node *credential =
             subject->credential ? &d->nodes[subject->credential->number] : NULL;
-        enum fc_class class = class_of(node, credential);
+        enum fc_term_class class = class_of(node, credential);
         unsigned rank = rank_of(d, node, credential, class);
         if (rank < best) {
             best = rank;

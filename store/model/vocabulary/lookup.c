@@ -106,7 +106,7 @@ struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *nam
                                         misspelt && slot->meaning > FC_PROP_IGNORED};
 }
 
-enum fc_class fc_vocabulary_class(const struct fc_stmt_name *name)
+enum fc_term_class fc_vocabulary_class(const struct fc_stmt_name *name)
 {
     /* Gaia-X has hundreds of subclasses that are named after their parents. */
     static const struct fc_vocabulary_row endings[] = {
@@ -117,13 +117,13 @@ enum fc_class fc_vocabulary_class(const struct fc_stmt_name *name)
     bool misspelt;
     const struct fc_vocabulary_slot *slot = find(name, true, &misspelt);
     if (slot)
-        return (enum fc_class)slot->meaning;
+        return (enum fc_term_class)slot->meaning;
     size_t len = strlen(name->local);
     for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
         size_t ending = strlen(endings[i].names);
         if (len >= ending &&
             fc_ascii_eq(fc_span(name->local + len - ending, ending), endings[i].names)) {
-            return (enum fc_class)endings[i].meaning;
+            return (enum fc_term_class)endings[i].meaning;
         }
     }
     return FC_CLASS_UNKNOWN;

@@ -141,7 +141,7 @@ enum fc_property {
     X(CLAIM, "credential", 10, false)                                                              \
     X(UNKNOWN, "other", 9, false)
 
-enum fc_class {
+enum fc_term_class {
 #define FC_CLASS_ID(id, ...) FC_CLASS_##id,
     FC_CLASS_TABLE(FC_CLASS_ID)
 #undef FC_CLASS_ID

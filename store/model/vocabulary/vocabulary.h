@@ -7,7 +7,7 @@
 #include "store/model/vocabulary/terms.h"
 
 struct fc_vocabulary_row {
-    int meaning;       /* enum fc_property or enum fc_class */
+    int meaning;       /* enum fc_property or enum fc_term_class */
     const char *names; /* local names between spaces, the preferred first; NULL ends the table */
 };
 
@@ -31,6 +31,6 @@ struct fc_property_meaning {
 
 /* Both are thread-safe and take constant time. */
 struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *name);
-enum fc_class fc_vocabulary_class(const struct fc_stmt_name *name);
+enum fc_term_class fc_vocabulary_class(const struct fc_stmt_name *name);
 
 #endif

@@ -8,27 +8,27 @@
 #include "store/util/sorted.h"
 
 static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct fc_ld_under *under, struct fc_ld_item *item,
+                                const struct fc_ld_compact_under *under, struct fc_ld_item *item,
                                 struct fc_ld_out **out);
 static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct fc_ld_under *under, const struct fc_ld_item *node,
-                                struct fc_ld_out **out);
+                                const struct fc_ld_compact_under *under,
+                                const struct fc_ld_item *node, struct fc_ld_out **out);
 
 /* Value Compaction (API, 6.3), and the placement of values in containers and nests. */
 
 #define BIT(name) FC_LD_BIT(FC_LD_AT_##name)
 
 /* a bit for each keyword */
-static unsigned ld_container(const struct fc_ld_under *under)
+static unsigned ld_container(const struct fc_ld_compact_under *under)
 {
     return under->term ? under->term->container : 0;
 }
 
-static struct fc_ld_under ld_under(struct fc_ld *ld, const struct fc_ld_context *context,
-                                   struct fc_span name)
+static struct fc_ld_compact_under ld_under(struct fc_ld *ld, const struct fc_ld_context *context,
+                                           struct fc_span name)
 {
-    return (struct fc_ld_under){name, fc_ld_term_find(ld, context, name, fc_json_view_hash(name)),
-                                false};
+    return (struct fc_ld_compact_under){
+        name, fc_ld_term_find(ld, context, name, fc_json_view_hash(name)), false};
 }
 
 /* -- values ------------------------------------------------------------------------------------ */
@@ -64,7 +64,7 @@ static bool same_language(const struct fc_ld_context *context, const struct fc_l
 }
 
 /* Whether the term implies everything except the value itself. */
-static bool is_plain(const struct fc_ld_context *context, const struct fc_ld_under *under,
+static bool is_plain(const struct fc_ld_context *context, const struct fc_ld_compact_under *under,
                      const struct fc_ld_item *item)
 {
     static const struct fc_ld_term none = {0};
@@ -80,8 +80,8 @@ static bool is_plain(const struct fc_ld_context *context, const struct fc_ld_und
 }
 
 static enum fc_err ld_brief_value(struct fc_ld *ld, struct fc_ld_context *context,
-                                  const struct fc_ld_under *under, const struct fc_ld_item *item,
-                                  struct fc_ld_out **out)
+                                  const struct fc_ld_compact_under *under,
+                                  const struct fc_ld_item *item, struct fc_ld_out **out)
 {
     struct fc_ld_out *value = fc_ld_out_new(ld, FC_LD_OUT_VIEW), *object;
     struct fc_span alias, type;
@@ -116,7 +116,7 @@ static enum fc_err ld_brief_value(struct fc_ld *ld, struct fc_ld_context *contex
 
 /* A node reference as a string, if the term coerces strings to ids; else `*out` is NULL. */
 static enum fc_err ld_brief_reference(struct fc_ld *ld, struct fc_ld_context *context,
-                                      const struct fc_ld_under *under,
+                                      const struct fc_ld_compact_under *under,
                                       const struct fc_ld_item *item, struct fc_ld_out **out)
 {
     enum fc_ld_keyword type = under->term ? under->term->type.keyword : FC_LD_NO_KEYWORD;
@@ -163,7 +163,7 @@ static void ld_take_first(struct fc_ld_out *object, struct fc_span name, struct 
 
 /* Adds a value to a term's map; `key` NULL: under @none. */
 static enum fc_err ld_add_to_map(struct fc_ld *ld, struct fc_ld_context *context,
-                                 struct fc_ld_out *to, const struct fc_ld_under *under,
+                                 struct fc_ld_out *to, const struct fc_ld_compact_under *under,
                                  struct fc_span key, struct fc_ld_out *value)
 {
     struct fc_ld_out *map = fc_ld_out_get(to, under->name);
@@ -195,7 +195,7 @@ static enum fc_err ld_wrap(struct fc_ld *ld, struct fc_ld_context *context,
 /* The object that receives a term's values: the node itself or its @nest object. The object that
  * receives a term's values: the node itself or its @nest object. */
 static enum fc_err ld_nest(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *node,
-                           const struct fc_ld_under *under, struct fc_ld_out **to)
+                           const struct fc_ld_compact_under *under, struct fc_ld_out **to)
 {
     struct fc_ld_word *word;
     *to = node;
@@ -218,8 +218,8 @@ static enum fc_err ld_nest(struct fc_ld *ld, struct fc_ld_context *context, stru
 
 /* All items as an array, or the only one by itself. */
 static enum fc_err compact_items(struct fc_ld *ld, struct fc_ld_context *context,
-                                 const struct fc_ld_under *under, const struct fc_ld_items *items,
-                                 struct fc_ld_out **out)
+                                 const struct fc_ld_compact_under *under,
+                                 const struct fc_ld_items *items, struct fc_ld_out **out)
 {
     struct fc_ld_out *array = *out = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
     enum fc_err err = FC_OK;
@@ -241,7 +241,7 @@ static enum fc_err compact_items(struct fc_ld *ld, struct fc_ld_context *context
 
 /* The map key for an item, which is removed from the compacted item. */
 static enum fc_err key_of(struct fc_ld *ld, struct fc_ld_context *context,
-                          const struct fc_ld_under *under, struct fc_ld_item *item,
+                          const struct fc_ld_compact_under *under, struct fc_ld_item *item,
                           struct fc_ld_out **compacted, struct fc_span *key)
 {
     unsigned container = ld_container(under);
@@ -277,9 +277,9 @@ static enum fc_err key_of(struct fc_ld *ld, struct fc_ld_context *context,
 /* -- lists and graphs -------------------------------------------------------------------------- */
 
 static enum fc_err add_list(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *to,
-                            const struct fc_ld_under *under, const struct fc_ld_item *list)
+                            const struct fc_ld_compact_under *under, const struct fc_ld_item *list)
 {
-    struct fc_ld_under within = *under;
+    struct fc_ld_compact_under within = *under;
     struct fc_ld_out *value;
     within.whole = true;
     enum fc_err err = compact_items(ld, context, &within, &list->list, &value);
@@ -297,11 +297,12 @@ static enum fc_err add_list(struct fc_ld *ld, struct fc_ld_context *context, str
 }
 
 static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *to,
-                             const struct fc_ld_under *under, const struct fc_ld_item *graph)
+                             const struct fc_ld_compact_under *under,
+                             const struct fc_ld_item *graph)
 {
     unsigned container = ld_container(under);
     bool set = container & BIT(SET), simple = !graph->has_id;
-    struct fc_ld_under within = *under;
+    struct fc_ld_compact_under within = *under;
     struct fc_ld_out *value;
     struct fc_span key = graph->index, id = simple ? fc_span(NULL, 0) : graph->id;
     enum fc_err err = compact_items(ld, context, &within, &graph->graph, &value);
@@ -340,7 +341,7 @@ static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, str
     enum fc_err err = fc_ld_shorten(ld, context, iri, item, how | FC_LD_AS_WORD, &name);
     if (err != FC_OK)
         return err;
-    struct fc_ld_under under = ld_under(ld, context, name);
+    struct fc_ld_compact_under under = ld_under(ld, context, name);
     unsigned container = ld_container(&under);
     err = ld_nest(ld, context, node, &under, &to);
     if (err != FC_OK)
@@ -395,7 +396,7 @@ static enum fc_err add_reverse(struct fc_ld *ld, struct fc_ld_context *context,
     enum fc_err err = add_properties(ld, context, all, FC_LD_FOR_REVERSE, reverse);
     for (struct fc_ld_out *member = all->first, *next; member && err == FC_OK; member = next) {
         struct fc_span name = member->name;
-        struct fc_ld_under under = ld_under(ld, context, name);
+        struct fc_ld_compact_under under = ld_under(ld, context, name);
         next = member->next;
         if (under.term && under.term->reverse)
             err = fc_ld_out_add(ld, node, name, member, ld_container(&under) & BIT(SET));
@@ -435,7 +436,7 @@ static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
     if (err == FC_OK)
         qsort(names, count, sizeof *names, fc_compare_spans);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        struct fc_ld_under under = ld_under(ld, before, names[i]);
+        struct fc_ld_compact_under under = ld_under(ld, before, names[i]);
         if (under.term && under.term->context)
             err = fc_ld_context_scope(ld, *context, under.term, FC_LD_NO_PROPAGATE, context);
     }
@@ -443,15 +444,15 @@ static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
         err = fc_ld_alias(ld, *context, FC_LD_AT_TYPE, &alias);
     if (err != FC_OK)
         return err;
-    struct fc_ld_under under = ld_under(ld, *context, alias);
+    struct fc_ld_compact_under under = ld_under(ld, *context, alias);
     bool alone = list->count == 1 && !(ld_container(&under) & BIT(SET));
     fc_ld_out_set(node, alias, alone ? list->first : list);
     return FC_OK;
 }
 
 static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct fc_ld_under *under, const struct fc_ld_item *node,
-                                struct fc_ld_out **out)
+                                const struct fc_ld_compact_under *under,
+                                const struct fc_ld_item *node, struct fc_ld_out **out)
 {
     struct fc_ld_out *object = *out = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
     const struct fc_ld_property graph = {.iri = fc_span_str("@graph"), .items = node->graph};
@@ -475,7 +476,7 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
     const struct fc_ld_property *const both[] = {node->has_graph ? &graph : NULL,
                                                  node->included.first ? &included : NULL};
     for (size_t i = 0; i < 2 && err == FC_OK; i++) {
-        struct fc_ld_under within = {.whole = true};
+        struct fc_ld_compact_under within = {.whole = true};
         struct fc_ld_out *value;
         struct fc_span alias;
         if (!both[i])
@@ -490,10 +491,10 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
 }
 
 static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct fc_ld_under *given, struct fc_ld_item *item,
+                                const struct fc_ld_compact_under *given, struct fc_ld_item *item,
                                 struct fc_ld_out **out)
 {
-    struct fc_ld_under under = *given;
+    struct fc_ld_compact_under under = *given;
     enum fc_err err = fc_ld_spend(ld, 1);
     if (context->previous && item->kind != FC_LD_VALUE && !fc_ld_is_reference(item))
         context = context->previous;
@@ -525,7 +526,7 @@ static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
 static enum fc_err compact_top(struct fc_ld *ld, struct fc_ld_context *context,
                                const struct fc_ld_items *items, struct fc_ld_out **out)
 {
-    const struct fc_ld_under top = {0};
+    const struct fc_ld_compact_under top = {0};
     enum fc_err err = compact_items(ld, context, &top, items, out);
     if (err != FC_OK || (*out)->kind != FC_LD_OUT_ARRAY)
         return err;

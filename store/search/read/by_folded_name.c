@@ -23,7 +23,7 @@ static int compare_named(const void *a, const void *b)
     return order ? order : (left->doc > right->doc) - (left->doc < right->doc);
 }
 
-static enum fc_err named_get(struct fc_run *run, uint32_t doc, struct named *out)
+static enum fc_err named_get(struct fc_search_run *run, uint32_t doc, struct named *out)
 {
     struct fc_index_doc row;
     enum fc_err err = fc_run_doc(run, doc, &row);
@@ -87,7 +87,7 @@ static void consider(struct selection *selection, uint32_t doc, struct fc_span n
 
 /* Reads the names of all `docs`. A sample goes first, so that few of the others are sorted even if
  * the documents were added in order of their names. */
-static enum fc_err select_names(struct fc_run *run, const struct fc_docs *docs,
+static enum fc_err select_names(struct fc_search_run *run, const struct fc_docs *docs,
                                 struct selection *selection)
 {
     size_t total = (size_t)fc_docs_count(docs);
@@ -158,7 +158,7 @@ void fc_name_walks_destroy(struct fc_name_walks *walks)
 }
 
 /* NULL: the commit may still change, or there is no memory. */
-static struct walk *walk_of(struct fc_run *run, bool up)
+static struct walk *walk_of(struct fc_search_run *run, bool up)
 {
     struct fc_query_memory *memory = run->memory;
     if (run->number != 0 && !memory->walks)
@@ -178,7 +178,7 @@ struct walking {
     uint32_t wanted;
 };
 
-static enum fc_err take_if_found(struct fc_run *run, struct walking *walking, uint32_t doc)
+static enum fc_err take_if_found(struct fc_search_run *run, struct walking *walking, uint32_t doc)
 {
     uint32_t chunk = doc >> FC_DOCS_CHUNK_BITS, low = doc % FC_DOCS_CHUNK;
     if (chunk >= run->chunks || !(walking->found[chunk].words[low / 64] >> low % 64 & 1))
@@ -189,7 +189,7 @@ static enum fc_err take_if_found(struct fc_run *run, struct walking *walking, ui
 
 /* Reads the rows from `at` on, and appends them to `walk` if there is one. FC_E_BOUND: the matches
  * are too far away. */
-static enum fc_err walk_rows(struct fc_run *run, struct fc_index_key at, struct walk *walk,
+static enum fc_err walk_rows(struct fc_search_run *run, struct fc_index_key at, struct walk *walk,
                              struct walking *walking)
 {
     bool up = run->query->sort == FC_QUERY_NAME_UP;
@@ -217,7 +217,7 @@ static enum fc_err walk_rows(struct fc_run *run, struct fc_index_key at, struct 
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static enum fc_err walk_merged(struct fc_run *run, struct selection *selection)
+static enum fc_err walk_merged(struct fc_search_run *run, struct selection *selection)
 {
     const struct named *from = selection->last;
     bool up = selection->up;
@@ -246,7 +246,7 @@ static enum fc_err walk_merged(struct fc_run *run, struct selection *selection)
 
 /* In ascending order the page may start at this position. For a deleted document, uses its former
  * name. */
-static enum fc_err find_last(struct fc_run *run, const struct fc_name_cursor *cursor,
+static enum fc_err find_last(struct fc_search_run *run, const struct fc_name_cursor *cursor,
                              struct named *last)
 {
     char folded[FC_INDEX_NAME_BYTES];
@@ -263,7 +263,7 @@ static enum fc_err find_last(struct fc_run *run, const struct fc_name_cursor *cu
     return FC_OK;
 }
 
-static enum fc_err select_pending(struct fc_run *run, struct selection *selection)
+static enum fc_err select_pending(struct fc_search_run *run, struct selection *selection)
 {
     struct fc_docs *pending = fc_docs_create();
     for (uint32_t i = 0; pending && i < run->pending_count; i++)
@@ -276,7 +276,7 @@ static enum fc_err select_pending(struct fc_run *run, struct selection *selectio
 
 /* Walks the name rows, and adds the documents whose names are still in pending rows. If a part has
  * few matches, or they are far away in the rows, it reads the names of all matches instead. */
-enum fc_err fc_run_by_folded_name(struct fc_run *run, const struct fc_name_cursor *cursor,
+enum fc_err fc_run_by_folded_name(struct fc_search_run *run, const struct fc_name_cursor *cursor,
                                   uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     struct named place;

@@ -7,7 +7,8 @@
 #include "store/search/read/parts.h"
 #include "store/util/text.h"
 
-enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc, struct fc_name_cursor *cursor)
+enum fc_err fc_run_name_cursor(struct fc_search_run *run, uint32_t doc,
+                               struct fc_name_cursor *cursor)
 {
     struct fc_span name;
     uint32_t own = doc;
@@ -22,7 +23,7 @@ enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc, struct fc_name_
     return FC_OK;
 }
 
-enum fc_err fc_run_cursor_name(struct fc_run *run, uint32_t doc,
+enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
                                const struct fc_name_cursor *cursor, struct fc_span *name)
 {
     *name = cursor->whole;
@@ -33,7 +34,7 @@ enum fc_err fc_run_cursor_name(struct fc_run *run, uint32_t doc,
 }
 
 /* The number of documents before the paging cursor, which in ascending order include its own. */
-static enum fc_err find_place(struct fc_run *run, const struct fc_collation *collation,
+static enum fc_err find_place(struct fc_search_run *run, const struct fc_collation *collation,
                               const struct fc_name_cursor *cursor, const uint32_t *docs,
                               size_t count, size_t *before)
 {
@@ -44,7 +45,7 @@ static enum fc_err find_place(struct fc_run *run, const struct fc_collation *col
                         : err;
 }
 
-static uint32_t take(const struct fc_run *run, const struct fc_name_cursor *cursor,
+static uint32_t take(const struct fc_search_run *run, const struct fc_name_cursor *cursor,
                      const uint32_t *docs, size_t count, size_t before, uint32_t wanted,
                      struct fc_ranked *list)
 {
@@ -61,15 +62,15 @@ static uint32_t take(const struct fc_run *run, const struct fc_name_cursor *curs
     return taken;
 }
 
-bool fc_run_sorts_folded(const struct fc_run *run)
+bool fc_run_sorts_folded(const struct fc_search_run *run)
 {
     const struct fc_query_memory *memory = fc_run_public(run)->memory;
     return fc_docs_count(run->joint->found) > memory->names_read_max &&
            fc_docs_count(run->joint->seen) > memory->names_kept_max;
 }
 
-enum fc_err fc_run_by_name(struct fc_run *run, const struct fc_name_cursor *cursor, uint32_t wanted,
-                           struct fc_ranked *list, uint32_t *count)
+enum fc_err fc_run_by_name(struct fc_search_run *run, const struct fc_name_cursor *cursor,
+                           uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     bool few = fc_docs_count(run->found) <= run->memory->names_read_max;
     if (fc_run_sorts_folded(run))

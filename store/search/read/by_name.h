@@ -25,19 +25,20 @@ struct fc_name_walks;                                    /* the cached index ord
 void fc_name_walks_destroy(struct fc_name_walks *walks); /* NULL is fine */
 
 /* Whether the search is sorted in index order; the same for all its parts. */
-bool fc_run_sorts_folded(const struct fc_run *run);
+bool fc_run_sorts_folded(const struct fc_search_run *run);
 /* The name of the cursor's document `doc`, borrowed; if that was deleted, the one in the cursor. */
-FC_MUST_USE enum fc_err fc_run_cursor_name(struct fc_run *run, uint32_t doc,
+FC_MUST_USE enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
                                            const struct fc_name_cursor *cursor,
                                            struct fc_span *name);
 /* Up to `wanted` documents after the paging cursor. */
-FC_MUST_USE enum fc_err fc_run_by_name(struct fc_run *run, const struct fc_name_cursor *cursor,
-                                       uint32_t wanted, struct fc_ranked *list, uint32_t *count);
-FC_MUST_USE enum fc_err fc_run_by_folded_name(struct fc_run *run,
+FC_MUST_USE enum fc_err fc_run_by_name(struct fc_search_run *run,
+                                       const struct fc_name_cursor *cursor, uint32_t wanted,
+                                       struct fc_ranked *list, uint32_t *count);
+FC_MUST_USE enum fc_err fc_run_by_folded_name(struct fc_search_run *run,
                                               const struct fc_name_cursor *cursor, uint32_t wanted,
                                               struct fc_ranked *list, uint32_t *count);
 /* The cursor after a document. */
-FC_MUST_USE enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc,
+FC_MUST_USE enum fc_err fc_run_name_cursor(struct fc_search_run *run, uint32_t doc,
                                            struct fc_name_cursor *cursor);
 
 #endif

@@ -7,9 +7,9 @@
 /* -- reading from the store -------------------------------------------------------------------- */
 
 struct wanted {
-    struct fc_run *run;
+    struct fc_search_run *run;
     const uint32_t *docs; /* of the run that was asked; those of other parts are skipped */
-    const struct fc_run *asked;
+    const struct fc_search_run *asked;
 };
 
 static struct fc_span page_key(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX])
@@ -34,7 +34,8 @@ static struct fc_span entry_key(const void *ctx, size_t index, uint8_t room[FC_K
     return fc_span(memcpy(room, key.b, sizeof key.b), sizeof key.b);
 }
 
-void fc_run_prefetch_docs(struct fc_run *run, const uint32_t *docs, size_t count, bool contents)
+void fc_run_prefetch_docs(struct fc_search_run *run, const uint32_t *docs, size_t count,
+                          bool contents)
 {
     for (uint32_t i = 0; i < run->part_count; i++) {
         const struct wanted wanted = {run->parts[i], docs, run};
@@ -47,7 +48,7 @@ void fc_run_prefetch_docs(struct fc_run *run, const uint32_t *docs, size_t count
     }
 }
 
-enum fc_err fc_run_entry(struct fc_run *run, const struct fc_index_doc *place,
+enum fc_err fc_run_entry(struct fc_search_run *run, const struct fc_index_doc *place,
                          struct fc_entry *entry)
 {
     struct fc_entry_key key = fc_entry_key(place->generation, &place->key_hash);
@@ -56,7 +57,7 @@ enum fc_err fc_run_entry(struct fc_run *run, const struct fc_index_doc *place,
     return err == FC_OK ? fc_entry_parse(&place->key_hash, row, entry) : err;
 }
 
-static enum fc_err read_content(struct fc_run *run, const struct fc_index_doc *place,
+static enum fc_err read_content(struct fc_search_run *run, const struct fc_index_doc *place,
                                 const struct fc_entry *entry, struct fc_buf *plain)
 {
     struct fc_entry_key key = fc_entry_key(place->generation, &place->key_hash);
@@ -76,7 +77,7 @@ static enum fc_err read_content(struct fc_run *run, const struct fc_index_doc *p
     return FC_OK;
 }
 
-enum fc_err fc_run_content(struct fc_run *run, uint32_t doc, struct fc_buf *plain)
+enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc, struct fc_buf *plain)
 {
     struct fc_index_doc place;
     struct fc_entry entry;
@@ -89,7 +90,7 @@ enum fc_err fc_run_content(struct fc_run *run, uint32_t doc, struct fc_buf *plai
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-enum fc_err fc_run_cached_hit(struct fc_run *run, const struct fc_index_doc *place,
+enum fc_err fc_run_cached_hit(struct fc_search_run *run, const struct fc_index_doc *place,
                               const struct fc_entry *entry, struct fc_buf *plain,
                               const struct fc_cached_hit **cached)
 {
@@ -109,7 +110,7 @@ enum fc_err fc_run_cached_hit(struct fc_run *run, const struct fc_index_doc *pla
 }
 
 /* One document's display fields; `plain` backs them unless they are cached. */
-static enum fc_err hit_at(struct fc_run *run, uint32_t doc, struct fc_buf *plain,
+static enum fc_err hit_at(struct fc_search_run *run, uint32_t doc, struct fc_buf *plain,
                           const struct fc_cached_hit **cached)
 {
     struct fc_index_doc place;
@@ -157,7 +158,7 @@ static size_t plain_line(struct fc_span text, size_t max)
 
 /* Makes one line without control characters, of at most `max` bytes. It is cut between words, so
  * that copied text can be searched for, or else between characters. */
-static struct fc_span one_line(struct fc_run *run, struct fc_span text, size_t max)
+static struct fc_span one_line(struct fc_search_run *run, struct fc_span text, size_t max)
 {
     uint8_t *out = fc_run_take(run, (text.len < max ? text.len : max) + 1);
     size_t len = plain_line(text, max), words = 0;
@@ -189,12 +190,12 @@ static struct fc_span one_line(struct fc_run *run, struct fc_span text, size_t m
     return fc_span(out, out ? len : 0);
 }
 
-struct fc_span fc_run_one_line(struct fc_run *run, struct fc_span text)
+struct fc_span fc_run_one_line(struct fc_search_run *run, struct fc_span text)
 {
     return text.data ? one_line(run, text, FC_QUERY_SNIPPET_BYTES) : (struct fc_span){0};
 }
 
-enum fc_err fc_run_name(struct fc_run *run, uint32_t doc, struct fc_span *name)
+enum fc_err fc_run_name(struct fc_search_run *run, uint32_t doc, struct fc_span *name)
 {
     struct fc_buf plain = {0};
     const struct fc_cached_hit *cached;
@@ -204,7 +205,8 @@ enum fc_err fc_run_name(struct fc_run *run, uint32_t doc, struct fc_span *name)
     return err;
 }
 
-enum fc_err fc_run_is_named(struct fc_run *run, uint32_t doc, struct fc_span folded, bool *is)
+enum fc_err fc_run_is_named(struct fc_search_run *run, uint32_t doc, struct fc_span folded,
+                            bool *is)
 {
     char name[FC_QUERY_TEXT_BYTES_MAX + 1];
     struct fc_buf plain = {0};

@@ -23,7 +23,7 @@ struct holding {
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
-static void read_document(struct fc_run *run, struct holding *holding,
+static void read_document(struct fc_search_run *run, struct holding *holding,
                           const struct fc_cached_hit *cached)
 {
     holding->publisher = fc_run_keep(run, cached->provider);
@@ -40,7 +40,7 @@ static void read_document(struct fc_run *run, struct holding *holding,
     }
 }
 
-static void read_participant(struct fc_run *run, struct holding *holding)
+static void read_participant(struct fc_search_run *run, struct holding *holding)
 {
     struct fc_participant who;
     if (fc_ledger_participant(run->replica->ledger, &holding->twin.origin.participant, &who) !=
@@ -54,7 +54,7 @@ static void read_participant(struct fc_run *run, struct holding *holding)
 }
 
 /* `*holds` is false if the content is missing. */
-static enum fc_err read_holding(struct fc_run *run, uint32_t doc, struct fc_buf *plain,
+static enum fc_err read_holding(struct fc_search_run *run, uint32_t doc, struct fc_buf *plain,
                                 struct holding *holding, bool *holds)
 {
     struct fc_index_doc place;
@@ -164,14 +164,14 @@ static void give(const struct holding *list, uint32_t count, uint32_t number,
 }
 
 /* The searchable documents with the same name; above FC_DUPLICATES_MAX, detection gives up. */
-static enum fc_err list_namesakes(struct fc_run *run, uint32_t doc,
+static enum fc_err list_namesakes(struct fc_search_run *run, uint32_t doc,
                                   uint32_t list[FC_DUPLICATES_MAX], size_t *count)
 {
     enum { LOOKED_AT = 8 * FC_DUPLICATES_MAX }; /* including hidden ones */
     struct fc_index_doc place;
     struct fc_docs *docs = fc_docs_create();
     char name[FC_INDEX_NAME_BYTES];
-    struct fc_run *part = fc_run_locate(run, &doc);
+    struct fc_search_run *part = fc_run_locate(run, &doc);
     enum fc_err err = docs ? fc_run_doc(part, doc, &place) : FC_E_NOMEM;
     size_t len = err == FC_OK ? place.name.len : 0;
     *count = 0;
@@ -189,7 +189,7 @@ static enum fc_err list_namesakes(struct fc_run *run, uint32_t doc,
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-enum fc_err fc_run_duplicates(struct fc_run *run, uint32_t doc,
+enum fc_err fc_run_duplicates(struct fc_search_run *run, uint32_t doc,
                               struct fc_duplicate twins[FC_DUPLICATES_MAX], uint32_t *count)
 {
     uint32_t docs[FC_DUPLICATES_MAX], held = 0, own = FC_DUPLICATES_MAX;

@@ -18,7 +18,7 @@ struct fc_duplicate {
     struct fc_query_origin origin; /* owned by the result */
 };
 /* All duplicates of `doc`, including itself, in order of preference. */
-FC_MUST_USE enum fc_err fc_run_duplicates(struct fc_run *run, uint32_t doc,
+FC_MUST_USE enum fc_err fc_run_duplicates(struct fc_search_run *run, uint32_t doc,
                                           struct fc_duplicate twins[FC_DUPLICATES_MAX],
                                           uint32_t *count);
 

@@ -128,7 +128,7 @@ static enum fc_err load_column(struct column *column, unsigned facet, struct fc_
     return FC_OK;
 }
 
-static enum fc_err load_page(struct fc_run *run, struct chunk *chunk, const uint32_t *docs,
+static enum fc_err load_page(struct fc_search_run *run, struct chunk *chunk, const uint32_t *docs,
                              size_t count)
 {
     struct fc_index_key key = fc_facet_columns_key(docs[0]);
@@ -145,7 +145,7 @@ static enum fc_err load_page(struct fc_run *run, struct chunk *chunk, const uint
 }
 
 /* Adds the chunk's visible, merged documents that are not loaded yet. */
-static enum fc_err load(struct fc_run *run, struct chunk *chunk)
+static enum fc_err load(struct fc_search_run *run, struct chunk *chunk)
 {
     uint32_t docs[FC_FACET_COLUMNS_DOCS], from = chunk->number << FC_DOCS_CHUNK_BITS;
     struct fc_docs *fresh = fc_docs_copy(run->seen);
@@ -187,7 +187,7 @@ static size_t bytes_of(const struct fc_facet_cache *cache)
 }
 
 /* Drops the chunks whose documents are mostly gone; they are loaded again if they are needed. */
-static void drop_outdated(struct fc_facet_cache *cache, const struct fc_run *run)
+static void drop_outdated(struct fc_facet_cache *cache, const struct fc_search_run *run)
 {
     for (size_t i = cache->count; i-- > 0;) {
         struct chunk *chunk = &cache->chunks[i];
@@ -205,7 +205,7 @@ static struct chunk *find(struct fc_facet_cache *cache, uint32_t number)
 }
 
 /* Brings a chunk up to date. FC_E_MISSING: the cache is full, or the search has loaded enough. */
-static enum fc_err update(struct fc_facet_cache *cache, struct fc_run *run, uint32_t number,
+static enum fc_err update(struct fc_facet_cache *cache, struct fc_search_run *run, uint32_t number,
                           struct chunk **out)
 {
     if (run->facet_docs_loaded >= FC_FACET_CACHE_STEP_DOCS)
@@ -300,7 +300,7 @@ static enum fc_err count_chunk(const struct chunk *chunk, const struct fc_docs *
 }
 
 /* Document numbers are reassigned with a new index and after an aborted transaction. */
-enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache, struct fc_run *run,
+enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache, struct fc_search_run *run,
                                  const struct fc_docs *docs, uint32_t chunk,
                                  const struct fc_facet_counter *counter)
 {

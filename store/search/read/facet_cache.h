@@ -24,8 +24,9 @@ struct fc_facet_counter {
 /* Counts one chunk of `docs`, which are visible and merged. FC_E_MISSING: nothing was counted,
  * because the hits are few, the cache is full, the search has loaded enough or the commit may still
  * change. FC_E_CORRUPT, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache, struct fc_run *run,
-                                             const struct fc_docs *docs, uint32_t chunk,
+FC_MUST_USE enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache,
+                                             struct fc_search_run *run, const struct fc_docs *docs,
+                                             uint32_t chunk,
                                              const struct fc_facet_counter *counter);
 
 #endif

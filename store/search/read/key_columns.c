@@ -15,7 +15,7 @@ struct fc_key_feed {
 };
 struct filling {
     struct fc_key_columns *columns;
-    struct fc_run *run;
+    struct fc_search_run *run;
     uint32_t generation;
     uint32_t *docs;
     size_t count;
@@ -247,7 +247,7 @@ static enum fc_err read_versions(const struct filling *filling, fc_version known
     return err == FC_OK ? look_up_versions(filling, SIZE_MAX) : err;
 }
 
-enum fc_err fc_key_columns_fill(struct fc_key_columns *columns, struct fc_run *run,
+enum fc_err fc_key_columns_fill(struct fc_key_columns *columns, struct fc_search_run *run,
                                 uint32_t generation, fc_version head, bool versions, uint32_t few)
 {
     struct filling filling = {.columns = columns, .run = run, .generation = generation};

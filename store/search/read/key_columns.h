@@ -23,8 +23,8 @@ void fc_key_columns_trim(struct fc_key_columns *columns, const struct fc_docs *s
 /* Caches the hashes, and optionally the versions, of a feed's visible documents. Up to `few`
  * versions are looked up one by one; more are read in one pass over the feed. Store errors,
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_key_columns_fill(struct fc_key_columns *columns, struct fc_run *run,
-                                            uint32_t generation, fc_version head, bool versions,
-                                            uint32_t few);
+FC_MUST_USE enum fc_err fc_key_columns_fill(struct fc_key_columns *columns,
+                                            struct fc_search_run *run, uint32_t generation,
+                                            fc_version head, bool versions, uint32_t few);
 
 #endif

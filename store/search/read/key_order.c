@@ -27,7 +27,7 @@ struct fc_key_range {
     bool kept;       /* by a filter, which may have narrowed its key hashes */
 };
 struct fc_key_ranges {
-    struct fc_run *run;
+    struct fc_search_run *run;
     const struct fc_docs *docs;
     bool by_time;
     uint32_t few;

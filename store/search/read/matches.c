@@ -5,7 +5,7 @@
 enum fc_err fc_query_matches_from(const struct fc_query_matches *matches, uint32_t from,
                                   struct fc_query_document *document)
 {
-    struct fc_run *run = matches->run;
+    struct fc_search_run *run = matches->run;
     struct fc_index_doc doc;
     struct fc_index_generation generation;
     if (fc_docs_up(run->found, from, &document->number, 1) == 0)
@@ -24,7 +24,7 @@ enum fc_err fc_query_matches_has(const struct fc_query_matches *matches,
                                  const struct fc_hash *participant, const struct fc_hash *key_hash,
                                  bool *has)
 {
-    const struct fc_run *run = matches->run;
+    const struct fc_search_run *run = matches->run;
     struct fc_feed feed;
     uint32_t number = 0;
     enum fc_err err = fc_replica_feed(run->replica, participant, &feed);

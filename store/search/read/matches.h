@@ -5,9 +5,9 @@
 
 #include "store/core/replica/replica.h"
 
-struct fc_run;
+struct fc_search_run;
 struct fc_query_matches {
-    struct fc_run *run;
+    struct fc_search_run *run;
     uint64_t count;
     uint64_t epoch; /* of the index: document numbers mean nothing in another */
 };

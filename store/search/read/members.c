@@ -51,7 +51,7 @@ static void gather_word(struct fc_members *members, struct fc_buf *list, struct 
     fc_buf_append(list, &gathered, sizeof gathered);
 }
 
-static void gather_name(struct fc_run *run, struct fc_members *members, struct fc_buf *list,
+static void gather_name(struct fc_search_run *run, struct fc_members *members, struct fc_buf *list,
                         struct fc_span name, uint32_t participant)
 {
     struct fc_word_reader reader = fc_word_reader(name);
@@ -89,7 +89,7 @@ static enum fc_err put_in_order(struct fc_members *members, const struct fc_buf 
     return FC_OK;
 }
 
-static enum fc_err gather(struct fc_run *run, struct fc_members *members)
+static enum fc_err gather(struct fc_search_run *run, struct fc_members *members)
 {
     const struct fc_ledger *ledger = run->replica->ledger;
     struct fc_buf list = {0};
@@ -107,7 +107,7 @@ static enum fc_err gather(struct fc_run *run, struct fc_members *members)
     return err;
 }
 
-static enum fc_err get(struct fc_run *run, const struct fc_members **out)
+static enum fc_err get(struct fc_search_run *run, const struct fc_members **out)
 {
     struct fc_query_memory *memory = run->memory;
     struct fc_members *members = memory->members;
@@ -134,7 +134,7 @@ out:
 
 /* -- asking ------------------------------------------------------------------------------------ */
 
-enum fc_err fc_run_member_words(struct fc_run *run, struct fc_span prefix,
+enum fc_err fc_run_member_words(struct fc_search_run *run, struct fc_span prefix,
                                 const struct fc_member_word **words, uint32_t *count)
 {
     const struct fc_members *members;
@@ -151,7 +151,7 @@ enum fc_err fc_run_member_words(struct fc_run *run, struct fc_span prefix,
     return FC_OK;
 }
 
-static enum fc_err member_docs(struct fc_run *run, const void *ctx, struct fc_docs *docs)
+static enum fc_err member_docs(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
 {
     uint32_t participant = *(const uint32_t *)ctx;
     struct fc_participant who;
@@ -179,12 +179,13 @@ static enum fc_err member_docs(struct fc_run *run, const void *ctx, struct fc_do
     return err;
 }
 
-enum fc_err fc_run_member_docs(struct fc_run *run, uint32_t participant, struct fc_docs *docs)
+enum fc_err fc_run_member_docs(struct fc_search_run *run, uint32_t participant,
+                               struct fc_docs *docs)
 {
     return fc_run_gather(run, member_docs, &participant, docs);
 }
 
-enum fc_err fc_run_member_name(struct fc_run *run, uint32_t generation, struct fc_span *name)
+enum fc_err fc_run_member_name(struct fc_search_run *run, uint32_t generation, struct fc_span *name)
 {
     struct fc_index_generation of;
     struct fc_participant who;

@@ -34,7 +34,7 @@ void fc_name_orders_destroy(struct fc_name_orders *orders)
 }
 
 /* Document numbers are reassigned with a new index and after an aborted transaction. */
-static enum fc_err enter(struct fc_run *run, struct fc_name_orders **out)
+static enum fc_err enter(struct fc_search_run *run, struct fc_name_orders **out)
 {
     struct fc_query_memory *memory = run->memory;
     if (!memory->orders)
@@ -52,7 +52,7 @@ static enum fc_err enter(struct fc_run *run, struct fc_name_orders **out)
     return FC_OK;
 }
 
-enum fc_err fc_run_key_columns(struct fc_run *run, struct fc_key_columns **columns)
+enum fc_err fc_run_key_columns(struct fc_search_run *run, struct fc_key_columns **columns)
 {
     struct fc_name_orders *orders;
     enum fc_err err = enter(run, &orders);
@@ -94,7 +94,7 @@ static void take_out(struct order *order, const struct fc_docs *gone)
 }
 
 /* Inserts from last to first, so that each later element moves only once. */
-static enum fc_err put_in(struct fc_run *run, const struct fc_collation *collation,
+static enum fc_err put_in(struct fc_search_run *run, const struct fc_collation *collation,
                           struct order *order, const uint32_t *fresh, size_t count)
 {
     size_t end = order->count;
@@ -118,14 +118,14 @@ static enum fc_err put_in(struct fc_run *run, const struct fc_collation *collati
     return FC_OK;
 }
 
-static enum fc_err make(struct fc_run *run, const struct fc_collation *collation,
+static enum fc_err make(struct fc_search_run *run, const struct fc_collation *collation,
                         struct order *order)
 {
     free(order->docs);
     return fc_run_sort_names(run, collation, run->seen, &order->docs, &order->count);
 }
 
-static enum fc_err keep_up(struct fc_run *run, const struct fc_collation *collation,
+static enum fc_err keep_up(struct fc_search_run *run, const struct fc_collation *collation,
                            struct order *order)
 {
     enum { FEW = 16 }; /* if over 1 in FEW documents is new, sorting all again is cheaper */
@@ -152,7 +152,7 @@ static enum fc_err keep_up(struct fc_run *run, const struct fc_collation *collat
     return err;
 }
 
-enum fc_err fc_run_name_order(struct fc_run *run, const struct fc_collation *collation,
+enum fc_err fc_run_name_order(struct fc_search_run *run, const struct fc_collation *collation,
                               const uint32_t **docs, size_t *count)
 {
     struct fc_name_orders *orders;

@@ -16,10 +16,12 @@ struct fc_name_orders;
 void fc_name_orders_destroy(struct fc_name_orders *orders); /* NULL is fine */
 
 /* The visible documents, borrowed until the next call. */
-FC_MUST_USE enum fc_err fc_run_name_order(struct fc_run *run, const struct fc_collation *collation,
+FC_MUST_USE enum fc_err fc_run_name_order(struct fc_search_run *run,
+                                          const struct fc_collation *collation,
                                           const uint32_t **docs, size_t *count);
 
 /* The sort keys of the other orders, which stay valid just as long. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_run_key_columns(struct fc_run *run, struct fc_key_columns **columns);
+FC_MUST_USE enum fc_err fc_run_key_columns(struct fc_search_run *run,
+                                           struct fc_key_columns **columns);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include "store/search/read/parts.h"
 
-enum fc_err fc_run_written_name(struct fc_run *run, uint32_t doc, struct fc_span *name)
+enum fc_err fc_run_written_name(struct fc_search_run *run, uint32_t doc, struct fc_span *name)
 {
     struct fc_index_doc row;
     enum fc_err err = fc_run_doc(run, doc, &row);
@@ -36,8 +36,8 @@ static int compare(const void *a, const void *b, void *keys)
     return order ? order : (left->doc > right->doc) - (left->doc < right->doc);
 }
 
-static enum fc_err add_key(struct fc_run *run, const struct fc_collation *collation, uint32_t doc,
-                           struct fc_buf *keys, struct keyed *keyed)
+static enum fc_err add_key(struct fc_search_run *run, const struct fc_collation *collation,
+                           uint32_t doc, struct fc_buf *keys, struct keyed *keyed)
 {
     struct fc_span name;
     *keyed = (struct keyed){.doc = doc, .at = keys->len};
@@ -52,7 +52,7 @@ static enum fc_err add_key(struct fc_run *run, const struct fc_collation *collat
     return FC_OK;
 }
 
-enum fc_err fc_run_sort_names(struct fc_run *run, const struct fc_collation *collation,
+enum fc_err fc_run_sort_names(struct fc_search_run *run, const struct fc_collation *collation,
                               const struct fc_docs *set, uint32_t **docs, size_t *count)
 {
     size_t total = (size_t)fc_docs_count(set);
@@ -77,7 +77,7 @@ enum fc_err fc_run_sort_names(struct fc_run *run, const struct fc_collation *col
     return err;
 }
 
-enum fc_err fc_run_place_by_name(struct fc_run *run, const struct fc_collation *collation,
+enum fc_err fc_run_place_by_name(struct fc_search_run *run, const struct fc_collation *collation,
                                  const uint32_t *docs, size_t count, struct fc_span name,
                                  uint32_t doc, size_t *before)
 {
@@ -109,7 +109,7 @@ struct beginning {
 };
 
 /* The index has the first bytes of names, in order. */
-static enum fc_err begin_so(struct fc_run *run, const void *ctx, struct fc_docs *docs)
+static enum fc_err begin_so(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
 {
     struct fc_span name = ((const struct beginning *)ctx)->name;
     uint32_t max = ((const struct beginning *)ctx)->max;
@@ -121,7 +121,7 @@ static enum fc_err begin_so(struct fc_run *run, const void *ctx, struct fc_docs 
     return fc_kv_scan_end(&scan);
 }
 
-enum fc_err fc_run_begin_so(struct fc_run *run, struct fc_span name, uint32_t max,
+enum fc_err fc_run_begin_so(struct fc_search_run *run, struct fc_span name, uint32_t max,
                             struct fc_docs *docs)
 {
     return fc_run_gather(run, begin_so, &(struct beginning){name, max}, docs);

@@ -25,7 +25,7 @@ static enum fc_err shift(const struct fc_docs *docs, uint32_t from, uint32_t to,
     return err;
 }
 
-enum fc_err fc_part_lift(const struct fc_run *part, const struct fc_docs *own,
+enum fc_err fc_part_lift(const struct fc_search_run *part, const struct fc_docs *own,
                          struct fc_docs **joint)
 {
     if (!own)
@@ -51,7 +51,7 @@ enum fc_err fc_part_lift(const struct fc_run *part, const struct fc_docs *own,
     return FC_OK;
 }
 
-enum fc_err fc_part_lift_all(const struct fc_run *part, struct fc_docs **own,
+enum fc_err fc_part_lift_all(const struct fc_search_run *part, struct fc_docs **own,
                              struct fc_docs **joint, size_t count)
 {
     enum fc_err err = FC_OK;
@@ -63,7 +63,7 @@ enum fc_err fc_part_lift_all(const struct fc_run *part, struct fc_docs **own,
     return err;
 }
 
-enum fc_err fc_part_share_found(struct fc_run *part)
+enum fc_err fc_part_share_found(struct fc_search_run *part)
 {
     const struct fc_docs *found = part->joint->found;
     if (part == part->joint)
@@ -75,7 +75,7 @@ enum fc_err fc_part_share_found(struct fc_run *part)
     return part->view == 0 ? FC_OK : shift(found, fc_part_joint_doc(part, 0), 0, part->found);
 }
 
-enum fc_err fc_run_gather(struct fc_run *run, fc_part_finder *find, const void *ctx,
+enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find, const void *ctx,
                           struct fc_docs *docs)
 {
     enum fc_err err = find(run->parts[0], ctx, docs);
@@ -89,7 +89,7 @@ enum fc_err fc_run_gather(struct fc_run *run, fc_part_finder *find, const void *
     return err;
 }
 
-bool fc_run_has_pending(const struct fc_run *run)
+bool fc_run_has_pending(const struct fc_search_run *run)
 {
     for (uint32_t i = 0; i < run->part_count; i++)
         if (run->parts[i]->pending_count > 0)

@@ -76,8 +76,8 @@ static enum fc_err add(struct fc_places *places, const struct fc_provider_place 
 }
 
 /* A term of an entry, which is seen. */
-static enum fc_err add_entry(struct fc_run *run, struct fc_places *places, struct fc_span term,
-                             uint32_t doc)
+static enum fc_err add_entry(struct fc_search_run *run, struct fc_places *places,
+                             struct fc_span term, uint32_t doc)
 {
     struct fc_provider_place place = {.doc = doc};
     struct fc_index_doc row;
@@ -93,7 +93,7 @@ static enum fc_err add_entry(struct fc_run *run, struct fc_places *places, struc
     return add(places, &place);
 }
 
-static enum fc_err add_row(struct fc_run *run, struct fc_places *places, uint32_t chunk,
+static enum fc_err add_row(struct fc_search_run *run, struct fc_places *places, uint32_t chunk,
                            struct fc_span term, struct fc_span row)
 {
     uint32_t list[64], from = 0;
@@ -112,7 +112,7 @@ static enum fc_err add_row(struct fc_run *run, struct fc_places *places, uint32_
 }
 
 /* Rows of a chunk whose terms begin with a byte that no word begins with. */
-static enum fc_err add_chunk(struct fc_run *run, struct fc_kv_cursor *cursor,
+static enum fc_err add_chunk(struct fc_search_run *run, struct fc_kv_cursor *cursor,
                              struct fc_places *places, uint32_t chunk)
 {
     static const uint8_t kind = FC_TERM_PLACE;
@@ -125,7 +125,7 @@ static enum fc_err add_chunk(struct fc_run *run, struct fc_kv_cursor *cursor,
     return fc_kv_scan_end(&scan);
 }
 
-static enum fc_err add_pending(struct fc_run *run, struct fc_places *places)
+static enum fc_err add_pending(struct fc_search_run *run, struct fc_places *places)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->pending_count && err == FC_OK; i++) {
@@ -138,7 +138,7 @@ static enum fc_err add_pending(struct fc_run *run, struct fc_places *places)
     return err;
 }
 
-static enum fc_err add_certificates(struct fc_run *run, struct fc_places *places)
+static enum fc_err add_certificates(struct fc_search_run *run, struct fc_places *places)
 {
     const struct fc_ledger *ledger = run->replica->ledger;
     enum fc_err err = FC_OK;
@@ -172,7 +172,7 @@ static int compare_places(const void *a, const void *b)
 
 /* Adds the public replica's entries to a view's list, each with the view's generation of its feed.
  */
-static enum fc_err add_public(struct fc_run *run, const struct fc_places *public,
+static enum fc_err add_public(struct fc_search_run *run, const struct fc_places *public,
                               struct fc_places *places)
 {
     enum fc_err err = FC_OK;
@@ -195,7 +195,7 @@ static enum fc_err add_public(struct fc_run *run, const struct fc_places *public
     return err;
 }
 
-static enum fc_err make_list(struct fc_run *run, const struct fc_places *public,
+static enum fc_err make_list(struct fc_search_run *run, const struct fc_places *public,
                              struct fc_places *places)
 {
     struct fc_kv_cursor *cursor = NULL;
@@ -217,7 +217,7 @@ static enum fc_err make_list(struct fc_run *run, const struct fc_places *public,
 }
 
 /* `public`: the public replica's list, if `run` reads a view. */
-static enum fc_err get_with(struct fc_run *run, const struct fc_places *public,
+static enum fc_err get_with(struct fc_search_run *run, const struct fc_places *public,
                             struct fc_places **out)
 {
     struct fc_query_memory *memory = run->memory;
@@ -241,7 +241,7 @@ static enum fc_err get_with(struct fc_run *run, const struct fc_places *public,
     return FC_OK;
 }
 
-static enum fc_err get(struct fc_run *run, struct fc_places **out)
+static enum fc_err get(struct fc_search_run *run, struct fc_places **out)
 {
     struct fc_places *public = NULL;
     enum fc_err err = run->view > 0 ? get_with(fc_run_public(run), NULL, &public) : FC_OK;
@@ -249,7 +249,7 @@ static enum fc_err get(struct fc_run *run, struct fc_places **out)
     return err == FC_OK ? get_with(run, public, out) : err;
 }
 
-enum fc_err fc_run_has_places(struct fc_run *run, bool *any)
+enum fc_err fc_run_has_places(struct fc_search_run *run, bool *any)
 {
     enum fc_err err = FC_OK;
     *any = false;
@@ -337,7 +337,7 @@ static bool is_one_country(struct range range)
     return true;
 }
 
-enum fc_err fc_run_place(struct fc_run *run, struct fc_span provider, uint32_t generation,
+enum fc_err fc_run_place(struct fc_search_run *run, struct fc_span provider, uint32_t generation,
                          const struct fc_provider_place **place)
 {
     struct fc_places *places;
@@ -349,8 +349,8 @@ enum fc_err fc_run_place(struct fc_run *run, struct fc_span provider, uint32_t g
     return FC_OK;
 }
 
-enum fc_err fc_run_place_country(struct fc_run *run, struct fc_span provider, uint32_t generation,
-                                 struct fc_span *country)
+enum fc_err fc_run_place_country(struct fc_search_run *run, struct fc_span provider,
+                                 uint32_t generation, struct fc_span *country)
 {
     struct fc_places *places;
     *country = (struct fc_span){0};
@@ -365,7 +365,7 @@ enum fc_err fc_run_place_country(struct fc_run *run, struct fc_span provider, ui
     return run->err;
 }
 
-enum fc_err fc_run_place_name(struct fc_run *run, const struct fc_provider_place *place,
+enum fc_err fc_run_place_name(struct fc_search_run *run, const struct fc_provider_place *place,
                               struct fc_span *name)
 {
     struct fc_participant who;
@@ -394,7 +394,7 @@ enum fc_err fc_run_place_name(struct fc_run *run, const struct fc_provider_place
 
 /* -- documents of a provider ------------------------------------------------------------------- */
 
-static enum fc_err provided(struct fc_run *run, const uint8_t id[FC_PLACE_ID_BYTES],
+static enum fc_err provided(struct fc_search_run *run, const uint8_t id[FC_PLACE_ID_BYTES],
                             struct fc_docs *docs)
 {
     uint8_t term[FC_INDEX_EQUAL_BYTES] = {FC_TERM_EQUAL};
@@ -409,7 +409,7 @@ static bool means(struct range range, uint32_t generation, const struct fc_provi
 }
 
 /* Keeps those documents that mean this place by the identifier. */
-static enum fc_err keep_meant(struct fc_run *run, struct range range,
+static enum fc_err keep_meant(struct fc_search_run *run, struct range range,
                               const struct fc_provider_place *place, struct fc_docs *docs)
 {
     uint32_t list[64], from = 0;
@@ -427,7 +427,7 @@ static enum fc_err keep_meant(struct fc_run *run, struct range range,
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-static enum fc_err add_provided(struct fc_run *run, const struct fc_places *places,
+static enum fc_err add_provided(struct fc_search_run *run, const struct fc_places *places,
                                 const struct fc_provider_place *place, struct fc_docs *docs)
 {
     struct range range = range_of(places, place->id);
@@ -443,7 +443,7 @@ static enum fc_err add_provided(struct fc_run *run, const struct fc_places *plac
     return err;
 }
 
-static enum fc_err named_docs(struct fc_run *run, const void *named, struct fc_docs *docs)
+static enum fc_err named_docs(struct fc_search_run *run, const void *named, struct fc_docs *docs)
 {
     struct fc_places *places;
     enum fc_err err = get(run, &places);
@@ -456,13 +456,14 @@ static enum fc_err named_docs(struct fc_run *run, const void *named, struct fc_d
     return err;
 }
 
-enum fc_err fc_run_places_named(struct fc_run *run, const struct fc_docs *named,
+enum fc_err fc_run_places_named(struct fc_search_run *run, const struct fc_docs *named,
                                 struct fc_docs *docs)
 {
     return fc_run_gather(run, named_docs, named, docs);
 }
 
-static enum fc_err certified_docs(struct fc_run *run, const void *members, struct fc_docs *docs)
+static enum fc_err certified_docs(struct fc_search_run *run, const void *members,
+                                  struct fc_docs *docs)
 {
     struct fc_places *places;
     enum fc_err err = get(run, &places);
@@ -472,7 +473,7 @@ static enum fc_err certified_docs(struct fc_run *run, const void *members, struc
     return err;
 }
 
-enum fc_err fc_run_places_certified(struct fc_run *run, const struct fc_docs *members,
+enum fc_err fc_run_places_certified(struct fc_search_run *run, const struct fc_docs *members,
                                     struct fc_docs *docs)
 {
     return fc_run_gather(run, certified_docs, members, docs);
@@ -525,7 +526,7 @@ static bool pending_has(const struct fc_unmerged *pending, uint8_t wanted)
 }
 
 /* Documents that were read and say no country. */
-static enum fc_err find_unsaid(struct fc_run *run, struct fc_docs *unsaid)
+static enum fc_err find_unsaid(struct fc_search_run *run, struct fc_docs *unsaid)
 {
     struct fc_docs *said = fc_docs_create();
     struct fc_kv_cursor *cursor = NULL;
@@ -563,8 +564,9 @@ static enum fc_err locate(struct fc_places *places, const char *country, uint32_
 }
 
 /* Those of `theirs`, one by one: whom the identifier means depends on who uses it. */
-static enum fc_err locate_each(struct fc_run *run, struct fc_places *places, struct range range,
-                               const struct fc_docs *theirs, struct fc_docs *rest)
+static enum fc_err locate_each(struct fc_search_run *run, struct fc_places *places,
+                               struct range range, const struct fc_docs *theirs,
+                               struct fc_docs *rest)
 {
     uint32_t list[64], from = 0;
     enum fc_err err = FC_OK;
@@ -583,8 +585,8 @@ static enum fc_err locate_each(struct fc_run *run, struct fc_places *places, str
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-static enum fc_err locate_provider(struct fc_run *run, struct fc_places *places, struct range range,
-                                   struct fc_docs *rest)
+static enum fc_err locate_provider(struct fc_search_run *run, struct fc_places *places,
+                                   struct range range, struct fc_docs *rest)
 {
     struct fc_docs *theirs = fc_docs_create(), *docs;
     enum fc_err err = theirs ? provided(run, range.first->id, theirs) : FC_E_NOMEM;
@@ -607,7 +609,7 @@ out:
 }
 
 struct feeds {
-    struct fc_run *run;
+    struct fc_search_run *run;
     struct fc_places *places;
     struct fc_docs *rest;
 };
@@ -638,7 +640,7 @@ static enum fc_err locate_feed(void *ctx, const struct fc_replica_row *row)
     return err;
 }
 
-static enum fc_err locate_all(struct fc_run *run, struct fc_places *places)
+static enum fc_err locate_all(struct fc_search_run *run, struct fc_places *places)
 {
     struct fc_docs *rest = fc_docs_create();
     enum fc_err err = rest ? find_unsaid(run, rest) : FC_E_NOMEM;
@@ -657,7 +659,8 @@ static enum fc_err locate_all(struct fc_run *run, struct fc_places *places)
     return err;
 }
 
-enum fc_err fc_run_located(struct fc_run *run, const struct fc_located **list, uint32_t *count)
+enum fc_err fc_run_located(struct fc_search_run *run, const struct fc_located **list,
+                           uint32_t *count)
 {
     struct fc_places *places;
     enum fc_err err = get(run, &places);

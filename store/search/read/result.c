@@ -20,7 +20,7 @@ struct fc_query_result *fc_run_result(void)
     return owned ? &owned->result : NULL;
 }
 
-void *fc_run_take(struct fc_run *run, size_t size)
+void *fc_run_take(struct fc_search_run *run, size_t size)
 {
     struct owned *owned = (struct owned *)run->result;
     struct block *block = owned->blocks;
@@ -41,7 +41,7 @@ void *fc_run_take(struct fc_run *run, size_t size)
     return taken;
 }
 
-struct fc_span fc_run_keep(struct fc_run *run, struct fc_span bytes)
+struct fc_span fc_run_keep(struct fc_search_run *run, struct fc_span bytes)
 {
     uint8_t *copy = bytes.len ? fc_run_take(run, bytes.len) : NULL;
     if (!copy)
@@ -50,7 +50,7 @@ struct fc_span fc_run_keep(struct fc_run *run, struct fc_span bytes)
     return fc_span(copy, bytes.len);
 }
 
-void fc_run_also(struct fc_run *run, struct fc_span typed, struct fc_span word,
+void fc_run_also(struct fc_search_run *run, struct fc_span typed, struct fc_span word,
                  const char *language)
 {
     struct fc_query_result *result = run->result;

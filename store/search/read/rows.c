@@ -6,20 +6,21 @@
 #include "store/search/read/parts.h"
 #include "store/search/read/unmerged.h"
 
-enum fc_err fc_run_get(struct fc_run *run, const struct fc_index_key *key, struct fc_span *row)
+enum fc_err fc_run_get(struct fc_search_run *run, const struct fc_index_key *key,
+                       struct fc_span *row)
 {
     struct fc_span found;
     enum fc_err err = fc_kv_seek(run->cursor, fc_index_span(key), &found, row);
     return err == FC_OK && !fc_span_eq(found, fc_index_span(key)) ? FC_E_MISSING : err;
 }
 
-enum fc_err fc_run_row(struct fc_run *run, uint32_t doc, struct fc_span *row)
+enum fc_err fc_run_row(struct fc_search_run *run, uint32_t doc, struct fc_span *row)
 {
     struct fc_index_key key = fc_index_key_page(doc);
     return fc_run_get(run, &key, row);
 }
 
-enum fc_err fc_run_doc(struct fc_run *run, uint32_t doc, struct fc_index_doc *out)
+enum fc_err fc_run_doc(struct fc_search_run *run, uint32_t doc, struct fc_index_doc *out)
 {
     struct fc_span row;
     enum fc_err err = fc_run_row(run, doc, &row);
@@ -27,7 +28,7 @@ enum fc_err fc_run_doc(struct fc_run *run, uint32_t doc, struct fc_index_doc *ou
 }
 
 /* Adds the documents whose pending rows have an item, or an item with this prefix. */
-void fc_run_pending(struct fc_run *run, uint8_t tag, struct fc_span item, bool prefix,
+void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item, bool prefix,
                     struct fc_docs *docs)
 {
     const struct fc_unmerged_items *all =
@@ -49,7 +50,7 @@ void fc_run_pending(struct fc_run *run, uint8_t tag, struct fc_span item, bool p
 }
 
 /* Mostly only the last chunk has tail rows, if any has. */
-static enum fc_err may_have_tails(struct fc_run *run, uint32_t chunk, bool *may)
+static enum fc_err may_have_tails(struct fc_search_run *run, uint32_t chunk, bool *may)
 {
     enum fc_err err = run->knows_tails ? FC_OK : fc_tails_first_chunk(run->txn, &run->first_tailed);
     run->knows_tails = err == FC_OK;
@@ -58,8 +59,8 @@ static enum fc_err may_have_tails(struct fc_run *run, uint32_t chunk, bool *may)
 }
 
 /* An item's row and its tail, as far as they exist. */
-static enum fc_err get_item(struct fc_run *run, uint8_t tag, uint32_t chunk, struct fc_span item,
-                            struct fc_span rows[2], size_t *count)
+static enum fc_err get_item(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
+                            struct fc_span item, struct fc_span rows[2], size_t *count)
 {
     struct fc_index_key key = fc_index_key_item(tag, chunk, item);
     bool may = false;
@@ -75,8 +76,8 @@ static enum fc_err get_item(struct fc_run *run, uint8_t tag, uint32_t chunk, str
 }
 
 /* An item's postings in one chunk; nothing if it has no row. */
-enum fc_err fc_run_item_chunk(struct fc_run *run, uint8_t tag, uint32_t chunk, struct fc_span item,
-                              struct fc_docs *docs)
+enum fc_err fc_run_item_chunk(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
+                              struct fc_span item, struct fc_docs *docs)
 {
     struct fc_span rows[2];
     size_t count;
@@ -101,13 +102,14 @@ static struct fc_span item_key(const void *ctx, size_t chunk, uint8_t room[FC_KV
     return fc_span(memcpy(room, key.b, key.len), key.len);
 }
 
-void fc_run_prefetch_item(struct fc_run *run, uint8_t tag, struct fc_span item, uint64_t chunks)
+void fc_run_prefetch_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
+                          uint64_t chunks)
 {
     const struct item wanted = {tag, item, chunks};
     fc_kv_prefetch(run->txn, FC_TABLE_INDEX, &(struct fc_kv_keys){run->chunks, &wanted, item_key});
 }
 
-static enum fc_err item_docs(struct fc_run *run, const void *ctx, struct fc_docs *docs)
+static enum fc_err item_docs(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
 {
     uint8_t tag = ((const struct item *)ctx)->tag;
     struct fc_span item = ((const struct item *)ctx)->bytes;
@@ -119,14 +121,15 @@ static enum fc_err item_docs(struct fc_run *run, const void *ctx, struct fc_docs
     return err;
 }
 
-enum fc_err fc_run_item(struct fc_run *run, uint8_t tag, struct fc_span item, struct fc_docs *docs)
+enum fc_err fc_run_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
+                        struct fc_docs *docs)
 {
     return fc_run_gather(run, item_docs, &(struct item){tag, item, UINT64_MAX}, docs);
 }
 
 /* `*large`: one of the rows may have a tail. */
-static enum fc_err add_rows(struct fc_run *run, uint32_t chunk, const struct fc_index_key *from,
-                            struct fc_docs *docs, bool *large)
+static enum fc_err add_rows(struct fc_search_run *run, uint32_t chunk,
+                            const struct fc_index_key *from, struct fc_docs *docs, bool *large)
 {
     struct fc_docs_bits bits;
     size_t rows = 0;
@@ -143,7 +146,7 @@ static enum fc_err add_rows(struct fc_run *run, uint32_t chunk, const struct fc_
 }
 
 /* All rows of one chunk with this key prefix. */
-enum fc_err fc_run_prefix_chunk(struct fc_run *run, uint32_t chunk, struct fc_index_key from,
+enum fc_err fc_run_prefix_chunk(struct fc_search_run *run, uint32_t chunk, struct fc_index_key from,
                                 struct fc_docs *docs)
 {
     bool large = false, may = false;
@@ -156,7 +159,7 @@ enum fc_err fc_run_prefix_chunk(struct fc_run *run, uint32_t chunk, struct fc_in
     return add_rows(run, chunk, &from, docs, &large);
 }
 
-enum fc_err fc_run_generation(struct fc_run *run, uint32_t generation, struct fc_docs *docs)
+enum fc_err fc_run_generation(struct fc_search_run *run, uint32_t generation, struct fc_docs *docs)
 {
     struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);
     for (uint32_t i = 0; i < run->pending_count; i++)
@@ -184,7 +187,7 @@ void fc_spoken_destroy(struct fc_spoken *spoken)
 }
 
 /* Read once per commit, or once per search if the commit may still change. NULL: no memory. */
-static struct fc_spoken *spoken_of(struct fc_run *run)
+static struct fc_spoken *spoken_of(struct fc_search_run *run)
 {
     struct fc_spoken **kept = &run->memory->spoken;
     if (!*kept || (!run->has_spoken && (run->number == 0 || (*kept)->number != run->number))) {
@@ -197,7 +200,7 @@ static struct fc_spoken *spoken_of(struct fc_run *run)
     return *kept;
 }
 
-enum fc_err fc_run_spoken(struct fc_run *run, int language, const struct fc_docs **docs)
+enum fc_err fc_run_spoken(struct fc_search_run *run, int language, const struct fc_docs **docs)
 {
     const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
     struct fc_spoken *spoken = spoken_of(run);
@@ -215,7 +218,8 @@ enum fc_err fc_run_spoken(struct fc_run *run, int language, const struct fc_docs
 }
 
 /* The merged documents of a language as plain bits, which are much faster to filter by. */
-static enum fc_err spoken_bits(struct fc_run *run, int language, const struct fc_docs_bits **bits)
+static enum fc_err spoken_bits(struct fc_search_run *run, int language,
+                               const struct fc_docs_bits **bits)
 {
     const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
     struct fc_spoken *spoken = spoken_of(run);
@@ -242,7 +246,7 @@ static enum fc_err spoken_bits(struct fc_run *run, int language, const struct fc
     return err;
 }
 
-enum fc_err fc_run_spoken_chunk(struct fc_run *run, uint8_t tier, uint32_t chunk,
+enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_t chunk,
                                 struct fc_span term, uint32_t languages, struct fc_docs *docs)
 {
     const struct fc_docs_bits *sets[FC_STEM_LANGUAGES];
@@ -260,7 +264,7 @@ enum fc_err fc_run_spoken_chunk(struct fc_run *run, uint8_t tier, uint32_t chunk
     return err;
 }
 
-enum fc_err fc_run_spoken_pending(struct fc_run *run, uint8_t tier, struct fc_span term,
+enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier, struct fc_span term,
                                   uint32_t languages, struct fc_docs *docs)
 {
     struct fc_docs *having = fc_docs_create();

@@ -94,10 +94,10 @@ struct fc_phrase {
     uint16_t term; /* of the query */
     bool negated;
 };
-struct fc_run {
+struct fc_search_run {
     /* See store/search/read/parts.h. */
-    struct fc_run *joint; /* the run that this one is a part of; or itself */
-    struct fc_run *parts[1 + FC_QUERY_VIEWS_MAX]; /* the public one first; or only itself */
+    struct fc_search_run *joint; /* the run that this one is a part of; or itself */
+    struct fc_search_run *parts[1 + FC_QUERY_VIEWS_MAX]; /* the public one first; or only itself */
     uint32_t part_count;
     uint32_t view;          /* its place among the parts */
     struct fc_docs *shown;  /* a part's share of the joint run's `seen` */
@@ -160,66 +160,72 @@ struct fc_ranked { /* a document of the page, in its order */
  * fc_run_prefetch_docs, fc_run_is_named and fc_run_content. The others need a part. */
 
 /* A row of the index. FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_run_get(struct fc_run *run, const struct fc_index_key *key,
+FC_MUST_USE enum fc_err fc_run_get(struct fc_search_run *run, const struct fc_index_key *key,
                                    struct fc_span *row);
 /* The row that holds a document, and the document's record in it. FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_run_row(struct fc_run *run, uint32_t doc, struct fc_span *row);
-FC_MUST_USE enum fc_err fc_run_doc(struct fc_run *run, uint32_t doc, struct fc_index_doc *out);
+FC_MUST_USE enum fc_err fc_run_row(struct fc_search_run *run, uint32_t doc, struct fc_span *row);
+FC_MUST_USE enum fc_err fc_run_doc(struct fc_search_run *run, uint32_t doc,
+                                   struct fc_index_doc *out);
 /* Allocates memory owned by the result. Out of memory: returns NULL and sets run->err. */
-void *fc_run_take(struct fc_run *run, size_t size);
-struct fc_span fc_run_keep(struct fc_run *run, struct fc_span bytes);
+void *fc_run_take(struct fc_search_run *run, size_t size);
+struct fc_span fc_run_keep(struct fc_search_run *run, struct fc_span bytes);
 struct fc_query_result *fc_run_result(void); /* an empty one; NULL without memory */
-static inline struct fc_span fc_run_value(const struct fc_run *run,
+static inline struct fc_span fc_run_value(const struct fc_search_run *run,
                                           const struct fc_query_term *term)
 {
     return fc_span(run->query->text + term->at, term->len);
 }
 /* Adds an expansion of a word to the result, which keeps both strings. */
-void fc_run_also(struct fc_run *run, struct fc_span typed, struct fc_span word,
+void fc_run_also(struct fc_search_run *run, struct fc_span typed, struct fc_span word,
                  const char *language);
 /* Documents with texts in a language. */
-FC_MUST_USE enum fc_err fc_run_spoken(struct fc_run *run, int language,
+FC_MUST_USE enum fc_err fc_run_spoken(struct fc_search_run *run, int language,
                                       const struct fc_docs **docs);
 /* Like fc_run_item_chunk and fc_run_pending, for documents with texts in any of the languages. */
-FC_MUST_USE enum fc_err fc_run_spoken_chunk(struct fc_run *run, uint8_t tier, uint32_t chunk,
+FC_MUST_USE enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_t chunk,
                                             struct fc_span term, uint32_t languages,
                                             struct fc_docs *docs);
-FC_MUST_USE enum fc_err fc_run_spoken_pending(struct fc_run *run, uint8_t tier, struct fc_span term,
-                                              uint32_t languages, struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier,
+                                              struct fc_span term, uint32_t languages,
+                                              struct fc_docs *docs);
 void fc_spoken_destroy(struct fc_spoken *spoken); /* NULL is fine */
 /* Prefetches an item's rows (fc_kv_prefetch) in the chunks that `chunks` has a bit for
  * (fc_word_chunk). */
-void fc_run_prefetch_item(struct fc_run *run, uint8_t tag, struct fc_span item, uint64_t chunks);
+void fc_run_prefetch_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
+                          uint64_t chunks);
 /* Adds the documents that have an item, or all documents of a generation. */
-FC_MUST_USE enum fc_err fc_run_item(struct fc_run *run, uint8_t tag, struct fc_span item,
+FC_MUST_USE enum fc_err fc_run_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
                                     struct fc_docs *docs);
 /* The same for one chunk's rows (the item's, or all with this key prefix), and for pending rows. */
-FC_MUST_USE enum fc_err fc_run_item_chunk(struct fc_run *run, uint8_t tag, uint32_t chunk,
+FC_MUST_USE enum fc_err fc_run_item_chunk(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
                                           struct fc_span item, struct fc_docs *docs);
-FC_MUST_USE enum fc_err fc_run_prefix_chunk(struct fc_run *run, uint32_t chunk,
+FC_MUST_USE enum fc_err fc_run_prefix_chunk(struct fc_search_run *run, uint32_t chunk,
                                             struct fc_index_key from, struct fc_docs *docs);
-void fc_run_pending(struct fc_run *run, uint8_t tag, struct fc_span item, bool prefix,
+void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item, bool prefix,
                     struct fc_docs *docs);
-FC_MUST_USE enum fc_err fc_run_generation(struct fc_run *run, uint32_t generation,
+FC_MUST_USE enum fc_err fc_run_generation(struct fc_search_run *run, uint32_t generation,
                                           struct fc_docs *docs);
 /* Prefetches the entries of documents, and optionally their contents. */
-void fc_run_prefetch_docs(struct fc_run *run, const uint32_t *docs, size_t count, bool contents);
+void fc_run_prefetch_docs(struct fc_search_run *run, const uint32_t *docs, size_t count,
+                          bool contents);
 /* An entry; its row is borrowed from the store, which must not be written meanwhile. */
-FC_MUST_USE enum fc_err fc_run_entry(struct fc_run *run, const struct fc_index_doc *place,
+FC_MUST_USE enum fc_err fc_run_entry(struct fc_search_run *run, const struct fc_index_doc *place,
                                      struct fc_entry *entry);
 /* The document's display fields, borrowed until the next call; NULL: its content is missing. */
-FC_MUST_USE enum fc_err fc_run_cached_hit(struct fc_run *run, const struct fc_index_doc *place,
+FC_MUST_USE enum fc_err fc_run_cached_hit(struct fc_search_run *run,
+                                          const struct fc_index_doc *place,
                                           const struct fc_entry *entry, struct fc_buf *plain,
                                           const struct fc_cached_hit **cached);
 /* A text as one line of limited length; owned by the result. */
-struct fc_span fc_run_one_line(struct fc_run *run, struct fc_span text);
+struct fc_span fc_run_one_line(struct fc_search_run *run, struct fc_span text);
 /* A document's name as one line; empty: it has none, or its content is missing. */
-FC_MUST_USE enum fc_err fc_run_name(struct fc_run *run, uint32_t doc, struct fc_span *name);
+FC_MUST_USE enum fc_err fc_run_name(struct fc_search_run *run, uint32_t doc, struct fc_span *name);
 /* Whether that name, folded, equals the given one; nothing is allocated. */
-FC_MUST_USE enum fc_err fc_run_is_named(struct fc_run *run, uint32_t doc, struct fc_span folded,
-                                        bool *is);
+FC_MUST_USE enum fc_err fc_run_is_named(struct fc_search_run *run, uint32_t doc,
+                                        struct fc_span folded, bool *is);
 /* Reads a document's text into `plain`, which is cleared first and stays empty if the content is
  * missing. */
-FC_MUST_USE enum fc_err fc_run_content(struct fc_run *run, uint32_t doc, struct fc_buf *plain);
+FC_MUST_USE enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc,
+                                       struct fc_buf *plain);
 
 #endif

@@ -83,7 +83,7 @@ static void add_provider_vote(struct fc_span value, const struct fc_document *do
         memcpy(votes->names[votes->count++], name, strlen(name) + 1);
 }
 
-static enum fc_err ask_document(struct fc_run *run, uint32_t doc, enum fc_facet facet,
+static enum fc_err ask_document(struct fc_search_run *run, uint32_t doc, enum fc_facet facet,
                                 struct fc_span value, struct votes *votes)
 {
     struct fc_buf plain = {0};
@@ -115,7 +115,7 @@ static const char *commonest(const struct votes *votes)
     return votes->count > 0 ? votes->names[best] : NULL;
 }
 
-static enum fc_err ask(struct fc_run *run, enum fc_facet facet, struct fc_span value,
+static enum fc_err ask(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
                        struct votes *votes)
 {
     uint32_t list[DOCUMENTS];
@@ -141,7 +141,8 @@ static enum fc_err ask(struct fc_run *run, enum fc_facet facet, struct fc_span v
 
 /* -- and is kept ------------------------------------------------------------------------------- */
 
-static void keep(struct fc_run *run, enum fc_facet facet, struct fc_span value, struct fc_span name)
+static void keep(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
+                 struct fc_span name)
 {
     if (run->number == 0)
         return;
@@ -154,7 +155,7 @@ static void keep(struct fc_run *run, enum fc_facet facet, struct fc_span value, 
     memcpy(slot->name, name.data, name.len);
 }
 
-enum fc_err fc_run_spelled(struct fc_run *run, enum fc_facet facet, struct fc_span value,
+enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
                            struct fc_span *name)
 {
     struct fc_query_memory *memory = run->memory;

@@ -9,7 +9,7 @@ void fc_spellings_destroy(struct fc_spellings *spellings); /* NULL is fine */
 
 /* The display form of a label, a theme or a provider's IRI, owned by the result. It is sampled
  * from a few documents and cached for the next thousand commits. */
-FC_MUST_USE enum fc_err fc_run_spelled(struct fc_run *run, enum fc_facet facet,
+FC_MUST_USE enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet,
                                        struct fc_span value, struct fc_span *name);
 
 #endif

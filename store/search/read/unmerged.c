@@ -30,7 +30,7 @@ void fc_unmerged_items_destroy(struct fc_unmerged_items *items)
     free(items);
 }
 
-static uint32_t count_items(const struct fc_run *run)
+static uint32_t count_items(const struct fc_search_run *run)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < run->pending_count; i++) {
@@ -53,7 +53,7 @@ static uint32_t first_of(const struct fc_unmerged_items *items, uint8_t tag, str
 }
 
 /* False: out of memory. */
-static bool fill(const struct fc_run *run, struct fc_unmerged_items *items)
+static bool fill(const struct fc_search_run *run, struct fc_unmerged_items *items)
 {
     for (uint32_t row = 0; row < run->pending_count; row++) {
         struct fc_span all = run->pending[row].terms.items, left = all, bytes;
@@ -75,7 +75,7 @@ static bool fill(const struct fc_run *run, struct fc_unmerged_items *items)
     return true;
 }
 
-static struct fc_unmerged_items *create(const struct fc_run *run)
+static struct fc_unmerged_items *create(const struct fc_search_run *run)
 {
     struct fc_unmerged_items *items = calloc(1, sizeof *items);
     if (!items)
@@ -90,7 +90,7 @@ static struct fc_unmerged_items *create(const struct fc_run *run)
 }
 
 /* The rows of one commit, and their order, never change. */
-const struct fc_unmerged_items *fc_run_unmerged(struct fc_run *run)
+const struct fc_unmerged_items *fc_run_unmerged(struct fc_search_run *run)
 {
     struct fc_unmerged_items **kept = run->number ? &run->memory->unmerged : &run->unmerged;
     if (*kept && (*kept)->number != run->number) {
@@ -103,8 +103,8 @@ const struct fc_unmerged_items *fc_run_unmerged(struct fc_run *run)
 }
 
 /* The next entry from `i` that has an item, or NONE. */
-static uint32_t next_of(const struct fc_run *run, const struct fc_unmerged_items *items, uint32_t i,
-                        uint8_t tag, struct fc_span item)
+static uint32_t next_of(const struct fc_search_run *run, const struct fc_unmerged_items *items,
+                        uint32_t i, uint8_t tag, struct fc_span item)
 {
     for (; i != NONE; i = items->list[i].next) {
         const struct item *found = &items->list[i];
@@ -117,15 +117,15 @@ static uint32_t next_of(const struct fc_run *run, const struct fc_unmerged_items
     return i;
 }
 
-void fc_unmerged_find(const struct fc_run *run, const struct fc_unmerged_items *items, uint8_t tag,
-                      struct fc_span item, struct fc_docs *docs)
+void fc_unmerged_find(const struct fc_search_run *run, const struct fc_unmerged_items *items,
+                      uint8_t tag, struct fc_span item, struct fc_docs *docs)
 {
     uint32_t hash, i = next_of(run, items, first_of(items, tag, item, &hash), tag, item);
     for (; i != NONE; i = next_of(run, items, items->list[i].next, tag, item))
         fc_docs_add(docs, run->pending[items->list[i].row].doc);
 }
 
-static bool waits_in(struct fc_run *run, struct fc_span word)
+static bool waits_in(struct fc_search_run *run, struct fc_span word)
 {
     const struct fc_unmerged_items *items = run->pending_count > 0 ? fc_run_unmerged(run) : NULL;
     bool waits = false;
@@ -136,7 +136,7 @@ static bool waits_in(struct fc_run *run, struct fc_span word)
     return waits;
 }
 
-bool fc_run_waits(struct fc_run *run, struct fc_span word)
+bool fc_run_waits(struct fc_search_run *run, struct fc_span word)
 {
     bool waits = false;
     for (uint32_t i = 0; i < run->part_count && !waits; i++)

@@ -8,11 +8,11 @@
 struct fc_unmerged_items;
 void fc_unmerged_items_destroy(struct fc_unmerged_items *items); /* NULL is fine */
 /* The items of run->pending, cached for the commit being searched. NULL: out of memory. */
-const struct fc_unmerged_items *fc_run_unmerged(struct fc_run *run);
+const struct fc_unmerged_items *fc_run_unmerged(struct fc_search_run *run);
 /* Whether any of them has a word, in any field. */
-bool fc_run_waits(struct fc_run *run, struct fc_span word);
+bool fc_run_waits(struct fc_search_run *run, struct fc_span word);
 /* Adds the documents of run->pending that have an item. */
-void fc_unmerged_find(const struct fc_run *run, const struct fc_unmerged_items *items, uint8_t tag,
-                      struct fc_span item, struct fc_docs *docs);
+void fc_unmerged_find(const struct fc_search_run *run, const struct fc_unmerged_items *items,
+                      uint8_t tag, struct fc_span item, struct fc_docs *docs);
 
 #endif

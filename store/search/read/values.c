@@ -35,7 +35,7 @@ void fc_values_destroy(struct fc_values *values)
     free(values);
 }
 
-bool fc_run_value_text(const struct fc_run *run, unsigned facet, uint32_t number,
+bool fc_run_value_text(const struct fc_search_run *run, unsigned facet, uint32_t number,
                        struct fc_span *text)
 {
     const struct fc_values *values = run->memory->values;
@@ -46,7 +46,7 @@ bool fc_run_value_text(const struct fc_run *run, unsigned facet, uint32_t number
     return true;
 }
 
-static struct fc_values *of_commit(struct fc_run *run)
+static struct fc_values *of_commit(struct fc_search_run *run)
 {
     struct fc_query_memory *memory = run->memory;
     if (memory->values && memory->values->number == run->number)
@@ -60,7 +60,7 @@ static struct fc_values *of_commit(struct fc_run *run)
     return memory->values;
 }
 
-struct fc_facet_cache *fc_run_facet_cache(struct fc_run *run)
+struct fc_facet_cache *fc_run_facet_cache(struct fc_search_run *run)
 {
     struct fc_values *values = run->memory->values ? run->memory->values : of_commit(run);
     if (values && !values->by_doc)
@@ -84,7 +84,8 @@ static bool reach(struct fc_values *values, unsigned facet, uint32_t number)
     return true;
 }
 
-void fc_run_keep_value(struct fc_run *run, unsigned facet, uint32_t number, struct fc_span text)
+void fc_run_keep_value(struct fc_search_run *run, unsigned facet, uint32_t number,
+                       struct fc_span text)
 {
     struct fc_values *values =
         run->number > 0 && number < FC_VALUES_NUMBERS_MAX ? of_commit(run) : NULL;

@@ -19,7 +19,7 @@ static bool next_page(const struct fc_docs *docs, uint32_t *page)
 }
 
 /* NULL: no document of the page has a value. */
-static enum fc_err read_page(struct fc_run *run, enum fc_column column, uint32_t page,
+static enum fc_err read_page(struct fc_search_run *run, enum fc_column column, uint32_t page,
                              const uint8_t **values)
 {
     struct fc_index_key key = fc_index_key_column(column, page);
@@ -68,8 +68,8 @@ static enum fc_err match_page(struct matches *matches, uint32_t page, const uint
     return err;
 }
 
-enum fc_err fc_run_narrow(struct fc_run *run, enum fc_column column, uint32_t low, uint32_t high,
-                          struct fc_docs *docs)
+enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column, uint32_t low,
+                          uint32_t high, struct fc_docs *docs)
 {
     struct matches matches = {.docs = fc_docs_create()};
     enum fc_err err = matches.docs ? FC_OK : FC_E_NOMEM;
@@ -162,7 +162,8 @@ static void offer_page(struct order *order, const struct fc_docs *docs, const st
 }
 
 /* Pages are visited best first, until none can improve the list. */
-static enum fc_err offer_merged(struct fc_run *run, struct order *order, const struct fc_docs *docs)
+static enum fc_err offer_merged(struct fc_search_run *run, struct order *order,
+                                const struct fc_docs *docs)
 {
     size_t count = 0, cap = (size_t)run->chunks * FC_DOCS_CHUNK / FC_COLUMN_PAGE + 1;
     struct page *pages = malloc(cap * sizeof *pages);
@@ -187,7 +188,7 @@ static enum fc_err offer_merged(struct fc_run *run, struct order *order, const s
     return err;
 }
 
-enum fc_err fc_run_by_modified(struct fc_run *run, struct fc_ranked after, uint32_t wanted,
+enum fc_err fc_run_by_modified(struct fc_search_run *run, struct fc_ranked after, uint32_t wanted,
                                struct fc_ranked *list, uint32_t *count)
 {
     struct order order = {.after = after,

@@ -1,7 +1,7 @@
 /* Concept search: finds the documents that mention a concept in any language. */
 #include "store/search/run/priv.h"
 
-static bool is_declined(const struct fc_run *run, struct fc_span word)
+static bool is_declined(const struct fc_search_run *run, struct fc_span word)
 {
     const struct fc_query *query = run->query;
     char folded[UINT8_MAX], other[UINT8_MAX];
@@ -26,7 +26,7 @@ static void note_word(struct fc_buf *words, uint32_t number, struct fc_span term
 
 /* The documents that mention it; with `loose`, those with an ambiguous word for it: "Entwicklung"
  * rarely means a trend. */
-static enum fc_err gather(struct fc_run *run, uint16_t concept, bool loose,
+static enum fc_err gather(struct fc_search_run *run, uint16_t concept, bool loose,
                           struct fc_concept_docs *out)
 {
     enum fc_err err = FC_OK;
@@ -49,7 +49,7 @@ static enum fc_err gather(struct fc_run *run, uint16_t concept, bool loose,
     return err == FC_OK ? fc_buf_check(&out->words) : err;
 }
 
-static enum fc_err enter_cache(struct fc_run *run)
+static enum fc_err enter_cache(struct fc_search_run *run)
 {
     struct fc_query_memory *memory = run->memory;
     if (!memory->concepts)
@@ -62,7 +62,7 @@ static enum fc_err enter_cache(struct fc_run *run)
 
 /* Borrowed from the cache or, if the query excludes words, collected into `own`, which the caller
  * always frees. */
-static enum fc_err docs_of(struct fc_run *run, uint16_t concept, enum fc_concept_side side,
+static enum fc_err docs_of(struct fc_search_run *run, uint16_t concept, enum fc_concept_side side,
                            struct fc_concept_docs *own, const struct fc_concept_docs **docs)
 {
     bool apart = run->query->declined_count > 0;
@@ -81,8 +81,8 @@ static enum fc_err docs_of(struct fc_run *run, uint16_t concept, enum fc_concept
 }
 
 /* Adds the forms that highlight and explain a word's matches. */
-static void mark(struct fc_run *run, const struct fc_concept_word *word, enum fc_query_via via,
-                 struct fc_span terms)
+static void mark(struct fc_search_run *run, const struct fc_concept_word *word,
+                 enum fc_query_via via, struct fc_span terms)
 {
     struct fc_origin before = run->origin;
     uint32_t first = run->form_count;
@@ -96,7 +96,7 @@ static void mark(struct fc_run *run, const struct fc_concept_word *word, enum fc
 }
 
 /* Without `typed` the words are only related, and the result does not list them. */
-static void tell_words(struct fc_run *run, uint16_t concept, const struct fc_span *typed,
+static void tell_words(struct fc_search_run *run, uint16_t concept, const struct fc_span *typed,
                        struct fc_span words)
 {
     struct fc_concept_word word;
@@ -129,8 +129,9 @@ static enum fc_err join_words(struct fc_buf *words, struct fc_span more)
 }
 
 /* Adds a concept's documents to a unit: with `typed` as synonyms, and otherwise as related. */
-static enum fc_err add_concept(struct fc_run *run, uint16_t concept, enum fc_concept_side side,
-                               const struct fc_span *typed, struct fc_unit *unit)
+static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept,
+                               enum fc_concept_side side, const struct fc_span *typed,
+                               struct fc_unit *unit)
 {
     struct fc_buf words = {0};
     enum fc_err err = FC_OK;
@@ -154,13 +155,13 @@ static enum fc_err add_concept(struct fc_run *run, uint16_t concept, enum fc_con
     return err;
 }
 
-enum fc_err fc_run_concept(struct fc_run *run, uint16_t concept, struct fc_span typed,
+enum fc_err fc_run_concept(struct fc_search_run *run, uint16_t concept, struct fc_span typed,
                            struct fc_unit *unit)
 {
     return add_concept(run, concept, FC_CONCEPT_ITSELF, &typed, unit);
 }
 
-enum fc_err fc_run_synonym(struct fc_run *run, const struct fc_concept_word *word,
+enum fc_err fc_run_synonym(struct fc_search_run *run, const struct fc_concept_word *word,
                            struct fc_span typed, struct fc_unit *unit)
 {
     struct fc_docs *tiers[FC_TIERS] = {0};
@@ -177,7 +178,7 @@ enum fc_err fc_run_synonym(struct fc_run *run, const struct fc_concept_word *wor
     return err;
 }
 
-enum fc_err fc_run_broader(struct fc_run *run, uint16_t concept, uint16_t broader,
+enum fc_err fc_run_broader(struct fc_search_run *run, uint16_t concept, uint16_t broader,
                            struct fc_span typed, struct fc_unit *unit)
 {
     struct fc_concept_word word;
@@ -193,15 +194,15 @@ enum fc_err fc_run_broader(struct fc_run *run, uint16_t concept, uint16_t broade
 
 /* -- related concepts -------------------------------------------------------------------------- */
 
-static enum fc_err add_related(struct fc_run *run, uint16_t concept, enum fc_concept_side side,
-                               struct fc_unit *unit)
+static enum fc_err add_related(struct fc_search_run *run, uint16_t concept,
+                               enum fc_concept_side side, struct fc_unit *unit)
 {
     return add_concept(run, concept, side, NULL, unit);
 }
 
 /* Whether another word of the query means a related concept, or is related to it too. One word of a
  * document must not count for both. */
-static bool is_shared(const struct fc_run *run, const struct fc_unit *unit, uint16_t related)
+static bool is_shared(const struct fc_search_run *run, const struct fc_unit *unit, uint16_t related)
 {
     for (const struct fc_unit *other = run->units; other < run->units + run->unit_count; other++) {
         if (other->group == unit->group || other->concept == FC_CONCEPT_NONE)
@@ -216,7 +217,7 @@ static bool is_shared(const struct fc_run *run, const struct fc_unit *unit, uint
     return false;
 }
 
-static enum fc_err add_near(struct fc_run *run, struct fc_unit *unit)
+static enum fc_err add_near(struct fc_search_run *run, struct fc_unit *unit)
 {
     struct fc_concept concept = fc_concept(unit->concept);
     enum fc_err err = add_related(run, unit->concept, FC_CONCEPT_AROUND, unit);
@@ -229,7 +230,7 @@ static enum fc_err add_near(struct fc_run *run, struct fc_unit *unit)
 }
 
 /* "Building application" for "building permit". */
-static enum fc_err add_narrower(struct fc_run *run, struct fc_unit *unit)
+static enum fc_err add_narrower(struct fc_search_run *run, struct fc_unit *unit)
 {
     enum fc_err err = FC_OK;
     for (uint16_t at = 0; err == FC_OK && fc_concept_narrower(unit->concept, &at); at++)
@@ -237,7 +238,7 @@ static enum fc_err add_narrower(struct fc_run *run, struct fc_unit *unit)
     return err;
 }
 
-enum fc_err fc_run_near(struct fc_run *run, bool narrower)
+enum fc_err fc_run_near(struct fc_search_run *run, bool narrower)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->unit_count && err == FC_OK; i++) {

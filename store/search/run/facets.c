@@ -23,7 +23,7 @@ enum {
 /* -- values in columns ------------------------------------------------------------------------- */
 
 struct columns {
-    struct fc_run *run;
+    struct fc_search_run *run;
     struct fc_tally *tallies;
     uint32_t *counts[FC_FACETS], caps[FC_FACETS]; /* by number */
     uint32_t page;
@@ -283,7 +283,7 @@ static enum fc_err count_documents(struct columns *columns, const struct fc_docs
 /* -- values in bitmaps ------------------------------------------------------------------------- */
 
 /* A text that does not outlast the next row. */
-static enum fc_err tally_key(struct fc_run *run, struct fc_tally *tally, struct fc_span text,
+static enum fc_err tally_key(struct fc_search_run *run, struct fc_tally *tally, struct fc_span text,
                              uint64_t count)
 {
     uint32_t before = tally->count;
@@ -293,7 +293,7 @@ static enum fc_err tally_key(struct fc_run *run, struct fc_tally *tally, struct 
     return err == FC_OK ? run->err : err;
 }
 
-static enum fc_err count_chunk(struct fc_run *run, enum fc_facet facet, uint32_t chunk,
+static enum fc_err count_chunk(struct fc_search_run *run, enum fc_facet facet, uint32_t chunk,
                                const struct fc_docs_bits *bits, struct fc_tally *tally)
 {
     struct fc_index_key from =
@@ -309,7 +309,8 @@ static enum fc_err count_chunk(struct fc_run *run, enum fc_facet facet, uint32_t
     return fc_kv_scan_end(&scan);
 }
 
-static enum fc_err count_pending(struct fc_run *run, enum fc_facet facet, struct fc_tally *tally)
+static enum fc_err count_pending(struct fc_search_run *run, enum fc_facet facet,
+                                 struct fc_tally *tally)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->pending_count && err == FC_OK; i++) {
@@ -330,7 +331,7 @@ static enum fc_err count_pending(struct fc_run *run, enum fc_facet facet, struct
 }
 
 /* What is contested is so beside its status. */
-static enum fc_err count_contested(struct fc_run *run, struct fc_tally *tally)
+static enum fc_err count_contested(struct fc_search_run *run, struct fc_tally *tally)
 {
     const uint8_t prefix[2] = {FC_INDEX_SET, FC_SET_CONTESTED};
     struct fc_docs *docs = fc_docs_create();
@@ -369,7 +370,7 @@ static enum fc_err count_dense(struct columns *columns, const struct fc_docs *do
 }
 
 /* Beside what documents say themselves. */
-static enum fc_err count_located(struct fc_run *run, struct fc_tally *tally)
+static enum fc_err count_located(struct fc_search_run *run, struct fc_tally *tally)
 {
     const struct fc_located *list;
     uint32_t count;
@@ -383,7 +384,8 @@ static enum fc_err count_located(struct fc_run *run, struct fc_tally *tally)
 /* -- values that wait -------------------------------------------------------------------------- */
 
 /* A provider whose documents all wait has no number yet; FC_E_MISSING. */
-static enum fc_err provider_number(struct fc_run *run, struct fc_span provider, uint32_t *number)
+static enum fc_err provider_number(struct fc_search_run *run, struct fc_span provider,
+                                   uint32_t *number)
 {
     struct fc_index_key key = fc_index_key_provider(provider);
     struct fc_span row;
@@ -398,7 +400,7 @@ static enum fc_err provider_number(struct fc_run *run, struct fc_span provider, 
 /* Providers that wait are numbered behind the others, by the first row that names them. */
 enum { WAITING_NUMBER = 0x80000000u >> 1 };
 
-static enum fc_err pending_provider(struct fc_run *run, uint32_t place, uint32_t *number)
+static enum fc_err pending_provider(struct fc_search_run *run, uint32_t place, uint32_t *number)
 {
     struct fc_span items = run->pending[place].terms.items, provider, other;
     uint8_t tag;
@@ -422,7 +424,8 @@ static enum fc_err pending_provider(struct fc_run *run, uint32_t place, uint32_t
     return FC_OK;
 }
 
-static enum fc_err count_numbers(struct fc_run *run, enum fc_facet facet, struct fc_tally *tally)
+static enum fc_err count_numbers(struct fc_search_run *run, enum fc_facet facet,
+                                 struct fc_tally *tally)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->pending_count && err == FC_OK; i++) {
@@ -437,7 +440,8 @@ static enum fc_err count_numbers(struct fc_run *run, enum fc_facet facet, struct
     return err;
 }
 
-static enum fc_err count_waiting(struct fc_run *run, enum fc_facet facet, struct fc_tally *tally)
+static enum fc_err count_waiting(struct fc_search_run *run, enum fc_facet facet,
+                                 struct fc_tally *tally)
 {
     if (!in_bitmaps(facet))
         return count_numbers(run, facet, tally);
@@ -450,7 +454,7 @@ static enum fc_err count_waiting(struct fc_run *run, enum fc_facet facet, struct
 /* -- the answer -------------------------------------------------------------------------------- */
 
 /* An identifier stands in the documents; a name, perhaps, in the provider's own, else beside it. */
-static enum fc_err name_by_entry(struct fc_run *run, struct fc_query_value *out)
+static enum fc_err name_by_entry(struct fc_search_run *run, struct fc_query_value *out)
 {
     const struct fc_provider_place *place;
     struct fc_span name = {0};
@@ -464,7 +468,7 @@ static enum fc_err name_by_entry(struct fc_run *run, struct fc_query_value *out)
     return err;
 }
 
-static enum fc_err provider_text(struct fc_run *run, uint32_t number, struct fc_span *text)
+static enum fc_err provider_text(struct fc_search_run *run, uint32_t number, struct fc_span *text)
 {
     struct fc_index_key key = fc_index_key_doc(FC_INDEX_PROVIDER_NUMBER, number);
     enum fc_err err = FC_OK;
@@ -485,7 +489,8 @@ static enum fc_err provider_text(struct fc_run *run, uint32_t number, struct fc_
 }
 
 /* The bytes of its id. */
-static enum fc_err participant_text(struct fc_run *run, uint32_t generation, struct fc_span *text)
+static enum fc_err participant_text(struct fc_search_run *run, uint32_t generation,
+                                    struct fc_span *text)
 {
     struct fc_index_generation row;
     enum fc_err err = fc_index_generation_get(run->txn, generation, &row);
@@ -496,7 +501,8 @@ static enum fc_err participant_text(struct fc_run *run, uint32_t generation, str
 }
 
 /* Replaces the number of a provider or participant, which only its part knows, with a text. */
-static enum fc_err resolve(struct fc_run *part, enum fc_facet facet, struct fc_counted *value)
+static enum fc_err resolve(struct fc_search_run *part, enum fc_facet facet,
+                           struct fc_counted *value)
 {
     enum { RANKS = 1 << 24 }; /* for each part */
     uint32_t number = value->number;
@@ -508,7 +514,8 @@ static enum fc_err resolve(struct fc_run *part, enum fc_facet facet, struct fc_c
                                       : participant_text(part, number, &value->text);
 }
 
-static void name_participant(struct fc_run *run, struct fc_span text, struct fc_query_value *out)
+static void name_participant(struct fc_search_run *run, struct fc_span text,
+                             struct fc_query_value *out)
 {
     struct fc_hash participant;
     struct fc_participant who;
@@ -521,7 +528,7 @@ static void name_participant(struct fc_run *run, struct fc_span text, struct fc_
 }
 
 /* Of themes and labels the index has no more than is counted. */
-static enum fc_err name_text(struct fc_run *run, enum fc_facet facet, struct fc_span text,
+static enum fc_err name_text(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                              struct fc_query_value *out)
 {
     const char *theme = facet == FC_FACET_THEME ? fc_theme_english(text) : NULL;
@@ -540,7 +547,7 @@ static enum fc_err name_text(struct fc_run *run, enum fc_facet facet, struct fc_
     return FC_OK;
 }
 
-static enum fc_err answer(struct fc_run *run, enum fc_facet facet, struct fc_tally *tally)
+static enum fc_err answer(struct fc_search_run *run, enum fc_facet facet, struct fc_tally *tally)
 {
     struct fc_query_facet *out = &run->result->facets[run->result->facet_count++];
     uint32_t max = run->query->facet_values ? run->query->facet_values : 20;
@@ -557,7 +564,7 @@ static enum fc_err answer(struct fc_run *run, enum fc_facet facet, struct fc_tal
     out->others = tally->count - listed;
     for (uint32_t i = 0; i < listed && err == FC_OK; i++) {
         struct fc_counted *value = &tally->list[i];
-        struct fc_run *part = run->parts[value->part];
+        struct fc_search_run *part = run->parts[value->part];
         out->values[i] = (struct fc_query_value){.count = value->count};
         err = resolve(part, facet, value);
         if (err == FC_OK && facet == FC_FACET_PARTICIPANT)
@@ -569,7 +576,7 @@ static enum fc_err answer(struct fc_run *run, enum fc_facet facet, struct fc_tal
 }
 
 /* The documents of `found` whose rows are merged; *made when it is not `found` itself. */
-static const struct fc_docs *merged_of(struct fc_run *run, struct fc_docs **made)
+static const struct fc_docs *merged_of(struct fc_search_run *run, struct fc_docs **made)
 {
     if (run->pending_count > 0) {
         *made = fc_docs_copy(run->found);
@@ -580,7 +587,7 @@ static const struct fc_docs *merged_of(struct fc_run *run, struct fc_docs **made
 }
 
 /* Counts a part's share of what is found. */
-static enum fc_err count_part(struct fc_run *part, struct fc_tally tallies[FC_FACETS])
+static enum fc_err count_part(struct fc_search_run *part, struct fc_tally tallies[FC_FACETS])
 {
     struct columns columns = {.run = part, .tallies = tallies};
     struct fc_docs *made = NULL;
@@ -604,8 +611,8 @@ static enum fc_err count_part(struct fc_run *part, struct fc_tally tallies[FC_FA
 }
 
 /* Adds a view's counts to those of the earlier parts. */
-static enum fc_err add_counts(struct fc_run *part, enum fc_facet facet, struct fc_tally *more,
-                              struct fc_tally *tally)
+static enum fc_err add_counts(struct fc_search_run *part, enum fc_facet facet,
+                              struct fc_tally *more, struct fc_tally *tally)
 {
     enum fc_err err = FC_OK;
     if (more->count == 0)
@@ -624,7 +631,7 @@ static enum fc_err add_counts(struct fc_run *part, enum fc_facet facet, struct f
 }
 
 /* Of what is found, the facets at hand. */
-static enum fc_err count_facets(struct fc_run *run)
+static enum fc_err count_facets(struct fc_search_run *run)
 {
     struct fc_tally tallies[FC_FACETS] = {0};
     enum fc_err err = count_part(run->parts[0], tallies);
@@ -647,7 +654,7 @@ static enum fc_err count_facets(struct fc_run *run)
 }
 
 /* Without rules the facet is left out. */
-static enum fc_err count_verdicts(struct fc_run *run)
+static enum fc_err count_verdicts(struct fc_search_run *run)
 {
     struct fc_tally tally = {0};
     uint64_t counts[FC_VERDICTS];
@@ -663,7 +670,7 @@ static enum fc_err count_verdicts(struct fc_run *run)
 }
 
 /* Without views the facet is left out. */
-static enum fc_err count_restricted(struct fc_run *run)
+static enum fc_err count_restricted(struct fc_search_run *run)
 {
     struct fc_tally tally = {0};
     if (!fc_run_is_joint(run))
@@ -678,7 +685,7 @@ static enum fc_err count_restricted(struct fc_run *run)
     return err;
 }
 
-static enum fc_err count_wanted(struct fc_run *run, uint32_t wanted)
+static enum fc_err count_wanted(struct fc_search_run *run, uint32_t wanted)
 {
     run->counting = wanted & ((1u << FC_FACETS_INDEXED) - 1);
     enum fc_err err = run->counting ? count_facets(run) : FC_OK;
@@ -688,7 +695,7 @@ static enum fc_err count_wanted(struct fc_run *run, uint32_t wanted)
 }
 
 /* A facet that values were chosen from, of what all else finds. */
-static enum fc_err count_openly(struct fc_run *run, enum fc_facet facet)
+static enum fc_err count_openly(struct fc_search_run *run, enum fc_facet facet)
 {
     struct fc_docs *found = run->found, *wider = fc_docs_copy(run->open);
     if (!wider)
@@ -709,7 +716,7 @@ static int compare_facets(const void *a, const void *b)
     return (left->facet > right->facet) - (left->facet < right->facet);
 }
 
-enum fc_err fc_run_facets(struct fc_run *run)
+enum fc_err fc_run_facets(struct fc_search_run *run)
 {
     uint32_t openly = 0;
     for (unsigned facet = 0; facet < FC_FACETS; facet++)

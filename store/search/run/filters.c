@@ -18,14 +18,14 @@ const char *fc_country_part(const char *code, size_t index)
                : NULL;
 }
 
-static enum fc_err filter_docs(struct fc_run *run, unsigned kind, struct fc_span value,
+static enum fc_err filter_docs(struct fc_search_run *run, unsigned kind, struct fc_span value,
                                struct fc_docs *docs)
 {
     struct fc_filter_item item = fc_filter_item(kind, value);
     return fc_run_item(run, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
 }
 
-static enum fc_err named_docs(struct fc_run *run, enum fc_facet facet, struct fc_span text,
+static enum fc_err named_docs(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                               struct fc_docs *docs)
 {
     char key[FC_INDEX_VALUE_BYTES];
@@ -37,7 +37,7 @@ static enum fc_err named_docs(struct fc_run *run, enum fc_facet facet, struct fc
 }
 
 /* A name may be both a country's and a town's. A region's code does not stand for its country. */
-static enum fc_err place_docs(struct fc_run *run, enum fc_facet facet, struct fc_span text,
+static enum fc_err place_docs(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                               struct fc_docs *docs)
 {
     struct fc_span name = fc_facet_text(facet, text);
@@ -50,7 +50,8 @@ static enum fc_err place_docs(struct fc_run *run, enum fc_facet facet, struct fc
 
 /* The functions below keep those of `docs` that match. */
 
-static enum fc_err keep_place_words(struct fc_run *run, struct fc_span text, struct fc_docs *docs)
+static enum fc_err keep_place_words(struct fc_search_run *run, struct fc_span text,
+                                    struct fc_docs *docs)
 {
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
@@ -72,7 +73,8 @@ static bool gap_contains(struct fc_span gap, uint32_t low, uint32_t high)
 }
 
 /* Adds the documents that have low..high between two of their periods. */
-static enum fc_err gap_docs(struct fc_run *run, uint32_t low, uint32_t high, struct fc_docs *docs)
+static enum fc_err gap_docs(struct fc_search_run *run, uint32_t low, uint32_t high,
+                            struct fc_docs *docs)
 {
     static const uint8_t kind = FC_FILTER_GAP;
     enum fc_err err = FC_OK;
@@ -95,7 +97,7 @@ static enum fc_err gap_docs(struct fc_run *run, uint32_t low, uint32_t high, str
     return err;
 }
 
-static enum fc_err keep_covering(struct fc_run *run, uint32_t low, uint32_t high,
+static enum fc_err keep_covering(struct fc_search_run *run, uint32_t low, uint32_t high,
                                  struct fc_docs *docs)
 {
     struct fc_docs *gaps = fc_docs_create();
@@ -115,7 +117,7 @@ static uint32_t column_of_day(int32_t day)
     return value < 1 ? 1 : (uint32_t)value;
 }
 
-static enum fc_err keep_dated(struct fc_run *run, const struct fc_query_term *term,
+static enum fc_err keep_dated(struct fc_search_run *run, const struct fc_query_term *term,
                               struct fc_docs *docs)
 {
     static const enum fc_column columns[FC_QUERY_FIELDS] = {
@@ -133,7 +135,7 @@ static enum fc_err keep_dated(struct fc_run *run, const struct fc_query_term *te
 }
 
 /* Adds those of `candidates` whose longitudes overlap west..east. */
-static enum fc_err add_overlapping(struct fc_run *run, const struct fc_docs *candidates,
+static enum fc_err add_overlapping(struct fc_search_run *run, const struct fc_docs *candidates,
                                    int64_t west, int64_t east, struct fc_docs *docs)
 {
     if (east < 1)
@@ -151,7 +153,8 @@ static enum fc_err add_overlapping(struct fc_run *run, const struct fc_docs *can
 
 /* A box that crosses the antimeridian ends beyond 180 degrees, so the query is also tried a full
  * turn to either side. */
-static enum fc_err keep_intersecting(struct fc_run *run, struct fc_span text, struct fc_docs *docs)
+static enum fc_err keep_intersecting(struct fc_search_run *run, struct fc_span text,
+                                     struct fc_docs *docs)
 {
     struct fc_bbox box;
     if (!fc_range_bbox(text, &box))
@@ -176,7 +179,7 @@ static enum fc_err keep_intersecting(struct fc_run *run, struct fc_span text, st
 
 /* Amounts are never converted. A range without a currency is in euros, and also takes the prices
  * that name none. What is free is so in every currency. */
-static enum fc_err keep_priced(struct fc_run *run, const struct fc_price_range *range,
+static enum fc_err keep_priced(struct fc_search_run *run, const struct fc_price_range *range,
                                struct fc_docs *docs)
 {
     struct fc_docs *comparable = fc_docs_create();
@@ -194,7 +197,7 @@ static enum fc_err keep_priced(struct fc_run *run, const struct fc_price_range *
     return err == FC_OK ? fc_run_narrow(run, FC_COLUMN_PRICE, range->low, range->high, docs) : err;
 }
 
-static enum fc_err narrowed_docs(struct fc_run *run, const struct fc_query_term *term,
+static enum fc_err narrowed_docs(struct fc_search_run *run, const struct fc_query_term *term,
                                  struct fc_docs *docs)
 {
     struct fc_span value = fc_run_value(run, term);
@@ -216,8 +219,8 @@ static enum fc_err narrowed_docs(struct fc_run *run, const struct fc_query_term 
     return err;
 }
 
-enum fc_err fc_run_filter_value(struct fc_run *run, enum fc_facet facet, struct fc_span value,
-                                struct fc_docs *docs)
+enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
+                                struct fc_span value, struct fc_docs *docs)
 {
     if (facet == FC_FACET_LICENSE && fc_span_eq(value, fc_span_str("open")))
         return named_docs(run, FC_FACET_OPEN, fc_span_str("yes"), docs);
@@ -226,7 +229,7 @@ enum fc_err fc_run_filter_value(struct fc_run *run, enum fc_facet facet, struct 
                : named_docs(run, facet, value, docs);
 }
 
-enum fc_err fc_run_filter(struct fc_run *run, const struct fc_query_term *term,
+enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term *term,
                           struct fc_docs *docs)
 {
     struct fc_span value = fc_run_value(run, term);

@@ -13,7 +13,7 @@
 
 /* -- words that match -------------------------------------------------------------------------- */
 
-static bool is_form(const struct fc_run *run, const char *text, size_t len)
+static bool is_form(const struct fc_search_run *run, const char *text, size_t len)
 {
     for (uint32_t i = 0; i < run->form_count; i++) {
         const struct fc_form *form = &run->forms[i];
@@ -25,7 +25,7 @@ static bool is_form(const struct fc_run *run, const char *text, size_t len)
 }
 
 /* A word as it stands matches by itself or by its stem. */
-static bool is_match(const struct fc_run *run, int language, const struct fc_word *word)
+static bool is_match(const struct fc_search_run *run, int language, const struct fc_word *word)
 {
     if (is_form(run, word->text, word->len))
         return true;
@@ -35,7 +35,7 @@ static bool is_match(const struct fc_run *run, int language, const struct fc_wor
 }
 
 /* The same few words recur in the hits of a page, so each is stemmed and compared once. */
-static bool matches(struct fc_run *run, int language, const struct fc_word *word)
+static bool matches(struct fc_search_run *run, int language, const struct fc_word *word)
 {
     const fc_simd lanes = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15};
     uint64_t text[2];
@@ -54,7 +54,7 @@ static bool matches(struct fc_run *run, int language, const struct fc_word *word
 }
 
 /* The next word that matches. */
-static bool next_match(struct fc_run *run, int language, struct fc_word_reader *reader,
+static bool next_match(struct fc_search_run *run, int language, struct fc_word_reader *reader,
                        struct fc_word *word)
 {
     for (;;) {
@@ -68,7 +68,7 @@ static bool next_match(struct fc_run *run, int language, struct fc_word_reader *
 
 /* -- a text with its marks --------------------------------------------------------------------- */
 
-static void mark(struct fc_run *run, int language, struct fc_query_text *out)
+static void mark(struct fc_search_run *run, int language, struct fc_query_text *out)
 {
     struct fc_word_reader reader = fc_word_reader(out->text);
     struct fc_word word;
@@ -83,7 +83,7 @@ struct piece {
     uint32_t hits;
 };
 
-static struct piece best_piece(struct fc_run *run, int language, struct fc_span text)
+static struct piece best_piece(struct fc_search_run *run, int language, struct fc_span text)
 {
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
@@ -121,7 +121,7 @@ static bool is_described(const struct fc_cached_hit *cached)
     return false;
 }
 
-static bool is_read(const struct fc_run *run, const char *tag)
+static bool is_read(const struct fc_search_run *run, const char *tag)
 {
     const char *wanted = run->query->language;
     size_t len = strcspn(wanted, "-");
@@ -131,7 +131,7 @@ static bool is_read(const struct fc_run *run, const char *tag)
 /* The text to show, and the best place in it; NULL: there is none. A description goes before
  * another text that matches as often, one in the reader's language before others, and is shown if
  * nothing matches. Who provides is shown beside it, and is no description. */
-static const struct fc_cached_text *best_text(struct fc_run *run,
+static const struct fc_cached_text *best_text(struct fc_search_run *run,
                                               const struct fc_cached_hit *cached,
                                               struct piece *place)
 {
@@ -159,7 +159,7 @@ static const struct fc_cached_text *best_text(struct fc_run *run,
     return best;
 }
 
-static void put_name(struct fc_run *run, const struct fc_cached_hit *cached,
+static void put_name(struct fc_search_run *run, const struct fc_cached_hit *cached,
                      struct fc_query_text *out)
 {
     const struct fc_document_fact *name = NULL;
@@ -179,7 +179,7 @@ static void put_name(struct fc_run *run, const struct fc_cached_hit *cached,
 }
 
 /* What decides; names are shown already. */
-static void put_facts(struct fc_run *run, const struct fc_cached_hit *cached,
+static void put_facts(struct fc_search_run *run, const struct fc_cached_hit *cached,
                       struct fc_query_hit *hit)
 {
     struct fc_document_fact *facts = fc_run_take(run, (cached->fact_count + 1) * sizeof *facts);
@@ -196,7 +196,7 @@ static void put_facts(struct fc_run *run, const struct fc_cached_hit *cached,
     hit->facts = facts;
 }
 
-static void describe(struct fc_run *run, const struct fc_cached_hit *cached,
+static void describe(struct fc_search_run *run, const struct fc_cached_hit *cached,
                      struct fc_query_hit *hit)
 {
     struct piece piece = {0};
@@ -224,7 +224,7 @@ static void describe(struct fc_run *run, const struct fc_cached_hit *cached,
 
 /* -- what others say of it --------------------------------------------------------------------- */
 
-static enum fc_err find_own_word(struct fc_run *run, const struct fc_provider_place *place,
+static enum fc_err find_own_word(struct fc_search_run *run, const struct fc_provider_place *place,
                                  struct fc_query_hit *hit)
 {
     struct fc_index_generation of;
@@ -247,8 +247,8 @@ static enum fc_err find_own_word(struct fc_run *run, const struct fc_provider_pl
 }
 
 /* The provider's name by its own entry, where the document has an identifier alone. */
-static enum fc_err name_provider(struct fc_run *run, uint32_t generation, struct fc_span provider,
-                                 bool named, struct fc_query_hit *hit)
+static enum fc_err name_provider(struct fc_search_run *run, uint32_t generation,
+                                 struct fc_span provider, bool named, struct fc_query_hit *hit)
 {
     const struct fc_provider_place *place;
     struct fc_span name = {0};
@@ -266,7 +266,7 @@ static enum fc_err name_provider(struct fc_run *run, uint32_t generation, struct
 
 struct page { /* hits of one feed often follow one another: what it is, is read once */
     struct fc_buf plain;
-    struct fc_run *part; /* that has the feed; NULL: none is known */
+    struct fc_search_run *part; /* that has the feed; NULL: none is known */
     uint32_t generation;
     struct fc_index_generation of;
     struct fc_feed feed;
@@ -274,7 +274,7 @@ struct page { /* hits of one feed often follow one another: what it is, is read 
     bool is_member;
 };
 
-static enum fc_err find_country(struct fc_run *run, const struct page *page,
+static enum fc_err find_country(struct fc_search_run *run, const struct page *page,
                                 struct fc_span provider, struct fc_query_hit *hit)
 {
     enum fc_err err = fc_run_place_country(run, provider, page->generation, &hit->country);
@@ -287,7 +287,7 @@ static enum fc_err find_country(struct fc_run *run, const struct page *page,
 }
 
 /* Of an offer that names nobody, who published it. */
-static enum fc_err find_provider(struct fc_run *run, const struct page *page,
+static enum fc_err find_provider(struct fc_search_run *run, const struct page *page,
                                  struct fc_span provider, bool named, struct fc_query_hit *hit)
 {
     if (provider.len > 0)
@@ -299,7 +299,7 @@ static enum fc_err find_provider(struct fc_run *run, const struct page *page,
     return run->err;
 }
 
-static enum fc_err know_feed(struct fc_run *run, struct page *page, uint32_t generation)
+static enum fc_err know_feed(struct fc_search_run *run, struct page *page, uint32_t generation)
 {
     if (page->part && page->part == run && page->generation == generation)
         return FC_OK;
@@ -317,7 +317,7 @@ static enum fc_err know_feed(struct fc_run *run, struct page *page, uint32_t gen
 }
 
 /* What the document says, if its content is here and can be read, and what follows from it. */
-static enum fc_err tell(struct fc_run *run, const struct fc_index_doc *place,
+static enum fc_err tell(struct fc_search_run *run, const struct fc_index_doc *place,
                         const struct fc_entry *entry, uint32_t doc, struct page *page,
                         struct fc_query_hit *hit)
 {
@@ -348,7 +348,7 @@ struct source {
 };
 
 /* NULL: the part has none. Only public entries are kept, and only those of a finished commit. */
-static struct fc_entry_cache *entry_cache(struct fc_run *part)
+static struct fc_entry_cache *entry_cache(struct fc_search_run *part)
 {
     if (part->number == 0 || part->replica->derived)
         return NULL;
@@ -357,7 +357,7 @@ static struct fc_entry_cache *entry_cache(struct fc_run *part)
     return part->memory->entries;
 }
 
-static enum fc_err read_source(struct fc_run *run, struct fc_run *part, uint32_t doc,
+static enum fc_err read_source(struct fc_search_run *run, struct fc_search_run *part, uint32_t doc,
                                struct source *source)
 {
     struct fc_entry_cache *cache = entry_cache(part);
@@ -372,13 +372,13 @@ static enum fc_err read_source(struct fc_run *run, struct fc_run *part, uint32_t
     return FC_OK;
 }
 
-static enum fc_err fill_hit(struct fc_run *run, const struct fc_ranked *ranked,
+static enum fc_err fill_hit(struct fc_search_run *run, const struct fc_ranked *ranked,
                             struct source *source, struct fc_query_hit *hit, struct page *page)
 {
     const struct fc_index_doc *place = &source->place;
     const struct fc_entry *entry = &source->entry;
     uint32_t doc = ranked->doc;
-    struct fc_run *part = fc_run_locate(run, &doc);
+    struct fc_search_run *part = fc_run_locate(run, &doc);
     enum fc_err err = source->row.len > 0 ? read_source(run, part, doc, source) : FC_OK;
     if (err == FC_OK)
         err = know_feed(part, page, place->generation);
@@ -406,9 +406,9 @@ static enum fc_err fill_hit(struct fc_run *run, const struct fc_ranked *ranked,
                                                 : err;
 }
 
-static enum fc_err find_source(struct fc_run *run, uint32_t doc, struct source *source)
+static enum fc_err find_source(struct fc_search_run *run, uint32_t doc, struct source *source)
 {
-    struct fc_run *part = fc_run_locate(run, &doc);
+    struct fc_search_run *part = fc_run_locate(run, &doc);
     const struct fc_entry_cache *cache = entry_cache(part);
     source->row = (struct fc_span){0};
     if (cache && fc_entry_cache_find(cache, part->number, doc, &source->place, &source->entry)) {
@@ -424,8 +424,8 @@ static enum fc_err find_source(struct fc_run *run, uint32_t doc, struct source *
 }
 
 /* Documents stand far apart: all are on their way before the first is waited for. */
-static enum fc_err find_sources(struct fc_run *run, const struct fc_ranked *ranked, uint32_t count,
-                                struct source *sources)
+static enum fc_err find_sources(struct fc_search_run *run, const struct fc_ranked *ranked,
+                                uint32_t count, struct source *sources)
 {
     const struct fc_entry_cache *cache = entry_cache(fc_run_public(run));
     enum fc_err err = FC_OK;
@@ -440,7 +440,7 @@ static enum fc_err find_sources(struct fc_run *run, const struct fc_ranked *rank
  * first of them, and as the preferred entry. */
 
 struct joining {
-    struct fc_run *run;
+    struct fc_search_run *run;
     const struct fc_ranked *page;
     uint32_t whole, count; /* before collapsing: full matches; full and partial matches together */
 };
@@ -457,7 +457,7 @@ static bool is_answer(const struct joining *joining, bool partial, uint32_t doc)
 }
 
 /* Equal names have nearly equal scores; on a tie the newest is first. */
-static bool stands_before(struct fc_run *run, uint32_t a, uint32_t b)
+static bool stands_before(struct fc_search_run *run, uint32_t a, uint32_t b)
 {
     uint64_t first = 0, second = 0;
     enum fc_err err = fc_run_arrival(run, a, &first);
@@ -466,8 +466,9 @@ static bool stands_before(struct fc_run *run, uint32_t a, uint32_t b)
     return fc_sort_ascends(run->query->sort) ? first < second : first > second;
 }
 
-static enum fc_err name_others(struct fc_run *run, uint32_t shown, const struct fc_duplicate *twins,
-                               uint32_t count, struct fc_query_hit *hit)
+static enum fc_err name_others(struct fc_search_run *run, uint32_t shown,
+                               const struct fc_duplicate *twins, uint32_t count,
+                               struct fc_query_hit *hit)
 {
     struct fc_query_origin *others = fc_run_take(run, count * sizeof *others);
     if (!others)
@@ -504,7 +505,7 @@ static enum fc_err join(const struct joining *joining, uint32_t i, struct fc_ran
 }
 
 /* Takes documents out of the page that are shown with others, which the hits name then. */
-static enum fc_err run_together(struct fc_run *run, struct fc_ranked *page, uint32_t *count,
+static enum fc_err run_together(struct fc_search_run *run, struct fc_ranked *page, uint32_t *count,
                                 struct fc_query_hit *hits)
 {
     struct fc_ranked *before = fc_run_take(run, *count * sizeof *before);
@@ -576,7 +577,7 @@ static void order_ties(struct fc_query_hit *hits, uint32_t count)
     }
 }
 
-enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t count)
+enum fc_err fc_run_hits(struct fc_search_run *run, struct fc_ranked *ranked, uint32_t count)
 {
     struct page page = {0};
     if (count == 0)

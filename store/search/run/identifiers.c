@@ -31,7 +31,7 @@ static void find_in_page(const uint8_t *page, uint32_t first, uint32_t value, st
 enum fc_err fc_identifiers_find(const struct fc_query_matches *index, enum fc_column column,
                                 const uint32_t *values, size_t count, struct fc_docs *const *docs)
 {
-    struct fc_run *run = index->run;
+    struct fc_search_run *run = index->run;
     const struct fc_index_key key = fc_index_key_column(column, 0);
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(key.b, key.len - 4));
     while (fc_kv_scan_next(&scan)) {
@@ -107,7 +107,7 @@ static enum fc_err check_complete(void *ctx, const struct fc_feed *feed)
 enum fc_err fc_identifiers_with_content(const struct fc_query_matches *matches,
                                         struct fc_docs **docs)
 {
-    struct fc_run *run = matches->run;
+    struct fc_search_run *run = matches->run;
     bool all = !fc_replica_withholds(run->replica) &&
                fc_replica_feeds(run->replica, check_complete, NULL) == FC_OK;
     *docs = all ? fc_docs_copy(run->found) : fc_docs_create();

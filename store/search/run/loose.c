@@ -3,7 +3,7 @@
 #include "store/search/run/priv.h"
 
 /* In a long list, loose matches are far behind the first pages, and not worth the time. */
-static bool is_short_list(const struct fc_run *run)
+static bool is_short_list(const struct fc_search_run *run)
 {
     enum { SHORT = 1000 };
     for (uint32_t i = 0; i < run->need_count; i++)
@@ -14,7 +14,7 @@ static bool is_short_list(const struct fc_run *run)
 
 /* Counts the entries with every word, or a synonym, in the title. Filters are ignored, so that
  * adding one gives the number of hits that its facet promised. */
-static enum fc_err count_titled(const struct fc_run *run, uint64_t *count)
+static enum fc_err count_titled(const struct fc_search_run *run, uint64_t *count)
 {
     struct fc_docs *titled = NULL;
     for (uint32_t i = 0; i < run->unit_count; i++) {
@@ -46,7 +46,8 @@ static void remove_places(struct fc_docs *loose, const struct fc_unit *unit, uns
 }
 
 /* Removes the entries with a typed word inside a compound, which rank among the synonyms. */
-static enum fc_err remove_compounds(struct fc_run *run, struct fc_span typed, struct fc_docs *loose)
+static enum fc_err remove_compounds(struct fc_search_run *run, struct fc_span typed,
+                                    struct fc_docs *loose)
 {
     struct fc_word_reader reader = fc_word_reader(typed);
     struct fc_word word;
@@ -60,7 +61,7 @@ static enum fc_err remove_compounds(struct fc_run *run, struct fc_span typed, st
 }
 
 /* Narrows `loose` to the entries with synonyms only, and none in the title or keywords. */
-static enum fc_err keep_loose(struct fc_run *run, struct fc_docs *loose)
+static enum fc_err keep_loose(struct fc_search_run *run, struct fc_docs *loose)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->unit_count; i++)
@@ -74,7 +75,7 @@ static enum fc_err keep_loose(struct fc_run *run, struct fc_docs *loose)
     return err;
 }
 
-enum fc_err fc_run_drop_loose(struct fc_run *run)
+enum fc_err fc_run_drop_loose(struct fc_search_run *run)
 {
     enum { FEWEST = 3 }; /* one or two do not make a list long */
     uint64_t titled = 0, found = fc_docs_count(run->found);

@@ -8,7 +8,7 @@ void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1])
 }
 
 /* Raises the documents that have word number `top`, or its phrase, by one level. */
-static enum fc_err add_word(const struct fc_run *run, uint32_t top, struct fc_docs *levels[])
+static enum fc_err add_word(const struct fc_search_run *run, uint32_t top, struct fc_docs *levels[])
 {
     struct fc_docs *having = fc_docs_create();
     levels[top + 1] = fc_docs_create();
@@ -33,7 +33,7 @@ static enum fc_err add_word(const struct fc_run *run, uint32_t top, struct fc_do
     return err;
 }
 
-enum fc_err fc_run_by_word_count(const struct fc_run *run, const struct fc_docs *docs,
+enum fc_err fc_run_by_word_count(const struct fc_search_run *run, const struct fc_docs *docs,
                                  struct fc_docs *levels[FC_UNITS_MAX + 1])
 {
     for (unsigned i = 0; i <= FC_UNITS_MAX; i++)

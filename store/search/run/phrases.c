@@ -46,7 +46,7 @@ static void look_for(void *ctx, const struct fc_document_text *text)
 
 /* A name from the provider's own entry or a certificate is searched as if it were in the document.
  */
-static enum fc_err look_in_provider(struct fc_run *run, uint32_t doc,
+static enum fc_err look_in_provider(struct fc_search_run *run, uint32_t doc,
                                     const struct fc_document *document, struct looking *looking)
 {
     struct fc_document_text text = {.tier = FC_TIER_PROVIDER};
@@ -69,11 +69,11 @@ static enum fc_err look_in_provider(struct fc_run *run, uint32_t doc,
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-static enum fc_err check_phrases(struct fc_run *run, uint32_t doc, struct fc_buf *plain,
+static enum fc_err check_phrases(struct fc_search_run *run, uint32_t doc, struct fc_buf *plain,
                                  bool *stays)
 {
     struct fc_document document;
-    struct fc_run *part = fc_run_locate(run, &doc);
+    struct fc_search_run *part = fc_run_locate(run, &doc);
     enum fc_err err = fc_run_content(part, doc, plain);
     *stays = true;
     for (uint32_t i = 0; i < run->phrase_count && err == FC_OK && *stays; i++) {
@@ -93,7 +93,7 @@ static enum fc_err check_phrases(struct fc_run *run, uint32_t doc, struct fc_buf
     return err;
 }
 
-static enum fc_err keep_phrases(struct fc_run *run, struct fc_docs *docs, bool *all)
+static enum fc_err keep_phrases(struct fc_search_run *run, struct fc_docs *docs, bool *all)
 {
     struct fc_buf plain = {0};
     uint32_t list[FC_PHRASE_DOCS_MAX];
@@ -113,7 +113,7 @@ static enum fc_err keep_phrases(struct fc_run *run, struct fc_docs *docs, bool *
     return err;
 }
 
-enum fc_err fc_run_phrases(struct fc_run *run)
+enum fc_err fc_run_phrases(struct fc_search_run *run)
 {
     bool all = false;
     enum fc_err err = run->open ? keep_phrases(run, run->open, &all) : FC_OK;

@@ -9,31 +9,32 @@
 #include "store/search/thesaurus/match.h"
 
 /* The documents that hold a term. With `unit`, of a term of text, also where, to rank by. */
-FC_MUST_USE enum fc_err fc_run_term(struct fc_run *run, const struct fc_query_term *term,
+FC_MUST_USE enum fc_err fc_run_term(struct fc_search_run *run, const struct fc_query_term *term,
                                     struct fc_unit *unit, struct fc_docs **docs);
 /* The same of a term of text. After an error `*docs` is still the caller's. */
-FC_MUST_USE enum fc_err fc_run_words(struct fc_run *run, const struct fc_query_term *term,
+FC_MUST_USE enum fc_err fc_run_words(struct fc_search_run *run, const struct fc_query_term *term,
                                      struct fc_unit *unit, struct fc_docs **docs);
 /* Where one word stands, in any field, added to the first places of `unit`; `typed` is how it was
  * written. WORD or PREFIX. */
-FC_MUST_USE enum fc_err fc_run_word(struct fc_run *run, enum fc_query_match match,
+FC_MUST_USE enum fc_err fc_run_word(struct fc_search_run *run, enum fc_query_match match,
                                     const struct fc_word *word, struct fc_span typed,
                                     struct fc_unit *unit);
 /* The same of those that a name which was typed puts them under: a country, a theme. */
-FC_MUST_USE enum fc_err fc_run_named(struct fc_run *run, struct fc_span typed, uint16_t concept,
-                                     struct fc_unit *unit);
+FC_MUST_USE enum fc_err fc_run_named(struct fc_search_run *run, struct fc_span typed,
+                                     uint16_t concept, struct fc_unit *unit);
 /* Documents with a value of a field that is a facet. */
-FC_MUST_USE enum fc_err fc_run_facet(struct fc_run *run, enum fc_query_field field,
+FC_MUST_USE enum fc_err fc_run_facet(struct fc_search_run *run, enum fc_query_field field,
                                      struct fc_span value, struct fc_docs *docs);
 /* Words of a search box: narrows run->found to what has them all, or what means the same. */
-FC_MUST_USE enum fc_err fc_run_typed(struct fc_run *run);
+FC_MUST_USE enum fc_err fc_run_typed(struct fc_search_run *run);
 /* Adds to the places of `unit` behind the first FC_TIERS what says a concept in any language; with
  * `typed`, what was typed for it, the answer names the words. */
-FC_MUST_USE enum fc_err fc_run_concept(struct fc_run *run, uint16_t concept, struct fc_span typed,
-                                       struct fc_unit *unit);
-/* The same for one synonym, unless the query excludes it. */
-FC_MUST_USE enum fc_err fc_run_synonym(struct fc_run *run, const struct fc_concept_word *word,
+FC_MUST_USE enum fc_err fc_run_concept(struct fc_search_run *run, uint16_t concept,
                                        struct fc_span typed, struct fc_unit *unit);
+/* The same for one synonym, unless the query excludes it. */
+FC_MUST_USE enum fc_err fc_run_synonym(struct fc_search_run *run,
+                                       const struct fc_concept_word *word, struct fc_span typed,
+                                       struct fc_unit *unit);
 /* The same for the labels of run->thesaurus. Call it for each word in order, then finish `found`.
  */
 struct fc_run_labels { /* all zero: no word has a label */
@@ -42,16 +43,18 @@ struct fc_run_labels { /* all zero: no word has a label */
     size_t end;           /* which covers the words before this one */
 };
 /* The same for the words of `broader` in the languages that a specific concept lacks. */
-FC_MUST_USE enum fc_err fc_run_broader(struct fc_run *run, uint16_t concept, uint16_t broader,
-                                       struct fc_span typed, struct fc_unit *unit);
+FC_MUST_USE enum fc_err fc_run_broader(struct fc_search_run *run, uint16_t concept,
+                                       uint16_t broader, struct fc_span typed,
+                                       struct fc_unit *unit);
 /* One synonym's documents, and its index terms, which mean nothing without documents. */
-FC_MUST_USE enum fc_err fc_run_synonym_docs(struct fc_run *run, const struct fc_concept_word *word,
+FC_MUST_USE enum fc_err fc_run_synonym_docs(struct fc_search_run *run,
+                                            const struct fc_concept_word *word,
                                             struct fc_phrase_stems *terms,
                                             struct fc_docs *tiers[FC_TIERS]);
 /* Splits off the first of some space-separated terms. */
 struct fc_span fc_take_term(struct fc_span *terms);
 /* Adds the documents with compounds that contain a folded word to the unit's synonyms. */
-FC_MUST_USE enum fc_err fc_run_compounds(struct fc_run *run, struct fc_span word,
+FC_MUST_USE enum fc_err fc_run_compounds(struct fc_search_run *run, struct fc_span word,
                                          struct fc_unit *unit);
 /* Sets of documents by tier, any of which may be NULL. Merging empties `from`; demoting counts
  * titles as keywords and keywords as text. */
@@ -60,32 +63,32 @@ void fc_tiers_merge(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS]
 void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS]);
 bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS]);
 /* Sets the hit's reasons; its name and provider must be set. */
-void fc_run_reasons(struct fc_run *run, const struct fc_cached_hit *cached, uint32_t doc,
+void fc_run_reasons(struct fc_search_run *run, const struct fc_cached_hit *cached, uint32_t doc,
                     struct fc_query_hit *hit);
 /* Starts the group of forms (struct fc_origin) of the next query word. */
-static inline void fc_run_next_group(struct fc_run *run)
+static inline void fc_run_next_group(struct fc_search_run *run)
 {
     run->origin = (struct fc_origin){.group = (uint16_t)(run->origin.group + 1), .language = -1};
 }
 /* Fills in the result's suggested filters; before the facets are counted. */
-FC_MUST_USE enum fc_err fc_run_suggest(struct fc_run *run);
+FC_MUST_USE enum fc_err fc_run_suggest(struct fc_search_run *run);
 /* Puts what is close to the units' concepts into their last places; with `narrower`, also the
  * specific concepts below them. */
-FC_MUST_USE enum fc_err fc_run_near(struct fc_run *run, bool narrower);
+FC_MUST_USE enum fc_err fc_run_near(struct fc_search_run *run, bool narrower);
 /* A word that no document has: the nearest that some have, folded. 0: there is none. `languages`:
  * those that it may be in, where anything tells. */
-FC_MUST_USE enum fc_err fc_run_respelled(struct fc_run *run, struct fc_span word,
+FC_MUST_USE enum fc_err fc_run_respelled(struct fc_search_run *run, struct fc_span word,
                                          uint32_t languages, char out[FC_WORD_BYTES_MAX],
                                          size_t *len);
 /* A word that is perhaps two, "iso27001": where the second begins. 0: it is not. */
-FC_MUST_USE enum fc_err fc_run_cut(struct fc_run *run, struct fc_span word, size_t *at);
+FC_MUST_USE enum fc_err fc_run_cut(struct fc_search_run *run, struct fc_span word, size_t *at);
 /* Where a word is: FC_OK with no rows where it is nowhere. */
-FC_MUST_USE enum fc_err fc_run_word_places(struct fc_run *run, struct fc_span word,
+FC_MUST_USE enum fc_err fc_run_word_places(struct fc_search_run *run, struct fc_span word,
                                            struct fc_word_places *places);
 /* Adds where another part has the word; `chunks` then serves for both. */
 void fc_word_places_join(struct fc_word_places *places, const struct fc_word_places *more);
 /* A word that may stand in a hit's text, to be marked there. */
-void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix);
+void fc_run_mark(struct fc_search_run *run, struct fc_span form, bool prefix);
 /* The places by falling weight (ranking.c): a word counts only in the best place that has it. */
 extern const uint8_t fc_places_by_weight[FC_PLACES];
 /* The best place in which a document has the word; FC_PLACES: none. */
@@ -99,27 +102,28 @@ void fc_unit_finish(struct fc_unit *unit);
 /* Adds what `more` has, which is empty then. */
 void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more);
 /* Lets a word rank; the unit's documents are taken over, or freed. */
-void fc_run_take_unit(struct fc_run *run, struct fc_unit *unit);
-uint32_t fc_run_rarity(const struct fc_run *run, const struct fc_docs *docs);
+void fc_run_take_unit(struct fc_search_run *run, struct fc_unit *unit);
+uint32_t fc_run_rarity(const struct fc_search_run *run, const struct fc_docs *docs);
 /* Takes those out that have a phrase's words but not the phrase. */
-FC_MUST_USE enum fc_err fc_run_phrases(struct fc_run *run);
+FC_MUST_USE enum fc_err fc_run_phrases(struct fc_search_run *run);
 /* The documents that have a word which names no filter: "storage", but not "certified" or "EU". The
  * caller destroys them. NULL: out of memory. */
-struct fc_docs *fc_run_subject_docs(const struct fc_run *run);
+struct fc_docs *fc_run_subject_docs(const struct fc_search_run *run);
 /* The page: documents in order, with scores, and the cursor of the next. */
-FC_MUST_USE enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *count,
-                                    struct fc_buf *next);
-FC_MUST_USE enum fc_err fc_run_facets(struct fc_run *run);
-FC_MUST_USE enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *page, uint32_t count);
+FC_MUST_USE enum fc_err fc_run_page(struct fc_search_run *run, struct fc_ranked **page,
+                                    uint32_t *count, struct fc_buf *next);
+FC_MUST_USE enum fc_err fc_run_facets(struct fc_search_run *run);
+FC_MUST_USE enum fc_err fc_run_hits(struct fc_search_run *run, struct fc_ranked *page,
+                                    uint32_t count);
 
 /* -- columns.c --------------------------------------------------------------------------------- */
 
 /* Keeps those of `docs` whose value is in low..high. Only their pages are read. */
-FC_MUST_USE enum fc_err fc_run_narrow(struct fc_run *run, enum fc_column column, uint32_t low,
-                                      uint32_t high, struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column,
+                                      uint32_t low, uint32_t high, struct fc_docs *docs);
 /* The first `wanted` documents of run->found that come after `after`, in the query's order by
  * modification date; those without one come last. `list` has room for twice as many. */
-FC_MUST_USE enum fc_err fc_run_by_modified(struct fc_run *run, struct fc_ranked after,
+FC_MUST_USE enum fc_err fc_run_by_modified(struct fc_search_run *run, struct fc_ranked after,
                                            uint32_t wanted, struct fc_ranked *list,
                                            uint32_t *count);
 
@@ -127,40 +131,41 @@ FC_MUST_USE enum fc_err fc_run_by_modified(struct fc_run *run, struct fc_ranked 
 
 /* Adds the documents that match a term of such a field, or of valid-from or valid-until. FC_E_ARG:
  * its value is not valid (fc_query_value). */
-FC_MUST_USE enum fc_err fc_run_filter(struct fc_run *run, const struct fc_query_term *term,
+FC_MUST_USE enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term *term,
                                       struct fc_docs *docs);
 /* Iterates over the country codes that a code stands for: itself and, for "EU", the member states.
  * `index` counts from 0; NULL after the last. */
 const char *fc_country_part(const char *code, size_t index);
 /* Adds the documents with a whole value of a facet in FC_FACET_DESCRIPTION_TABLE. */
-FC_MUST_USE enum fc_err fc_run_filter_value(struct fc_run *run, enum fc_facet facet,
+FC_MUST_USE enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
                                             struct fc_span value, struct fc_docs *docs);
 
 /* -- loose.c ----------------------------------------------------------------------------------- */
 
 /* Call it when all clauses have been applied. An entry that has a typed word always stays. */
-FC_MUST_USE enum fc_err fc_run_drop_loose(struct fc_run *run);
+FC_MUST_USE enum fc_err fc_run_drop_loose(struct fc_search_run *run);
 
 /* -- partial.c --------------------------------------------------------------------------------- */
 
 /* Sets `levels[n]`, for n up to the number of units, to those of `docs` that have at least n words.
  * A phrase counts once; general words and related concepts do not count. Finish `levels`
  * afterwards, also after an error. */
-FC_MUST_USE enum fc_err fc_run_by_word_count(const struct fc_run *run, const struct fc_docs *docs,
+FC_MUST_USE enum fc_err fc_run_by_word_count(const struct fc_search_run *run,
+                                             const struct fc_docs *docs,
                                              struct fc_docs *levels[FC_UNITS_MAX + 1]);
 void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1]);
 
 /* -- verdicts.c -------------------------------------------------------------------------------- */
 
 /* Opens run->verdicts and, if the query filters by them, notes in the result what is pending. */
-FC_MUST_USE enum fc_err fc_run_verdicts_open(struct fc_run *run);
+FC_MUST_USE enum fc_err fc_run_verdicts_open(struct fc_search_run *run);
 /* Adds the documents with the named verdict. FC_E_ARG: there is no such verdict. */
-FC_MUST_USE enum fc_err fc_run_verdict_docs(struct fc_run *run, struct fc_span name,
+FC_MUST_USE enum fc_err fc_run_verdict_docs(struct fc_search_run *run, struct fc_span name,
                                             struct fc_docs *docs);
-FC_MUST_USE enum fc_err fc_run_verdict_of(const struct fc_run *run, uint32_t doc,
+FC_MUST_USE enum fc_err fc_run_verdict_of(const struct fc_search_run *run, uint32_t doc,
                                           enum fc_verdict *verdict);
 /* Counts run->found by verdict. */
-FC_MUST_USE enum fc_err fc_run_verdict_counts(const struct fc_run *run,
+FC_MUST_USE enum fc_err fc_run_verdict_counts(const struct fc_search_run *run,
                                               uint64_t counts[FC_VERDICTS]);
 
 #endif

@@ -24,7 +24,7 @@ static const struct {
     {"Parquet", FC_QUERY_FORMAT, "PARQUET"},
 };
 
-static enum fc_err labelled_docs(struct fc_run *run, const void *ctx, struct fc_docs *docs)
+static enum fc_err labelled_docs(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
 {
     (void)ctx;
     const uint8_t tag = FC_TAG_FACET + FC_FACET_LABEL;
@@ -36,8 +36,8 @@ static enum fc_err labelled_docs(struct fc_run *run, const void *ctx, struct fc_
     return err;
 }
 
-static enum fc_err add_value(struct fc_run *run, struct fc_span typed, enum fc_query_field field,
-                             const char *value, struct fc_unit *unit)
+static enum fc_err add_value(struct fc_search_run *run, struct fc_span typed,
+                             enum fc_query_field field, const char *value, struct fc_unit *unit)
 {
     struct fc_docs **matches = &unit->tiers[FC_TIERS + FC_TIER_KEYWORD];
     if (!*matches && !(*matches = fc_docs_create()))
@@ -58,8 +58,8 @@ static enum fc_err add_value(struct fc_run *run, struct fc_span typed, enum fc_q
 }
 
 /* A country may be the provider's, where the data is stored, or what it covers. */
-static enum fc_err add_property(struct fc_run *run, struct fc_span typed, enum fc_query_field field,
-                                const char *value, struct fc_unit *unit)
+static enum fc_err add_property(struct fc_search_run *run, struct fc_span typed,
+                                enum fc_query_field field, const char *value, struct fc_unit *unit)
 {
     enum fc_err err = value ? add_value(run, typed, field, value, unit) : FC_OK;
     if (err == FC_OK && value && field == FC_QUERY_COUNTRY) {
@@ -86,7 +86,7 @@ static void find_names(struct fc_span text, struct names *names)
 }
 
 /* An inflected name ("w Polsce") is recognised by its concept. */
-enum fc_err fc_run_named(struct fc_run *run, struct fc_span typed, uint16_t concept,
+enum fc_err fc_run_named(struct fc_search_run *run, struct fc_span typed, uint16_t concept,
                          struct fc_unit *unit)
 {
     struct names names = {0}, meant = {0};
@@ -115,7 +115,7 @@ enum fc_err fc_run_named(struct fc_run *run, struct fc_span typed, uint16_t conc
     return err;
 }
 
-static bool names_filter(const struct fc_run *run, const struct fc_unit *unit)
+static bool names_filter(const struct fc_search_run *run, const struct fc_unit *unit)
 {
     struct fc_span name =
         unit->concept != FC_CONCEPT_NONE ? fc_concept(unit->concept).name : fc_span_str("");
@@ -127,7 +127,7 @@ static bool names_filter(const struct fc_run *run, const struct fc_unit *unit)
     return names;
 }
 
-struct fc_docs *fc_run_subject_docs(const struct fc_run *run)
+struct fc_docs *fc_run_subject_docs(const struct fc_search_run *run)
 {
     struct fc_docs *docs = fc_docs_create();
     for (uint32_t i = 0; docs && i < run->unit_count; i++) {
@@ -162,8 +162,8 @@ static void suggest(struct fc_query_result *result, struct fc_query_filter filte
 }
 
 /* The hits' most frequent values of a facet, if there are at least `fewest`. */
-static enum fc_err suggest_values(struct fc_run *run, struct fc_span typed, enum fc_facet facet,
-                                  uint32_t fewest)
+static enum fc_err suggest_values(struct fc_search_run *run, struct fc_span typed,
+                                  enum fc_facet facet, uint32_t fewest)
 {
     enum { VALUES = 3 };
     const struct fc_query *asked = run->query;
@@ -189,7 +189,7 @@ static enum fc_err suggest_values(struct fc_run *run, struct fc_span typed, enum
     return err;
 }
 
-static enum fc_err suggest_properties(struct fc_run *run)
+static enum fc_err suggest_properties(struct fc_search_run *run)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->property_count && err == FC_OK; i++) {
@@ -209,7 +209,7 @@ static enum fc_err suggest_properties(struct fc_run *run)
 }
 
 /* Without complete hits there are no facets, so the partial hits' kinds are suggested too. */
-enum fc_err fc_run_suggest(struct fc_run *run)
+enum fc_err fc_run_suggest(struct fc_search_run *run)
 {
     struct fc_docs *found = run->found, *levels[FC_UNITS_MAX + 1];
     if (run->result->total > 0 || run->result->hit_count == 0 || !run->base)

@@ -59,7 +59,7 @@ static bool by_name(enum fc_query_sort sort)
     return sort == FC_QUERY_NAME_UP || sort == FC_QUERY_NAME_DOWN;
 }
 
-static enum fc_err write_cursor(const struct fc_run *run, const struct fc_page_start *cursor,
+static enum fc_err write_cursor(const struct fc_search_run *run, const struct fc_page_start *cursor,
                                 struct fc_buf *out)
 {
     uint8_t bytes[CURSOR_BYTES_MAX];
@@ -84,7 +84,7 @@ static enum fc_err write_cursor(const struct fc_run *run, const struct fc_page_s
     return fc_buf_check(out);
 }
 
-static enum fc_err read_cursor(struct fc_run *run, struct fc_page_start *cursor)
+static enum fc_err read_cursor(struct fc_search_run *run, struct fc_page_start *cursor)
 {
     uint8_t bytes[CURSOR_BYTES_MAX];
     char text[2 * CURSOR_BYTES_MAX + 1];
@@ -121,7 +121,7 @@ static enum fc_err read_cursor(struct fc_run *run, struct fc_page_start *cursor)
 /* -- by score ---------------------------------------------------------------------------------- */
 
 struct ranking {
-    struct fc_run *run;
+    struct fc_search_run *run;
     const struct fc_page_start *cursor;
     struct fc_ranked *list; /* the best so far, and up to as many again */
     uint32_t count, wanted;
@@ -155,7 +155,8 @@ static void rank_set(struct ranking *ranking, const struct fc_docs *docs, uint32
 }
 
 /* Whether all that is found, and has a word in no better place, has it in this one. */
-static bool is_last_place(const struct fc_run *run, const struct fc_unit *unit, unsigned order)
+static bool is_last_place(const struct fc_search_run *run, const struct fc_unit *unit,
+                          unsigned order)
 {
     while (++order < FC_PLACES)
         if (fc_docs_count(unit->tiers[fc_places_by_weight[order]]) > 0)
@@ -167,7 +168,7 @@ static bool is_last_place(const struct fc_run *run, const struct fc_unit *unit, 
 static enum fc_err rank(struct ranking *ranking, struct fc_docs *docs, uint32_t unit,
                         uint32_t score)
 {
-    struct fc_run *run = ranking->run;
+    struct fc_search_run *run = ranking->run;
     enum fc_err err = FC_OK;
     if (score + ranking->best[unit] < ranking->least || fc_docs_count(docs) == 0)
         return FC_OK;
@@ -208,8 +209,8 @@ struct scoring {
     size_t count;
 };
 
-static enum fc_err score_tier(struct scoring *scoring, const struct fc_run *run, uint32_t unit,
-                              unsigned order)
+static enum fc_err score_tier(struct scoring *scoring, const struct fc_search_run *run,
+                              uint32_t unit, unsigned order)
 {
     unsigned tier = fc_places_by_weight[order];
     uint32_t weight = run->units[unit].weight * place_weights[tier];
@@ -257,7 +258,7 @@ static uint32_t choose(const struct scoring *scoring, const struct fc_page_start
     return count;
 }
 
-static enum fc_err page_scored(struct fc_run *run, const struct fc_page_start *cursor,
+static enum fc_err page_scored(struct fc_search_run *run, const struct fc_page_start *cursor,
                                uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     struct scoring scoring; /* of which the most is not used: not cleared */
@@ -276,7 +277,7 @@ static enum fc_err page_scored(struct fc_run *run, const struct fc_page_start *c
     return err;
 }
 
-static enum fc_err page_best(struct fc_run *run, const struct fc_page_start *cursor,
+static enum fc_err page_best(struct fc_search_run *run, const struct fc_page_start *cursor,
                              uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     if (fc_docs_count(run->found) <= SCORED_MAX)
@@ -303,7 +304,7 @@ static enum fc_err page_best(struct fc_run *run, const struct fc_page_start *cur
 
 /* -- by arrival -------------------------------------------------------------------------------- */
 
-static enum fc_err page_arrival(struct fc_run *run, const struct fc_page_start *cursor,
+static enum fc_err page_arrival(struct fc_search_run *run, const struct fc_page_start *cursor,
                                 uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     uint32_t *docs = malloc(wanted * sizeof *docs);
@@ -321,7 +322,7 @@ static enum fc_err page_arrival(struct fc_run *run, const struct fc_page_start *
 
 /* -- the page ---------------------------------------------------------------------------------- */
 
-static enum fc_err find_page(struct fc_run *run, const struct fc_page_start *cursor,
+static enum fc_err find_page(struct fc_search_run *run, const struct fc_page_start *cursor,
                              uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
     switch (run->query->sort) {
@@ -341,7 +342,7 @@ static enum fc_err find_page(struct fc_run *run, const struct fc_page_start *cur
     return FC_E_ARG;
 }
 
-static enum fc_err next_cursor(struct fc_run *run, const struct fc_ranked *last,
+static enum fc_err next_cursor(struct fc_search_run *run, const struct fc_ranked *last,
                                struct fc_buf *next)
 {
     struct fc_page_start cursor = {.score = last->score, .doc = last->doc};
@@ -352,7 +353,7 @@ static enum fc_err next_cursor(struct fc_run *run, const struct fc_ranked *last,
 
 /* Appends the best of the documents that are in all three sets, and removes them all from `left`.
  */
-static enum fc_err take_best(struct fc_run *run, const struct fc_docs *level,
+static enum fc_err take_best(struct fc_search_run *run, const struct fc_docs *level,
                              const struct fc_docs *among, struct fc_docs *left, uint32_t wanted,
                              struct fc_ranked *list, uint32_t *count)
 {
@@ -375,13 +376,13 @@ static enum fc_err take_best(struct fc_run *run, const struct fc_docs *level,
  * words, or related ones. The shorter the query, the less likely they are to be relevant. */
 
 /* A word that most entries have, such as "service", says nothing about them. */
-static bool is_selective(const struct fc_run *run, const struct fc_docs *docs)
+static bool is_selective(const struct fc_search_run *run, const struct fc_docs *docs)
 {
     return 2 * fc_docs_count_and(docs, run->seen) <= fc_docs_count(run->seen);
 }
 
 /* Whether its name has every word, or a synonym. */
-static bool is_named_so(const struct fc_run *run, uint32_t doc)
+static bool is_named_so(const struct fc_search_run *run, uint32_t doc)
 {
     for (uint32_t i = 0; i < run->unit_count; i++) {
         struct fc_docs *const *tiers = run->units[i].tiers;
@@ -401,7 +402,7 @@ struct evidence {
     bool lacks_specific; /* it lacks a specific concept: it has "parking" for "parking ban" */
 };
 
-static bool has_subject(const struct fc_run *run)
+static bool has_subject(const struct fc_search_run *run)
 {
     for (uint32_t i = 0; i < run->unit_count; i++)
         if (!fc_unit_is_general(&run->units[i]))
@@ -410,7 +411,7 @@ static bool has_subject(const struct fc_run *run)
 }
 
 /* General words are evidence only in a query that has no others. */
-static struct evidence evidence_of(const struct fc_run *run, bool subject, uint32_t doc)
+static struct evidence evidence_of(const struct fc_search_run *run, bool subject, uint32_t doc)
 {
     struct evidence found = {.fewest = UINT64_MAX};
     uint32_t group = UINT32_MAX;
@@ -456,8 +457,8 @@ static uint64_t percent_needed(const struct evidence *evidence, uint32_t words, 
 
 /* Of the ranked partial hits that follow `whole` complete ones, keeps those worth showing. Returns
  * their number. */
-static uint32_t run_keep_fillers(const struct fc_run *run, struct fc_ranked *page, uint32_t whole,
-                                 uint32_t fillers)
+static uint32_t run_keep_fillers(const struct fc_search_run *run, struct fc_ranked *page,
+                                 uint32_t whole, uint32_t fillers)
 {
     enum { SHORT_LIST = 4, ANSWERS = 3 };
     uint32_t words = 1, kept = 0, best = 0;
@@ -482,7 +483,7 @@ static uint32_t run_keep_fillers(const struct fc_run *run, struct fc_ranked *pag
 }
 
 /* Adds the documents that may become partial hits. */
-static enum fc_err run_filler_candidates(struct fc_run *run, struct fc_docs *docs)
+static enum fc_err run_filler_candidates(struct fc_search_run *run, struct fc_docs *docs)
 {
     enum fc_err err = fc_run_near(run, fc_docs_count(run->found) == 0);
     for (uint32_t i = 0; i < run->need_count; i++)
@@ -499,7 +500,7 @@ static enum fc_err run_filler_candidates(struct fc_run *run, struct fc_docs *doc
 }
 
 /* What has some of the words, where nothing has them all any more: those with more come first. */
-static enum fc_err fill_up(struct fc_run *run, uint32_t wanted, struct fc_ranked *list,
+static enum fc_err fill_up(struct fc_search_run *run, uint32_t wanted, struct fc_ranked *list,
                            uint32_t *count)
 {
     struct fc_docs *found = run->found, *some = fc_docs_create();
@@ -527,7 +528,7 @@ static enum fc_err fill_up(struct fc_run *run, uint32_t wanted, struct fc_ranked
     return err;
 }
 
-enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *count,
+enum fc_err fc_run_page(struct fc_search_run *run, struct fc_ranked **page, uint32_t *count,
                         struct fc_buf *next)
 {
     uint32_t limit = run->query->limit, offset = run->query->offset, wanted = limit + offset + 1;

@@ -5,7 +5,7 @@
 #include "store/search/run/priv.h"
 
 struct search {
-    struct fc_run *run;
+    struct fc_search_run *run;
     const struct fc_unit *unit;
     bool literal; /* the typed word itself gave the score: ignore its synonyms */
     bool related; /* look for related words too */
@@ -15,7 +15,8 @@ struct search {
     struct fc_firsts firsts; /* of the forms that are looked for */
 };
 
-static bool is_form(const struct fc_run *run, uint32_t i, int language, const struct fc_word *word)
+static bool is_form(const struct fc_search_run *run, uint32_t i, int language,
+                    const struct fc_word *word)
 {
     const struct fc_form *form = &run->forms[i];
     if (run->origins[i].language >= 0)
@@ -29,7 +30,7 @@ static bool is_form(const struct fc_run *run, uint32_t i, int language, const st
            fc_span_eq(fc_stem(run->index->analyser->stemmer, language, text), wanted);
 }
 
-static bool is_inside(const struct fc_run *run, uint32_t i, const struct fc_word *word)
+static bool is_inside(const struct fc_search_run *run, uint32_t i, const struct fc_word *word)
 {
     const struct fc_form *form = &run->forms[i];
     return form->len > 2 && run->origins[i].following == 0 &&
@@ -37,7 +38,7 @@ static bool is_inside(const struct fc_run *run, uint32_t i, const struct fc_word
 }
 
 /* Where the phrase that starts with form `i` ends in the text; 0: its other words do not follow. */
-static size_t phrase_end(const struct fc_run *run, uint32_t i, struct fc_word_reader reader,
+static size_t phrase_end(const struct fc_search_run *run, uint32_t i, struct fc_word_reader reader,
                          size_t end)
 {
     struct fc_word word;
@@ -71,7 +72,7 @@ static bool is_wanted(const struct search *search, const struct fc_origin *origi
 
 static void find_firsts(struct search *search)
 {
-    const struct fc_run *run = search->run;
+    const struct fc_search_run *run = search->run;
     for (uint32_t i = 0; i < run->form_count; i++)
         if (is_wanted(search, &run->origins[i]))
             fc_firsts_add(&search->firsts, (uint8_t)run->forms[i].text[0]);
@@ -79,7 +80,7 @@ static void find_firsts(struct search *search)
 
 static bool find_in_text(const struct search *search, struct fc_span text, int language)
 {
-    const struct fc_run *run = search->run;
+    const struct fc_search_run *run = search->run;
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
     for (;;) {
@@ -123,7 +124,7 @@ static bool find_in_tier(const struct search *search, const struct fc_cached_hit
 
 static bool find_property(const struct search *search, uint32_t doc)
 {
-    struct fc_run *run = search->run;
+    struct fc_search_run *run = search->run;
     for (uint32_t i = 0; i < run->property_count; i++) {
         const struct fc_run_property *property = &run->properties[i];
         if (property->group == search->unit->group && fc_docs_has(property->docs, doc)) {
@@ -178,7 +179,7 @@ static bool is_repeated(const struct fc_query_reason *reasons, uint32_t count)
     return false;
 }
 
-void fc_run_reasons(struct fc_run *run, const struct fc_cached_hit *cached, uint32_t doc,
+void fc_run_reasons(struct fc_search_run *run, const struct fc_cached_hit *cached, uint32_t doc,
                     struct fc_query_hit *hit)
 {
     struct fc_query_reason *reasons =

@@ -19,7 +19,7 @@
 #include "store/search/views/copies.h"
 #include "store/util/reserve.h"
 
-static enum fc_err add_pending(struct fc_run *run, uint32_t doc, struct fc_span row)
+static enum fc_err add_pending(struct fc_search_run *run, uint32_t doc, struct fc_span row)
 {
     struct fc_index_generation generation;
     struct fc_unmerged *pending = &run->pending[run->pending_count];
@@ -37,7 +37,7 @@ static enum fc_err add_pending(struct fc_run *run, uint32_t doc, struct fc_span 
     return FC_OK;
 }
 
-static enum fc_err read_pending(struct fc_run *run)
+static enum fc_err read_pending(struct fc_search_run *run)
 {
     static const uint8_t kind = FC_INDEX_PENDING;
     uint32_t cap = 0;
@@ -50,7 +50,7 @@ static enum fc_err read_pending(struct fc_run *run)
     return fc_kv_scan_end(&scan);
 }
 
-static enum fc_err read_seen(struct fc_run *run)
+static enum fc_err read_seen(struct fc_search_run *run)
 {
     const uint8_t prefix[2] = {FC_INDEX_SET, FC_SET_SEEN};
     run->seen = fc_docs_create();
@@ -72,7 +72,7 @@ static bool is_phrase(const struct fc_query *query, const struct fc_query_term *
 }
 
 /* Documents that hold one of a clause's terms. */
-static enum fc_err clause_docs(struct fc_run *run, const struct fc_query_clause *clause,
+static enum fc_err clause_docs(struct fc_search_run *run, const struct fc_query_clause *clause,
                                struct fc_unit *unit, struct fc_docs **docs)
 {
     enum fc_err err = FC_OK;
@@ -99,7 +99,7 @@ static enum fc_err clause_docs(struct fc_run *run, const struct fc_query_clause 
     return err == FC_OK && !*docs ? FC_E_NOMEM : err;
 }
 
-static enum fc_facet facet_of(const struct fc_run *run, const struct fc_query_clause *clause)
+static enum fc_facet facet_of(const struct fc_search_run *run, const struct fc_query_clause *clause)
 {
     unsigned facet = 0;
     enum fc_query_field field = run->query->terms[clause->first].field;
@@ -109,7 +109,7 @@ static enum fc_facet facet_of(const struct fc_run *run, const struct fc_query_cl
 }
 
 /* What was chosen from a facet's values narrows down all but the counts of that facet. */
-static enum fc_err apply_choice(struct fc_run *run, const struct fc_query_clause *clause)
+static enum fc_err apply_choice(struct fc_search_run *run, const struct fc_query_clause *clause)
 {
     struct fc_unit unit = {0};
     struct fc_docs **chosen = &run->chosen[facet_of(run, clause)], *docs = NULL;
@@ -131,7 +131,7 @@ static enum fc_err apply_choice(struct fc_run *run, const struct fc_query_clause
     return err;
 }
 
-static enum fc_err apply_clause(struct fc_run *run, const struct fc_query_clause *clause)
+static enum fc_err apply_clause(struct fc_search_run *run, const struct fc_query_clause *clause)
 {
     struct fc_unit unit = {.concept = FC_CONCEPT_NONE};
     struct fc_docs *docs = NULL;
@@ -153,7 +153,7 @@ static enum fc_err apply_clause(struct fc_run *run, const struct fc_query_clause
 }
 
 /* Phrases are looked for in what the clauses before it have found, not in what this one adds. */
-static enum fc_err apply_instead(struct fc_run *run, const struct fc_query_clause *clause)
+static enum fc_err apply_instead(struct fc_search_run *run, const struct fc_query_clause *clause)
 {
     struct fc_unit unit = {0};
     struct fc_docs *docs = NULL;
@@ -171,7 +171,7 @@ static enum fc_err apply_instead(struct fc_run *run, const struct fc_query_claus
     return err;
 }
 
-static enum fc_err find(struct fc_run *run, const struct fc_docs *within)
+static enum fc_err find(struct fc_search_run *run, const struct fc_docs *within)
 {
     run->found = within ? fc_docs_and_of(run->seen, within) : fc_docs_copy(run->seen);
     enum fc_err err = run->found ? FC_OK : FC_E_NOMEM;
@@ -240,7 +240,7 @@ static enum fc_err check(const struct fc_query *query)
     return FC_OK;
 }
 
-static enum fc_err count_truncated(struct fc_run *run)
+static enum fc_err count_truncated(struct fc_search_run *run)
 {
     static const uint8_t term[2] = {FC_TERM_LANGUAGE, FC_TERM_TRUNCATED};
     struct fc_query_memory *memory = run->memory;
@@ -282,7 +282,7 @@ static struct fc_span key_asked_for(const struct fc_query *query)
 }
 
 struct finding {
-    struct fc_run *run;
+    struct fc_search_run *run;
     struct fc_query_hit *hits;
     uint32_t count;
     uint64_t total, as_of_ms;
@@ -292,7 +292,7 @@ static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
                               const struct fc_entry *entry)
 {
     struct finding *finding = ctx;
-    struct fc_run *run = finding->run;
+    struct fc_search_run *run = finding->run;
     struct fc_participant member;
     struct fc_feed feed;
     if (fc_replica_hidden(run->replica, participant, entry->version) ||
@@ -321,7 +321,7 @@ static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
 
 /* If the query found nothing and is just such a key, its holders become the result's hits. `run` is
  * that of the public replica. Store errors. */
-static enum fc_err run_restricted_keys(struct fc_run *run)
+static enum fc_err run_restricted_keys(struct fc_search_run *run)
 {
     struct fc_query_result *result = run->result;
     struct fc_span key = key_asked_for(run->query);
@@ -343,7 +343,7 @@ static enum fc_err run_restricted_keys(struct fc_run *run)
     return FC_OK;
 }
 
-static enum fc_err answer(struct fc_run *run, const struct fc_docs *within)
+static enum fc_err answer(struct fc_search_run *run, const struct fc_docs *within)
 {
     struct fc_ranked *page = NULL;
     struct fc_buf next = {0};
@@ -379,7 +379,7 @@ static enum fc_err answer(struct fc_run *run, const struct fc_docs *within)
     return err == FC_OK ? run->err : err;
 }
 
-static void finish(struct fc_run *run)
+static void finish(struct fc_search_run *run)
 {
     for (uint32_t i = 0; i < run->unit_count; i++)
         fc_unit_finish(&run->units[i]);
@@ -447,13 +447,13 @@ static bool has_typed_words(const struct fc_query *query)
 }
 
 /* A run that reads nothing yet. NULL: out of memory. */
-static struct fc_run *create(struct fc_replica *replica, const struct fc_query *query,
-                             struct fc_query_result *result)
+static struct fc_search_run *create(struct fc_replica *replica, const struct fc_query *query,
+                                    struct fc_query_result *result)
 {
-    struct fc_run *run = malloc(sizeof *run);
+    struct fc_search_run *run = malloc(sizeof *run);
     if (!run)
         return NULL;
-    memset(run, 0, offsetof(struct fc_run, forms));
+    memset(run, 0, offsetof(struct fc_search_run, forms));
     run->joint = run->parts[0] = run;
     run->part_count = 1;
     run->replica = replica;
@@ -462,7 +462,7 @@ static struct fc_run *create(struct fc_replica *replica, const struct fc_query *
     return run;
 }
 
-static enum fc_err begin_reading(struct fc_run *run)
+static enum fc_err begin_reading(struct fc_search_run *run)
 {
     struct fc_replica *replica = run->replica;
     if (fc_replica_index_state(replica) != FC_INDEX_READY)
@@ -481,9 +481,9 @@ static enum fc_err begin_reading(struct fc_run *run)
     return err == FC_OK ? read_seen(run) : err;
 }
 
-static enum fc_err add_part(struct fc_run *run, struct fc_replica *replica)
+static enum fc_err add_part(struct fc_search_run *run, struct fc_replica *replica)
 {
-    struct fc_run *part = create(replica, run->query, run->result);
+    struct fc_search_run *part = create(replica, run->query, run->result);
     if (!part)
         return FC_E_NOMEM;
     part->joint = run;
@@ -500,7 +500,8 @@ static enum fc_err add_part(struct fc_run *run, struct fc_replica *replica)
                : FC_E_BOUND;
 }
 
-static enum fc_err add_parts(struct fc_run *run, struct fc_replica *const *views, size_t count)
+static enum fc_err add_parts(struct fc_search_run *run, struct fc_replica *const *views,
+                             size_t count)
 {
     run->part_count = 0;
     enum fc_err err = add_part(run, run->replica);
@@ -523,7 +524,7 @@ static enum fc_err run_query(struct fc_replica *replica, struct fc_replica *cons
     if (err != FC_OK)
         return err;
     struct fc_query_result *found = fc_run_result();
-    struct fc_run *run = found ? create(replica, query, found) : NULL;
+    struct fc_search_run *run = found ? create(replica, query, found) : NULL;
     if (!run) {
         fc_query_result_destroy(found);
         return FC_E_NOMEM;
@@ -577,7 +578,7 @@ enum fc_err fc_query_matches_open(struct fc_replica *replica, const struct fc_qu
     if (err != FC_OK)
         return err;
     struct fc_query_result *result = fc_run_result();
-    struct fc_run *run = matches->run = result ? create(replica, query, result) : NULL;
+    struct fc_search_run *run = matches->run = result ? create(replica, query, result) : NULL;
     if (!run) {
         fc_query_result_destroy(result);
         return FC_E_NOMEM;

@@ -15,7 +15,7 @@ static const char *const alphabets[] = {
 };
 
 struct respelling {
-    struct fc_run *run;
+    struct fc_search_run *run;
     struct fc_span word;
     uint32_t languages; /* its possible languages, if known */
     size_t begun;       /* the length of its longest prefix that starts an indexed word */
@@ -218,12 +218,12 @@ static struct fc_index_key behind(struct fc_span known, size_t len)
 }
 
 /* A word that one part has at `places`. That part's cursor stays where it is. */
-static enum fc_err weigh_known(struct respelling *r, const struct fc_run *part, struct fc_span word,
-                               struct fc_word_places places)
+static enum fc_err weigh_known(struct respelling *r, const struct fc_search_run *part,
+                               struct fc_span word, struct fc_word_places places)
 {
     for (uint32_t i = 0; i < r->run->part_count; i++) {
         struct fc_word_places more = {0};
-        struct fc_run *other = r->run->parts[i];
+        struct fc_search_run *other = r->run->parts[i];
         enum fc_err err = other == part ? FC_OK : fc_run_word_places(other, word, &more);
         if (err != FC_OK)
             return err;
@@ -235,7 +235,7 @@ static enum fc_err weigh_known(struct respelling *r, const struct fc_run *part, 
 
 /* Finds indexed words two edits away, assuming that the first letter is right. Hopeless prefixes
  * are skipped: many words are numbers and hashes. */
-static enum fc_err try_dictionary(struct respelling *r, const struct fc_run *part)
+static enum fc_err try_dictionary(struct respelling *r, const struct fc_search_run *part)
 {
     enum { STEPS = 4 }; /* stepping over this many is no slower than a seek */
     struct fc_index_key from = fc_index_key_word(fc_span(r->word.data, 1));
@@ -266,7 +266,7 @@ static enum fc_err try_dictionary(struct respelling *r, const struct fc_run *par
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-enum fc_err fc_run_respelled(struct fc_run *run, struct fc_span word, uint32_t languages,
+enum fc_err fc_run_respelled(struct fc_search_run *run, struct fc_span word, uint32_t languages,
                              char out[FC_WORD_BYTES_MAX], size_t *len)
 {
     struct respelling respelling = {.run = run, .word = word, .languages = languages, .out = out};
@@ -288,7 +288,8 @@ enum fc_err fc_run_respelled(struct fc_run *run, struct fc_span word, uint32_t l
 /* -- run-together words ------------------------------------------------------------------------ */
 
 /* The lesser score of the two halves of one split. */
-static enum fc_err weigh_cut(struct fc_run *run, struct fc_span word, size_t at, uint32_t *weight)
+static enum fc_err weigh_cut(struct fc_search_run *run, struct fc_span word, size_t at,
+                             uint32_t *weight)
 {
     struct fc_span halves[] = {fc_span(word.data, at), fc_span(word.data + at, word.len - at)};
     enum fc_err err = FC_OK;
@@ -303,7 +304,7 @@ static enum fc_err weigh_cut(struct fc_run *run, struct fc_span word, size_t at,
     return err;
 }
 
-enum fc_err fc_run_cut(struct fc_run *run, struct fc_span word, size_t *at)
+enum fc_err fc_run_cut(struct fc_search_run *run, struct fc_span word, size_t *at)
 {
     enum { PART_MIN = 3 };
     uint32_t best = 0, weight;

@@ -44,7 +44,7 @@ enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigned facet, str
 }
 
 struct counting {
-    struct fc_run *run;
+    struct fc_search_run *run;
     const struct fc_docs *docs;
     struct fc_tally tally;
 };
@@ -91,7 +91,7 @@ static enum fc_err count_chunk(struct counting *counting, const struct term *ter
 
 static enum fc_err count_values(struct counting *counting, unsigned facet)
 {
-    const struct fc_run *run = counting->run;
+    const struct fc_search_run *run = counting->run;
     const struct term term = term_of(facet, fc_span_str(""));
     enum fc_err err = FC_OK;
     for (uint32_t chunk = 0; err == FC_OK && chunk < run->chunks; chunk++)

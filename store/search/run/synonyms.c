@@ -45,7 +45,7 @@ bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS])
 }
 
 /* Adds a term's postings in the first `count` tiers to `tiers`, allocating them as needed. */
-static enum fc_err term_docs(struct fc_run *run, struct fc_span term, unsigned count,
+static enum fc_err term_docs(struct fc_search_run *run, struct fc_span term, unsigned count,
                              struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_word_places places;
@@ -67,7 +67,7 @@ static enum fc_err term_docs(struct fc_run *run, struct fc_span term, unsigned c
 }
 
 /* Keeps the documents that also have a term with this prefix in the same tier. */
-static enum fc_err keep_prefix(struct fc_run *run, struct fc_span prefix,
+static enum fc_err keep_prefix(struct fc_search_run *run, struct fc_span prefix,
                                struct fc_docs *tiers[FC_TIERS])
 {
     enum fc_err err = FC_OK;
@@ -90,7 +90,7 @@ static enum fc_err keep_prefix(struct fc_run *run, struct fc_span prefix,
 }
 
 /* Like term_docs, for a stem with the marker of a compound's part. */
-static enum fc_err part_term_docs(struct fc_run *run, struct fc_span stem, char marker,
+static enum fc_err part_term_docs(struct fc_search_run *run, struct fc_span stem, char marker,
                                   unsigned count, struct fc_docs *tiers[FC_TIERS])
 {
     char term[FC_WORD_BYTES_MAX + 1];
@@ -102,7 +102,7 @@ static enum fc_err part_term_docs(struct fc_run *run, struct fc_span stem, char 
 }
 
 /* Adds the documents with a compound that has this stem as a part. They rank below whole words. */
-static enum fc_err part_docs(struct fc_run *run, struct fc_span stem,
+static enum fc_err part_docs(struct fc_search_run *run, struct fc_span stem,
                              struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_docs *parts[FC_TIERS] = {0};
@@ -134,7 +134,7 @@ static bool is_abbreviation(struct fc_span text)
 }
 
 /* An abbreviation has no stem, but may have a plural: "APIs". */
-static enum fc_err abbreviation_docs(struct fc_run *run, struct fc_span word,
+static enum fc_err abbreviation_docs(struct fc_search_run *run, struct fc_span word,
                                      struct fc_docs *tiers[FC_TIERS])
 {
     enum fc_err err = term_docs(run, word, FC_TIERS, tiers);
@@ -142,7 +142,7 @@ static enum fc_err abbreviation_docs(struct fc_run *run, struct fc_span word,
 }
 
 /* Removes the details that have the term in a URL. */
-static enum fc_err drop_urls(struct fc_run *run, struct fc_span term,
+static enum fc_err drop_urls(struct fc_search_run *run, struct fc_span term,
                              struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_docs *urls[FC_TIERS] = {0};
@@ -155,7 +155,7 @@ static enum fc_err drop_urls(struct fc_run *run, struct fc_span term,
     return err;
 }
 
-static enum fc_err word_docs(struct fc_run *run, const struct fc_concept_word *synonym,
+static enum fc_err word_docs(struct fc_search_run *run, const struct fc_concept_word *synonym,
                              struct fc_span term, struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_word_reader reader = fc_word_reader(synonym->text);
@@ -201,7 +201,7 @@ static void intersect(struct fc_docs *tiers[FC_TIERS], struct fc_docs *const oth
 
 /* Keeps the documents in which each word follows the one before. The index has no pairs for most
  * phrases of the operator's thesauri; their words may be apart. */
-static enum fc_err keep_adjacent(struct fc_run *run, int language,
+static enum fc_err keep_adjacent(struct fc_search_run *run, int language,
                                  const struct fc_phrase_stems *phrase,
                                  struct fc_docs *tiers[FC_TIERS])
 {
@@ -218,7 +218,7 @@ static enum fc_err keep_adjacent(struct fc_run *run, int language,
 
 /* A document that has the words in one tier, but apart, counts like a match in a detail. The
  * letters of "A&E" mean nothing apart. */
-static enum fc_err phrase_docs(struct fc_run *run, int language,
+static enum fc_err phrase_docs(struct fc_search_run *run, int language,
                                const struct fc_phrase_stems *phrase,
                                struct fc_docs *tiers[FC_TIERS])
 {
@@ -245,7 +245,7 @@ static enum fc_err phrase_docs(struct fc_run *run, int language,
     return err;
 }
 
-static enum fc_err synonym_docs(struct fc_run *run, const struct fc_concept_word *word,
+static enum fc_err synonym_docs(struct fc_search_run *run, const struct fc_concept_word *word,
                                 struct fc_phrase_stems *terms, struct fc_docs *tiers[FC_TIERS])
 {
     const struct fc_docs *spoken = NULL;
@@ -263,7 +263,7 @@ static enum fc_err synonym_docs(struct fc_run *run, const struct fc_concept_word
     return err;
 }
 
-enum fc_err fc_run_synonym_docs(struct fc_run *run, const struct fc_concept_word *word,
+enum fc_err fc_run_synonym_docs(struct fc_search_run *run, const struct fc_concept_word *word,
                                 struct fc_phrase_stems *terms, struct fc_docs *tiers[FC_TIERS])
 {
     terms->len = 0;
@@ -277,7 +277,7 @@ enum fc_err fc_run_synonym_docs(struct fc_run *run, const struct fc_concept_word
     return err;
 }
 
-static enum fc_err compound_docs(struct fc_run *run, struct fc_span stem,
+static enum fc_err compound_docs(struct fc_search_run *run, struct fc_span stem,
                                  struct fc_docs *tiers[FC_TIERS])
 {
     enum fc_err err = part_docs(run->parts[0], stem, tiers);
@@ -290,7 +290,7 @@ static enum fc_err compound_docs(struct fc_run *run, struct fc_span stem,
     return err;
 }
 
-enum fc_err fc_run_compounds(struct fc_run *run, struct fc_span word, struct fc_unit *unit)
+enum fc_err fc_run_compounds(struct fc_search_run *run, struct fc_span word, struct fc_unit *unit)
 {
     enum { SHORTEST = 4 };
     uint32_t known = fc_known_word(word).languages;

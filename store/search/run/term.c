@@ -5,14 +5,15 @@
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"
 
-static enum fc_err equal_provider(struct fc_run *run, struct fc_span value, struct fc_docs *docs)
+static enum fc_err equal_provider(struct fc_search_run *run, struct fc_span value,
+                                  struct fc_docs *docs)
 {
     uint8_t item[FC_INDEX_EQUAL_BYTES];
     fc_index_equal_term(value, item);
     return fc_run_item(run, FC_TIER_PROVIDER, fc_span(item, sizeof item), docs);
 }
 
-static enum fc_err contested_docs(struct fc_run *run, struct fc_docs *docs)
+static enum fc_err contested_docs(struct fc_search_run *run, struct fc_docs *docs)
 {
     const uint8_t prefix[2] = {FC_INDEX_SET, FC_SET_CONTESTED};
     for (uint32_t i = 0; i < run->pending_count; i++)
@@ -21,7 +22,7 @@ static enum fc_err contested_docs(struct fc_run *run, struct fc_docs *docs)
     return fc_index_docs_all(run->txn, fc_span(prefix, sizeof prefix), docs);
 }
 
-static enum fc_err facet_docs(struct fc_run *run, enum fc_facet facet, struct fc_span value,
+static enum fc_err facet_docs(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
                               struct fc_docs *docs)
 {
     char kept[FC_INDEX_VALUE_BYTES];
@@ -39,7 +40,8 @@ static enum fc_err facet_docs(struct fc_run *run, enum fc_facet facet, struct fc
 }
 
 /* Also those that are there because their provider is, or who published them. */
-static enum fc_err country_docs(struct fc_run *run, struct fc_span value, struct fc_docs *docs)
+static enum fc_err country_docs(struct fc_search_run *run, struct fc_span value,
+                                struct fc_docs *docs)
 {
     const struct fc_located *list;
     const char *part;
@@ -56,7 +58,7 @@ static enum fc_err country_docs(struct fc_run *run, struct fc_span value, struct
     return err;
 }
 
-static enum fc_err document_facet_docs(struct fc_run *run, enum fc_facet facet,
+static enum fc_err document_facet_docs(struct fc_search_run *run, enum fc_facet facet,
                                        struct fc_span value, struct fc_docs *docs)
 {
     return facet == FC_FACET_COUNTRY ? country_docs(run, value, docs)
@@ -66,7 +68,7 @@ static enum fc_err document_facet_docs(struct fc_run *run, enum fc_facet facet,
 /* -- feeds ------------------------------------------------------------------------------------- */
 
 struct members {
-    struct fc_run *run;
+    struct fc_search_run *run;
     const struct fc_query_term *term;
     struct fc_docs *docs;
 };
@@ -116,7 +118,7 @@ static struct fc_hash meant_key(struct fc_span value)
 static enum fc_err each_feed(void *ctx, const struct fc_replica_row *row)
 {
     struct members *members = ctx;
-    struct fc_run *run = members->run;
+    struct fc_search_run *run = members->run;
     if (members->term->field == FC_QUERY_PARTICIPANT)
         return is_meant(members, &row->feed.participant)
                    ? fc_run_generation(run, row->feed.generation, members->docs)
@@ -136,7 +138,8 @@ struct facet_value {
     struct fc_span value;
 };
 
-static enum fc_err facet_value_docs(struct fc_run *run, const void *ctx, struct fc_docs *docs)
+static enum fc_err facet_value_docs(struct fc_search_run *run, const void *ctx,
+                                    struct fc_docs *docs)
 {
     const struct facet_value *wanted = ctx;
     return wanted->facet > FC_FACET_PARTICIPANT
@@ -144,7 +147,7 @@ static enum fc_err facet_value_docs(struct fc_run *run, const void *ctx, struct 
                : document_facet_docs(run, wanted->facet, wanted->value, docs);
 }
 
-enum fc_err fc_run_facet(struct fc_run *run, enum fc_query_field field, struct fc_span value,
+enum fc_err fc_run_facet(struct fc_search_run *run, enum fc_query_field field, struct fc_span value,
                          struct fc_docs *docs)
 {
     unsigned facet = 0;
@@ -154,7 +157,7 @@ enum fc_err fc_run_facet(struct fc_run *run, enum fc_query_field field, struct f
                          docs);
 }
 
-static enum fc_err restricted_docs(const struct fc_run *run, struct fc_span value,
+static enum fc_err restricted_docs(const struct fc_search_run *run, struct fc_span value,
                                    struct fc_docs *docs)
 {
     if (!fc_query_value(FC_QUERY_RESTRICTED, value, &value))
@@ -164,7 +167,7 @@ static enum fc_err restricted_docs(const struct fc_run *run, struct fc_span valu
     return FC_OK;
 }
 
-static enum fc_err value_docs(struct fc_run *run, const void *ctx, struct fc_docs *docs)
+static enum fc_err value_docs(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
 {
     const struct fc_query_term *term = ctx;
     struct members members = {run, term, docs};
@@ -203,7 +206,7 @@ static enum fc_err value_docs(struct fc_run *run, const void *ctx, struct fc_doc
 }
 
 /* For a longer name, its words must match before any document is read. */
-static enum fc_err have_words(struct fc_run *run, const struct fc_query_term *term,
+static enum fc_err have_words(struct fc_search_run *run, const struct fc_query_term *term,
                               struct fc_docs *docs)
 {
     struct fc_query_term words = *term;
@@ -220,7 +223,7 @@ static enum fc_err have_words(struct fc_run *run, const struct fc_query_term *te
 }
 
 /* Documents whose name is this one, sign for sign; case, accents and blanks do not matter. */
-static enum fc_err run_titled(struct fc_run *run, const struct fc_query_term *term,
+static enum fc_err run_titled(struct fc_search_run *run, const struct fc_query_term *term,
                               struct fc_docs *docs)
 {
     char folded[FC_QUERY_TEXT_BYTES_MAX], begin[FC_INDEX_NAME_BYTES];
@@ -246,8 +249,8 @@ static enum fc_err run_titled(struct fc_run *run, const struct fc_query_term *te
     return err;
 }
 
-enum fc_err fc_run_term(struct fc_run *run, const struct fc_query_term *term, struct fc_unit *unit,
-                        struct fc_docs **docs)
+enum fc_err fc_run_term(struct fc_search_run *run, const struct fc_query_term *term,
+                        struct fc_unit *unit, struct fc_docs **docs)
 {
     enum fc_err err;
     *docs = NULL;

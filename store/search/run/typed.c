@@ -16,7 +16,7 @@ struct typed_word {
     bool field; /* possibly a mistyped field name, which a note reports */
 };
 struct typed {
-    struct fc_run *run;
+    struct fc_search_run *run;
     struct fc_stemmer *stemmer;
     struct fc_expansion_word senses[FC_EXPANSION_WORDS_MAX];
     struct typed_word words[FC_EXPANSION_WORDS_MAX];
@@ -312,7 +312,7 @@ static enum fc_err find_word(struct typed *typed, size_t i, struct fc_unit *unit
 {
     const struct typed_word *how = &typed->words[i];
     const struct fc_word *word = &typed->senses[i].word;
-    struct fc_run *run = typed->run;
+    struct fc_search_run *run = typed->run;
     if (how->part || how->respelled) {
         run->origin.via = how->part ? FC_VIA_PART : FC_VIA_SPELLING;
         run->origin.expansion = fc_run_keep(run, folded(word));
@@ -353,7 +353,7 @@ static uint32_t weigh(const struct fc_unit *unit, uint32_t rarity, uint32_t toge
     return fc_unit_is_general(unit) ? weight / 3 : weight;
 }
 
-static enum fc_err take_need(struct fc_run *run, uint32_t together, struct fc_unit *unit)
+static enum fc_err take_need(struct fc_search_run *run, uint32_t together, struct fc_unit *unit)
 {
     /* A synonym deep in a long text is too weak for a complete hit. */
     struct fc_docs *docs = fc_docs_or_of(unit->tiers, FC_TIERS + FC_TIER_DETAIL);
@@ -386,7 +386,7 @@ static struct fc_span thesauri_typed_text(const struct fc_label_match *match, ch
     return fc_span(out, len);
 }
 
-static enum fc_err add_concept(struct fc_run *run, uint32_t concept, struct fc_span typed,
+static enum fc_err add_concept(struct fc_search_run *run, uint32_t concept, struct fc_span typed,
                                struct fc_unit *unit)
 {
     enum fc_err err = FC_OK;
@@ -406,7 +406,7 @@ static enum fc_err add_concept(struct fc_run *run, uint32_t concept, struct fc_s
     return err;
 }
 
-static enum fc_err run_labels(struct fc_run *run, struct fc_run_labels *labels, size_t word,
+static enum fc_err run_labels(struct fc_search_run *run, struct fc_run_labels *labels, size_t word,
                               struct fc_unit *unit)
 {
     const struct fc_label_match *match = &labels->matches[word];
@@ -429,7 +429,7 @@ static enum fc_err run_labels(struct fc_run *run, struct fc_run_labels *labels, 
     return err;
 }
 
-enum fc_err fc_run_typed(struct fc_run *run)
+enum fc_err fc_run_typed(struct fc_search_run *run)
 {
     struct typed typed = {.run = run, .stemmer = run->index->analyser->stemmer};
     struct fc_unit before = {0};

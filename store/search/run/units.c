@@ -53,7 +53,7 @@ static uint32_t log16(uint64_t value)
     return 16 * whole + fraction;
 }
 
-uint32_t fc_run_rarity(const struct fc_run *run, const struct fc_docs *docs)
+uint32_t fc_run_rarity(const struct fc_search_run *run, const struct fc_docs *docs)
 {
     uint64_t all = fc_docs_count(run->seen), having = fc_docs_count_and(docs, run->seen);
     uint32_t weight = log16(1 + all / (having + 1));
@@ -61,7 +61,7 @@ uint32_t fc_run_rarity(const struct fc_run *run, const struct fc_docs *docs)
 }
 
 /* When the list is full, a rarer word replaces the most frequent one. */
-static void take_place(struct fc_run *run, struct fc_unit *unit)
+static void take_place(struct fc_search_run *run, struct fc_unit *unit)
 {
     uint32_t place = run->unit_count;
     if (place == FC_UNITS_MAX) {
@@ -95,7 +95,7 @@ static bool has_tiers(const struct fc_unit *unit)
     return false;
 }
 
-void fc_run_take_unit(struct fc_run *run, struct fc_unit *unit)
+void fc_run_take_unit(struct fc_search_run *run, struct fc_unit *unit)
 {
     unit->group = run->origin.group;
     if (has_tiers(unit))

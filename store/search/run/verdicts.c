@@ -5,12 +5,12 @@
 #include "store/search/read/parts.h"
 
 /* Restricted offers are not judged. */
-static enum fc_verdict view_verdict(const struct fc_run *run)
+static enum fc_verdict view_verdict(const struct fc_search_run *run)
 {
     return fc_run_public(run)->verdicts.has_rules ? FC_VERDICT_UNCHECKED : FC_VERDICT_NONE;
 }
 
-enum fc_err fc_run_verdicts_open(struct fc_run *run)
+enum fc_err fc_run_verdicts_open(struct fc_search_run *run)
 {
     struct fc_query_result *result = run->result;
     uint64_t counts[FC_VERDICTS] = {0};
@@ -23,7 +23,8 @@ enum fc_err fc_run_verdicts_open(struct fc_run *run)
     return err;
 }
 
-enum fc_err fc_run_verdict_docs(struct fc_run *run, struct fc_span name, struct fc_docs *docs)
+enum fc_err fc_run_verdict_docs(struct fc_search_run *run, struct fc_span name,
+                                struct fc_docs *docs)
 {
     enum fc_verdict verdict = fc_verdict_find(name);
     if (verdict == FC_VERDICT_NONE)
@@ -40,16 +41,17 @@ enum fc_err fc_run_verdict_docs(struct fc_run *run, struct fc_span name, struct 
     return err;
 }
 
-enum fc_err fc_run_verdict_of(const struct fc_run *run, uint32_t doc, enum fc_verdict *verdict)
+enum fc_err fc_run_verdict_of(const struct fc_search_run *run, uint32_t doc,
+                              enum fc_verdict *verdict)
 {
-    const struct fc_run *part = fc_run_locate(run, &doc);
+    const struct fc_search_run *part = fc_run_locate(run, &doc);
     *verdict = view_verdict(run);
     return part->view > 0 ? FC_OK : fc_verdict_sets_of(&part->verdicts, doc, verdict);
 }
 
-enum fc_err fc_run_verdict_counts(const struct fc_run *run, uint64_t counts[FC_VERDICTS])
+enum fc_err fc_run_verdict_counts(const struct fc_search_run *run, uint64_t counts[FC_VERDICTS])
 {
-    struct fc_run *public = fc_run_public(run);
+    struct fc_search_run *public = fc_run_public(run);
     enum fc_err err = fc_part_share_found(public);
     if (err == FC_OK)
         err = fc_verdict_sets_count(&public->verdicts, public->found, counts);

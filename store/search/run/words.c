@@ -6,7 +6,7 @@
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"
 
-void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix)
+void fc_run_mark(struct fc_search_run *run, struct fc_span form, bool prefix)
 {
     if (run->form_count == FC_WORDS_MAX || form.len == 0 || form.len > FC_WORD_BYTES_MAX)
         return;
@@ -53,7 +53,7 @@ static bool has_form(const struct fc_form *list, uint32_t count, struct fc_span 
     return false;
 }
 
-static void add_form(struct fc_run *run, struct forms *forms, struct fc_span text)
+static void add_form(struct fc_search_run *run, struct forms *forms, struct fc_span text)
 {
     if (has_form(forms->list, forms->count, text))
         return;
@@ -70,7 +70,8 @@ static struct fc_span form_text(const struct forms *forms, uint32_t i)
     return fc_span(forms->list[i].text, forms->list[i].len);
 }
 
-static enum fc_err places_in(struct fc_run *run, struct fc_span word, struct fc_word_places *places)
+static enum fc_err places_in(struct fc_search_run *run, struct fc_span word,
+                             struct fc_word_places *places)
 {
     struct fc_index_key key = fc_index_key_word(word);
     struct fc_span row;
@@ -92,7 +93,7 @@ void fc_word_places_join(struct fc_word_places *places, const struct fc_word_pla
 }
 
 /* But for rows that wait. */
-enum fc_err fc_run_word_places(struct fc_run *run, struct fc_span word,
+enum fc_err fc_run_word_places(struct fc_search_run *run, struct fc_span word,
                                struct fc_word_places *places)
 {
     enum fc_err err = places_in(run->parts[0], word, places);
@@ -128,7 +129,7 @@ static void widen_form(struct forms *forms, struct fc_span text, int language)
 
 /* In the languages that there are documents in. Most agree on most stems: each is looked up once.
  */
-static enum fc_err stem_forms(struct fc_run *run, struct forms *forms, struct fc_span word,
+static enum fc_err stem_forms(struct fc_search_run *run, struct forms *forms, struct fc_span word,
                               uint32_t languages)
 {
     enum fc_err err = FC_OK;
@@ -163,7 +164,7 @@ static enum fc_err stem_forms(struct fc_run *run, struct forms *forms, struct fc
 }
 
 /* Where no document has the word in any form, it may be one with umlauts. */
-static enum fc_err word_forms(struct fc_run *run, struct forms *forms, struct fc_span word)
+static enum fc_err word_forms(struct fc_search_run *run, struct forms *forms, struct fc_span word)
 {
     char plain[FC_WORD_BYTES_MAX];
     uint32_t rows = 0;
@@ -182,8 +183,8 @@ static enum fc_err word_forms(struct fc_run *run, struct forms *forms, struct fc
     return stem_forms(run, forms, other, 1u << fc_stem_language("de")); /* "puentes" is no "punt" */
 }
 
-static void pending_typos(struct fc_run *run, const struct fc_run *part, struct forms *forms,
-                          struct fc_span word, unsigned max)
+static void pending_typos(struct fc_search_run *run, const struct fc_search_run *part,
+                          struct forms *forms, struct fc_span word, unsigned max)
 {
     for (uint32_t i = 0; i < part->pending_count; i++) {
         struct fc_span items = part->pending[i].terms.items, bytes;
@@ -196,7 +197,7 @@ static void pending_typos(struct fc_run *run, const struct fc_run *part, struct 
 }
 
 /* Of names in certificates, which need not stand in any document. */
-static enum fc_err member_typos(struct fc_run *run, struct forms *forms, struct fc_span word,
+static enum fc_err member_typos(struct fc_search_run *run, struct forms *forms, struct fc_span word,
                                 unsigned max)
 {
     const struct fc_member_word *words;
@@ -209,13 +210,13 @@ static enum fc_err member_typos(struct fc_run *run, struct forms *forms, struct 
 }
 
 /* Words of the dictionary that are close; the first letter is taken to be right. */
-static enum fc_err typo_forms(struct fc_run *run, struct forms *forms, struct fc_span word)
+static enum fc_err typo_forms(struct fc_search_run *run, struct forms *forms, struct fc_span word)
 {
     unsigned max = word.len >= 8 ? 2 : word.len >= 4 ? 1 : 0;
     const uint8_t from[2] = {FC_INDEX_WORDS, word.data[0]};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
-        const struct fc_run *part = run->parts[i];
+        const struct fc_search_run *part = run->parts[i];
         struct fc_kv_scan scan = fc_kv_scan(part->txn, FC_TABLE_INDEX, fc_span(from, sizeof from));
         while (fc_kv_scan_next(&scan)) {
             struct fc_span known = fc_span(scan.key.data + 1, scan.key.len - 1);
@@ -246,7 +247,7 @@ static enum fc_err need_tiers(struct fc_unit *unit, unsigned tiers)
     return err;
 }
 
-static void prefetch_forms(struct fc_run *run, const struct forms *forms, unsigned tiers)
+static void prefetch_forms(struct fc_search_run *run, const struct forms *forms, unsigned tiers)
 {
     for (uint32_t i = 0; i < forms->count; i++)
         for (uint8_t tier = 0; tier < FC_TIERS; tier++)
@@ -256,7 +257,7 @@ static void prefetch_forms(struct fc_run *run, const struct forms *forms, unsign
 
 /* A stem counts in texts of the languages that have it: "par" of a Hungarian word is no French
  * "par". */
-static enum fc_err form_chunk(struct fc_run *run, const struct forms *forms, uint32_t i,
+static enum fc_err form_chunk(struct fc_search_run *run, const struct forms *forms, uint32_t i,
                               uint8_t tier, uint32_t chunk, struct fc_unit *unit)
 {
     struct fc_span text = form_text(forms, i);
@@ -269,7 +270,7 @@ static enum fc_err form_chunk(struct fc_run *run, const struct forms *forms, uin
 }
 
 /* In the order of the rows: forms of one word lie side by side. */
-static enum fc_err merged_forms(struct fc_run *run, struct forms *forms, unsigned tiers,
+static enum fc_err merged_forms(struct fc_search_run *run, struct forms *forms, unsigned tiers,
                                 struct fc_unit *unit)
 {
     enum fc_err err = FC_OK;
@@ -287,7 +288,7 @@ static enum fc_err merged_forms(struct fc_run *run, struct forms *forms, unsigne
     return err;
 }
 
-static enum fc_err pending_form(struct fc_run *run, const struct forms *forms, uint32_t i,
+static enum fc_err pending_form(struct fc_search_run *run, const struct forms *forms, uint32_t i,
                                 uint8_t tier, struct fc_docs *docs)
 {
     if (forms->languages[i])
@@ -296,7 +297,7 @@ static enum fc_err pending_form(struct fc_run *run, const struct forms *forms, u
     return FC_OK;
 }
 
-static enum fc_err all_forms(struct fc_run *run, struct forms *forms, unsigned tiers,
+static enum fc_err all_forms(struct fc_search_run *run, struct forms *forms, unsigned tiers,
                              struct fc_unit *unit)
 {
     enum fc_err err = merged_forms(run, forms, tiers, unit);
@@ -311,7 +312,7 @@ static enum fc_err all_forms(struct fc_run *run, struct forms *forms, unsigned t
 }
 
 /* Of a short one a chunk's prefixes are enough, where it has them. */
-static enum fc_err prefix_form_chunk(struct fc_run *run, struct fc_span form, unsigned tiers,
+static enum fc_err prefix_form_chunk(struct fc_search_run *run, struct fc_span form, unsigned tiers,
                                      uint32_t chunk, struct fc_unit *unit)
 {
     struct fc_index_key state = fc_word_prefixes_key(chunk);
@@ -333,7 +334,7 @@ static enum fc_err prefix_form_chunk(struct fc_run *run, struct fc_span form, un
     return err;
 }
 
-static enum fc_err prefix_form_docs(struct fc_run *run, struct fc_span form, unsigned tiers,
+static enum fc_err prefix_form_docs(struct fc_search_run *run, struct fc_span form, unsigned tiers,
                                     struct fc_unit *unit)
 {
     enum fc_err err = FC_OK;
@@ -348,7 +349,7 @@ static enum fc_err prefix_form_docs(struct fc_run *run, struct fc_span form, uns
     return err;
 }
 
-static enum fc_err forms_docs_in(struct fc_run *run, struct forms *forms, unsigned tiers,
+static enum fc_err forms_docs_in(struct fc_search_run *run, struct forms *forms, unsigned tiers,
                                  struct fc_unit *unit)
 {
     /* One there is always, so that a cursor finds as many words that rank as its page had. */
@@ -380,7 +381,7 @@ static struct fc_span cache_key(const struct forms *forms, unsigned tiers, uint8
     return fc_span(key, len);
 }
 
-static enum fc_err cached_forms_docs(struct fc_run *run, struct forms *forms, unsigned tiers,
+static enum fc_err cached_forms_docs(struct fc_search_run *run, struct forms *forms, unsigned tiers,
                                      struct fc_unit *unit)
 {
     uint8_t room[KEY_BYTES];
@@ -401,7 +402,7 @@ static enum fc_err cached_forms_docs(struct fc_run *run, struct forms *forms, un
     return err;
 }
 
-static enum fc_err forms_docs(struct fc_run *run, struct forms *forms, unsigned tiers,
+static enum fc_err forms_docs(struct fc_search_run *run, struct forms *forms, unsigned tiers,
                               struct fc_unit *unit)
 {
     /* The forms of a joint run may come from restricted text, which no public cache may hold. */
@@ -419,7 +420,7 @@ static enum fc_err forms_docs(struct fc_run *run, struct forms *forms, unsigned 
 }
 
 /* Those whose provider's own entry has such a word in its name. */
-static enum fc_err entry_docs(struct fc_run *run, struct forms *forms, struct fc_unit *unit)
+static enum fc_err entry_docs(struct fc_search_run *run, struct forms *forms, struct fc_unit *unit)
 {
     struct fc_unit names = {0};
     bool any;
@@ -438,7 +439,7 @@ static enum fc_err entry_docs(struct fc_run *run, struct forms *forms, struct fc
     return err;
 }
 
-static enum fc_err add_members(struct fc_run *run, struct fc_span form, bool prefix,
+static enum fc_err add_members(struct fc_search_run *run, struct fc_span form, bool prefix,
                                struct fc_docs *members)
 {
     const struct fc_member_word *words;
@@ -451,8 +452,8 @@ static enum fc_err add_members(struct fc_run *run, struct fc_span form, bool pre
 
 /* Participants that have such a word in the name of their certificate, by place in the ledger. The
  * forms are what documents have, so that a stem may not be among them. */
-static enum fc_err named_members(struct fc_run *run, const struct forms *forms, bool inflected,
-                                 struct fc_docs *members)
+static enum fc_err named_members(struct fc_search_run *run, const struct forms *forms,
+                                 bool inflected, struct fc_docs *members)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < forms->count && err == FC_OK; i++) {
@@ -467,7 +468,7 @@ static enum fc_err named_members(struct fc_run *run, const struct forms *forms, 
 }
 
 /* Those that mean such a participant as their provider, or name none and were published by it. */
-static enum fc_err member_docs(struct fc_run *run, const struct forms *forms, bool inflected,
+static enum fc_err member_docs(struct fc_search_run *run, const struct forms *forms, bool inflected,
                                struct fc_unit *unit)
 {
     struct fc_docs *members = fc_docs_create();
@@ -489,7 +490,8 @@ static enum fc_err member_docs(struct fc_run *run, const struct forms *forms, bo
 }
 
 /* Documents may have it as those write it who have no key for an umlaut. */
-static enum fc_err written_out_forms(struct fc_run *run, struct forms *forms, struct fc_span word)
+static enum fc_err written_out_forms(struct fc_search_run *run, struct forms *forms,
+                                     struct fc_span word)
 {
     char text[FC_WORD_BYTES_MAX];
     struct fc_span other = fc_span(text, fc_word_written_out(word, text));
@@ -500,7 +502,7 @@ static enum fc_err written_out_forms(struct fc_run *run, struct forms *forms, st
 }
 
 /* `typed` is the word as it stands in the query. */
-static enum fc_err word_docs(struct fc_run *run, const struct fc_query_term *term,
+static enum fc_err word_docs(struct fc_search_run *run, const struct fc_query_term *term,
                              const struct fc_word *word, struct fc_span typed, struct fc_unit *unit)
 {
     struct forms forms = {.prefix = term->match == FC_QUERY_PREFIX};
@@ -522,15 +524,15 @@ static enum fc_err word_docs(struct fc_run *run, const struct fc_query_term *ter
                                     : err;
 }
 
-enum fc_err fc_run_word(struct fc_run *run, enum fc_query_match match, const struct fc_word *word,
-                        struct fc_span typed, struct fc_unit *unit)
+enum fc_err fc_run_word(struct fc_search_run *run, enum fc_query_match match,
+                        const struct fc_word *word, struct fc_span typed, struct fc_unit *unit)
 {
     const struct fc_query_term term = {.field = FC_QUERY_ANY, .match = match};
     return word_docs(run, &term, word, typed, unit);
 }
 
 /* Words of one value must all be there; the last of a prefix is the one that is not whole. */
-enum fc_err fc_run_words(struct fc_run *run, const struct fc_query_term *term,
+enum fc_err fc_run_words(struct fc_search_run *run, const struct fc_query_term *term,
                          struct fc_unit *first, struct fc_docs **docs)
 {
     struct fc_span value = fc_run_value(run, term);

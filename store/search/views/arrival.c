@@ -57,7 +57,7 @@ enum fc_err fc_query_view_mark(struct fc_replica *view, const struct fc_replica 
 }
 
 /* The upper half is a public document's number, or that of the next public one to arrive. */
-static enum fc_err arrival_in(struct fc_run *part, uint32_t doc, uint64_t *arrival)
+static enum fc_err arrival_in(struct fc_search_run *part, uint32_t doc, uint64_t *arrival)
 {
     if (part->view == 0) {
         *arrival = (uint64_t)doc << 32 | UINT32_MAX;
@@ -72,13 +72,13 @@ static enum fc_err arrival_in(struct fc_run *part, uint32_t doc, uint64_t *arriv
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-enum fc_err fc_run_arrival(struct fc_run *run, uint32_t doc, uint64_t *arrival)
+enum fc_err fc_run_arrival(struct fc_search_run *run, uint32_t doc, uint64_t *arrival)
 {
-    struct fc_run *part = fc_run_locate(run, &doc);
+    struct fc_search_run *part = fc_run_locate(run, &doc);
     return arrival_in(part, doc, arrival);
 }
 
-enum fc_err fc_part_arrived_from(struct fc_run *part, uint64_t arrival, uint32_t *doc)
+enum fc_err fc_part_arrived_from(struct fc_search_run *part, uint64_t arrival, uint32_t *doc)
 {
     uint32_t low = 0, high = part->index->next_doc;
     enum fc_err err = FC_OK;

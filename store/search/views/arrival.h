@@ -12,11 +12,12 @@
 FC_MUST_USE enum fc_err fc_query_view_mark(struct fc_replica *view,
                                            const struct fc_replica *replica);
 
-struct fc_run;
+struct fc_search_run;
 /* A number that is greater for later documents of a search, and different for all. The document
  * may have been deleted. */
-FC_MUST_USE enum fc_err fc_run_arrival(struct fc_run *run, uint32_t doc, uint64_t *arrival);
+FC_MUST_USE enum fc_err fc_run_arrival(struct fc_search_run *run, uint32_t doc, uint64_t *arrival);
 /* The first document number of a part, in its own numbering, that did not arrive earlier. */
-FC_MUST_USE enum fc_err fc_part_arrived_from(struct fc_run *part, uint64_t arrival, uint32_t *doc);
+FC_MUST_USE enum fc_err fc_part_arrived_from(struct fc_search_run *part, uint64_t arrival,
+                                             uint32_t *doc);
 
 #endif

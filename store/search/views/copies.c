@@ -54,7 +54,8 @@ static struct overlap *overlap_with(struct fc_copies *copies, uint64_t epoch)
 }
 
 /* The document of `to` with the same participant and key. FC_E_MISSING. */
-static enum fc_err find_copy(struct fc_run *from, uint32_t doc, struct fc_run *to, uint32_t *copy)
+static enum fc_err find_copy(struct fc_search_run *from, uint32_t doc, struct fc_search_run *to,
+                             uint32_t *copy)
 {
     struct fc_index_doc place;
     struct fc_index_generation of;
@@ -70,7 +71,7 @@ static enum fc_err find_copy(struct fc_run *from, uint32_t doc, struct fc_run *t
     return err == FC_OK && !fc_docs_has(to->seen, *copy) ? FC_E_MISSING : err;
 }
 
-static enum fc_err add_pair(struct overlap *overlap, struct fc_run *const parts[SIDES],
+static enum fc_err add_pair(struct overlap *overlap, struct fc_search_run *const parts[SIDES],
                             unsigned side, uint32_t doc)
 {
     struct pair pair;
@@ -87,7 +88,7 @@ static enum fc_err add_pair(struct overlap *overlap, struct fc_run *const parts[
 }
 
 /* Looks up the documents that one side has gained. */
-static enum fc_err add_pairs(struct overlap *overlap, struct fc_run *const parts[SIDES],
+static enum fc_err add_pairs(struct overlap *overlap, struct fc_search_run *const parts[SIDES],
                              unsigned side)
 {
     enum { BATCH = 256 };
@@ -105,7 +106,7 @@ static enum fc_err add_pairs(struct overlap *overlap, struct fc_run *const parts
     return err;
 }
 
-static void drop_pairs(struct overlap *overlap, struct fc_run *const parts[SIDES])
+static void drop_pairs(struct overlap *overlap, struct fc_search_run *const parts[SIDES])
 {
     size_t kept = 0;
     for (size_t i = 0; i < overlap->count; i++) {
@@ -121,12 +122,12 @@ static void drop_pairs(struct overlap *overlap, struct fc_run *const parts[SIDES
 }
 
 /* Document numbers are reassigned with a new index and after an aborted transaction. */
-static bool has_same_numbers(const struct side *side, const struct fc_run *part)
+static bool has_same_numbers(const struct side *side, const struct fc_search_run *part)
 {
     return side->number > 0 && part->number > 0 && side->epoch == part->index->epoch;
 }
 
-static enum fc_err update(struct overlap *overlap, struct fc_run *const parts[SIDES])
+static enum fc_err update(struct overlap *overlap, struct fc_search_run *const parts[SIDES])
 {
     enum fc_err err = FC_OK;
     if (!has_same_numbers(&overlap->sides[OWN], parts[OWN]) ||
@@ -152,9 +153,9 @@ static enum fc_err update(struct overlap *overlap, struct fc_run *const parts[SI
     return err;
 }
 
-static enum fc_err add_copies(struct fc_run *part, struct fc_run *other)
+static enum fc_err add_copies(struct fc_search_run *part, struct fc_search_run *other)
 {
-    struct fc_run *const parts[SIDES] = {part, other};
+    struct fc_search_run *const parts[SIDES] = {part, other};
     struct fc_copies **copies = &part->memory->copies;
     if (!*copies && !(*copies = calloc(1, sizeof **copies)))
         return FC_E_NOMEM;
@@ -172,12 +173,12 @@ static enum fc_err add_copies(struct fc_run *part, struct fc_run *other)
     return FC_OK;
 }
 
-enum fc_err fc_run_join_seen(struct fc_run *run)
+enum fc_err fc_run_join_seen(struct fc_search_run *run)
 {
     run->seen = fc_docs_create();
     enum fc_err err = run->seen ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
-        struct fc_run *part = run->parts[i];
+        struct fc_search_run *part = run->parts[i];
         for (uint32_t earlier = 1; earlier < i && err == FC_OK; earlier++)
             err = add_copies(part, run->parts[earlier]);
         if (err == FC_OK)

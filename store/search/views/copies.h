@@ -10,6 +10,6 @@ void fc_copies_destroy(struct fc_copies *copies); /* NULL is fine */
 
 /* Sets `copies` and `shown` of all parts of a joint run, and the run's `seen` to the union of
  * `shown`. */
-FC_MUST_USE enum fc_err fc_run_join_seen(struct fc_run *run);
+FC_MUST_USE enum fc_err fc_run_join_seen(struct fc_search_run *run);
 
 #endif

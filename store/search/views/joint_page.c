@@ -12,7 +12,7 @@ struct candidate {
     size_t key_at, key_len; /* its name's sort key */
 };
 struct merge {
-    struct fc_run *run;
+    struct fc_search_run *run;
     bool by_name;
     struct fc_collation *collation; /* NULL: names are sorted in folded form, or not at all */
     struct fc_buf keys;
@@ -37,7 +37,7 @@ static int compare(const void *a, const void *b, void *ctx)
 
 static enum fc_err add_name_key(struct merge *merge, uint32_t doc)
 {
-    struct fc_run *part = fc_run_locate(merge->run, &doc);
+    struct fc_search_run *part = fc_run_locate(merge->run, &doc);
     struct fc_index_doc row;
     enum fc_err err =
         merge->collation ? fc_run_written_name(part, doc, &row.name) : fc_run_doc(part, doc, &row);
@@ -59,11 +59,11 @@ static enum fc_err add(struct merge *merge, struct fc_ranked ranked)
 }
 
 /* The same position in a part's own numbers. */
-static enum fc_err start_in(const struct merge *merge, struct fc_run *part,
+static enum fc_err start_in(const struct merge *merge, struct fc_search_run *part,
                             struct fc_page_start *start)
 {
     uint32_t doc = start->doc, up = fc_sort_ascends(merge->run->query->sort);
-    struct fc_run *holder = fc_run_locate(merge->run, &doc);
+    struct fc_search_run *holder = fc_run_locate(merge->run, &doc);
     uint64_t arrival;
     enum fc_err err = fc_run_arrival(merge->run, start->doc, &arrival);
     if (err == FC_OK && merge->by_name) {
@@ -78,10 +78,11 @@ static enum fc_err start_in(const struct merge *merge, struct fc_run *part,
     return err;
 }
 
-static enum fc_err rank_part(struct fc_run *part, fc_page_finder *find, struct fc_page_start start,
-                             uint32_t wanted, struct fc_ranked *list, uint32_t *count)
+static enum fc_err rank_part(struct fc_search_run *part, fc_page_finder *find,
+                             struct fc_page_start start, uint32_t wanted, struct fc_ranked *list,
+                             uint32_t *count)
 {
-    struct fc_run *run = part->joint;
+    struct fc_search_run *run = part->joint;
     struct fc_docs *found = run->found;
     start.doc = start.given ? fc_part_joint_doc(part, start.doc) : start.doc;
     run->found = fc_docs_and_of(found, part->shown);
@@ -91,7 +92,7 @@ static enum fc_err rank_part(struct fc_run *part, fc_page_finder *find, struct f
     return err;
 }
 
-static enum fc_err add_part(struct merge *merge, struct fc_run *part, fc_page_finder *find,
+static enum fc_err add_part(struct merge *merge, struct fc_search_run *part, fc_page_finder *find,
                             struct fc_page_start start, uint32_t wanted, struct fc_ranked *list)
 {
     bool ranks = merge->run->query->sort == FC_QUERY_BEST;
@@ -110,7 +111,7 @@ static enum fc_err add_part(struct merge *merge, struct fc_run *part, fc_page_fi
     return err;
 }
 
-enum fc_err fc_run_joint_page(struct fc_run *run, fc_page_finder *find,
+enum fc_err fc_run_joint_page(struct fc_search_run *run, fc_page_finder *find,
                               const struct fc_page_start *start, uint32_t wanted,
                               struct fc_ranked *list, uint32_t *count)
 {

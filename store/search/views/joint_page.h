@@ -11,12 +11,12 @@ struct fc_page_start { /* a page starts after this position */
     struct fc_name_cursor name; /* instead of all that, in a search by name */
 };
 /* Finds the first `wanted` of run->found after `start`; `list` has room for twice as many. */
-typedef enum fc_err fc_page_finder(struct fc_run *run, const struct fc_page_start *start,
+typedef enum fc_err fc_page_finder(struct fc_search_run *run, const struct fc_page_start *start,
                                    uint32_t wanted, struct fc_ranked *list, uint32_t *count);
 
 /* Does that for any run, with a finder that handles one part. To rank by relevance it is called
  * with the joint run, which has the ranking words; otherwise with the part. */
-FC_MUST_USE enum fc_err fc_run_joint_page(struct fc_run *run, fc_page_finder *find,
+FC_MUST_USE enum fc_err fc_run_joint_page(struct fc_search_run *run, fc_page_finder *find,
                                           const struct fc_page_start *start, uint32_t wanted,
                                           struct fc_ranked *list, uint32_t *count);
 /* Whether older documents come first on a tie. */

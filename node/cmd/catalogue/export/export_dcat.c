@@ -45,21 +45,21 @@ struct fc_holders { /* set the first two fields and zero the rest */
     uint64_t asked;
     struct fc_hash *feeds;
     size_t feed_count;
-    struct fc_holding *list; /* sorted, each key once */
+    struct holder_list *list; /* sorted, each key once */
     size_t count, cap;
 };
 
 enum { ASKED_ALONE = 200 }; /* individual lookups before all keys are loaded */
 
 #define SEVERAL UINT32_MAX
-struct fc_holding {
+struct holder_list {
     uint8_t key[16]; /* hash prefix, long enough to be unique */
     uint32_t feed;   /* or SEVERAL */
 };
 
 static int by_key(const void *a, const void *b)
 {
-    const struct fc_holding *x = a, *y = b;
+    const struct holder_list *x = a, *y = b;
     return memcmp(x->key, y->key, sizeof x->key);
 }
 
@@ -70,7 +70,7 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry)
         return FC_OK;
     if (!fc_list_room(holders->list, holders->count, holders->cap))
         return FC_E_NOMEM;
-    struct fc_holding *holding = &holders->list[holders->count++];
+    struct holder_list *holding = &holders->list[holders->count++];
     memcpy(holding->key, entry->entry.key_hash.b, sizeof holding->key);
     holding->feed = (uint32_t)holders->feed_count - 1;
     return FC_OK;
@@ -108,7 +108,7 @@ static enum fc_err learn(struct fc_holders *holders)
 static enum fc_err holders_find(struct fc_holders *holders, struct fc_span key,
                                 struct fc_hash *participant)
 {
-    struct fc_holding sought;
+    struct holder_list sought;
     struct fc_hash key_hash = fc_key_hash(key);
     if (holders->asked < ASKED_ALONE) {
         holders->asked++;
@@ -119,7 +119,7 @@ static enum fc_err holders_find(struct fc_holders *holders, struct fc_span key,
         return err;
     holders->asked = ASKED_ALONE + 1;
     memcpy(sought.key, key_hash.b, sizeof sought.key);
-    const struct fc_holding *found =
+    const struct holder_list *found =
         holders->count > 0
             ? bsearch(&sought, holders->list, holders->count, sizeof *holders->list, by_key)
             : NULL;

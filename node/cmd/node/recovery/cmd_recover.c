@@ -235,7 +235,7 @@ static bool post(struct fc_cli *cli, const char *const *urls, uint32_t count,
 {
     bool accepted = false;
     for (uint32_t i = 0; i < count; i++) {
-        struct fc_members members = {0};
+        struct fc_recovery_members members = {0};
         if (fc_members_open(&members, cli, &urls[i], 1, NULL) == FC_EXIT_OK &&
             fc_members_submit(&members, records))
             accepted = true;

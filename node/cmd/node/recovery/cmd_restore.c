@@ -144,7 +144,7 @@ static void explain_file(const struct fc_cli *cli)
 
 /* Sets `*delivered` unless somebody has to pass the file on. */
 static enum fc_exit announce(struct fc_cli *cli, const struct fc_announcement *announcement,
-                             struct fc_members *members, bool *delivered)
+                             struct fc_recovery_members *members, bool *delivered)
 {
     struct fc_buf records = {0};
     char *path = fc_home_path(&cli->home, "new-node.fcr");
@@ -172,7 +172,7 @@ static enum fc_exit identify(struct fc_cli *cli, struct fc_owners *owners)
 }
 
 static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *input,
-                                    struct fc_owners *owners, struct fc_members *members)
+                                    struct fc_owners *owners, struct fc_recovery_members *members)
 {
     struct fc_json_value *inventory = fc_inventory_load(&cli->home);
     struct fc_announcement announcement = {.owners = owners,
@@ -305,7 +305,7 @@ static enum fc_exit address_configure(struct fc_cli *cli, const char *address, c
 }
 
 static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struct fc_owners *owners,
-                            struct fc_members *members)
+                            struct fc_recovery_members *members)
 {
     enum fc_exit status = fc_owners_open(cli, input->recovery, input->recovery_count, owners);
     if (status == FC_EXIT_OK)
@@ -335,7 +335,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {.wait_ms = FC_CATCH_UP_WAIT_MS};
     struct fc_owners owners = {0};
-    struct fc_members members = {0};
+    struct fc_recovery_members members = {0};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     members.token_file = input.token_file;
     if (status == FC_EXIT_OK && !input.path) /* nothing is installed: as any command on a node */

@@ -80,19 +80,19 @@ enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledg
 
 /* -- members.c --------------------------------------------------------------------------------- */
 
-struct fc_members {
-    struct fc_join join;
+struct fc_recovery_members {
+    struct fc_join_request join;
     const char *token_file; /* for reading a private node; or NULL */
 };
 
 /* Checks that they belong to this home's federation, or else to `expected`. Close it either way. */
-enum fc_exit fc_members_open(struct fc_members *members, struct fc_cli *cli,
+enum fc_exit fc_members_open(struct fc_recovery_members *members, struct fc_cli *cli,
                              const char *const *urls, uint32_t count, const char *expected);
 /* Stores their peers to dial and their governance records. The home needs a node key. */
-enum fc_exit fc_members_fetch(struct fc_members *members);
+enum fc_exit fc_members_fetch(struct fc_recovery_members *members);
 /* Submits the records to all of them. True if at least one has accepted them all. */
-bool fc_members_submit(struct fc_members *members, struct fc_span records);
-void fc_members_close(struct fc_members *members);
+bool fc_members_submit(struct fc_recovery_members *members, struct fc_span records);
+void fc_members_close(struct fc_recovery_members *members);
 
 /* -- progress.c -------------------------------------------------------------------------------- */
 

@@ -7,7 +7,7 @@
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/client.h"
 
-enum fc_exit fc_members_open(struct fc_members *members, struct fc_cli *cli,
+enum fc_exit fc_members_open(struct fc_recovery_members *members, struct fc_cli *cli,
                              const char *const *urls, uint32_t count, const char *expected)
 {
     struct fc_ask ask;
@@ -50,9 +50,9 @@ static enum fc_exit store_records(struct fc_cli *cli, struct fc_record_file *fil
     return status;
 }
 
-enum fc_exit fc_members_fetch(struct fc_members *members)
+enum fc_exit fc_members_fetch(struct fc_recovery_members *members)
 {
-    struct fc_join *join = &members->join;
+    struct fc_join_request *join = &members->join;
     if (join->count == 0)
         return FC_EXIT_OK;
     enum fc_exit status = fc_join_enter(join), last = FC_EXIT_OK;
@@ -70,7 +70,7 @@ enum fc_exit fc_members_fetch(struct fc_members *members)
     return status != FC_EXIT_OK || fetched ? status : last;
 }
 
-bool fc_members_submit(struct fc_members *members, struct fc_span records)
+bool fc_members_submit(struct fc_recovery_members *members, struct fc_span records)
 {
     bool accepted = false;
     for (size_t i = 0; i < members->join.count; i++) {
@@ -87,7 +87,7 @@ bool fc_members_submit(struct fc_members *members, struct fc_span records)
     return accepted;
 }
 
-void fc_members_close(struct fc_members *members)
+void fc_members_close(struct fc_recovery_members *members)
 {
     fc_join_close(&members->join);
 }

@@ -22,7 +22,7 @@ struct input {
     struct fc_operator operator;
 };
 
-static enum fc_exit report(struct fc_cli *cli, const struct fc_join *join)
+static enum fc_exit report(struct fc_cli *cli, const struct fc_join_request *join)
 {
     const struct fc_bootfile *boot = &join->boot;
     char hex[65];
@@ -96,7 +96,7 @@ static bool was_submitted(const struct fc_join_address *address)
 }
 
 /* The first URL that accepted the application; NULL if none did. */
-static const char *submitted_to(const struct fc_join *join)
+static const char *submitted_to(const struct fc_join_request *join)
 {
     for (size_t i = 0; i < join->count; i++)
         if (was_submitted(&join->addresses[i]))
@@ -104,7 +104,7 @@ static const char *submitted_to(const struct fc_join *join)
     return NULL;
 }
 
-static enum fc_exit report_json(const struct fc_join *join, const char *path,
+static enum fc_exit report_json(const struct fc_join_request *join, const char *path,
                                 const struct fc_certificate *wanted)
 {
     struct fc_json *json = fc_json_create();
@@ -119,7 +119,7 @@ static enum fc_exit report_json(const struct fc_join *join, const char *path,
 }
 
 /* A URL from a seed is only suggested: anyone who can forge a DNS answer may have chosen it. */
-static void print_destination(const struct fc_join *join, const char *path)
+static void print_destination(const struct fc_join_request *join, const char *path)
 {
     const char *separator = "Submitted to";
     if (!submitted_to(join)) {
@@ -138,7 +138,7 @@ static void print_destination(const struct fc_join *join, const char *path)
     puts(" for its governors to sign:");
 }
 
-static enum fc_exit report_application(const struct fc_join *join, const char *path,
+static enum fc_exit report_application(const struct fc_join_request *join, const char *path,
                                        const struct fc_buf *bytes,
                                        const struct fc_participant *member)
 {
@@ -301,8 +301,8 @@ static void renewal_ask_key(const struct fc_renewal *renewal, struct fc_ask *ask
         fc_ask_text(ask, &file, &operator->recovery);
 }
 
-static enum fc_exit apply_to(struct fc_join *join, struct fc_ask *ask, struct fc_operator *operator,
-                             const char * path)
+static enum fc_exit apply_to(struct fc_join_request *join, struct fc_ask *ask,
+                             struct fc_operator *operator, const char * path)
 {
     struct fc_cli *cli = ask->cli;
     const struct fc_hash *federation = &join->boot.federation;
@@ -333,7 +333,7 @@ static enum fc_exit apply_to(struct fc_join *join, struct fc_ask *ask, struct fc
 }
 
 /* A repeated call keeps existing files and resubmits the same application. Prints any error. */
-static enum fc_exit fc_apply_to(struct fc_join *join, struct fc_ask *ask,
+static enum fc_exit fc_apply_to(struct fc_join_request *join, struct fc_ask *ask,
                                 struct fc_operator *operator)
 {
     struct fc_cli *cli = join->cli;
@@ -351,7 +351,7 @@ static enum fc_exit fc_apply_to(struct fc_join *join, struct fc_ask *ask,
 static enum fc_exit run_join(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
-    struct fc_join join;
+    struct fc_join_request join;
     struct fc_ask ask;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)

@@ -139,7 +139,7 @@ struct fc_draft {
     const struct fc_record *charter, *certificate; /* point into the file */
     struct fc_charter *terms;
     struct fc_certificate *operator;
-    struct fc_tally charter_tally, certificate_tally;
+    struct fc_signature_tally charter_tally, certificate_tally;
 };
 
 static void draft_finish(struct fc_draft *draft)

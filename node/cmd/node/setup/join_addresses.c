@@ -22,7 +22,7 @@ enum fc_join_kind fc_join_kind_of(const char *text)
 }
 
 /* FC_EXIT_OK while any address is left; otherwise the status of the first. */
-static enum fc_exit outcome(const struct fc_join *join)
+static enum fc_exit outcome(const struct fc_join_request *join)
 {
     for (size_t i = 0; i < join->count; i++)
         if (join->addresses[i].status == FC_EXIT_OK)
@@ -97,7 +97,8 @@ static enum fc_exit read_address(struct fc_cli *cli, struct fc_join_address *add
 }
 
 /* Adopts the federation of the first address, and refuses any other. */
-static enum fc_exit agree(struct fc_join *join, const char *text, const struct fc_hash *federation)
+static enum fc_exit agree(struct fc_join_request *join, const char *text,
+                          const struct fc_hash *federation)
 {
     char first[65], other[65];
     if (!join->source) {
@@ -114,7 +115,7 @@ static enum fc_exit agree(struct fc_join *join, const char *text, const struct f
     return FC_EXIT_REFUSED;
 }
 
-static void look_up(const struct fc_join *join, const struct fc_seed_address *seed,
+static void look_up(const struct fc_join_request *join, const struct fc_seed_address *seed,
                     struct fc_seed_listing *out)
 {
     struct fc_hash federation = join->boot.federation;
@@ -138,7 +139,7 @@ static void look_up(const struct fc_join *join, const struct fc_seed_address *se
 }
 
 /* Adds the peers of the address's seeds. A file stays valid even if its seeds are gone. */
-static enum fc_exit resolve_seeds(struct fc_join *join, struct fc_join_address *address)
+static enum fc_exit resolve_seeds(struct fc_join_request *join, struct fc_join_address *address)
 {
     enum fc_exit status = FC_EXIT_OK;
     for (uint32_t i = 0; i < address->boot.seed_count; i++) {
@@ -161,11 +162,11 @@ static enum fc_exit resolve_seeds(struct fc_join *join, struct fc_join_address *
     return status;
 }
 
-enum fc_exit fc_join_open(struct fc_join *join, struct fc_cli *cli, char *const *texts,
+enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char *const *texts,
                           size_t count, const char *expected)
 {
     enum fc_exit status = FC_EXIT_OK;
-    *join = (struct fc_join){.cli = cli, .expected = expected};
+    *join = (struct fc_join_request){.cli = cli, .expected = expected};
     join->addresses = calloc(count, sizeof *join->addresses);
     if (!join->addresses)
         return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
@@ -205,7 +206,7 @@ static void show_federation(const struct fc_bootfile *boot, const char *source)
 }
 
 /* Whether the user supplied the id, in a file or an endpoint, or has joined with it before. */
-static bool is_trusted(const struct fc_join *join)
+static bool is_trusted(const struct fc_join_request *join)
 {
     struct fc_hash joined;
     for (size_t i = 0; i < join->count; i++) {
@@ -217,7 +218,7 @@ static bool is_trusted(const struct fc_join *join)
     return home_federation(join->cli, &joined) && fc_hash_eq(&joined, &join->boot.federation);
 }
 
-enum fc_exit fc_join_confirm(const struct fc_join *join, struct fc_ask *ask)
+enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *ask)
 {
     struct fc_hash expected;
     struct fc_cli *cli = join->cli;
@@ -262,7 +263,7 @@ static enum fc_exit fetch_peers(struct fc_cli *cli, struct fc_join_address *addr
 
 /* Takes one entry from each address in turn, so that none can crowd out the others. A seed that is
  * down now is kept, because the node retries it. */
-static void merge(struct fc_join *join)
+static void merge(struct fc_join_request *join)
 {
     uint32_t dropped = 0;
     for (uint32_t rank = 0; rank < FC_BOOTFILE_NODES_MAX; rank++) {
@@ -286,7 +287,7 @@ static void merge(struct fc_join *join)
                     FC_BOOTFILE_NODES_MAX, FC_BOOTFILE_SEEDS_MAX);
 }
 
-enum fc_exit fc_join_enter(struct fc_join *join)
+enum fc_exit fc_join_enter(struct fc_join_request *join)
 {
     for (size_t i = 0; i < join->count; i++) {
         struct fc_join_address *address = &join->addresses[i];
@@ -299,7 +300,7 @@ enum fc_exit fc_join_enter(struct fc_join *join)
     return fc_enter_or_update(join->cli, join->source, &join->boot);
 }
 
-enum fc_exit fc_join_submit(struct fc_join *join, struct fc_span application)
+enum fc_exit fc_join_submit(struct fc_join_request *join, struct fc_span application)
 {
     for (size_t i = 0; i < join->count; i++) {
         struct fc_join_address *address = &join->addresses[i];
@@ -309,7 +310,7 @@ enum fc_exit fc_join_submit(struct fc_join *join, struct fc_span application)
     return outcome(join);
 }
 
-void fc_join_json(const struct fc_join *join, struct fc_json *json)
+void fc_join_json(const struct fc_join_request *join, struct fc_json *json)
 {
     fc_json_hash(json, "federation", &join->boot.federation);
     fc_json_uint(json, "nodes", join->boot.node_count);
@@ -322,7 +323,7 @@ void fc_join_json(const struct fc_join *join, struct fc_json *json)
     fc_json_end(json);
 }
 
-void fc_join_close(struct fc_join *join)
+void fc_join_close(struct fc_join_request *join)
 {
     for (size_t i = 0; i < join->count; i++) {
         fc_member_close(join->addresses[i].member);

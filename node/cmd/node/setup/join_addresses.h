@@ -14,9 +14,9 @@ struct fc_join_address {
     enum fc_join_kind kind;
     enum fc_exit status; /* FC_EXIT_OK until it fails */
     struct fc_bootfile boot;
-    struct fc_member *member; /* of a URL */
+    struct fc_member_client *member; /* of a URL */
 };
-struct fc_join {
+struct fc_join_request {
     struct fc_cli *cli;
     const char *expected; /* --federation; or NULL */
     struct fc_join_address *addresses;
@@ -27,17 +27,17 @@ struct fc_join {
 };
 
 /* Reads or asks each address. Refuses addresses of different federations. Finish it either way. */
-enum fc_exit fc_join_open(struct fc_join *join, struct fc_cli *cli, char *const *texts,
+enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char *const *texts,
                           size_t count, const char *expected);
 /* Checks the federation's id against --federation, or has the user confirm one that only came over
  * the network. */
-enum fc_exit fc_join_confirm(const struct fc_join *join, struct fc_ask *ask);
+enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *ask);
 /* Asks the URLs for peers, merges the peers of all addresses, and stores them in the home. */
-enum fc_exit fc_join_enter(struct fc_join *join);
+enum fc_exit fc_join_enter(struct fc_join_request *join);
 /* Submits the application to every URL. */
-enum fc_exit fc_join_submit(struct fc_join *join, struct fc_span application);
+enum fc_exit fc_join_submit(struct fc_join_request *join, struct fc_span application);
 /* Adds the members that all JSON results of `join` have. */
-void fc_join_json(const struct fc_join *join, struct fc_json *json);
-void fc_join_close(struct fc_join *join);
+void fc_join_json(const struct fc_join_request *join, struct fc_json *json);
+void fc_join_close(struct fc_join_request *join);
 
 #endif

@@ -63,7 +63,7 @@ static void show_chosen(const struct fc_cli *cli, const struct batch *batch,
     }
 }
 
-static void tally_json(struct fc_json *json, const struct fc_tally *tally)
+static void tally_json(struct fc_json *json, const struct fc_signature_tally *tally)
 {
     fc_json_uint(json, "signatures", tally->have);
     if (tally->known)
@@ -78,7 +78,8 @@ static void tally_json(struct fc_json *json, const struct fc_tally *tally)
 
 /* The last one's fields stand outside, as they did when there was only that. */
 static enum fc_exit report_json(struct fc_cli *cli, const char *path, const struct batch *batch,
-                                const struct fc_tally *tallies, bool ready, bool submitted)
+                                const struct fc_signature_tally *tallies, bool ready,
+                                bool submitted)
 {
     const struct fc_record *last = &batch->file.records[batch->last];
     struct fc_json *json = fc_json_create();
@@ -105,7 +106,7 @@ static enum fc_exit report_json(struct fc_cli *cli, const char *path, const stru
     return fc_cli_print_json(cli, json);
 }
 
-static void put_counts(const struct fc_tally *tally)
+static void put_counts(const struct fc_signature_tally *tally)
 {
     printf("%u", tally->have);
     if (tally->known)
@@ -114,7 +115,7 @@ static void put_counts(const struct fc_tally *tally)
         printf(", and %u of %u previous governors", tally->have_before, tally->need_before);
 }
 
-static void report_records(const struct batch *batch, const struct fc_tally *tallies)
+static void report_records(const struct batch *batch, const struct fc_signature_tally *tallies)
 {
     char line[FC_RECORD_LINE_BYTES], hex[65];
     const struct fc_record *last = &batch->file.records[batch->last];
@@ -135,13 +136,13 @@ static void report_records(const struct batch *batch, const struct fc_tally *tal
 }
 
 /* What to do with the file now. */
-static void report_next(const char *path, const struct batch *batch, const struct fc_tally *tallies,
-                        bool ready)
+static void report_next(const char *path, const struct batch *batch,
+                        const struct fc_signature_tally *tallies, bool ready)
 {
     size_t at = batch->last;
     bool charters = true, founding = false, unknown = false;
     for (size_t i = 0; i < batch->file.count; i++) {
-        const struct fc_tally *tally = &tallies[i];
+        const struct fc_signature_tally *tally = &tallies[i];
         if (!batch->chosen[i])
             continue;
         bool charter = batch->file.records[i].type == FC_RECORD_CHARTER;
@@ -168,7 +169,7 @@ static void report_next(const char *path, const struct batch *batch, const struc
 
 static enum fc_exit tell(struct fc_cli *cli, const struct fc_governance_input *input,
                          const char *path, const struct batch *batch,
-                         const struct fc_tally *tallies)
+                         const struct fc_signature_tally *tallies)
 {
     bool ready = true;
     enum fc_exit status = FC_EXIT_OK;
@@ -244,7 +245,7 @@ static enum fc_exit sign_all(struct fc_cli *cli, const struct fc_governance_inpu
         return status;
     for (size_t i = 0; i < batch->file.count; i++) {
         const struct fc_record *record = &batch->file.records[i];
-        struct fc_tally tally = fc_tally_of(record, ledger, &batch->file);
+        struct fc_signature_tally tally = fc_tally_of(record, ledger, &batch->file);
         if (fc_record_is_governed(record->type) && fc_tally_complete(&tally))
             fc_buf_append(&pending, record->bytes.data, record->bytes.len);
     }
@@ -269,7 +270,7 @@ static enum fc_exit sign_and_write(struct fc_cli *cli, const struct fc_governanc
         fc_signing_close(&signing);
         return status;
     }
-    struct fc_tally *tallies = calloc(batch->file.count + 1, sizeof *tallies);
+    struct fc_signature_tally *tallies = calloc(batch->file.count + 1, sizeof *tallies);
     struct fc_span bytes = fc_buf_span(&batch->file.bytes);
     enum fc_err err = !tallies                ? FC_E_NOMEM
                       : input->replaces_draft ? fc_file_write(path, bytes, 0644, false)
@@ -356,7 +357,7 @@ static enum fc_exit choose_from(struct fc_cli *cli, const char *path, enum fc_re
                         i + 1, batch->file.count, fc_record_type_name(record->type));
             return FC_EXIT_USAGE;
         }
-        struct fc_tally tally = fc_tally_of(record, ledger, &batch->file);
+        struct fc_signature_tally tally = fc_tally_of(record, ledger, &batch->file);
         if (!fc_tally_complete(&tally))
             choose(batch, i);
     }
@@ -467,7 +468,7 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
 enum fc_exit fc_governance_lacks(struct fc_cli *cli, const char *path,
                                  const struct fc_record *record, const struct fc_ledger *ledger)
 {
-    struct fc_tally tally = fc_tally_of(record, ledger, NULL);
+    struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
     if (fc_tally_complete(&tally) ||
         (tally.have >= tally.need && tally.after && !tally.before_known))
         return FC_EXIT_OK;

@@ -19,7 +19,7 @@ enum {
     LOG_PAGES = 10000
 };
 
-struct fc_member {
+struct fc_member_client {
     struct fc_cli *cli;
     struct fc_fetch *fetch;
     char *base;                  /* without a trailing slash */
@@ -31,7 +31,7 @@ bool fc_member_is_url(const char *text)
     return strncmp(text, "https://", 8) == 0 || strncmp(text, "http://", 7) == 0;
 }
 
-void fc_member_close(struct fc_member *member)
+void fc_member_close(struct fc_member_client *member)
 {
     if (member) {
         fc_fetch_destroy(member->fetch);
@@ -41,14 +41,14 @@ void fc_member_close(struct fc_member *member)
     }
 }
 
-enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member **out)
+enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member_client **out)
 {
     static const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
                                                 .bytes_max = RESPONSE_BYTES,
                                                 .accept = "*/*",
                                                 .public_redirects = true};
     *out = NULL;
-    struct fc_member *member = calloc(1, sizeof *member);
+    struct fc_member_client *member = calloc(1, sizeof *member);
     if (!member)
         return fc_cli_fail(cli, FC_E_NOMEM, "%s", url);
     fc_config_apply_outbound(&cli->home);
@@ -69,7 +69,7 @@ enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_membe
 }
 
 /* Prints the node's error message, or else what the HTTP status means for an applicant. */
-static enum fc_exit refuse(const struct fc_member *member, const char *path, unsigned status,
+static enum fc_exit refuse(const struct fc_member_client *member, const char *path, unsigned status,
                            const struct fc_buf *body)
 {
     struct fc_json_value *problem = NULL;
@@ -88,8 +88,8 @@ static enum fc_exit refuse(const struct fc_member *member, const char *path, uns
 }
 
 /* Sends a GET request, or a POST if there is a `body`. */
-static enum fc_exit ask(struct fc_member *member, const char *path, const struct fc_span *body,
-                        struct fc_buf *out)
+static enum fc_exit ask(struct fc_member_client *member, const char *path,
+                        const struct fc_span *body, struct fc_buf *out)
 {
     char *url = NULL, fault[200] = "";
     unsigned status = 0;
@@ -113,7 +113,7 @@ static enum fc_exit ask(struct fc_member *member, const char *path, const struct
     return status / 100 == 2 ? FC_EXIT_OK : refuse(member, path, status, out);
 }
 
-static enum fc_exit ask_json(struct fc_member *member, const char *path,
+static enum fc_exit ask_json(struct fc_member_client *member, const char *path,
                              struct fc_json_value **value)
 {
     struct fc_buf body = {0};
@@ -128,7 +128,7 @@ static enum fc_exit ask_json(struct fc_member *member, const char *path,
     return status;
 }
 
-enum fc_exit fc_member_federation(struct fc_member *member, struct fc_bootfile *out)
+enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_bootfile *out)
 {
     struct fc_json_value *charter = NULL;
     struct fc_buf record = {0};
@@ -172,7 +172,7 @@ static void take_nodes(const struct fc_json_value *page, struct fc_bootfile *out
     }
 }
 
-enum fc_exit fc_member_nodes(struct fc_member *member, const struct fc_key *from,
+enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_key *from,
                              struct fc_bootfile *out)
 {
     char after[96] = "/v1/nodes?after=";
@@ -194,7 +194,7 @@ enum fc_exit fc_member_nodes(struct fc_member *member, const struct fc_key *from
 }
 
 /* The first release lists only the hash of each record. */
-static enum fc_exit take_record(struct fc_member *member, const struct fc_json_value *change,
+static enum fc_exit take_record(struct fc_member_client *member, const struct fc_json_value *change,
                                 struct fc_buf *out)
 {
     const char *type = fc_json_get_text(change, "type");
@@ -218,7 +218,7 @@ static enum fc_exit take_record(struct fc_member *member, const struct fc_json_v
     return err == FC_OK ? status : fc_cli_fail(member->cli, err, "%s: records", member->base);
 }
 
-static enum fc_exit use_token(struct fc_member *member, const char *token_file)
+static enum fc_exit use_token(struct fc_member_client *member, const char *token_file)
 {
     struct fc_buf token = {0};
     char fault[400];
@@ -241,7 +241,7 @@ static enum fc_exit use_token(struct fc_member *member, const char *token_file)
     return err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
 }
 
-static enum fc_exit read_records(struct fc_member *member, struct fc_buf *out)
+static enum fc_exit read_records(struct fc_member_client *member, struct fc_buf *out)
 {
     char path[128] = "/v1/changes?signed=1&limit=1000";
     for (int pages = 0; pages < LOG_PAGES; pages++) {
@@ -262,7 +262,8 @@ static enum fc_exit read_records(struct fc_member *member, struct fc_buf *out)
                        member->base);
 }
 
-enum fc_exit fc_member_records(struct fc_member *member, const char *token_file, struct fc_buf *out)
+enum fc_exit fc_member_records(struct fc_member_client *member, const char *token_file,
+                               struct fc_buf *out)
 {
     enum fc_exit status = token_file ? use_token(member, token_file) : FC_EXIT_OK;
     if (status == FC_EXIT_OK)
@@ -271,7 +272,7 @@ enum fc_exit fc_member_records(struct fc_member *member, const char *token_file,
     return status;
 }
 
-static enum fc_exit give(struct fc_member *member, const char *path, struct fc_span record)
+static enum fc_exit give(struct fc_member_client *member, const char *path, struct fc_span record)
 {
     struct fc_buf answer = {0};
     enum fc_exit status = ask(member, path, &record, &answer);
@@ -279,17 +280,17 @@ static enum fc_exit give(struct fc_member *member, const char *path, struct fc_s
     return status;
 }
 
-enum fc_exit fc_member_hand_in(struct fc_member *member, struct fc_span record)
+enum fc_exit fc_member_hand_in(struct fc_member_client *member, struct fc_span record)
 {
     return give(member, "/v1/applications", record);
 }
 
-enum fc_exit fc_member_propose_charter(struct fc_member *member, struct fc_span records)
+enum fc_exit fc_member_propose_charter(struct fc_member_client *member, struct fc_span records)
 {
     return give(member, "/v1/charter/drafts", records);
 }
 
-enum fc_exit fc_member_submit(struct fc_member *member, struct fc_span record)
+enum fc_exit fc_member_submit(struct fc_member_client *member, struct fc_span record)
 {
     return give(member, "/v1/records", record);
 }

@@ -44,7 +44,7 @@ bool fc_next_charter_read(const struct fc_record *record, struct fc_span beside,
 
 bool fc_next_charter_complete(const struct fc_record *record, const struct fc_ledger *ledger)
 {
-    struct fc_tally tally = fc_tally_of(record, ledger, NULL);
+    struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
     return fc_tally_complete(&tally);
 }
 

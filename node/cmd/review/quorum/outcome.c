@@ -105,7 +105,7 @@ void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review)
     }
 }
 
-static enum fc_exit send_item(struct fc_cli *cli, struct fc_member *member,
+static enum fc_exit send_item(struct fc_cli *cli, struct fc_member_client *member,
                               const struct fc_review_item *item, bool finished)
 {
     struct fc_span record = fc_buf_span(&item->record);
@@ -132,7 +132,7 @@ static enum fc_exit send_item(struct fc_cli *cli, struct fc_member *member,
 static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
                             const struct fc_review *review)
 {
-    struct fc_member *member = NULL;
+    struct fc_member_client *member = NULL;
     size_t sent[2] = {0};
     enum fc_exit last = fc_member_open(cli, url, &member), status = last;
     for (size_t i = 0; i < review->count && (last == FC_EXIT_OK || last == FC_EXIT_REFUSED); i++) {

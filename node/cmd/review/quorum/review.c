@@ -190,7 +190,7 @@ static bool is_open(const struct fc_cli *cli, const struct fc_ledger *ledger,
 static void note_complete(struct fc_review *review, const struct fc_record *record,
                           const struct fc_ledger *ledger)
 {
-    struct fc_tally tally = fc_tally_of(record, ledger, NULL);
+    struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
     for (size_t i = 0; i < review->count && fc_tally_complete(&tally); i++)
         if (fc_hash_eq(&review->items[i].id, &record->hash))
             review->items[i].came_complete = true;

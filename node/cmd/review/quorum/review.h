@@ -13,7 +13,7 @@ struct fc_review_item {
     const char *what;             /* "application", "signature", "renewal" or "lapsed" */
     struct fc_buf before, record; /* accompanying records; the record to sign */
     struct fc_record parsed;      /* `record`, parsed */
-    struct fc_tally tally;
+    struct fc_signature_tally tally;
     bool signed_here; /* by the selected keys */
     bool handed_in;   /* received over HTTP and stored only in applications/ */
     bool saved; /* it was read from the output file, and stays there even without a signature */

@@ -115,7 +115,7 @@ enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_sig
             fc_carry_lists(draft->hashes, &record->hash) || fc_cosigned_over(ledger, record) ||
             fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED)
             continue;
-        struct fc_tally tally = fc_tally_of(record, ledger, NULL);
+        struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
         struct fc_buf *out = fc_tally_complete(&tally) ? complete : partial;
         fc_buf_put(out, record->bytes);
         err = fc_buf_check(out);

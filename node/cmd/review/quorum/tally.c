@@ -13,7 +13,7 @@ static uint32_t valid_signatures(const struct fc_record *record, const struct fc
 }
 
 static void count_charter(const struct fc_record *record, const struct fc_ledger *ledger,
-                          struct fc_tally *tally)
+                          struct fc_signature_tally *tally)
 {
     struct fc_charter *charter = calloc(1, sizeof *charter);
     if (charter && fc_charter_parse(record, charter) == FC_OK) {
@@ -52,17 +52,18 @@ static bool charter_beside(const struct fc_record *record, const struct fc_recor
 }
 
 static void count_governed(const struct fc_record *record, const struct fc_charter *charter,
-                           struct fc_tally *tally)
+                           struct fc_signature_tally *tally)
 {
     tally->known = true;
     tally->have = valid_signatures(record, charter);
     tally->need = charter->admit;
 }
 
-struct fc_tally fc_tally_of(const struct fc_record *record, const struct fc_ledger *ledger,
-                            const struct fc_record_file *file)
+struct fc_signature_tally fc_tally_of(const struct fc_record *record,
+                                      const struct fc_ledger *ledger,
+                                      const struct fc_record_file *file)
 {
-    struct fc_tally tally = {.have = record->signature_count};
+    struct fc_signature_tally tally = {.have = record->signature_count};
     const struct fc_held *held = ledger ? fc_ledger_charter(ledger, NULL) : NULL;
     if (record->type == FC_RECORD_CHARTER) {
         tally.have = 0;
@@ -78,13 +79,13 @@ struct fc_tally fc_tally_of(const struct fc_record *record, const struct fc_ledg
     return tally;
 }
 
-bool fc_tally_complete(const struct fc_tally *tally)
+bool fc_tally_complete(const struct fc_signature_tally *tally)
 {
     return tally->known && !tally->on_hold && tally->have >= tally->need &&
            (!tally->after || (tally->before_known && tally->have_before >= tally->need_before));
 }
 
-uint32_t fc_tally_missing(const struct fc_tally *tally)
+uint32_t fc_tally_missing(const struct fc_signature_tally *tally)
 {
     uint32_t more = tally->have < tally->need ? tally->need - tally->have : 0;
     uint32_t before =

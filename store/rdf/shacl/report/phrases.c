@@ -64,19 +64,19 @@ const char *fc_phrase_datatype_example(struct fc_span datatype)
     return known ? known->example : NULL;
 }
 
-void fc_phrase_add(struct fc_phrase *phrase, const char *text)
+void fc_phrase_add(struct fc_violation_phrase *phrase, const char *text)
 {
     fc_buf_text(&phrase->text, text);
 }
 
-void fc_phrase_number(struct fc_phrase *phrase, uint64_t number)
+void fc_phrase_number(struct fc_violation_phrase *phrase, uint64_t number)
 {
     char digits[24];
     fc_rdf_format(digits, sizeof digits, "%llu", (unsigned long long)number);
     fc_phrase_add(phrase, digits);
 }
 
-void fc_phrase_plain(struct fc_phrase *phrase, struct fc_span text, size_t bytes)
+void fc_phrase_plain(struct fc_violation_phrase *phrase, struct fc_span text, size_t bytes)
 {
     const size_t len = fc_utf8_fit(text, bytes);
     size_t start = 0;
@@ -95,7 +95,7 @@ void fc_phrase_plain(struct fc_phrase *phrase, struct fc_span text, size_t bytes
         fc_phrase_add(phrase, "…");
 }
 
-static void put_iri(struct fc_phrase *phrase, struct fc_span iri)
+static void put_iri(struct fc_violation_phrase *phrase, struct fc_span iri)
 {
     if (iri.len <= IRI_BYTES && fc_short_names_put(&phrase->text, phrase->names, iri))
         return;
@@ -111,7 +111,7 @@ static bool is_number(const struct fc_rdf_term *term)
            strspn((const char *)term->text.data, "+-.0123456789") == term->text.len;
 }
 
-void fc_phrase_term(struct fc_phrase *phrase, const struct fc_rdf_term *term)
+void fc_phrase_term(struct fc_violation_phrase *phrase, const struct fc_rdf_term *term)
 {
     if (term->kind == FC_RDF_IRI) {
         put_iri(phrase, term->text);
@@ -129,7 +129,7 @@ void fc_phrase_term(struct fc_phrase *phrase, const struct fc_rdf_term *term)
     }
 }
 
-static void put_path_part(struct fc_phrase *phrase, const struct fc_shacl_path *part)
+static void put_path_part(struct fc_violation_phrase *phrase, const struct fc_shacl_path *part)
 {
     const bool brackets = part->kind != FC_SHACL_PATH_PREDICATE;
     fc_phrase_add(phrase, brackets ? "(" : "");
@@ -137,7 +137,7 @@ static void put_path_part(struct fc_phrase *phrase, const struct fc_shacl_path *
     fc_phrase_add(phrase, brackets ? ")" : "");
 }
 
-void fc_phrase_path(struct fc_phrase *phrase, const struct fc_shacl_path *path)
+void fc_phrase_path(struct fc_violation_phrase *phrase, const struct fc_shacl_path *path)
 {
     static const struct {
         const char *before, *between, *after;
@@ -163,14 +163,15 @@ void fc_phrase_path(struct fc_phrase *phrase, const struct fc_shacl_path *path)
     fc_phrase_add(phrase, signs[path->kind].after);
 }
 
-static void put_others(struct fc_phrase *phrase, const char *conjunction, size_t count)
+static void put_others(struct fc_violation_phrase *phrase, const char *conjunction, size_t count)
 {
     fc_phrase_add(phrase, conjunction);
     fc_phrase_number(phrase, count);
     fc_phrase_add(phrase, count == 1 ? " other" : " others");
 }
 
-void fc_phrase_terms(struct fc_phrase *phrase, const struct fc_rdf_term *terms, size_t count)
+void fc_phrase_terms(struct fc_violation_phrase *phrase, const struct fc_rdf_term *terms,
+                     size_t count)
 {
     for (size_t i = 0; i < count && i < LISTED; i++) {
         fc_phrase_add(phrase, i == 0 ? "" : i + 1 == count ? " or " : ", ");
@@ -180,7 +181,7 @@ void fc_phrase_terms(struct fc_phrase *phrase, const struct fc_rdf_term *terms, 
         put_others(phrase, " or ", count - LISTED);
 }
 
-static void put_datatype(struct fc_phrase *phrase, struct fc_span iri)
+static void put_datatype(struct fc_violation_phrase *phrase, struct fc_span iri)
 {
     const struct datatype *known = find_datatype(iri);
     fc_phrase_add(phrase, known ? known->words : "a literal of the datatype");
@@ -189,7 +190,7 @@ static void put_datatype(struct fc_phrase *phrase, struct fc_span iri)
     fc_phrase_add(phrase, known ? ")" : "");
 }
 
-void fc_phrase_kind(struct fc_phrase *phrase, const struct fc_rdf_term *term)
+void fc_phrase_kind(struct fc_violation_phrase *phrase, const struct fc_rdf_term *term)
 {
     if (term->kind != FC_RDF_LITERAL)
         fc_phrase_add(phrase, term->kind == FC_RDF_IRI ? "an IRI" : "a node without an IRI");
@@ -199,8 +200,8 @@ void fc_phrase_kind(struct fc_phrase *phrase, const struct fc_rdf_term *term)
         put_datatype(phrase, term->datatype);
 }
 
-static void put_constraint(struct fc_phrase *phrase, const struct fc_shacl_constraint *constraint,
-                           unsigned level);
+static void put_constraint(struct fc_violation_phrase *phrase,
+                           const struct fc_shacl_constraint *constraint, unsigned level);
 
 static bool has_component(const struct fc_shacl_shape *shape, enum fc_shacl_component component)
 {
@@ -235,7 +236,7 @@ static bool describes_value(const struct fc_shacl_shape *shape, enum fc_shacl_co
 }
 
 /* False: nothing was appended. */
-static bool put_values(struct fc_phrase *phrase, const char *lead,
+static bool put_values(struct fc_violation_phrase *phrase, const char *lead,
                        const struct fc_shacl_shape *shape, unsigned level)
 {
     bool any = false;
@@ -254,7 +255,7 @@ static bool put_values(struct fc_phrase *phrase, const char *lead,
     return any;
 }
 
-static void put_property(struct fc_phrase *phrase, const struct fc_shacl_shape *shape,
+static void put_property(struct fc_violation_phrase *phrase, const struct fc_shacl_shape *shape,
                          unsigned level)
 {
     fc_phrase_path(phrase, shape->path);
@@ -263,7 +264,7 @@ static void put_property(struct fc_phrase *phrase, const struct fc_shacl_shape *
 }
 
 /* Names the required properties or, if none is, the restricted ones. */
-static void put_properties(struct fc_phrase *phrase, const struct fc_shacl_shape *shape,
+static void put_properties(struct fc_violation_phrase *phrase, const struct fc_shacl_shape *shape,
                            unsigned level)
 {
     size_t required = 0, named = 0;
@@ -286,7 +287,8 @@ static void put_properties(struct fc_phrase *phrase, const struct fc_shacl_shape
         put_others(phrase, " and ", count - named);
 }
 
-static void put_shape(struct fc_phrase *phrase, const struct fc_shacl_shape *shape, unsigned level)
+static void put_shape(struct fc_violation_phrase *phrase, const struct fc_shacl_shape *shape,
+                      unsigned level)
 {
     const size_t before = phrase->text.len;
     const bool brief = level >= LEVELS || before > PHRASE_BYTES;
@@ -314,8 +316,9 @@ static bool is_class_only(const struct fc_shacl_shape *shape)
            shape->constraints[0].component == FC_SHACL_CLASS;
 }
 
-static void put_shapes(struct fc_phrase *phrase, const struct fc_shacl_constraint *constraint,
-                       const char *conjunction, unsigned level)
+static void put_shapes(struct fc_violation_phrase *phrase,
+                       const struct fc_shacl_constraint *constraint, const char *conjunction,
+                       unsigned level)
 {
     const size_t count = constraint->shape_count;
     bool classes = count > 0, compound = false;
@@ -337,7 +340,8 @@ static void put_shapes(struct fc_phrase *phrase, const struct fc_shacl_constrain
         put_others(phrase, conjunction, count - LISTED);
 }
 
-static void put_count(struct fc_phrase *phrase, const char *lead, uint64_t count, const char *noun)
+static void put_count(struct fc_violation_phrase *phrase, const char *lead, uint64_t count,
+                      const char *noun)
 {
     fc_phrase_add(phrase, lead);
     if (count == 1)
@@ -348,7 +352,7 @@ static void put_count(struct fc_phrase *phrase, const char *lead, uint64_t count
     fc_phrase_add(phrase, count == 1 ? "" : "s");
 }
 
-static void put_node_kind(struct fc_phrase *phrase, struct fc_span iri)
+static void put_node_kind(struct fc_violation_phrase *phrase, struct fc_span iri)
 {
     for (size_t i = 0; i < sizeof node_kinds / sizeof node_kinds[0]; i++)
         if (fc_span_eq(iri, fc_span_str(node_kinds[i].iri)))
@@ -391,8 +395,8 @@ static const struct {
     [FC_SHACL_QUALIFIED_MAX_COUNT] = {"at most ", QUALIFIED},
 };
 
-static void put_constraint(struct fc_phrase *phrase, const struct fc_shacl_constraint *constraint,
-                           unsigned level)
+static void put_constraint(struct fc_violation_phrase *phrase,
+                           const struct fc_shacl_constraint *constraint, unsigned level)
 {
     const char *lead = forms[constraint->component].lead;
     switch (forms[constraint->component].tail) {
@@ -436,12 +440,13 @@ static void put_constraint(struct fc_phrase *phrase, const struct fc_shacl_const
     }
 }
 
-void fc_phrase_constraint(struct fc_phrase *phrase, const struct fc_shacl_constraint *constraint)
+void fc_phrase_constraint(struct fc_violation_phrase *phrase,
+                          const struct fc_shacl_constraint *constraint)
 {
     put_constraint(phrase, constraint, 0);
 }
 
-void fc_phrase_values(struct fc_phrase *phrase, const char *lead,
+void fc_phrase_values(struct fc_violation_phrase *phrase, const char *lead,
                       const struct fc_shacl_shape *shape)
 {
     (void)put_values(phrase, lead, shape, 0);

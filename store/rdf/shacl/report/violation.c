@@ -103,7 +103,7 @@ static bool wants_datatype(const struct fc_shacl_constraint *constraint, struct 
     return false;
 }
 
-static void put_property(struct fc_phrase *phrase, const struct fc_shacl_path *path)
+static void put_property(struct fc_violation_phrase *phrase, const struct fc_shacl_path *path)
 {
     if (path)
         fc_phrase_path(phrase, path);
@@ -111,7 +111,7 @@ static void put_property(struct fc_phrase *phrase, const struct fc_shacl_path *p
         fc_phrase_add(phrase, "the resource");
 }
 
-static void put_found(struct fc_phrase *phrase, uint64_t found)
+static void put_found(struct fc_violation_phrase *phrase, uint64_t found)
 {
     fc_phrase_add(phrase, " has ");
     if (found == 0)
@@ -122,7 +122,8 @@ static void put_found(struct fc_phrase *phrase, uint64_t found)
 }
 
 /* A problem that concerns the property's values as a whole. */
-static void put_property_problem(struct fc_phrase *phrase, const struct fc_shacl_result *result)
+static void put_property_problem(struct fc_violation_phrase *phrase,
+                                 const struct fc_shacl_result *result)
 {
     const enum fc_shacl_component component = result->constraint->component;
     put_property(phrase, result->path);
@@ -148,10 +149,10 @@ static void put_property_problem(struct fc_phrase *phrase, const struct fc_shacl
     }
 }
 
-static void put_problem(struct fc_phrase *phrase, const struct fc_shacl_result *result,
+static void put_problem(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result,
                         unsigned level);
 
-static void put_details(struct fc_phrase *phrase, const struct fc_shacl_result *result,
+static void put_details(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result,
                         unsigned level)
 {
     for (size_t i = 0; i < result->detail_count && i < DETAILS_NAMED; i++) {
@@ -167,7 +168,7 @@ static void put_details(struct fc_phrase *phrase, const struct fc_shacl_result *
 }
 
 /* What is wrong with one value: the words after "which". */
-static void put_fault(struct fc_phrase *phrase, const struct fc_shacl_result *result,
+static void put_fault(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result,
                       unsigned level)
 {
     const struct fc_shacl_constraint *constraint = unwrapped(result->constraint);
@@ -200,7 +201,7 @@ static void put_fault(struct fc_phrase *phrase, const struct fc_shacl_result *re
     }
 }
 
-static void put_problem(struct fc_phrase *phrase, const struct fc_shacl_result *result,
+static void put_problem(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result,
                         unsigned level)
 {
     if (!wordings[result->constraint->component].fault) {
@@ -221,7 +222,7 @@ static void put_problem(struct fc_phrase *phrase, const struct fc_shacl_result *
     put_fault(phrase, result, level);
 }
 
-static void put_template(struct fc_phrase *phrase, const char *text,
+static void put_template(struct fc_violation_phrase *phrase, const char *text,
                          const struct fc_shacl_path *path)
 {
     const char *sign = strchr(text, '%');
@@ -232,7 +233,8 @@ static void put_template(struct fc_phrase *phrase, const char *text,
     fc_phrase_add(phrase, sign ? sign + 1 : text);
 }
 
-static void put_typed_example(struct fc_phrase *phrase, const struct fc_rdf_term *datatype)
+static void put_typed_example(struct fc_violation_phrase *phrase,
+                              const struct fc_rdf_term *datatype)
 {
     const char *example = fc_phrase_datatype_example(datatype->text);
     if (!example)
@@ -243,7 +245,7 @@ static void put_typed_example(struct fc_phrase *phrase, const struct fc_rdf_term
     fc_phrase_term(phrase, datatype);
 }
 
-static void put_fix(struct fc_phrase *phrase, const struct fc_shacl_result *result)
+static void put_fix(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result)
 {
     const struct fc_shacl_constraint *constraint = unwrapped(result->constraint);
     if (is_choice_of(constraint, BIT(DATATYPE)))
@@ -266,7 +268,7 @@ static void put_fix(struct fc_phrase *phrase, const struct fc_shacl_result *resu
 }
 
 struct writer {
-    struct fc_phrase phrase;
+    struct fc_violation_phrase phrase;
     struct fc_arena *arena;
     enum fc_err err; /* the first failure */
 };

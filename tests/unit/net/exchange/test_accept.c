@@ -189,7 +189,7 @@ static void each_record_meets_its_fate(void **state)
         struct fc_buf record = {0};
         peers_setup(state);
         struct fc_session *session = *state;
-        const struct fc_source from = {.session = session, .pushed = true, .tag = 1};
+        const struct fc_pending_source from = {.session = session, .pushed = true, .tag = 1};
         uint64_t arrivals = fc_replica_arrival_mark(all.node.store.replica).index;
         records[i].make(&record);
         struct fc_core *core = core_peers_begin(&all);
@@ -214,7 +214,7 @@ static void only_the_feed_key_signs_heads(void **state)
         peers_setup(state);
         const struct fc_test_key signers[] = {all.peers[1].feed, all.peers[1].recovery,
                                               all.peers[0].feed, all.fed.governors[0]};
-        const struct fc_source from = {.session = *state};
+        const struct fc_pending_source from = {.session = *state};
         struct fc_head head = some_head();
         assert_int_equal(fc_head_body(&head, &body), FC_OK);
         fc_test_sign(FC_RECORD_HEAD, &body, &signers[i], 1, &record);

@@ -88,7 +88,7 @@ static void a_participant_cannot_flood_the_others(void **state)
     (void)state;
     struct fc_test_batch batch = {.heartbeat = true};
     struct fc_spread *spread = all.node.core->spread;
-    const struct fc_source from = {.session = core_peers_session(&all, 0), .pushed = true};
+    const struct fc_pending_source from = {.session = core_peers_session(&all, 0), .pushed = true};
     struct fc_core *core = core_peers_begin(&all);
     const uint32_t before = spread->told[FC_SPREAD_OWN];
     for (uint32_t i = 0; i < FC_RELAYED_BURST + 5; i++) {

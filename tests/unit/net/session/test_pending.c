@@ -25,7 +25,7 @@ static bool wait_for(struct fc_session *session, enum fc_wait wait, uint64_t ind
                      fc_version version, size_t len)
 {
     static uint8_t bytes[FC_RECORD_BYTES_MAX];
-    const struct fc_source from = {.session = session};
+    const struct fc_pending_source from = {.session = session};
     struct fc_record record = {.type = FC_RECORD_HEAD, .bytes = fc_span(bytes, len)};
     struct fc_head head = {.version = version, .time_ms = FC_TEST_NOW_MS};
     fc_put_be32(head.participant.b, feed);
@@ -176,7 +176,7 @@ static void a_push_that_is_likely_is_waited_for(void **state)
 static void a_head_from_the_future_waits_for_its_time(void **state)
 {
     struct fc_session *session = *state;
-    const struct fc_source from = {.session = session};
+    const struct fc_pending_source from = {.session = session};
     const uint64_t day_us = 24 * 3600 * (uint64_t)FC_SECOND_US;
     static const struct {
         uint64_t ahead_ms, wait_ms;

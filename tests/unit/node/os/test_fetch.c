@@ -244,8 +244,9 @@ static void heads_say_more(void **state)
     unsigned status;
     snprintf(url, sizeof url, "http://127.0.0.1:%u/head", server->port);
     snprintf(next, sizeof next, "%s?page=2", url);
-    assert_int_equal(
-        fc_fetch_get_newer(fetch, url, NULL, &out, &head, &status, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url, .known = NULL},
+                                  &out, &head, &status, fault, sizeof fault),
+                     FC_OK);
     assert_string_equal(head.url, url);
     assert_string_equal(head.next, next);
     assert_string_equal(head.type, "text/turtle");
@@ -253,12 +254,14 @@ static void heads_say_more(void **state)
     assert_string_equal(head.modified, "Sun, 06 Nov 1994 08:49:37 GMT");
     assert_int_equal(head.retry_ms, 120000);
     assert_null(strstr(server->request, "\r\nIf-"));
-    assert_int_equal(
-        fc_fetch_get_newer(fetch, url, &known, &out, &head, &status, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url, .known = &known},
+                                  &out, &head, &status, fault, sizeof fault),
+                     FC_OK);
     assert_non_null(strstr(server->request, "\r\nIf-None-Match: \"a\"\r\n"));
     known.etag[0] = 0;
-    assert_int_equal(
-        fc_fetch_get_newer(fetch, url, &known, &out, &head, &status, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url, .known = &known},
+                                  &out, &head, &status, fault, sizeof fault),
+                     FC_OK);
     assert_non_null(strstr(server->request, "\r\nIf-Modified-Since: yesterday\r\n"));
     assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_OK);
     assert_null(strstr(server->request, "\r\nIf-"));

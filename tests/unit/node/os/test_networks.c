@@ -13,7 +13,7 @@
 
 static bool has(const char *text, const char *address)
 {
-    struct fc_network network;
+    struct fc_ip_network network;
     uint8_t bytes[16] = {0};
     bool six = strchr(address, ':') != NULL;
     assert_true(fc_network_read(text, &network));
@@ -49,7 +49,7 @@ static void what_is_none_is_refused(void **state)
                                       "192.0.2.0/0008",
                                       "1.2.3.4/2 4",
                                       "1111:2222:3333:4444:5555:6666:7777:8888:9999:aaaa:bbbb"};
-    struct fc_network network;
+    struct fc_ip_network network;
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++)
         assert_false(fc_network_read(bad[i], &network));
 }

@@ -123,7 +123,7 @@ static void facts_are_told(void **state)
                                          .themes = {themes, 3},
                                          .conditions = {rules, 3},
                                          .contacts = {&contact, 1}};
-    struct fc_page page = {.words = in("de")};
+    struct fc_html_page page = {.words = in("de")};
     (void)state;
     fc_page_key_facts(&page, &about); /* it has none */
     fc_page_facts(&page, &about, fc_span(NULL, 0));

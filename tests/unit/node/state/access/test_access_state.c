@@ -16,7 +16,7 @@ static const struct fc_session_limits limits = {.idle_ms = 100000, .lifetime_ms 
 static struct fc_hash start(struct fc_sessions *sessions, uint32_t user, bool governor,
                             uint64_t now_ms)
 {
-    struct fc_session session = {.caller.governor = governor};
+    struct fc_web_session session = {.caller.governor = governor};
     struct fc_hash secret;
     fc_put_be32(session.caller.id.b, user);
     assert_int_equal(fc_sessions_start(sessions, &session, now_ms, &secret), FC_OK);
@@ -25,7 +25,7 @@ static struct fc_hash start(struct fc_sessions *sessions, uint32_t user, bool go
 
 static bool is_valid(struct fc_sessions *sessions, const struct fc_hash *secret, uint64_t now_ms)
 {
-    struct fc_session found;
+    struct fc_web_session found;
     return fc_sessions_find(sessions, secret, limits, now_ms, &found);
 }
 

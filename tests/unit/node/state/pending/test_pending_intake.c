@@ -71,20 +71,20 @@ static int teardown(void **state)
     return 0;
 }
 
-static struct fc_intake forwarded_by(const struct fixture *f, const struct fc_test_key *key,
-                                     uint64_t received_ms)
+static struct fc_pending_intake forwarded_by(const struct fixture *f, const struct fc_test_key *key,
+                                             uint64_t received_ms)
 {
     struct fc_record record = fc_test_parse(&f->application);
-    struct fc_intake intake = {.forwarded = true,
-                               .receipt = {.received_ms = received_ms},
-                               .voucher = f->member.id,
-                               .now_ms = f->now_ms};
+    struct fc_pending_intake intake = {.forwarded = true,
+                                       .receipt = {.received_ms = received_ms},
+                                       .voucher = f->member.id,
+                                       .now_ms = f->now_ms};
     struct fc_hash hash = fc_receipt_hash(&record.hash, &intake.receipt);
     intake.signature = fc_sign(&key->secret, &hash);
     return intake;
 }
 
-static enum fc_err receive(const struct fixture *f, const struct fc_intake *intake)
+static enum fc_err receive(const struct fixture *f, const struct fc_pending_intake *intake)
 {
     struct fc_record record = fc_test_parse(&f->application);
     enum fc_err err = fc_intake_check(&f->home, f->ledger, intake, &record);
@@ -104,9 +104,9 @@ static void only_members_can_date_an_application(void **state)
 {
     const struct fixture *f = *state;
     struct fc_record record = fc_test_parse(&f->application);
-    struct fc_intake forged = forwarded_by(f, &f->newcomer.feed, f->now_ms - 9000);
-    struct fc_intake earlier = forwarded_by(f, &f->member.feed, f->now_ms - 5000);
-    struct fc_intake later = forwarded_by(f, &f->member.feed, f->now_ms - 1000);
+    struct fc_pending_intake forged = forwarded_by(f, &f->newcomer.feed, f->now_ms - 9000);
+    struct fc_pending_intake earlier = forwarded_by(f, &f->member.feed, f->now_ms - 5000);
+    struct fc_pending_intake later = forwarded_by(f, &f->member.feed, f->now_ms - 1000);
     assert_false(fc_intake_is_vouched(f->ledger, &forged, &record.hash));
     assert_true(fc_intake_is_vouched(f->ledger, &earlier, &record.hash));
     assert_int_equal(receive(f, &forged), FC_OK);
@@ -119,8 +119,8 @@ static void only_members_can_date_an_application(void **state)
 static void a_late_copy_is_no_request_for_renewal(void **state)
 {
     const struct fixture *f = *state;
-    struct fc_intake copy = forwarded_by(f, &f->member.feed, f->now_ms);
-    struct fc_intake direct = {.now_ms = f->now_ms};
+    struct fc_pending_intake copy = forwarded_by(f, &f->member.feed, f->now_ms);
+    struct fc_pending_intake direct = {.now_ms = f->now_ms};
     assert_int_equal(receive(f, &copy), FC_OK);
     assert_int_equal(pending(f), 1);
     learn(f->ledger, &f->newcomer.certificate_record);
@@ -139,7 +139,7 @@ static void applications_do_not_displace_signed_records(void **state)
     fc_buf_append(&body, whole.body.data, whole.body.len);
     fc_test_sign(FC_RECORD_CERTIFICATE, &body, f->fed.governors, 1, &half);
     struct fc_record record = fc_test_parse(&half);
-    struct fc_intake direct = {.now_ms = f->now_ms};
+    struct fc_pending_intake direct = {.now_ms = f->now_ms};
     assert_int_equal(fc_intake_signed(&f->home, f->ledger, &direct, &record), FC_OK);
     for (unsigned i = 0; i < FC_APPLICATIONS_MAX; i++) {
         struct fc_hash name = {{0xff, 0xff, (uint8_t)i}};

@@ -43,7 +43,7 @@ static void whole_words_with_one_blank_between(void **state)
 {
     (void)state;
     uint64_t rng = 1;
-    struct fc_run *run = calloc(1, sizeof *run);
+    struct fc_search_run *run = calloc(1, sizeof *run);
     assert_non_null(run);
     run->result = fc_run_result();
     for (unsigned round = 0; round < 5000; round++) {
