@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "store/util/bytes.h"
+#include "store/util/url.h"
 
 struct fc_fetch_setup {
     uint64_t timeout_ms; /* for one request, redirects included */
@@ -43,7 +44,7 @@ FC_MUST_USE enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, c
                                       char *fault, size_t fault_bytes);
 
 /* What an answer's head says; a text is empty where it says nothing, or too much. */
-enum { FC_FETCH_URL_BYTES = 2048 };
+enum { FC_FETCH_URL_BYTES = FC_URL_BYTES };
 struct fc_fetch_head {
     char url[FC_FETCH_URL_BYTES];  /* that answered, behind redirects */
     char next[FC_FETCH_URL_BYTES]; /* of a Link to what comes next */

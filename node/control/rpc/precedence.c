@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "store/util/list.h"
-#include "store/util/text/domain.h"
+#include "store/util/url.h"
 
 struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span id)

@@ -14,6 +14,7 @@
 #include "node/state/sources/source.h"
 #include "store/util/quick_hash.h"
 #include "store/util/thread.h"
+#include "store/util/url.h"
 
 enum {
     LOOK_MS = 2000,           /* between checks for due sources */
@@ -187,7 +188,7 @@ static void list_due(struct fc_harvests *harvests)
             continue;
         struct due *due = &harvests->due[harvests->due_count++];
         memcpy(due->name, list[i].name, sizeof due->name);
-        due->host = (uint32_t)fc_quick_hash(0, fc_source_host(list[i].catalogue));
+        due->host = (uint32_t)fc_quick_hash(0, fc_url_split_typed(list[i].catalogue).host);
         due->next_ms = list[i].next_ms;
     }
     free(list);

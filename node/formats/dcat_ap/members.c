@@ -5,7 +5,7 @@
 
 #include "store/model/document/text.h"
 #include "store/util/list.h"
-#include "store/util/text/domain.h"
+#include "store/util/url.h"
 
 void fc_dcat_members_finish(struct fc_dcat_members *members)
 {

@@ -8,7 +8,7 @@
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/date.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 #define DCAT_AP    "http://data.europa.eu/r5r/"
 #define RDFS_LABEL "http://www.w3.org/2000/01/rdf-schema#label"

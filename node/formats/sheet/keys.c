@@ -10,8 +10,8 @@
 #include "store/model/document/text.h"
 #include "store/util/crypto.h"
 #include "store/util/hash_map.h"
-#include "store/util/percent.h"
 #include "store/util/quick_hash.h"
+#include "store/util/url.h"
 
 #define DEFAULT_BASE "urn:fedcat:sheet:"
 #define TITLE_PART   "title:" /* no ID gives this, because its colon would be encoded */

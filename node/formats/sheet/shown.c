@@ -9,6 +9,7 @@
 #include "store/util/ascii.h"
 #include "store/util/text.h"
 #include "store/util/text/theme.h"
+#include "store/util/url.h"
 
 struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
                                               const char *predicate)
@@ -127,8 +128,7 @@ static bool separates(const struct fc_sheet_items *items, const char *at)
     if (!items->urls || *at == '\n' || (*at == ';' && (at[1] == ' ' || !at[1])))
         return true;
     at += 1 + (at[1] == ' ');
-    return strncasecmp(at, "http://", 7) == 0 || strncasecmp(at, "https://", 8) == 0 ||
-           strncasecmp(at, "www.", 4) == 0;
+    return fc_url_is_web(fc_span_str(at)) || strncasecmp(at, "www.", 4) == 0;
 }
 
 /* NULL if the quotation does not span the whole item. */

@@ -10,7 +10,7 @@
 #include "store/util/append.h"
 #include "store/util/json/base64.h"
 #include "store/util/os/file.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 enum {
     OIDC_RESPONSE_BYTES_MAX = 1024 * 1024,

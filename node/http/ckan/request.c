@@ -8,7 +8,7 @@
 #include "store/util/ascii.h"
 #include "store/util/json/view.h"
 #include "store/util/pack.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error error,
                            const char *culprit, const char *format, ...)

@@ -6,7 +6,7 @@
 #include "node/http/html/values.h"
 #include "node/http/i18n/names.h"
 #include "node/http/i18n/price.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 

@@ -12,7 +12,7 @@
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
 #include "store/util/date.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 enum {
     ITEMS_DEFAULT = 50,

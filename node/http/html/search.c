@@ -17,7 +17,7 @@
 #include "store/search/read/result.h"
 #include "store/search/run/query.h"
 #include "store/util/append.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 /* Why a hit matched, on a card of the server-rendered search page. */
 

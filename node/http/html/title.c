@@ -4,19 +4,12 @@
 #include <string.h>
 
 #include "store/core/record/restricted.h"
+#include "store/util/url.h"
 
 struct fc_span fc_title_host(struct fc_span id)
 {
-    static const char *const schemes[] = {"https://", "http://", "did:web:"};
-    for (size_t i = 0; i < sizeof schemes / sizeof schemes[0]; i++) {
-        size_t skip = strlen(schemes[i]), end = skip;
-        if (id.len <= skip || memcmp(id.data, schemes[i], skip) != 0)
-            continue;
-        while (end < id.len && !strchr("/:#?", id.data[end]))
-            end++;
-        return end > skip ? fc_span(id.data + skip, end - skip) : id;
-    }
-    return id;
+    const struct fc_span host = fc_url_host(id);
+    return host.len > 0 ? host : id;
 }
 
 const char *fc_title_restricted(const struct fc_words *words, struct fc_span key)

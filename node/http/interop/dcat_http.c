@@ -18,7 +18,7 @@
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
 #include "store/util/date.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 enum {
     PAGE_CONTENT_BYTES = 512 * 1024, /* about 50 ms to convert; the page ends after so many */

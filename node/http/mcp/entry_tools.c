@@ -7,7 +7,7 @@
 #include "node/http/v1/v1.h"
 #include "store/util/append.h"
 #include "store/util/json/base64.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 enum { MCP_FILES_MAX = 100, MCP_PROOF_BYTES_MAX = 24 * 1024 };
 

@@ -12,8 +12,8 @@
 #include "store/util/ascii.h"
 #include "store/util/date.h"
 #include "store/util/pack.h"
-#include "store/util/percent.h"
 #include "store/util/text.h"
+#include "store/util/url.h"
 
 #define HASH_PREFIX "urn:fedcat:key:"
 #define END_S       UINT64_C(253402300800) /* the year 10000 */

@@ -13,6 +13,7 @@
 #include "node/state/config/config.h"
 #include "node/state/sources/feed_sources.h"
 #include "store/util/ascii.h"
+#include "store/util/url.h"
 
 enum { EVERY_MS = 24 * 60 * 60 * 1000 };
 
@@ -127,9 +128,8 @@ static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
     for (const char *at = url; *at; at++)
         if ((uint8_t)*at <= ' ' || *at == '\\')
             return false;
-    return written <= FC_SOURCE_URL_BYTES_MAX && fc_source_host(url).len > 0 &&
-           !fc_login_in(url).data &&
-           (strncasecmp(url, "http://", 7) == 0 || strncasecmp(url, "https://", 8) == 0);
+    return written <= FC_SOURCE_URL_BYTES_MAX && fc_url_split_typed(url).host.len > 0 &&
+           !fc_login_in(url).data && fc_url_is_web(fc_span_str(url));
 }
 
 /* Only for a prompt message: every connection of the harvest is checked again. */
@@ -142,7 +142,7 @@ static bool is_refused_host(const struct fc_home *home, const char *url)
     const struct fc_config_sign_in *sign_in = &config->http.sign_in;
     const struct fc_confinement confinement = {.networks = sign_in->source_networks,
                                                .network_count = sign_in->source_networks_count};
-    const bool refused = fc_confinement_refuses_host(&confinement, fc_source_host(url));
+    const bool refused = fc_confinement_refuses_host(&confinement, fc_url_split_typed(url).host);
     fc_config_free(config);
     return refused;
 }

@@ -7,7 +7,7 @@
 #include "node/http/server/privacy.h"
 #include "node/os/clock.h"
 #include "store/util/append.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 enum { RETURN_ADDRESS_BYTES = 2000 };
 

@@ -8,7 +8,7 @@
 #include "node/http/server/inside.h"
 #include "node/state/home/restored.h"
 #include "store/util/pack.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 /* The target's path and query. A target with a scheme names the host as well (RFC 9112, 3.2.2). */
 static void split_target(struct fc_http_call *call, struct fc_span target)

@@ -6,6 +6,7 @@
 #include "node/http/server/forwarded.h"
 #include "node/http/server/inside.h"
 #include "node/os/address.h"
+#include "store/util/url.h"
 
 static bool is_proxy(const struct fc_config_http *config, const struct fc_http_address *address)
 {
@@ -86,9 +87,7 @@ static bool prefix_fits(struct fc_span prefix)
 void fc_http_find_root(struct fc_http_call *call)
 {
     const char *url = call->server->setup.config->public_url;
-    const char *host = strstr(url, "://");
-    const char *path = host ? strchr(host + 3, '/') : NULL;
-    struct fc_span prefix = fc_span_str(path ? path : "");
+    struct fc_span prefix = fc_span_str(fc_url_path(url));
     if (!url[0] && fc_http_forwarded(call, "X-Forwarded-Prefix", "prefix", &prefix)) {
         prefix.len -= prefix.len > 0 && prefix.data[prefix.len - 1] == '/';
         prefix.len = prefix_fits(prefix) ? prefix.len : 0;

@@ -11,7 +11,7 @@
 #include "store/index/postings/rebuild.h"
 #include "store/util/append.h"
 #include "store/util/pack.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 enum { WORTH_PACKING_BYTES = 1024 }; /* below, it is one packet either way */
 

@@ -5,8 +5,8 @@
 #include "store/search/parse/days.h"
 #include "store/search/parse/ranges.h"
 #include "store/util/append.h"
-#include "store/util/percent.h"
 #include "store/util/text.h"
+#include "store/util/url.h"
 
 struct reading {
     const struct fc_http_call *call;

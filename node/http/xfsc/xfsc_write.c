@@ -9,7 +9,7 @@
 #include "node/http/v1/own_offers.h"
 #include "node/http/xfsc/xfsc_schemas.h"
 #include "store/util/pack.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 enum what { ADD, UPDATE, JOIN, DELETE_HASH, DELETE_ID, REVOKE };
 

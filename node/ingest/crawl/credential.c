@@ -13,7 +13,7 @@
 #include "store/util/crypto.h"
 #include "store/util/json/base64.h"
 #include "store/util/os/file.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 enum { CREDENTIAL_BYTES_MAX = 16 * 1024, COMMAND_MS = 30 * 1000 };
 

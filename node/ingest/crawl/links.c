@@ -3,17 +3,12 @@
 #include <string.h>
 
 #include "node/ingest/crawl/page_list.h"
-
-static const char *path_in(const char *url)
-{
-    const char *mark = strstr(url, "://");
-    return mark ? mark + 3 + strcspn(mark + 3, "/?#") : url;
-}
+#include "store/util/url.h"
 
 bool fc_links_same_host(const char *a, const char *b)
 {
-    size_t len = (size_t)(path_in(a) - a);
-    return len == (size_t)(path_in(b) - b) && memcmp(a, b, len) == 0;
+    size_t len = (size_t)(fc_url_path(a) - a);
+    return len == (size_t)(fc_url_path(b) - b) && memcmp(a, b, len) == 0;
 }
 
 static bool is_same_path(const char *a, const char *b)
@@ -25,10 +20,10 @@ static bool is_same_path(const char *a, const char *b)
 enum fc_err fc_links_add(struct fc_crawl_page *page, const char *from, const char *address)
 {
     char whole[FC_FETCH_URL_BYTES];
-    const char *here = path_in(from);
+    const char *here = fc_url_path(from);
     if (!fc_fetch_resolve(from, address, whole))
         return FC_OK; /* not a URL: no next page */
-    const char *path = path_in(whole);
+    const char *path = fc_url_path(whole);
     bool other = path - whole != here - from || memcmp(whole, from, (size_t)(here - from)) != 0;
     if (other && is_same_path(path, here) && (size_t)(here - from) + strlen(path) < sizeof whole) {
         char same[FC_FETCH_URL_BYTES];

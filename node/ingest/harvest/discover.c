@@ -16,6 +16,7 @@
 #include "node/os/fetch.h"
 #include "node/state/sources/source.h"
 #include "store/util/ascii.h"
+#include "store/util/url.h"
 
 enum {
     TIMEOUT_MS = 10 * 60 * 1000,
@@ -284,16 +285,10 @@ static bool is_among(const char *words, const char *text, size_t len)
     return false;
 }
 
-static const char *path_of(const char *url)
-{
-    const char *mark = strstr(url, "://");
-    return mark ? mark + 3 + strcspn(mark + 3, "/?#") : url;
-}
-
 /* The last segment of a folder's path, with its slash; "" for the root. */
 static const char *last_segment(const char *folder)
 {
-    const char *path = path_of(folder);
+    const char *path = fc_url_path(folder);
     const char *slash = memrchr(path, '/', strlen(path) - 1);
     return slash ? slash + 1 : path + 1;
 }
@@ -301,7 +296,7 @@ static const char *last_segment(const char *folder)
 /* The URL as a folder: without query and fragment, and with one trailing slash. */
 static void as_folder(const char *url, char out[FC_FETCH_URL_BYTES])
 {
-    size_t len = strcspn(url, "?#"), origin = (size_t)(path_of(url) - url);
+    size_t len = strcspn(url, "?#"), origin = (size_t)(fc_url_path(url) - url);
     while (len > origin && url[len - 1] == '/')
         len--;
     len = len < FC_FETCH_URL_BYTES - 2 ? len : FC_FETCH_URL_BYTES - 2;
@@ -341,19 +336,18 @@ static void strip_start_page(char *folder)
 /* Whether the URL has query parameters that may select a part of the site. */
 static bool front_page_has_filter(const char *url)
 {
-    const char *at = url + strcspn(url, "?#");
-    for (; *at == '?' || *at == '&'; at += 1 + strcspn(at + 1, "&#")) {
-        size_t len = strcspn(at + 1, "=&#");
-        if (len > 0 && !is_among(neutral_parameters, at + 1, len))
+    struct fc_url_parameter it;
+    for (struct fc_span query = fc_url_query(url); fc_url_next_parameter(&query, &it);)
+        if (it.name.len > 0 &&
+            !is_among(neutral_parameters, (const char *)it.name.data, it.name.len))
             return true;
-    }
     return false;
 }
 
 /* The segment of the path that names a collection, with both its slashes; false: none. */
 static bool find_collection(const char *folder, char out[FC_FETCH_URL_BYTES])
 {
-    for (const char *at = path_of(folder); at[1]; at += 1 + strcspn(at + 1, "/")) {
+    for (const char *at = fc_url_path(folder); at[1]; at += 1 + strcspn(at + 1, "/")) {
         size_t len = strcspn(at + 1, "/");
         if (is_among(collections, at + 1, len)) {
             (void)snprintf(out, FC_FETCH_URL_BYTES, "%.*s", (int)len + 2, at);
@@ -393,7 +387,7 @@ static void front_page_read(const char *asked, const char *final, bool exists,
     bool hosted =
         find_collection(site, collection) && last_segment(site) != strstr(site, collection) + 1;
     front->root = !filtered && !hosted && !last_segment(given)[0];
-    front->strayed = !strcasestr(path_of(site), path_of(given));
+    front->strayed = !strcasestr(fc_url_path(site), fc_url_path(given));
     if (filtered)
         return;
     /* "/it/" may be a portal of its own, so it is tried before the folder above it. */
@@ -409,7 +403,7 @@ static void front_page_read(const char *asked, const char *final, bool exists,
 static bool mentions(const char *link, const char *segment)
 {
     size_t len = strcspn(segment, is_file(segment) ? "." : "/");
-    for (const char *at = path_of(link); len > 0 && *at; at++)
+    for (const char *at = fc_url_path(link); len > 0 && *at; at++)
         if (strchr("/=:", *at) && strncmp(at + 1, segment, len) == 0 && strchr("/.?&", at[len + 1]))
             return true;
     return false;
@@ -429,7 +423,7 @@ static enum fc_front_page_link front_page_link(const char *page, const char *lin
     if (find_collection(folder, other)) /* the link may have an id where the page has a name */
         return strstr(link, other) ? FC_FRONT_PAGE_LINK_OWN : FC_FRONT_PAGE_LINK_WIDER;
     bool above = fc_fetch_resolve(link, ".", other) && strncmp(folder, other, strlen(other)) == 0;
-    bool beside = above && is_file(last_segment(folder)) && strlen(path_of(other)) > 1 &&
+    bool beside = above && is_file(last_segment(folder)) && strlen(fc_url_path(other)) > 1 &&
                   folder + strlen(other) == last_segment(folder);
     return above && !beside ? FC_FRONT_PAGE_LINK_WIDER : FC_FRONT_PAGE_LINK_UNKNOWN;
 }

@@ -10,6 +10,7 @@
 #include "store/util/append.h"
 #include "store/util/ascii.h"
 #include "store/util/os/file.h"
+#include "store/util/url.h"
 
 enum { TIMEOUT_MS = 30 * 1000, FRESH_S = 24 * 60 * 60, NAME_BYTES = 16 };
 
@@ -94,7 +95,7 @@ enum fc_err fc_source_contexts_get(void *ctx, const struct fc_hash *publisher, s
     struct fc_source_contexts *contexts = ctx;
     char name[(2 * NAME_BYTES) + 1], *path;
     (void)publisher;
-    if (!fc_ascii_begins(url, "https://") && !fc_ascii_begins(url, "http://"))
+    if (!fc_url_is_web(url))
         return FC_E_MISSING;
     const struct fc_hash hash = fc_hash("fedcat.context.1", url);
     fc_hex(hash.b, NAME_BYTES, name);

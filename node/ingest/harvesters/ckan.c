@@ -10,9 +10,9 @@
 #include "node/formats/convert/ckan_package.h"
 #include "node/formats/convert/json_map/sequence.h"
 #include "node/formats/convert/json_map/skim.h"
-#include "node/ingest/harvesters/portal_query.h"
 #include "node/ingest/harvesters/portals.h"
 #include "store/util/date.h"
+#include "store/util/url.h"
 
 /* Our clauses follow the operator's own in the filter query, in this order. */
 #define DATASETS "-dataset_type:harvest -dataset_type:showcase"

@@ -4,7 +4,7 @@
 #include "node/ingest/harvesters/csw_request.h"
 #include "node/ingest/harvesters/csw_response.h"
 #include "store/util/ascii.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 #define CAPABILITIES "?service=CSW&version=2.0.2&request=GetCapabilities"
 static const char *const places[] = {"csw" CAPABILITIES, /* pycsw; GeoNetwork's search page */

@@ -5,7 +5,7 @@
 #include "store/rdf/graph/fault.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 #define CSW_NS "http://www.opengis.net/cat/csw/2.0.2"
 #define GMD_NS "http://www.isotc211.org/2005/gmd"
@@ -43,17 +43,6 @@ struct fc_csw_request fc_csw_request_of(const char *url)
     return valid ? r : (struct fc_csw_request){0};
 }
 
-/* Moves to the next parameter; `*at` is at a separator. */
-static bool next_parameter(const char **at, struct fc_span *name, struct fc_span *whole)
-{
-    if (**at != '?' && **at != '&')
-        return false;
-    *name = fc_span(*at + 1, strcspn(*at + 1, "=&#"));
-    *whole = fc_span(*at + 1, strcspn(*at + 1, "&#"));
-    *at += 1 + whole->len;
-    return true;
-}
-
 static void append(struct fc_buf *url, const char *text)
 {
     fc_buf_append(url, text, strlen(text));
@@ -74,13 +63,12 @@ static bool copy_out(struct fc_buf *text, char *out, size_t size)
 
 bool fc_csw_parameter(const char *url, const char *name, char *out, size_t size)
 {
-    struct fc_span found, whole;
+    struct fc_url_parameter it;
     out[0] = 0;
-    for (const char *at = url + strcspn(url, "?#"); next_parameter(&at, &found, &whole);) {
-        if (fc_ascii_eq(found, name) && whole.len > found.len) {
+    for (struct fc_span query = fc_url_query(url); fc_url_next_parameter(&query, &it);) {
+        if (it.value.data && fc_ascii_eq(it.name, name)) {
             struct fc_buf value = {0};
-            struct fc_span text = fc_span(whole.data + found.len + 1, whole.len - found.len - 1);
-            if (fc_percent_decode(text, true, &value) != FC_OK)
+            if (fc_percent_decode(it.value, true, &value) != FC_OK)
                 value.len = 0;
             (void)copy_out(&value, out, size);
             return true;
@@ -103,13 +91,13 @@ static bool is_replaced(struct fc_span name, bool constraint_too)
 
 static void begin(struct fc_buf *out, const char *url, const char *operation, bool unconstrained)
 {
-    struct fc_span name, whole;
-    const char *at = url + strcspn(url, "?#");
-    fc_buf_append(out, url, (size_t)(at - url));
+    struct fc_span query = fc_url_query(url);
+    struct fc_url_parameter it;
+    fc_buf_append(out, url, (size_t)((const char *)query.data - url));
     append(out, "?");
-    while (next_parameter(&at, &name, &whole)) {
-        if (!is_replaced(name, unconstrained)) {
-            fc_buf_append(out, whole.data, whole.len);
+    while (fc_url_next_parameter(&query, &it)) {
+        if (!is_replaced(it.name, unconstrained)) {
+            fc_buf_append(out, it.whole.data, it.whole.len);
             append(out, "&");
         }
     }

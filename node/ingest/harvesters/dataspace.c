@@ -18,6 +18,7 @@
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/offer_ids.h"
 #include "store/util/crypto.h"
+#include "store/util/url.h"
 
 enum {
     PAGE = 50,
@@ -158,9 +159,9 @@ static const struct version *choose(const struct fc_json_value *list, const char
  * (EDC), unless it starts with that location's path and so is relative to the host's root. */
 static bool base_of(const char *from, const char *path, char base[FC_FETCH_URL_BYTES])
 {
-    const char *mark = strstr(from, well_known), *host = strstr(from, "://");
+    const char *mark = strstr(from, well_known);
     size_t root = mark ? (size_t)(mark - from) : strlen(from);
-    size_t own = host ? (size_t)(host - from) + 3 + strcspn(host + 3, "/") : root;
+    size_t own = (size_t)(fc_url_path(from) - from);
     size_t len = strlen(path);
     while (len > 0 && path[len - 1] == '/')
         len--;

@@ -11,10 +11,10 @@
 #include "node/ingest/crawl/media.h"
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/listed_documents.h"
-#include "node/ingest/harvesters/portal_query.h"
 #include "node/state/sources/harvester.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/url.h"
 
 /* Conventional paths, relative to a portal's front page. */
 static const char *const places[] = {

@@ -4,28 +4,28 @@
 #include <string.h>
 
 #include "store/util/append.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
-static bool is_named(const char *parameter, const char *name)
+static bool is_named(const struct fc_url_parameter *parameter, const char *name)
 {
-    return strncmp(parameter, name, strlen(name)) == 0;
+    return parameter->value.data && fc_span_eq(parameter->name, fc_span_str(name));
 }
 
 void fc_event_list_url(const char *url, unsigned size, const char *type, const char *last,
                        struct fc_buf *out)
 {
     char paging[40];
-    size_t len = strcspn(url, "?#");
+    struct fc_span query = fc_url_query(url);
+    struct fc_url_parameter it;
     (void)snprintf(paging, sizeof paging, "?page=0&size=%u", size);
-    fc_buf_append(out, url, len);
+    fc_buf_append(out, url, (size_t)((const char *)query.data - url));
     fc_buf_text(out, paging);
-    for (const char *at = url + len; *at && *at != '#'; at += len) {
-        len = strcspn(++at, "&#");
-        if (len == 0 || is_named(at, "page=") || is_named(at, "size=") ||
-            (type && is_named(at, "type=")) || (last[0] && is_named(at, "lastReceivedID=")))
+    while (fc_url_next_parameter(&query, &it)) {
+        if (is_named(&it, "page") || is_named(&it, "size") || (type && is_named(&it, "type")) ||
+            (last[0] && is_named(&it, "lastReceivedID")))
             continue;
         fc_buf_text(out, "&");
-        fc_buf_append(out, at, len);
+        fc_buf_append(out, it.whole.data, it.whole.len);
     }
     if (type) {
         fc_buf_text(out, "&type=");

@@ -6,6 +6,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 #include "store/util/os/spill.h"
+#include "store/util/url.h"
 
 #define LDP       "http://www.w3.org/ns/ldp#"
 #define DESCRIBES "urn:fedcat:describes" /* from a document to its dataset, until it is settled */
@@ -96,7 +97,7 @@ static bool url_of(const struct fc_rdf *rdf, fc_rdf_id id, bool document,
                    char url[FC_FETCH_URL_BYTES + 1])
 {
     const struct fc_span text = fc_rdf_term(rdf, id).text;
-    bool web = fc_ascii_begins(text, "http://") || fc_ascii_begins(text, "https://");
+    bool web = fc_url_is_web(text);
     if (!web || !fc_fetch_resolve("http://localhost/", (const char *)text.data, url))
         return false;
     memcpy(url + strlen(url), "#", document ? 2 : 0);

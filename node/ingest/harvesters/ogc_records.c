@@ -8,9 +8,9 @@
 #include "node/formats/convert/json_map/sequence.h"
 #include "node/formats/convert/json_map/skim.h"
 #include "node/formats/convert/ogc_record.h"
-#include "node/ingest/harvesters/portal_query.h"
 #include "node/ingest/harvesters/portals.h"
 #include "store/util/date.h"
+#include "store/util/url.h"
 
 #define CATALOGUE "http://www.opengis.net/def/rel/ogc/1.0/ogc-catalog"
 #define UPDATED   "updated >= '"

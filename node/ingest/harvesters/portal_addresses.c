@@ -2,8 +2,8 @@
 
 #include <stdio.h>
 
-#include "node/ingest/harvesters/portal_query.h"
 #include "store/util/ascii.h"
+#include "store/util/url.h"
 
 #define CKAN   "api/3/action/package_search?rows=0"
 #define UDATA  "api/1/site/catalog.ttl"
@@ -85,7 +85,7 @@ static bool strip_language(struct fc_span *path)
 static bool apply(const struct rule *rule, const char *url, bool translated,
                   char out[FC_FETCH_URL_BYTES])
 {
-    const char *host = strstr(url, "://"), *start = host ? host + 3 + strcspn(host + 3, "/") : url;
+    const char *start = fc_url_path(url);
     const char *target = rule->catalogue + (rule->catalogue[0] == '/');
     struct fc_span path = fc_span_str(start), name = fc_span_str("");
     path.len -= path.len > 0 && start[path.len - 1] == '/';

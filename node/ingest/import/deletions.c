@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/util/url.h"
+
 bool fc_harvest_may_delete(const struct fc_harvest *harvest, const struct fc_harvest_counts *counts)
 {
     uint64_t gone = counts->gone, held = counts->held;
@@ -17,9 +19,10 @@ bool fc_harvest_may_delete(const struct fc_harvest *harvest, const struct fc_har
 
 struct fc_span fc_harvest_host_of(const char *iri)
 {
-    const char *mark = strstr(iri, "://"), *colon = strchr(iri, ':');
-    if (mark)
-        return fc_span(mark + 3, strcspn(mark + 3, "/?#"));
+    const struct fc_span authority = fc_url_split(fc_span_str(iri)).authority;
+    const char *colon = strchr(iri, ':');
+    if (authority.len > 0)
+        return fc_span(authority.data + 2, authority.len - 2);
     return fc_span(iri, colon ? (size_t)(colon - iri) + 1 + strcspn(colon + 1, ":/") : strlen(iri));
 }
 

@@ -9,6 +9,7 @@
 #include "node/os/address.h"
 #include "store/util/config/quantity.h"
 #include "store/util/config/yaml.h"
+#include "store/util/url.h"
 
 enum { SIGN_IN_VALUE_BYTES_MAX = 255, SESSION_SECONDS_MAX = 30 * 24 * 3600 };
 
@@ -253,18 +254,13 @@ bool fc_url_is_secure(const char *url)
 {
     char host[INET6_ADDRSTRLEN];
     struct in_addr address;
+    const struct fc_url parts = fc_url_split(fc_span_str(url));
     if (strncmp(url, "https://", 8) == 0)
-        return url[8] && url[8] != '/';
-    if (strncmp(url, "http://", 7) != 0)
-        return false;
-    const char *authority = url + 7;
-    size_t len = authority[0] == '[' ? strcspn(authority, "]") + 1 : strcspn(authority, ":/");
-    if (len >= sizeof host || len > strlen(authority))
-        return false;
-    const char *end = authority + len;
-    end += *end == ':' ? 1 + strspn(end + 1, "0123456789") : 0;
-    (void)snprintf(host, sizeof host, "%.*s", (int)len, authority);
-    return (*end == 0 || *end == '/') &&
+        return parts.host.len > 0;
+    (void)snprintf(host, sizeof host, "%.*s", (int)parts.host.len, (const char *)parts.host.data);
+    const char *port = (const char *)parts.port.data;
+    return strncmp(url, "http://", 7) == 0 && !parts.user.data && parts.host.len < sizeof host &&
+           strspn(port, "0123456789") == parts.port.len &&
            (strcasecmp(host, "localhost") == 0 || strcmp(host, "[::1]") == 0 ||
             (inet_pton(AF_INET, host, &address) == 1 && ntohl(address.s_addr) >> 24 == 127));
 }

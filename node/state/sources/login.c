@@ -6,13 +6,11 @@
 #include <string.h>
 
 #include "store/util/json/base64.h"
+#include "store/util/url.h"
 
 struct fc_span fc_login_in(const char *url)
 {
-    const char *scheme_end = strstr(url, "://");
-    const char *authority = scheme_end ? scheme_end + 3 : url;
-    const char *at = memrchr(authority, '@', strcspn(authority, "/?#"));
-    return at ? fc_span(authority, (size_t)(at - authority)) : fc_span(NULL, 0);
+    return fc_url_split_typed(url).user;
 }
 
 void fc_login_remove(char *url)

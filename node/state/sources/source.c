@@ -11,6 +11,7 @@
 #include "node/state/sources/reading.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
+#include "store/util/url.h"
 
 enum {
     FILE_BYTES_MAX = 64 * 1024,
@@ -398,21 +399,12 @@ enum fc_err fc_source_remove(const struct fc_home *home, const char *name)
 
 /* -- names and times --------------------------------------------------------------------------- */
 
-struct fc_span fc_source_host(const char *url)
-{
-    const char *mark = strstr(url, "://"), *from = mark ? mark + 3 : url;
-    size_t len = strcspn(from, "/?#");
-    const char *at = memrchr(from, '@', len);
-    from = at ? at + 1 : from;
-    return fc_span(from, from[0] == '[' ? strcspn(from, "]") : strcspn(from, ":/?#"));
-}
-
 enum fc_err fc_source_name(const struct fc_home *home, const char *url,
                            char name[FC_HOME_NAME_BYTES_MAX + 1])
 {
     enum { ROOM = 6 }; /* for "-10000" */
     char start[FC_HOME_NAME_BYTES_MAX + 1 - ROOM] = "";
-    struct fc_span host = fc_source_host(url);
+    struct fc_span host = fc_url_split_typed(url).host;
     struct fc_source known;
     size_t len = 0;
     for (size_t i = 0; i < host.len && len < sizeof start - 1; i++) {

@@ -130,8 +130,6 @@ char *fc_source_path(const struct fc_home *home, const char *name, const char *f
 #define FC_SOURCE_UNNAMED "restricted"
 FC_MUST_USE enum fc_err fc_source_name(const struct fc_home *home, const char *url,
                                        char name[FC_HOME_NAME_BYTES_MAX + 1]);
-/* The host of a URL: "data.example" for https://data.example:443/catalog. */
-struct fc_span fc_source_host(const char *url);
 
 /* When the next harvest is due after one that ended at `now_ms`. Failures are retried sooner than
  * usual, with exponential backoff, but not before the `retry_ms` that the server requested. */

@@ -11,8 +11,8 @@
 #include "store/util/ascii.h"
 #include "store/util/date.h"
 #include "store/util/pack.h"
-#include "store/util/percent.h"
 #include "store/util/quick_hash.h"
+#include "store/util/url.h"
 
 /* Appends an item unless the document has it. Returns whether it was new. */
 static bool add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_span bytes)

@@ -3,6 +3,7 @@
 #include <strings.h>
 
 #include "store/model/description/description.h"
+#include "store/util/url.h"
 
 /* Whether two tags have the same primary language: "pt" and "pt-BR" do. */
 static bool same_language(const char *a, const char *b)
@@ -50,6 +51,6 @@ const char *fc_desc_distribution_url(const struct fc_desc_distribution *distribu
         return distribution->download_urls.items[0];
     if (distribution->access_urls.count > 0)
         return distribution->access_urls.items[0];
-    bool web = iri && (strncasecmp(iri, "https://", 8) == 0 || strncasecmp(iri, "http://", 7) == 0);
+    bool web = iri && fc_url_is_web(fc_span_str(iri));
     return web ? iri : NULL;
 }

@@ -8,6 +8,7 @@
 #include "store/model/document/envelope.h"
 #include "store/model/document/text.h"
 #include "store/util/text.h"
+#include "store/util/url.h"
 
 struct request {
     bool stored; /* it was published already, so duplicate names and a missing key do not matter */
@@ -73,7 +74,7 @@ static void emit_strings(struct sink *sink, enum fc_document_tier tier,
 {
     for (uint32_t i = 0; i < strings.count; i++) {
         const char *text = strings.items[i];
-        bool is_url = strncasecmp(text, "http://", 7) == 0 || strncasecmp(text, "https://", 8) == 0;
+        bool is_url = fc_url_is_web(fc_span_str(text));
         emit(sink, tier, is_url ? fc_iri_local(text) : text, NULL);
     }
 }

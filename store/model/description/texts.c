@@ -4,6 +4,7 @@
 #include "store/util/ascii.h"
 #include "store/util/text/html.h"
 #include "store/util/text/iso639.h"
+#include "store/util/url.h"
 
 enum { INSIDE_LEVELS = 3 }; /* of objects that are searched for a value or an address */
 
@@ -126,7 +127,7 @@ const char *fc_desc_first(struct fc_describer *d, const struct fc_desc_node *nod
 
 bool fc_desc_is_web(const char *text)
 {
-    return text && (strncasecmp(text, "https://", 8) == 0 || strncasecmp(text, "http://", 7) == 0);
+    return text && fc_url_is_web(fc_span_str(text));
 }
 
 static void add_literals(struct fc_describer *d, struct fc_desc_list *texts,

@@ -5,56 +5,11 @@
 
 #include "store/util/append.h"
 #include "store/util/ascii.h"
-
-/* The length of the scheme, including its colon; 0: there is none. */
-static size_t scheme_len(struct fc_span text)
-{
-    size_t len = 0;
-    while (len < text.len &&
-           (fc_ascii_letter(text.data[len]) ||
-            (len > 0 &&
-             ((text.data[len] >= '0' && text.data[len] <= '9') || strchr("+-.", text.data[len])) &&
-             text.data[len])))
-        len++;
-    return len > 0 && len < text.len && text.data[len] == ':' ? len + 1 : 0;
-}
+#include "store/util/url.h"
 
 bool fc_iri_is_absolute(struct fc_span text)
 {
-    return scheme_len(text) > 0;
-}
-
-/* The components of a reference, each with its leading delimiter; absent ones are empty. */
-struct parts {
-    struct fc_span scheme, authority, path, query, fragment;
-};
-
-/* Consumes `rest` up to the first of the characters in `ends`. */
-static struct fc_span take_until(struct fc_span *rest, const char *ends)
-{
-    size_t len = 0;
-    while (len < rest->len && !(rest->data[len] && strchr(ends, rest->data[len])))
-        len++;
-    struct fc_span taken = fc_span(rest->data, len);
-    *rest = fc_span(rest->data + len, rest->len - len);
-    return taken;
-}
-
-static struct parts split(struct fc_span text)
-{
-    if (text.len == 0)
-        text = fc_span("", 0);
-    struct parts parts = {.scheme = fc_span(text.data, scheme_len(text))};
-    text = fc_span(text.data + parts.scheme.len, text.len - parts.scheme.len);
-    if (text.len >= 2 && memcmp(text.data, "//", 2) == 0) {
-        struct fc_span rest = fc_span(text.data + 2, text.len - 2);
-        parts.authority = fc_span(text.data, 2 + take_until(&rest, "/?#").len);
-        text = rest;
-    }
-    parts.path = take_until(&text, "?#");
-    parts.query = take_until(&text, "#");
-    parts.fragment = text;
-    return parts;
+    return fc_url_scheme_len(text) > 0;
 }
 
 /* Appends a path with dot segments removed (section 5.2.4). Output before `start` is left alone. */
@@ -65,7 +20,8 @@ static void append_path(struct fc_buf *out, struct fc_span path)
         struct fc_span rest = fc_span(path.data + 1, path.len - 1);
         bool slash = path.data[0] == '/';
         struct fc_span segment = slash ? rest : path;
-        segment = take_until(&segment, "/");
+        const uint8_t *end = memchr(segment.data, '/', segment.len);
+        segment.len = end ? (size_t)(end - segment.data) : segment.len;
         bool here = segment.len == 1 && segment.data[0] == '.';
         bool up = segment.len == 2 && memcmp(segment.data, "..", 2) == 0;
         size_t len = segment.len + slash;
@@ -84,7 +40,7 @@ static void append_path(struct fc_buf *out, struct fc_span path)
 }
 
 /* Merges paths (section 5.2.3): the base's up to its last slash, then the reference. */
-static void append_merged(struct fc_buf *out, const struct parts *base, struct fc_span path)
+static void append_merged(struct fc_buf *out, const struct fc_url *base, struct fc_span path)
 {
     struct fc_buf merged = {0};
     size_t len = base->path.len;
@@ -103,7 +59,7 @@ static void append_merged(struct fc_buf *out, const struct parts *base, struct f
 
 void fc_iri_resolve(struct fc_span base_text, struct fc_span reference, struct fc_buf *out)
 {
-    struct parts base = split(base_text), given = split(reference);
+    const struct fc_url base = fc_url_split(base_text), given = fc_url_split(reference);
     if (given.scheme.len > 0) {
         fc_buf_put(out, reference);
         return;

@@ -5,7 +5,7 @@
 #include "store/model/description/document.h"
 #include "store/search/read/names.h"
 #include "store/search/read/parts.h"
-#include "store/util/text/domain.h"
+#include "store/util/url.h"
 
 enum { SOURCES_MAX = 8 }; /* examined for each document */
 

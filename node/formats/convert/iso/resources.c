@@ -1,6 +1,7 @@
 /* Online resources of ISO records: distributions, web pages, service endpoints and formats. */
 #include "node/formats/convert/iso/internal.h"
 #include "store/model/document/text.h"
+#include "store/util/url.h"
 
 /* Service protocols, by a part of their name or IRI, and their formats. */
 static const char *const protocols[][2] = {{"wmts", "WMTS_SRVC"},
@@ -28,8 +29,9 @@ static const char *service_format(const char *protocol)
 /* By the extension of the URL's path; NULL for web pages. */
 static const char *file_format(const char *url)
 {
-    const char *path = strchr(strstr(url, "://") + 3, '/');
-    size_t len = path ? strcspn(path, "?#") : 0;
+    const struct fc_span part = fc_url_split(fc_span_str(url)).path;
+    const char *path = (const char *)part.data;
+    const size_t len = part.len;
     const char *dot = len > 0 ? memrchr(path, '.', len) : NULL;
     if (!dot || memchr(dot, '/', (size_t)(path + len - dot)))
         return NULL;

@@ -2,7 +2,7 @@
 #include "node/formats/convert/iso/internal.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 const char *fc_iso_value(const struct fc_xml_node *property)
 {

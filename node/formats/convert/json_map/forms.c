@@ -7,6 +7,7 @@
 #include "store/util/ascii.h"
 #include "store/util/text.h"
 #include "store/util/text/theme.h"
+#include "store/util/url.h"
 
 #define LABEL     "http://www.w3.org/2000/01/rdf-schema#label"
 #define GEOSPARQL "http://www.opengis.net/ont/geosparql#"
@@ -99,9 +100,7 @@ static void add_typed(const struct slot *slot, enum fc_dcat_value kind, const ch
 static bool is_iri(const char *text)
 {
     const struct fc_span span = fc_span_str(text);
-    return !strpbrk(text, " \n") &&
-           (fc_ascii_begins(span, "http://") || fc_ascii_begins(span, "https://") ||
-            fc_ascii_begins(span, "urn:"));
+    return !strpbrk(text, " \n") && (fc_url_is_web(span) || fc_ascii_begins(span, "urn:"));
 }
 
 static void add_resource(const struct slot *slot, const char *text)

@@ -4,7 +4,7 @@
 
 #include "node/formats/convert/json_map/json_map.h"
 #include "store/rdf/graph/iri.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 static bool is_ready(struct fc_json_map *map)
 {

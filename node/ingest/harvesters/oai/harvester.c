@@ -11,8 +11,8 @@
 #include "node/ingest/harvesters/oai/record.h"
 #include "node/ingest/harvesters/oai/request.h"
 #include "store/model/document/text.h"
-#include "store/util/percent.h"
 #include "store/util/text.h"
+#include "store/util/url.h"
 
 /* Dataverse, OJS and most others; Invenio; DSpace 7 and later, and earlier; EPrints. */
 static const char *const places[] = {"oai?verb=Identify",

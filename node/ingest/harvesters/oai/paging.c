@@ -5,7 +5,7 @@
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/harvesters/oai/record.h"
 #include "store/util/date.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 enum { DAY_MS = 24 * 60 * 60 * 1000 };
 /* In place of the spare formats of a ListSets request: the set had no records. */

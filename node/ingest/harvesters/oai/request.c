@@ -4,35 +4,19 @@
 #include <string.h>
 
 #include "store/util/ascii.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 static void put(struct fc_buf *out, const char *text)
 {
     fc_buf_append(out, text, strlen(text));
 }
 
-/* Takes the next "name=value" from a query; empty at its end. */
-static struct fc_span next_pair(const char **query)
-{
-    *query += strspn(*query, "?&");
-    struct fc_span pair = fc_span(*query, strcspn(*query, "&#"));
-    *query += pair.len;
-    return pair;
-}
-
-static bool is_named(struct fc_span pair, const char *name)
-{
-    size_t len = strlen(name);
-    return pair.len > len && pair.data[len] == '=' && fc_ascii_begins(pair, name);
-}
-
 struct fc_span fc_oai_parameter(const char *url, const char *name)
 {
-    const char *query = url[0] == '&' ? url : url + strcspn(url, "?#");
-    size_t skip = strlen(name) + 1;
-    for (struct fc_span pair = next_pair(&query); pair.len > 0; pair = next_pair(&query))
-        if (is_named(pair, name))
-            return fc_span(pair.data + skip, pair.len - skip);
+    struct fc_span query = url[0] == '&' ? fc_span_str(url) : fc_url_query(url);
+    for (struct fc_url_parameter it; fc_url_next_parameter(&query, &it);)
+        if (it.value.data && fc_ascii_eq(it.name, name))
+            return it.value;
     return fc_span("", 0);
 }
 
@@ -105,15 +89,15 @@ static void put_base(struct fc_buf *out, const char *url, const char *verb)
 {
     static const char *const own[] = {"verb",  "metadataPrefix",  "set",       "from",
                                       "until", "resumptionToken", "identifier"};
-    const char *query = url + strcspn(url, "?#");
-    fc_buf_append(out, url, (size_t)(query - url));
+    struct fc_span query = fc_url_query(url);
+    fc_buf_append(out, url, (size_t)((const char *)query.data - url));
     put(out, "?");
-    for (struct fc_span pair = next_pair(&query); pair.len > 0; pair = next_pair(&query)) {
+    for (struct fc_url_parameter it; fc_url_next_parameter(&query, &it);) {
         bool keep = true;
         for (size_t i = 0; i < sizeof own / sizeof own[0]; i++)
-            keep = keep && !is_named(pair, own[i]);
+            keep = keep && !(it.value.data && fc_ascii_eq(it.name, own[i]));
         if (keep) {
-            fc_buf_append(out, pair.data, pair.len);
+            fc_buf_append(out, it.whole.data, it.whole.len);
             put(out, "&");
         }
     }

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "node/http/server/text.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 static void decodes(const char *text, bool plus, const char *expected)
 {
