@@ -120,7 +120,8 @@ listed=$(fc hub list -p "Operator of hub" --json | wc -l)
 before=$(entries)
 governed rules set terms "$SCRATCH/terms"
 carriers=$(($(entries) - before))
-[ $carriers = 4 ] && [ "$(fc hub list -p "Operator of hub" --json | wc -l)" = "$listed" ]
+[ $carriers = 4 ]
+[ "$(fc hub list -p "Operator of hub" --json | wc -l)" = "$listed" ]
 eventually 60 has_terms shop
 released_before 0.3 || eventually 60 has_terms old
 key=$(fc hub history "Operator of hub" --json | grep -o 'urn:fedcat:rules:[^"]*' | sed -n 1p)

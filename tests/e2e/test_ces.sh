@@ -84,25 +84,31 @@ is() { # FIELD NUMBER
     [ "$(jq ".$1" "$SCRATCH/followed")" = "$2" ] || fail "$1: $(cat "$SCRATCH/followed")"
 }
 follow >"$SCRATCH/followed"
-is events 52 && is published 52 && is failed 0
+is events 52
+is published 52
+is failed 0
 for i in 1 25 51; do
     fc b get "https://offers.example/$i" | cmp - <(fc a get "https://offers.example/$i")
 done
 follow >"$SCRATCH/followed"
-is events 0 && is published 0
+is events 0
+is published 0
 offer "$SCRATCH/in" 7 "changed once"
 fc a publish "$SCRATCH/in" >/dev/null
 offer "$SCRATCH/in" 60
 fc a publish "$SCRATCH/in" >/dev/null
 follow >"$SCRATCH/followed"
-is events 2 && is published 2
+is events 2
+is published 2
 fc b get https://offers.example/7 | grep -q "changed once"
 # what it kept is gone: everything comes again, and changes nothing
 version() { fc b list --json | sha256sum; }
 before=$(version)
 rm -r "$SCRATCH/b/follow"
 follow >"$SCRATCH/followed"
-is events 53 && is published 0 && is unchanged 53
+is events 53
+is published 0
+is unchanged 53
 [ "$(version)" = "$before" ] || fail "the feed changed"
 # a service that was restored does not know the last event: from its first, with a word
 sed -i 's/"lastReceivedID":"[^"]*"/"lastReceivedID":"gone"/' "$SCRATCH"/b/follow/*.json
@@ -112,7 +118,8 @@ grep -q "no longer knows the last event" "$SCRATCH/err" || fail "$(cat "$SCRATCH
 
 # v1 holds pointers: skipped with a line each (test_ces_pointers.sh fetches them)
 expect 3 fc b follow "$A/credentials-events" --once --json >"$SCRATCH/followed" 2>"$SCRATCH/err"
-is skipped 53 && is published 0
+is skipped 53
+is published 0
 grep -q "^fedcat follow: event .*: only references a credential" "$SCRATCH/err" || fail "$(head -n 3 "$SCRATCH/err")"
 
 # what is none, and what is not there

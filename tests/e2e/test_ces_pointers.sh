@@ -75,13 +75,17 @@ event e1 "$(good 1)" "$(good 2)" "$(good 3)" "$(good 4)"
 expect 3 fc b follow "$U/credentials-events" --once 2>"$SCRATCH/err" >/dev/null
 told 'use --pointers'
 follow 3
-is events 1 && is published 0 && is skipped 4
+is events 1
+is published 0
+is skipped 4
 [ "$(grep -c 'private network, which requires --any-address' "$SCRATCH/err")" = 4 ] || fail "$(cat "$SCRATCH/err")"
 [ ! -e "$S/asked" ] || fail "it was asked: $(cat "$S/asked")"
 follow 0
 is events 0 # without the option it does not come again
 follow 0 --any-address
-is events 1 && is published 4 && is skipped 0
+is events 1
+is published 4
+is skipped 0
 for i in 1 2 3 4; do held $i; done
 follow 0 --any-address
 is events 0
@@ -93,7 +97,9 @@ for place in "localhost:$port" "[::1]:$port" "[::ffff:127.0.0.1]:$port" "0.0.0.0
     event "e-$place" "$(good name | jq -c --arg id "http://$place/docs/name" '.id = $id')"
 done
 follow 3
-is events 5 && is published 0 && is skipped 5
+is events 5
+is published 0
+is skipped 5
 [ "$(grep -c 'requires --any-address' "$SCRATCH/err")" = 5 ] || fail "$(cat "$SCRATCH/err")"
 state=$(echo "$SCRATCH"/b/follow/*.json) # these are not for later
 jq -ce 'select(.leftOutAfter == "e1") | del(.leftOutAfter, .lacking)' "$state" >"$SCRATCH/state"
@@ -116,7 +122,9 @@ echo "$U/docs/there" >"$S/docs/moved.redirect"
 head -c 1048577 /dev/zero | tr '\0' ' ' >"$S/docs/large"
 : >"$S/asked"
 follow 3 --any-address
-is events 1 && is published 2 && is skipped 9
+is events 1
+is published 2
+is skipped 9
 held raw
 fc b get "$U/docs/moved" | cmp - "$S/docs/there"
 told '/docs/nonsense: gx:integrity is not "sha256-" followed by 64'
@@ -138,7 +146,9 @@ event e3 "$(good early)" "$(good late)"
 for status in 503 500 429 408; do
     echo $status >"$S/docs/late.status"
     follow 1 --any-address
-    is events 0 && is published 0 && is skipped 0
+    is events 0
+    is published 0
+    is skipped 0
     told "/docs/late is temporarily unavailable: the server responded with status $status"
     expect 4 fc b get "$U/docs/late" 2>/dev/null >&2
 done
@@ -146,7 +156,8 @@ jq -e '.waitingSince > 0 and .lastReceivedID == "e2"' "$SCRATCH"/b/follow/*.json
     fail "$(cat "$SCRATCH"/b/follow/*.json)"
 rm "$S/docs/late.status"
 follow 0 --any-address
-is events 1 && is published 2
+is events 1
+is published 2
 held early
 held late
 jq -e '.waitingSince == null and .lastReceivedID == "e3"' "$SCRATCH"/b/follow/*.json >/dev/null
@@ -160,7 +171,9 @@ is events 0
 told "$dead is temporarily unavailable: "
 # but not for ever
 follow 3 --any-address --patience 0s
-is events 1 && is published 1 && is skipped 1
+is events 1
+is published 1
+is skipped 1
 told "$dead: .*; skipped because the retry period for this page has ended"
 held last
 event e5 "$(pointer dead "sha256-$(canonical last)" RFC8785:JCS | jq -c --arg id "$dead" '.id = $id')"
@@ -168,7 +181,8 @@ follow 1 --any-address
 jq -c '.waitingSince = 1' "$SCRATCH"/b/follow/*.json >"$SCRATCH/state"
 cat "$SCRATCH/state" >"$(echo "$SCRATCH"/b/follow/*.json)"
 follow 3 --any-address
-is events 1 && is skipped 1
+is events 1
+is skipped 1
 follow 0 --any-address
 is events 0
 

@@ -44,7 +44,7 @@ grep -q 'all/lakes.ttl" in the archive cannot be read.*line 3' err || fail "$(ca
 expect 2 fc solo import --strict broken.zip 2>/dev/null
 head -c -30 all.zip >cut.zip
 refused 2 'damaged or incomplete' fc solo import cut.zip
-{ head -c -8 all/parks.ttl.gz && printf 'checksum'; } >changed.ttl.gz
+{ head -c -8 all/parks.ttl.gz; printf 'checksum'; } >changed.ttl.gz
 refused 2 'damaged or incomplete' fc solo import changed.ttl.gz
 gzip <all.tgz | gzip | gzip >deep.gz
 refused 2 'limit of 3 levels' fc solo import deep.gz

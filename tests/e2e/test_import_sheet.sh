@@ -51,8 +51,8 @@ printf '%s\n' 'Our offers' ID,Title,Description 11,Parks,x ID,Title,Description 
 says '2 new' import --strict titled.csv
 grep -q 'row 1: 1 row above the headings in row 2 is not imported' err || fail "$(cat err)"
 grep -q 'row 4: not imported, because it only repeats the headings' err || fail "$(cat err)"
-{ echo ID,Title,Licence && seq -f 'n%g,Table,Ours' 300; } >many.csv
+{ echo ID,Title,Licence; seq -f 'n%g,Table,Ours' 300; } >many.csv
 says '300 new' import --dry-run many.csv
 [ "$(grep -c '(300 rows, the last is row 301)$' err) $(grep -c warning err)" = '2 2' ] || fail "$(cat err)"
-{ echo ID,Title,Description,Licence && seq -f '%g' 300 | sed 's/.*/n&,Table,x,Ours &/'; } >many.csv
+{ echo ID,Title,Description,Licence; seq -f '%g' 300 | sed 's/.*/n&,Table,x,Ours &/'; } >many.csv
 fc solo import --dry-run --json many.csv | jq -e '[.problems[].more_rows] | length == 11 and add == 289' >/dev/null

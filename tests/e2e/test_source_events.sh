@@ -94,7 +94,8 @@ pages_are kept
 
 # withdrawn: at its address, by the service; what cannot be had for now stays
 rm "$S/docs/1"
-jq 'map(select(.id != "e-jwt"))' "$S/events.json" >"$S/events.new" && mv "$S/events.new" "$S/events.json"
+jq 'map(select(.id != "e-jwt"))' "$S/events.json" >"$S/events.new"
+mv "$S/events.new" "$S/events.json"
 says '29 unchanged, 1 deleted' fc solo source run gx
 # Only now: a 404 counts if two live documents, which may be any, answer in the same harvest.
 echo 503 >"$S/docs/2.status"

@@ -65,7 +65,10 @@ has out 'Write dct:issued as a date (xsd:date), such as "2026-03-31"^^xsd:date.'
 has out 'Does not conform: 2 violations in 1 entry.'
 sed 's/$/\r/' data.ttl | iconv -t UTF-16 >windows.ttl
 { echo; jq -c . data.jsonld; } >data.ndjson
-mkdir folder && cp data.ttl folder && touch folder/notes.txt && tar czf data.tar.gz folder
+mkdir folder
+cp data.ttl folder
+touch folder/notes.txt
+tar czf data.tar.gz folder
 validate 3 data.jsonld data.rdf windows.ttl data.ndjson folder data.tar.gz -s shapes.ttl --report json
 lists .line '3 6 3 7 4 10 2 2 4 10 4 10'
 [ "$(jq -c '[.results[].entry] | unique' out)" = '["https://e.example/bus"]' ] || fail "$(cat out)"

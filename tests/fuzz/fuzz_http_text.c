@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/http/server/text.h"
-#include "store/util/percent.h"
+#include "store/util/url.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

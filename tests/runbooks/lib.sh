@@ -5,7 +5,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/../e2e/lib.sh"
 docs=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../docs" && pwd)
 blocks=() heading='' machine=''
-declare -A EXAMPLE=([/srv/backup]=$SCRATCH/backups) # text in the page, and what the test types instead
+declare -A EXAMPLE=(["/srv/backup"]=$SCRATCH/backups) # text in the page, and what the test types instead
 mkdir "$SCRATCH/backups"
 export FEDCAT_PASSPHRASE_FILE=$SCRATCH/passphrase
 (umask 077 && echo "correct horse" >"$FEDCAT_PASSPHRASE_FILE")
