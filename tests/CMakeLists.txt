@@ -82,7 +82,7 @@ foreach(source ${fuzzers})
     endif()
 endforeach()
 
-# e2e/test_*.sh drive the real program, with the help of these tools.
+# e2e/*/test_*.sh drive the real program, with the help of these tools.
 add_executable(age_index tools/age_index.c)
 target_link_libraries(age_index PRIVATE fc_store fc_lmdb)
 add_executable(print_context tools/print_context.c)
@@ -90,7 +90,7 @@ target_link_libraries(print_context PRIVATE fc_node)
 add_library(skew MODULE tools/skew.c)
 add_library(jitter MODULE tools/jitter.c) # for tests/run --jitter
 target_link_libraries(jitter PRIVATE fc_options)
-file(GLOB scripts CONFIGURE_DEPENDS e2e/test_*.sh)
+file(GLOB scripts CONFIGURE_DEPENDS e2e/*/test_*.sh)
 if(FEDCAT_SANITIZE)
     # It preloads a library, which AddressSanitizer does not allow.
     list(FILTER scripts EXCLUDE REGEX "/test_clock\\.sh$")
@@ -177,11 +177,11 @@ foreach(rule sync graft signature root frozen takedown taken_back aside links vi
 endforeach()
 
 # Other people's clients, parsers and browsers against a running node.
-fc_add_script(api_description api/run)
-fc_add_script(api_typed api/typed)
+fc_add_script(api_description clients/api/run)
+fc_add_script(api_typed clients/api/typed)
 fc_add_script(found found/run)
-fc_add_script(rdf_dcat rdf/run COST 60)
-fc_add_script(rdf_rounds rdf/rounds)
+fc_add_script(rdf_dcat clients/rdf/run COST 60)
+fc_add_script(rdf_rounds clients/rdf/rounds)
 fc_add_script(page_node page/run-web COST 300 TIMEOUT 1800)
 file(GLOB account_tests CONFIGURE_DEPENDS page/account_*.mjs)
 list(FILTER account_tests EXCLUDE REGEX "_fixture[.]mjs$")

@@ -1,5 +1,5 @@
 /* tests/vectors/restricted.json is what fedcat writes, and restricted_jose.json what npm's jose
- * writes for the same inputs. tests/e2e/test_jose.sh checks both from the other side. */
+ * writes for the same inputs. tests/e2e/restricted/test_jose.sh checks both from the other side. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,0 +1,26 @@
+#!/bin/bash
+# A removal stands above a freeze, also where only the last valid version and the hash are looked at.
+. "$(dirname "$0")/../lib.sh"
+
+found one
+revoke() { # reason, options: the hash of the revocation, which is handed in
+    fc one revoke "Operator of one" --reason "$1" "${@:2}" --key "$SCRATCH/alice.key" \
+        --key "$SCRATCH/carla.key" --out "$SCRATCH/$1" --submit --json | jq -r .hash
+}
+state() { fc one participants --json | jq -r '.state'; }
+
+# no version was valid, as with a removal
+frozen=$(revoke stolen --freeze --last-valid 0.0)
+[ "$(state)" = frozen ] || fail "frozen: $(state)"
+for reason in left gone ended over; do
+    removed=$(revoke "$reason" --remove)
+    [ "$(state)" = revoked ] || fail "removed: $(state)"
+    [[ $removed < $frozen ]] || fail "$removed is no lower than $frozen"
+done
+
+# admitted again, its key goes on
+fc one admit "$SCRATCH/one.app" --key "$SCRATCH/alice.key" --key "$SCRATCH/carla.key" \
+    --out "$SCRATCH/again" --submit >/dev/null
+offer "$SCRATCH/docs" d1
+fc one publish "$SCRATCH/docs" >/dev/null
+fc one get https://offers.example/d1 >/dev/null

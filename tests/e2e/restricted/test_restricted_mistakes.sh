@@ -1,0 +1,53 @@
+#!/bin/bash
+# Forgotten and repeated options publish nothing, and the messages name the cause.
+. "$(dirname "$0")/../lib.sh"
+
+found one
+refused 5 'import its key$' fc one list --reader "Operator of one"
+offer "$SCRATCH/docs" secret
+fc one publish -q --for members "$SCRATCH/docs" >/dev/null
+
+# New offers fill several deltas before the restricted one is read.
+padding=$(printf '%0500000d' 0)
+for i in {1..60}; do
+    printf '{"id": "https://offers.example/new%d", "type": "Thing", "padding": "%s"}\n' "$i" "$padding"
+done >"$SCRATCH/new.ndjson"
+expect 5 fc one publish -q "$SCRATCH/new.ndjson" - <"$SCRATCH/docs/secret.json" >/dev/null 2>&1
+[[ $(fc one list) != *offers.example* ]] || fail "new offers became public"
+refused 5 'secret.json.* nothing was published' fc one publish "$SCRATCH/docs"
+offer "$SCRATCH/open" open
+fc one publish -q "$SCRATCH/open" | grep ' 1 published' >/dev/null
+
+twice() { # OPTION COMMAND...
+    expect 2 fc one "${@:2}" "$1" members "$1" other 2>"$SCRATCH/err"
+    grep -q -- "$1 can be given only once" "$SCRATCH/err" || fail "$*: $(cat "$SCRATCH/err")"
+}
+twice --for publish "$SCRATCH/docs"
+twice --reader search offer
+twice --participant token new anna --role reader
+
+fc one export --out "$SCRATCH/offers.csv" 2>&1 | grep 'restricted offers were left out' >/dev/null
+key=$(fc one reading-key list --json | jq -r .key)
+names_key() { fc one status | grep "with key ${key:0:16}"; }
+fc one list --reader "Operator of one" >/dev/null
+eventually 60 names_key
+
+# An export says what it lacks. The node is stopped, since the command does not need it.
+stop one
+exported=$SCRATCH/restricted.ndjson
+expect 2 fc one export --restricted --dir "$SCRATCH/files" 2>/dev/null
+expect 2 fc one export --restricted --out "$SCRATCH/offers.csv" 2>/dev/null
+groups() { fc one list | grep -o 'urn:fedcat:group:[^ ]*' | sort; }
+groups >"$SCRATCH/groups"
+fc one group new lost >/dev/null
+fc one publish -q --for lost "$SCRATCH/open" >/dev/null
+fc one delete --force "$(groups | comm -13 "$SCRATCH/groups" -)" >/dev/null
+refused 3 '1 could not.*reading-key import' fc one export -q --restricted --out "$exported"
+[ "$(jq -r '.error // .key' "$exported" | grep -c 'secret$\|reading-key import')" = 2 ]
+expect 3 fc one publish -q --for members "$exported" 2>&1 | grep '1 unchanged, 1 failed' >/dev/null
+refused 2 'other groups' fc one publish -q --for members - < <(jq 'select(.group) | .group = "x"' "$exported")
+fc one publish -q --public - < <(jq 'select(.group)' "$exported") >/dev/null
+fc one get https://offers.example/secret | cmp - "$SCRATCH/docs/secret.json"
+rm "$exported" "$SCRATCH"/one/keys/reading-*.key
+refused 5 'reading-key import' fc one export --restricted --out "$exported"
+[ ! -e "$exported" ]
