@@ -19,37 +19,13 @@ if(NOT FEDCAT_TESTS)
 endif()
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 
-# unit/ mirrors the source tree; each test_*.c is one cmocka program.
-file(GLOB_RECURSE units CONFIGURE_DEPENDS unit/test_*.c)
+set(checked ${here}/threads/checked)
 if(FEDCAT_SANITIZE)
-    # Federations of a hundred nodes take ten times as long here, and smaller tests cover the same
-    # lines.
-    list(FILTER units EXCLUDE REGEX "/test_(view_registry|view_hyparview|spread_world)\\.c$")
+    set(unsanitized_labels nightly)
+else()
+    set(sanitized_labels sanitized)
 endif()
-foreach(source ${units})
-    get_filename_component(name ${source} NAME_WE)
-    add_executable(${name} ${source})
-    if(source MATCHES "/unit/(net|store/(kv|core))/")
-        target_link_libraries(${name} PRIVATE fc_test_helpers) # the core's tests link only the core
-    else()
-        target_link_libraries(${name} PRIVATE fc_test_support)
-    endif()
-    target_compile_options(${name} PRIVATE -O0) # halves the time to compile them
-    if(name MATCHES "_powercut$")
-        # Its write() and fsync() replace libc's, also for the libraries it loads.
-        target_sources(${name} PRIVATE support/powercut/iolog.c)
-        set_target_properties(${name} PROPERTIES ENABLE_EXPORTS ON)
-    elseif(name MATCHES "_nomem$")
-        # Its allocator replaces libc's in the libraries under test.
-        target_link_options(${name} PRIVATE -Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc)
-    elseif(name MATCHES "_czmq$")
-        # An independent peer.
-        target_link_libraries(${name} PRIVATE PkgConfig::CZMQ PkgConfig::ZMQ)
-    endif()
-    if(NOT FEDCAT_TSAN)
-        fc_add_test(${name} COMMAND ${name})
-    endif()
-endforeach()
+add_subdirectory(unit)
 if(FEDCAT_TSAN)
     add_subdirectory(threads)
     return()
@@ -78,7 +54,8 @@ foreach(source ${fuzzers})
         target_link_options(${name} PRIVATE -fsanitize=fuzzer)
     else()
         target_link_libraries(${name} PRIVATE fc_fuzz_replay)
-        fc_add_test(${name} COMMAND ${name} ${here}/fuzz/corpus/${name})
+        fc_add_test(${name} COMMAND ${name} ${here}/fuzz/corpus/${name}
+                    LABELS ${sanitized_labels})
     endif()
 endforeach()
 
@@ -91,20 +68,24 @@ add_library(skew MODULE tools/skew.c)
 add_library(jitter MODULE tools/jitter.c) # for tests/run --jitter
 target_link_libraries(jitter PRIVATE fc_options)
 file(GLOB scripts CONFIGURE_DEPENDS e2e/*/test_*.sh)
-if(FEDCAT_SANITIZE)
-    # It preloads a library, which AddressSanitizer does not allow.
+# CI runs each script once: those that feed parsers under the sanitizers, and the others without. A
+# sanitized program takes three times as long to start, so these, with their hundreds of commands or
+# their limits on memory, are among the others.
+set(unsanitized bounded_work ces_pointers convert dsp dsp_large edc_crawl http_limits import_large
+    ldes ldes_ring source_dataspace source_deletions source_events source_large)
+if(FEDCAT_SANITIZE) # it preloads a library, which AddressSanitizer does not allow
     list(FILTER scripts EXCLUDE REGEX "/test_clock\\.sh$")
-    # Each runs hundreds of commands, and a sanitized program takes three times as long to start.
-    set(sanitized_nightly access blocks ces_pointers dsp edc_crawl federation_life governance_files
-        governance_json http_limits hub ldes ldes_ring limits source_dataspace source_deletions
-        source_events)
-    list(TRANSFORM sanitized_nightly PREPEND test_)
 endif()
 foreach(script ${scripts})
     get_filename_component(name ${script} NAME_WE)
+    string(REGEX REPLACE "^test_" "" short ${name})
+    file(STRINGS ${script} wants_data REGEX "have_data")
     set(labels "")
-    if(name IN_LIST sanitized_nightly)
-        set(labels nightly)
+    if(short IN_LIST unsanitized OR
+       NOT script MATCHES "/e2e/(ingest|http)/|_(governance_json|write_routes)\\.sh$")
+        set(labels ${unsanitized_labels})
+    elseif(NOT wants_data) # only the build without sanitizers also runs without the data
+        set(labels ${sanitized_labels})
     endif()
     fc_add_script(e2e_${name} ${script} NEEDS age_index print_context skew LABELS ${labels}
                   ENVIRONMENT AGE_INDEX=$<TARGET_FILE:age_index> SKEW=$<TARGET_FILE:skew>
@@ -210,7 +191,7 @@ fc_add_test(package COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} LABELS all
             NEEDS fedcat fedcat-sim fedcat-manuals PACKAGES package history TIMEOUT 2400 COST 500)
 fc_add_test(million_entries COMMAND ${here}/bench/large --offers 1000000 LABELS nightly
             NEEDS fedcat TIMEOUT 3600)
-fc_add_test(debian_13 COMMAND ${here}/tools/fresh_debian trixie --all --without history
+fc_add_test(debian_13 COMMAND ${here}/tools/fresh_debian trixie
             LABELS nightly PACKAGES package TIMEOUT 7200)
 
 add_subdirectory(release)

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from results import Results
-from suite import Suite, Tests, exactly, heading
+from suite import Suite, Tests, exactly, heading, stage_times
 
 
 class Build(NamedTuple):
@@ -44,7 +44,8 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--all", action="store_true",
                         help="also sanitizers, lint, packages, booted machines, earlier releases")
     parser.add_argument("--nightly", action="store_true",
-                        help="--all, more simulator seeds, a million entries, and Debian 13")
+                        help="--all with each script in both builds and against each release, more "
+                        "simulator seeds, a million entries, and Debian 13")
     parser.add_argument("--sanitize", dest="build", action="store_const", const=ADDRESSES,
                         help="only the build with AddressSanitizer and UndefinedBehaviorSanitizer")
     parser.add_argument("--threads", dest="build", action="store_const", const=THREADS,
@@ -126,6 +127,7 @@ def needed(tests: Tests, kind: str) -> list[str]:
 def prepare(suite: Suite, tests: Tests) -> None:
     """Installs and builds what these tests and their fixtures need."""
     tests = suite.tests(*exactly(tests))
+    heading("installing packages")
     install(*needed(tests, "packages"))
     heading(f"building in {suite.folder}")
     build(suite.folder, "build.ninja", *needed(tests, "target"))
@@ -147,6 +149,8 @@ def run_suite(options: argparse.Namespace, kind: Build, data: str, results: Resu
     done: Tests = {}
     for everything in (False, True) if apart else (options.all,):
         bench = everything or any(name.startswith(("bench", "lint")) for name in options.names)
+        if not options.list:
+            heading(f"configuring {kind.folder}")
         configure(kind, bench and not kind.sanitizer)
         selected = select(suite.tests(), options, everything)
         tests = {name: labels for name, labels in selected.items() if name not in done}
@@ -175,6 +179,8 @@ def main() -> int:
     os.environ["PATH"] = f"{Path('build-tools').resolve()}:{os.environ['PATH']}"
     os.environ.pop("CMOCKA_MESSAGE_OUTPUT", None)  # results.py reads the default format
     every = options.all and not (options.names or options.list or options.build)
+    if every and not options.nightly:
+        options.without.append("sanitized")
     results = Results()
     for kind in (PLAIN, ADDRESSES, THREADS) if every else (options.build or PLAIN,):
         try:
@@ -183,6 +189,8 @@ def main() -> int:
             results.failed.append((failure.args[0], failure.args[1]))
     if results.failed or not options.list:
         heading("done")
+        if not options.names:
+            print(stage_times(), results.slowest(), sep="\n")
         print(results.summary())
     return 1 if results.failed else 0
 

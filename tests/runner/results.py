@@ -33,6 +33,12 @@ class Results:
     passed: int = 0
     failed: list[tuple[str, str]] = field(default_factory=list)
     skipped: list[tuple[str, str]] = field(default_factory=list)
+    times: list[tuple[float, str]] = field(default_factory=list)
+
+    def slowest(self) -> str:
+        """The twenty tests that took longest."""
+        lines = [f"{seconds:6.0f}  {name}" for seconds, name in sorted(self.times)[:-21:-1]]
+        return "\n".join(["Seconds of the slowest tests:", *lines])
 
     def add_skip(self, name: str, output: str) -> None:
         """Counts a skipped test, or a failed one if its output gives no reason."""
@@ -80,6 +86,7 @@ class Results:
             else:
                 outcome = "passed" if test.get("status") == "run" else "failed"
             name, output = test.get("name", ""), test.findtext("system-out") or why
+            self.times.append((float(test.get("time", 0)), name + suffix))
             own = Results()
             own.add_test(name + suffix, outcome, output)
             if postpone and not own.failed and NEEDS_DATA in "".join(REASON.findall(output)):

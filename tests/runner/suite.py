@@ -12,13 +12,23 @@ from pathlib import Path
 from results import Results
 
 STARTED = time.monotonic()
+STAGES: list[tuple[str, float, float]] = []  # name, and the clock and CPU time at its start
 OUTPUT_BYTES_MAX = str(16 << 20)  # of one test in the report; CTest's default would cut cases off
 
 Tests = dict[str, list[str]]  # the labels of each test (tests/add_test.cmake)
 
 
 def heading(text: str) -> None:
+    """Begins a stage."""
+    STAGES.append((text, time.monotonic(), os.times().children_user + os.times().children_system))
     print(f"== {text} ({time.monotonic() - STARTED:.0f} s)", flush=True)
+
+
+def stage_times() -> str:
+    """A table of the stages that have ended."""
+    lines = [f"{end[1] - begin[1]:6.0f} {end[2] - begin[2]:6.0f}  {begin[0]}"
+             for begin, end in zip(STAGES, STAGES[1:])]
+    return "\n".join(["Seconds and CPU seconds of each stage:", *lines])
 
 
 def exactly(names: Collection[str]) -> list[str]:
@@ -55,7 +65,7 @@ class Suite:
 
     def run(self, stage: str, selection: list[str], data: str, suffix: str) -> list[str]:
         """Runs and counts tests. Returns those that are not counted because they need the data."""
-        heading(f"running {len(self.tests(*selection))} test programs and scripts, "
+        heading(f"running {len(self.tests(*selection))} tests in {self.folder}, "
                 f"{'with' if data else 'without'} the public data")
         report = Path(self.folder, f"results-{stage}.xml").resolve()
         jobs = 2 * len(os.sched_getaffinity(0))  # tests with daemons, browsers or disks mostly wait
