@@ -5,6 +5,8 @@ add_library(fc_node STATIC ${sources})
 set(openapi ${CMAKE_CURRENT_SOURCE_DIR}/http/v1/openapi.json)
 set_source_files_properties(http/v1/openapi.c PROPERTIES OBJECT_DEPENDS ${openapi}
                             COMPILE_DEFINITIONS FC_OPENAPI="${openapi}")
+fc_compile_tables(formats/convert/iso/mapping.c inspire_themes)
+fc_compile_tables(formats/sheet/headings.c headings)
 # The page, as files within the program.
 file(GLOB_RECURSE web CONFIGURE_DEPENDS web/*)
 set(europe ${PROJECT_SOURCE_DIR}/sim/assets/europe.json)

@@ -2,7 +2,7 @@
 function(add_folders library)
     list(TRANSFORM ARGN APPEND /*.c OUTPUT_VARIABLE patterns)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
-    list(FILTER sources EXCLUDE REGEX "/(thesaurus|codes|vocabulary)/compile\\.c$")
+    list(FILTER sources EXCLUDE REGEX "/(text|thesaurus|codes|vocabulary)/compile\\.c$")
     add_library(${library} STATIC ${sources})
 endfunction()
 
@@ -42,6 +42,28 @@ add_folders(fc_store util/text model index derived)
 target_link_libraries(fc_store PUBLIC fc_replica fc_rdf
                       PRIVATE PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring ${STEMMER})
 
+# Compiles data tables (util/text/README.md) for the C file that includes them. Each NAME.txt is in
+# the folder of that file.
+add_executable(fc-table util/text/compile.c util/text/name_list.c util/text/words.c)
+target_link_libraries(fc-table PRIVATE fc_util PkgConfig::UTF8PROC)
+function(fc_compile_tables source)
+    cmake_path(GET source PARENT_PATH folder)
+    set(tables ${CMAKE_CURRENT_BINARY_DIR}/tables)
+    file(MAKE_DIRECTORY ${tables})
+    set_property(SOURCE ${source} APPEND PROPERTY INCLUDE_DIRECTORIES ${tables})
+    foreach(name ${ARGN})
+        set(table ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/${name}.txt)
+        add_custom_command(OUTPUT ${tables}/${name}.inc DEPENDS fc-table ${table}
+                           COMMAND fc-table ${table} ${tables}/${name}.inc VERBATIM)
+        set_property(SOURCE ${source} APPEND PROPERTY OBJECT_DEPENDS ${tables}/${name}.inc)
+    endforeach()
+endfunction()
+fc_compile_tables(util/text/iso639.c iso639)
+fc_compile_tables(util/text/theme.c themes)
+fc_compile_tables(util/text/value_name.c language_names kind_names)
+fc_compile_tables(model/document/country.c countries)
+fc_compile_tables(model/codes/gazetteer.c places place_ranges)
+
 # The tables of model/vocabulary/ are compiled into one hash table.
 file(GLOB vocabularies CONFIGURE_DEPENDS model/vocabulary/*.c)
 list(FILTER vocabularies EXCLUDE REGEX "/lookup\\.c$")
@@ -71,6 +93,7 @@ file(GLOB code_lists CONFIGURE_DEPENDS model/codes/lists/*.txt)
 add_executable(fc-codes model/codes/compile.c model/codes/key.c util/text/iso639.c util/text/words.c util/text/name_list.c
                util/text/value_name.c)
 target_link_libraries(fc-codes PRIVATE fc_util PkgConfig::UTF8PROC)
+add_dependencies(fc-concepts fc-codes) # or parallel make would write their shared tables twice
 set(codes ${CMAKE_CURRENT_BINARY_DIR}/codes.table.h)
 add_custom_command(OUTPUT ${codes} COMMAND fc-codes ${codes} ${CMAKE_CURRENT_SOURCE_DIR}/model/codes/lists
                    DEPENDS fc-codes ${code_lists} COMMENT "Compiling the code lists")

@@ -190,7 +190,7 @@ enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, enum fc_sheet_
         return FC_E_ARG;
     /* Excel expects semicolons where numbers have a decimal comma. */
     if (format == FC_SHEET_CSV)
-        writer.separator = strstr("en ga mt", fc_heading_names[number].language) ? ',' : ';';
+        writer.separator = strstr("en ga mt", fc_heading_language_tag(number)) ? ',' : ';';
     size_t count = choose_columns(export, order);
     if (write_headings(export, order, count, number, &writer) != FC_OK)
         return FC_E_NOMEM;

@@ -4,7 +4,7 @@
 
 #include "store/model/codes/codes.h"
 
-/* In the order of the template's columns, and of the names in heading_names.c. Tokens
+/* In the order of the template's columns, and of the rows in headings.txt. Tokens
  * hold these numbers, so add new fields at the end. */
 enum fc_sheet_field_id {
     FC_COL_ID,

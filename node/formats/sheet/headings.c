@@ -1,6 +1,5 @@
 #include "node/formats/sheet/headings.h"
 
-#include <assert.h>
 #include <pthread.h>
 #include <stdio.h>
 
@@ -11,6 +10,20 @@
 #include "store/util/text/words.h"
 
 enum { SLOTS = 8192 };
+
+/* A row for each language and field. The names are between bars, and the template's is first. */
+static const struct {
+    const char *language, *field, *names;
+} headings[] = {
+#include "headings.inc"
+};
+_Static_assert(sizeof headings / sizeof headings[0] == FC_HEADING_LANGUAGES * FC_COLS,
+               "headings.txt must list every field in every language");
+
+static const char *first_name(size_t language, size_t field)
+{
+    return headings[language * FC_COLS + field].names + 1;
+}
 
 /* A hash table of all names, filled once. */
 static struct slot {
@@ -55,30 +68,27 @@ static struct slot *slot_of(struct fc_span name)
     return &slots[at];
 }
 
-static void add_names(size_t language, bool synonyms)
+static void add_names(size_t language, uint8_t field, bool synonyms)
 {
-    uint8_t field = 0;
-    bool synonym = false;
-    for (const char *at = fc_heading_names[language].names; *at;) {
-        struct fc_span name = fc_span(at, strcspn(at, ",|"));
-        struct slot *slot = synonym == synonyms ? slot_of(name) : NULL;
-        if (slot && !slot->languages)
-            *slot = (struct slot){name, 0, field, synonym};
-        if (slot && slot->field == field)
+    const char *first = first_name(language, field);
+    for (const char *at = first; *at; at += strcspn(at, "|") + 1) {
+        if ((at != first) != synonyms)
+            continue;
+        struct fc_span name = fc_span(at, strcspn(at, "|"));
+        struct slot *slot = slot_of(name);
+        if (!slot->languages)
+            *slot = (struct slot){name, 0, field, synonyms};
+        if (slot->field == field)
             slot->languages |= 1u << language;
-        at += name.len;
-        synonym = *at == ',';
-        field += *at == '|';
-        at += *at != '\0';
     }
-    assert(field == FC_COLS - 1);
 }
 
 static void fill_slots(void)
 {
     for (int synonyms = 0; synonyms < 2; synonyms++)
         for (size_t i = 0; i < FC_HEADING_LANGUAGES; i++)
-            add_names(i, synonyms);
+            for (uint8_t field = 0; field < FC_COLS; field++)
+                add_names(i, field, synonyms);
 }
 
 static bool find_name(struct fc_span name, struct fc_heading *heading)
@@ -178,10 +188,15 @@ bool fc_heading_is(const char *text)
     return fc_heading_find(text, &heading);
 }
 
+const char *fc_heading_language_tag(size_t language)
+{
+    return headings[language * FC_COLS].language;
+}
+
 int fc_heading_language(const char *tag)
 {
     for (int i = 0; i < FC_HEADING_LANGUAGES; i++)
-        if (fc_ascii_eq(fc_span(tag, strcspn(tag, "-_")), fc_heading_names[i].language))
+        if (fc_ascii_eq(fc_span(tag, strcspn(tag, "-_")), fc_heading_language_tag(i)))
             return i;
     return -1;
 }
@@ -189,11 +204,9 @@ int fc_heading_language(const char *tag)
 char *fc_heading_write(enum fc_sheet_field_id field, int language, const char *tag,
                        char out[FC_HEADING_BYTES])
 {
-    const char *name = fc_heading_names[language].names;
-    for (unsigned i = 0; i < field; i++)
-        name += strcspn(name, "|") + 1;
+    const char *name = first_name(language, field);
     bool bracket = is_plain_tag(tag);
-    (void)snprintf(out, FC_HEADING_BYTES, "%.*s%s%s%s", (int)strcspn(name, ",|"), name,
+    (void)snprintf(out, FC_HEADING_BYTES, "%.*s%s%s%s", (int)strcspn(name, "|"), name,
                    bracket  ? " ("
                    : tag[0] ? "@"
                             : "",

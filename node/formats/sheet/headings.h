@@ -18,15 +18,9 @@ bool fc_heading_is(const char *text);
 
 /* The number of a language such as "pl" or "pt-BR"; -1: there are no headings in it. */
 int fc_heading_language(const char *tag);
+const char *fc_heading_language_tag(size_t language);
 /* Writes the heading for a field, whose text is in the language `tag` unless that is "". */
 char *fc_heading_write(enum fc_sheet_field_id field, int language, const char *tag,
                        char out[FC_HEADING_BYTES]);
-
-/* The fields' names in order, separated by bars; synonyms follow the name after commas. */
-struct fc_heading_names {
-    char language[3];
-    const char *names;
-};
-extern const struct fc_heading_names fc_heading_names[FC_HEADING_LANGUAGES];
 
 #endif

@@ -19,7 +19,7 @@ static size_t count_fields(const struct fc_workbook *book, size_t row, const cha
     }
     for (size_t i = 1; i < FC_HEADING_LANGUAGES; i++)
         best = votes[i] > votes[best] ? i : best;
-    *language = fc_heading_names[best].language;
+    *language = fc_heading_language_tag(best);
     size_t count = (size_t)__builtin_popcountll(fields);
     return (fields & 1u << FC_COL_TITLE) || ((fields & 1u << FC_COL_ID) && count > 1) ? count : 0;
 }

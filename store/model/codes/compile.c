@@ -21,6 +21,7 @@ enum column { CODE, NAME, IRI, FAMILY, OPEN, COLUMNS };
 struct compiler {
     FILE *out;
     enum fc_code_list list;
+    unsigned line;         /* of the list; 0 before its first */
     char base[LINE_BYTES]; /* for relative IRIs */
     struct fc_code_slot slots[FC_CODE_SLOTS];
     struct fc_buf keys;
@@ -29,6 +30,13 @@ struct compiler {
     uint64_t hash;
     bool failed;
 };
+
+static void fail(struct compiler *c, struct fc_span text, const char *problem)
+{
+    (void)fprintf(stderr, "%s.txt:%u: error: \"%.*s\": %s\n", files[c->list], c->line,
+                  (int)text.len, text.data, problem);
+    c->failed = true;
+}
 
 static struct fc_code_slot *slot_for(struct compiler *c, const struct fc_code_key *key)
 {
@@ -48,9 +56,7 @@ static void add_phrase(struct compiler *c, struct fc_span text, bool optional)
         return;
     struct fc_code_slot *slot = slot_for(c, &key);
     if (c->used > FC_CODE_SLOTS / 2 || (slot->key && slot->row != c->row && !optional)) {
-        (void)fprintf(stderr, "%s.txt: \"%.*s\": %s\n", files[c->list], (int)text.len, text.data,
-                      slot->key ? "another row has this phrase" : "increase FC_CODE_SLOTS");
-        c->failed = true;
+        fail(c, text, slot->key ? "another row has this phrase" : "increase FC_CODE_SLOTS");
     } else if (!slot->key) {
         *slot = (struct fc_code_slot){(uint32_t)c->keys.len, c->row, (uint8_t)c->list};
         fc_buf_append(&c->keys, key.text, key.len + 1);
@@ -110,7 +116,9 @@ static void read_line(struct compiler *c, char *line)
         return;
     }
     if (line[0] == '+') {
-        c->failed |= !select_row(c, next_field(&line, "="));
+        const char *code = next_field(&line, "=");
+        if (!select_row(c, code))
+            fail(c, fc_span_str(code), "no earlier row has this code");
     } else if (line[0] != ' ') {
         for (int i = FC_CODE_FILLER; i <= FC_CODE_ELEMENT; i++) {
             if (strncmp(line, roles[i], strlen(roles[i])) == 0) {
@@ -137,11 +145,12 @@ static void read_list(struct compiler *c, const char *folder)
         c->failed = true;
         return;
     }
-    while (fgets(line, sizeof line, in)) {
+    for (c->line = 1; fgets(line, sizeof line, in); c->line++) {
         line[strcspn(line, "\r\n")] = 0;
         if (line[0] && line[0] != '#')
             read_line(c, line);
     }
+    c->line = 0;
     (void)fclose(in);
 }
 

@@ -18,7 +18,12 @@ struct block {
     char country[3];
 };
 
-#include "store/model/codes/gazetteer.inc"
+static const struct named named[] = {
+#include "places.inc"
+};
+static const struct block blocks[] = {
+#include "place_ranges.inc"
+};
 
 static int compare_named(const void *id, const void *row)
 {

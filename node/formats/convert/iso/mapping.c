@@ -114,78 +114,10 @@ static const struct fc_xml_rule citation[] = {
 #define DATA_THEME "http://publications.europa.eu/resource/authority/data-theme/"
 #define DCAT_AP    "http://data.europa.eu/r5r/"
 
-/* The themes of the INSPIRE directive. Older records only name them, so some of their names in
- * English, German, French, Dutch, Spanish and Italian follow. */
+/* The code of each INSPIRE theme, and its names between bars. */
 static const char *const themes[][2] = {
-    {"rs", "Coordinate reference systems|Koordinatenreferenzsysteme|Référentiels de "
-           "coordonnées|Sistemas de coordenadas de referencia|Sistemi di coordinate"},
-    {"gg", "Geographical grid systems|Geografische Gittersysteme|Systèmes de maillage "
-           "géographique|Geografisch rastersysteem"},
-    {"gn", "Geographical names|Geografische Bezeichnungen|Dénominations géographiques|Geografische "
-           "namen|Nombres geográficos|Nomi geografici"},
-    {"au", "Administrative units|Verwaltungseinheiten|Unités administratives|Administratieve "
-           "eenheden|Unidades administrativas|Unità amministrative"},
-    {"ad", "Addresses|Adressen|Adresses|Direcciones|Indirizzi"},
-    {"cp", "Cadastral parcels|Flurstücke/Grundstücke "
-           "(Katasterparzellen)|Flurstücke/Grundstücke|Parcelles cadastrales|Kadastrale "
-           "percelen|Parcelas catastrales|Parcelle catastali"},
-    {"tn", "Transport networks|Verkehrsnetze|Réseaux de transport|Vervoersnetwerken|Redes de "
-           "transporte|Reti di trasporto"},
-    {"hy", "Hydrography|Gewässernetz|Hydrographie|Hydrografie|Hidrografía|Idrografia"},
-    {"ps", "Protected sites|Schutzgebiete|Sites protégés|Beschermde gebieden|Lugares "
-           "protegidos|Siti protetti"},
-    {"el", "Elevation|Höhe|Altitude|Hoogte|Elevaciones|Elevazione"},
-    {"lc", "Land cover|Bodenbedeckung|Occupation des terres|Bodemgebruik|Cubierta "
-           "terrestre|Copertura del suolo"},
-    {"oi",
-     "Orthoimagery|Orthofotografie|Ortho-imagerie|Orthobeeldvorming|Ortoimágenes|Orto immagini"},
-    {"ge", "Geology|Geologie|Géologie|Geología|Geologia"},
-    {"su", "Statistical units|Statistische Einheiten|Unités statistiques|Statistische "
-           "eenheden|Unidades estadísticas|Unità statistiche"},
-    {"bu", "Buildings|Gebäude|Bâtiments|Gebouwen|Edificios|Edifici"},
-    {"so", "Soil|Boden|Sols|Bodem|Suelo|Suolo"},
-    {"lu",
-     "Land use|Bodennutzung|Usage des sols|Landgebruik|Uso del suelo|Utilizzo del territorio"},
-    {"hh",
-     "Human health and safety|Gesundheit und Sicherheit|Santé et sécurité des personnes|Menselijke "
-     "gezondheid en veiligheid|Salud y seguridad humanas|Salute umana e sicurezza"},
-    {"us",
-     "Utility and governmental services|Versorgungswirtschaft und staatliche Dienste|Services "
-     "d'utilité publique et services publics|Nutsdiensten en overheidsdiensten"},
-    {"ef", "Environmental monitoring facilities|Umweltüberwachung|Installations de suivi "
-           "environnemental|Milieubewakingsvoorzieningen|Impianti di monitoraggio ambientale"},
-    {"pf", "Production and industrial facilities|Produktions- und Industrieanlagen|Lieux de "
-           "production et sites industriels|Faciliteiten voor productie en industrie"},
-    {"af", "Agricultural and aquaculture facilities|Landwirtschaftliche Anlagen und "
-           "Aquakulturanlagen|Installations agricoles et aquacoles"},
-    {"pd", "Population distribution — demography|Population distribution - demography|Verteilung "
-           "der Bevölkerung — Demografie|Répartition de la population — démographie"},
-    {"am", "Area management/restriction/regulation zones and reporting "
-           "units|Bewirtschaftungsgebiete/Schutzgebiete/geregelte Gebiete und "
-           "Berichterstattungseinheiten|Zones de gestion, de restriction ou de réglementation et "
-           "unités de déclaration"},
-    {"nz", "Natural risk zones|Gebiete mit naturbedingten Risiken|Zones à risque naturel|Gebieden "
-           "met natuurrisico's|Zonas de riesgos naturales|Zone a rischio naturale"},
-    {"ac",
-     "Atmospheric conditions|Atmosphärische Bedingungen|Conditions atmosphériques|Atmosferische "
-     "omstandigheden|Condiciones atmosféricas|Condizioni atmosferiche"},
-    {"mf", "Meteorological geographical features|Meteorologisch-geografische "
-           "Kennwerte|Caractéristiques géographiques météorologiques"},
-    {"of", "Oceanographic geographical features|Ozeanografisch-geografische "
-           "Kennwerte|Caractéristiques géographiques océanographiques"},
-    {"sr",
-     "Sea regions|Meeresregionen|Régions maritimes|Zeegebieden|Regiones marinas|Regioni marine"},
-    {"br",
-     "Bio-geographical regions|Biogeografische Regionen|Régions biogéographiques|Biogeografische "
-     "gebieden|Regiones biogeográficas|Regioni biogeografiche"},
-    {"hb", "Habitats and biotopes|Lebensräume und Biotope|Habitats et biotopes|Habitats en "
-           "biotopen|Hábitats y biotopos|Habitat e biotopi"},
-    {"sd", "Species distribution|Verteilung der Arten|Répartition des espèces|Spreiding van "
-           "soorten|Distribución de las especies|Distribuzione delle specie"},
-    {"er", "Energy resources|Energiequellen|Sources d'énergie|Energiebronnen|Recursos "
-           "energéticos|Risorse energetiche"},
-    {"mr", "Mineral resources|Mineralische Bodenschätze|Ressources minérales|Minerale "
-           "bronnen|Recursos minerales|Risorse minerarie"}};
+#include "inspire_themes.inc"
+};
 
 /* ISO topic categories, and the nearest EU data themes. */
 static const char *const topics[][2] = {{"farming", "AGRI"},
@@ -211,11 +143,11 @@ static const char *const topics[][2] = {{"farming", "AGRI"},
 static const char *theme_named(const char *name)
 {
     for (size_t i = 0; i < sizeof themes / sizeof themes[0]; i++) {
-        for (const char *at = themes[i][1]; *at;) {
+        for (const char *at = themes[i][1] + 1; *at;) {
             size_t len = strcspn(at, "|");
             if (fc_ascii_eq(fc_span(at, len), name))
                 return themes[i][0];
-            at += len + (at[len] != 0);
+            at += len + 1;
         }
     }
     return NULL;

@@ -330,10 +330,10 @@ static void an_export_imports_unchanged(void **state)
         hold("urn:a", fc_buf_span(&entry));
         assert_int_equal(fc_sheet_export_create(&export), FC_OK);
         assert_int_equal(fc_sheet_export_add(export, &town, key, 1, fc_buf_span(&entry)), FC_OK);
-        assert_int_equal(
-            fc_sheet_export_write(export, round % 2 ? FC_SHEET_CSV : FC_SHEET_XLSX,
-                                  fc_heading_names[draw(FC_HEADING_LANGUAGES)].language, &sheet),
-            FC_OK);
+        assert_int_equal(fc_sheet_export_write(export, round % 2 ? FC_SHEET_CSV : FC_SHEET_XLSX,
+                                               fc_heading_language_tag(draw(FC_HEADING_LANGUAGES)),
+                                               &sheet),
+                         FC_OK);
         if (strcmp(read_bytes(fc_buf_span(&sheet)), "unchanged") != 0)
             fail_msg("round %d: %s", round, log_text);
         clear(NULL);
