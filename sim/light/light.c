@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/light/internal.h"
 #include "sim/light/light_join.h"
 #include "sim/light/light_packet.h"
-#include "sim/light/light_priv.h"
 #include "store/util/list.h"
 
 enum { IDLE_TICKS_MAX = 10000 }; /* at one moment: then a module spins */

@@ -1,5 +1,5 @@
 /* What view and spread modules may ask of a light node. */
-#include "sim/light/light_priv.h"
+#include "sim/light/internal.h"
 #include "store/util/list.h"
 
 static struct fc_light_peer *open_peer(struct fc_light_node *node, const struct fc_key *key)

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "sim/light/light_priv.h"
+#include "sim/light/internal.h"
 #include "store/util/sorted.h"
 
 enum fc_err fc_light_allow_joining(struct fc_light *light, const struct fc_light_joining *joining)

@@ -1,5 +1,5 @@
 /* Reversible mappings between the keys, ids and numbers of light nodes and their deltas. */
-#include "sim/light/light_priv.h"
+#include "sim/light/internal.h"
 
 #define SCATTER 0x9e3779b1u /* odd, so one to one; scrambles the order of keys */
 #define GATHER  0x0e8b2f51u

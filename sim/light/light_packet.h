@@ -3,7 +3,7 @@
 #ifndef FC_SIM_LIGHT_PACKET_H
 #define FC_SIM_LIGHT_PACKET_H
 
-#include "sim/light/light_priv.h"
+#include "sim/light/internal.h"
 
 /* The start of a packet's bytes; the module's data follows, aligned for any type. */
 struct fc_light_packet {

@@ -1,7 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/light/light_priv.h"
+#include "sim/light/internal.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 

@@ -1,5 +1,5 @@
 /* How light nodes tell newcomers what they know: see sim/light/light_join.h. */
-#include "sim/light/light_priv.h"
+#include "sim/light/internal.h"
 
 /* Reading the peer's knowledge stands for the digests that full nodes exchange in their hellos. */
 void fc_light_tell(struct fc_light_node *node, uint32_t peer)

@@ -4,12 +4,17 @@
 #define FC_SIM_FLEET_H
 
 #include "sim/light/light.h"
+#include "sim/module/host.h"
 #include "sim/run/classes.h"
-#include "sim/run/modules.h"
 #include "sim/run/run.h"
 #include "sim/underlay/underlay.h"
 #include "sim/world/world.h"
 
+/* The loaded protocol modules. */
+struct fc_run_modules {
+    struct fc_module_host *hosts;
+    uint32_t count;
+};
 struct fc_fleet_config {
     const struct fc_scenario *scenario;
     const struct fc_topology *topology;
@@ -57,7 +62,6 @@ FC_MUST_USE enum fc_err fc_fleet_create(const struct fc_fleet_config *config,
                                         struct fc_fleet *fleet, struct fc_run_error *error);
 void fc_fleet_finish(struct fc_fleet *fleet);
 
-/* sim/run/fleet_classes.c */
 struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t class);
 /* Of a node that is down. */
 void fc_fleet_set_protocol(struct fc_fleet *fleet, uint32_t node,

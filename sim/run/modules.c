@@ -1,5 +1,4 @@
-#include "sim/run/modules.h"
-
+/* The protocol modules of a run: loading them, and their counters, limits and failures. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

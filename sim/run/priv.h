@@ -281,6 +281,14 @@ void fc_run_limit(void *ctx, const char *code, uint64_t value);
 void fc_run_network_limits(struct fc_run *run);
 void fc_run_warn_if_idle(struct fc_run *run, const struct fc_summary *summary);
 
+/* sim/run/modules.c */
+/* Loads the modules that the run's nodes use. FC_E_NOMEM; FC_E_ARG, with the run's error set. */
+FC_MUST_USE enum fc_err fc_run_modules_begin(struct fc_run *run);
+/* Adds the modules' counters to the summary, as NAME.COUNTER. */
+void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary);
+/* After the nodes have been destroyed. All zero is fine. */
+void fc_run_modules_finish(struct fc_run_modules *modules);
+
 /* sim/run/names.c: nodes have the names of nodes.csv in all output */
 /* Renames the sites n1, n2, ... of a generated topology to n0, n1, ..., as nodes are numbered. */
 void fc_names_number_sites(struct fc_topology *topology);

@@ -1,6 +1,6 @@
 /* The inside of light nodes, for the files that make them up. */
-#ifndef FC_SIM_LIGHT_PRIV_H
-#define FC_SIM_LIGHT_PRIV_H
+#ifndef FC_SIM_LIGHT_INTERNAL_H
+#define FC_SIM_LIGHT_INTERNAL_H
 
 #include "net/wire/rng.h"
 #include "sim/light/light.h"
