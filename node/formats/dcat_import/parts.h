@@ -15,6 +15,12 @@
 #include "node/formats/dcat_import/cut.h"
 #include "node/formats/dcat_import/split.h"
 
+/* The size above which a document is split. */
+static inline size_t fc_dcat_split_bytes(const struct fc_dcat_split *split)
+{
+    return split->bytes_max ? split->bytes_max : FC_CONTENT_BYTES_MAX;
+}
+
 /* Emits the parts of an entry, then the entry itself. Anything that cannot be emitted is reported
  * through the fault callback. FC_E_NOMEM, or the error from `each`. */
 FC_MUST_USE enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,

@@ -35,10 +35,6 @@ struct fc_dcat_split {
     enum fc_err (*each_known)(void *ctx, const char *iri);
     size_t bytes_max; /* of a document, at least 512 KiB; 0: FC_CONTENT_BYTES_MAX */
 };
-static inline size_t fc_dcat_split_bytes(const struct fc_dcat_split *split)
-{
-    return split->bytes_max ? split->bytes_max : FC_CONTENT_BYTES_MAX;
-}
 /* Gives every entry of a sorted graph, in order of IRI; of many, the next documents are made by
  * other threads meanwhile. A document holds the entry's statements, those of blank nodes it leads
  * to, and those of other nodes it leads to within two steps, save other entries, catalogues and

@@ -1,25 +1,14 @@
 #include "node/formats/table/builder.h"
 
-#include <math.h>
 #include <stdarg.h>
 #include <stdlib.h>
 
-#include "store/util/date.h"
 #include "store/util/os/resident.h"
-#include "store/util/text/compose.h"
 
 void fc_table_builder_finish(struct fc_workbook_builder *builder)
 {
     fc_buf_finish(&builder->scratch);
     fc_spill_free(builder->ranges, builder->range_cap * sizeof *builder->ranges);
-}
-
-void fc_workbook_finish(struct fc_workbook *book)
-{
-    fc_spill_text_finish(&book->text);
-    fc_spill_free(book->cells, book->cell_cap * sizeof *book->cells);
-    fc_spill_free(book->rows, book->row_cap * sizeof *book->rows);
-    *book = (struct fc_workbook){0};
 }
 
 void fc_table_builder_fail(struct fc_workbook_builder *builder, const char *code, uint32_t row,
@@ -44,42 +33,6 @@ void fc_table_builder_damaged(struct fc_workbook_builder *builder, const char *d
         "the workbook is damaged or incomplete (%.100s): open it in a spreadsheet "
         "program and save it again",
         detail);
-}
-
-/* The length of the blank that `text` starts or ends with: ASCII, no-break space, zero-width space
- * or a stray byte order mark. */
-static size_t blank_length(struct fc_span text, bool at_end)
-{
-    static const char *const wide[] = {"\xc2\xa0", "\xe2\x80\x8b", "\xef\xbb\xbf"};
-    if (text.len == 0)
-        return 0;
-    uint8_t edge = text.data[at_end ? text.len - 1 : 0];
-    if (edge < 0x80)
-        return edge <= ' ';
-    for (size_t i = 0; i < sizeof wide / sizeof wide[0]; i++) {
-        size_t len = strlen(wide[i]);
-        if (text.len >= len && memcmp(text.data + (at_end ? text.len - len : 0), wide[i], len) == 0)
-            return len;
-    }
-    return 0;
-}
-
-void fc_cell_normalise(struct fc_span text, struct fc_buf *out)
-{
-    for (size_t len; (len = blank_length(text, false)) > 0;)
-        text = fc_span(text.data + len, text.len - len);
-    for (size_t len; (len = blank_length(text, true)) > 0;)
-        text.len -= len;
-    const size_t start = out->len;
-    const uint8_t *cr;
-    while (text.len > 0 && (cr = memchr(text.data, '\r', text.len))) { /* never the last byte */
-        size_t len = (size_t)(cr - text.data);
-        fc_buf_append(out, text.data, len);
-        fc_buf_append(out, "\n", cr[1] != '\n');
-        text = fc_span(cr + 1, text.len - len - 1);
-    }
-    fc_buf_append(out, text.data, text.len);
-    fc_text_compose(out, start);
 }
 
 void fc_table_builder_append(struct fc_workbook_builder *builder, struct fc_buf *text,
@@ -145,20 +98,6 @@ uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, struct fc_spa
             return (uint8_t)i;
     }
     return 0;
-}
-
-bool fc_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES])
-{
-    enum { DAY = 86400, LAST_SERIAL = 2957000, FALSE_LEAP_DAY = 60 };
-    if (!(serial >= !epoch_1904 && serial < LAST_SERIAL))
-        return false;
-    /* Excel counts a 29 February 1900. */
-    int32_t epoch = epoch_1904 ? fc_date_days(1904, 1, 1)
-                               : fc_date_days(1899, 12, serial < FALSE_LEAP_DAY ? 31 : 30);
-    int64_t seconds = llround(serial * DAY);
-    fc_time_text((int64_t)epoch * DAY + seconds, out);
-    out[seconds % DAY == 0 ? strlen("2026-03-01") : strlen("2026-03-01T12:00:00")] = '\0';
-    return true;
 }
 
 void fc_table_builder_begin_worksheet(struct fc_workbook_builder *builder, uint32_t name,
@@ -232,27 +171,6 @@ void fc_table_builder_range(struct fc_workbook_builder *builder, struct fc_cell_
         builder->err = FC_E_NOMEM;
 }
 
-static struct fc_cell *find_cell(const struct fc_workbook *book, size_t row, size_t column)
-{
-    struct fc_cell *cells = book->cells + book->rows[row].first;
-    size_t low = 0, high = book->rows[row].count;
-    while (low < high) {
-        size_t middle = (low + high) / 2;
-        if (cells[middle].column == column)
-            return &cells[middle];
-        if (cells[middle].column < column)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return NULL;
-}
-
-const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t row, size_t column)
-{
-    return find_cell(book, row, column);
-}
-
 /* The first row of the current worksheet with at least this number. */
 static size_t row_from(const struct fc_workbook *book, uint32_t number)
 {
@@ -296,17 +214,17 @@ static void apply(struct fc_workbook_builder *builder, const struct fc_cell_rang
     struct fc_workbook *book = builder->book;
     size_t row = row_from(book, range->first_row);
     const struct fc_cell *top = row < book->row_count && book->rows[row].number == range->first_row
-                                    ? find_cell(book, row, range->column)
+                                    ? fc_workbook_cell(book, row, range->column)
                                     : NULL;
     const struct fc_cell value = top ? *top : (struct fc_cell){0};
     for (; row < book->row_count && book->rows[row].number <= range->last_row &&
            builder->err == FC_OK;
          row++) {
-        struct fc_cell *cell = find_cell(book, row, range->column);
+        const struct fc_cell *cell = fc_workbook_cell(book, row, range->column);
         if (++*steps > FC_WORKBOOK_CELLS_MAX)
             too_much(builder);
         else if (cell && range->link)
-            cell->link = range->link;
+            book->cells[cell - book->cells].link = range->link;
         else if (!cell && !range->link && value.text)
             insert_cell(builder, row, value);
     }
@@ -320,16 +238,4 @@ void fc_table_builder_end_worksheet(struct fc_workbook_builder *builder)
             if ((builder->ranges[i].link != 0) == links)
                 apply(builder, &builder->ranges[i], &steps);
     builder->range_count = 0;
-}
-
-char *fc_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES])
-{
-    char reversed[FC_COLUMN_NAME_BYTES];
-    size_t len = 0;
-    for (size_t left = column + 1; left > 0 && len < sizeof reversed - 1; left = (left - 1) / 26)
-        reversed[len++] = (char)('A' + (left - 1) % 26);
-    for (size_t i = 0; i < len; i++)
-        out[i] = reversed[len - 1 - i];
-    out[len] = '\0';
-    return out;
 }

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_TABLE_BUILDER_H
 #define FC_NODE_FORMATS_TABLE_BUILDER_H
 
-#include "node/formats/table/workbook.h"
+#include "node/formats/table/cells.h"
 
 /* Rows of one column that are merged, or that have a hyperlink. */
 struct fc_cell_range {

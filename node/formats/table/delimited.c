@@ -81,27 +81,6 @@ static struct fc_span unprotected(struct fc_span text)
     return text;
 }
 
-/* Spreadsheet programs translate their error values, but nearly all look like "#NAME?", "#¡REF!" or
- * "#DZIEL/0!". The exceptions are mostly words for "not available". */
-bool fc_cell_is_error(struct fc_span text)
-{
-    static const char others[] = "#N/A #NV #N/D #N/B #I/T #N/V #ND #Н/Д #Δ/Υ #ΟΝΟΜΑ; #HIÁNYZIK "
-                                 "#NEDOSTUPNÝ #NENÍ_K_DISPOZICI #GETTING_DATA ";
-    static const char *const numbered[] = {"Err:5", "Fehler:5"}; /* LibreOffice */
-    for (size_t i = 0; i < sizeof numbered / sizeof *numbered; i++)
-        if (text.len == strlen(numbered[i]) + 2 && fc_span_begins(text, fc_span_str(numbered[i])))
-            return true;
-    if (text.len < 3 || text.data[0] != '#')
-        return false;
-    for (const char *at = others; *at; at += strcspn(at, " ") + 1)
-        if (fc_span_eq(text, fc_span(at, strcspn(at, " "))))
-            return true;
-    for (size_t i = 1; i < text.len - 1; i++)
-        if (text.data[i] < 0x80 && !strchr("ABCDEFGHIJKLMNOPQRSTUVWXYZ0/_.", text.data[i]))
-            return false;
-    return text.data[text.len - 1] == '!' || text.data[text.len - 1] == '?';
-}
-
 static void store_cell(struct reading *in, uint32_t column)
 {
     struct fc_span text = fc_buf_span(&in->cell);

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "node/formats/table/package.h"
+#include "node/formats/table/workbook.h"
 
 #define BYTES(text) fc_span(text, sizeof(text) - 1)
 

@@ -1,0 +1,113 @@
+#include "node/formats/table/cells.h"
+
+#include <math.h>
+
+#include "store/util/date.h"
+#include "store/util/text/compose.h"
+
+void fc_workbook_finish(struct fc_workbook *book)
+{
+    fc_spill_text_finish(&book->text);
+    fc_spill_free(book->cells, book->cell_cap * sizeof *book->cells);
+    fc_spill_free(book->rows, book->row_cap * sizeof *book->rows);
+    *book = (struct fc_workbook){0};
+}
+
+const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t row, size_t column)
+{
+    const struct fc_cell *cells = book->cells + book->rows[row].first;
+    size_t low = 0, high = book->rows[row].count;
+    while (low < high) {
+        size_t middle = (low + high) / 2;
+        if (cells[middle].column == column)
+            return &cells[middle];
+        if (cells[middle].column < column)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return NULL;
+}
+
+char *fc_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES])
+{
+    char reversed[FC_COLUMN_NAME_BYTES];
+    size_t len = 0;
+    for (size_t left = column + 1; left > 0 && len < sizeof reversed - 1; left = (left - 1) / 26)
+        reversed[len++] = (char)('A' + (left - 1) % 26);
+    for (size_t i = 0; i < len; i++)
+        out[i] = reversed[len - 1 - i];
+    out[len] = '\0';
+    return out;
+}
+
+/* Spreadsheet programs translate their error values, but nearly all look like "#NAME?", "#¡REF!" or
+ * "#DZIEL/0!". The exceptions are mostly words for "not available". */
+bool fc_cell_is_error(struct fc_span text)
+{
+    static const char others[] = "#N/A #NV #N/D #N/B #I/T #N/V #ND #Н/Д #Δ/Υ #ΟΝΟΜΑ; #HIÁNYZIK "
+                                 "#NEDOSTUPNÝ #NENÍ_K_DISPOZICI #GETTING_DATA ";
+    static const char *const numbered[] = {"Err:5", "Fehler:5"}; /* LibreOffice */
+    for (size_t i = 0; i < sizeof numbered / sizeof *numbered; i++)
+        if (text.len == strlen(numbered[i]) + 2 && fc_span_begins(text, fc_span_str(numbered[i])))
+            return true;
+    if (text.len < 3 || text.data[0] != '#')
+        return false;
+    for (const char *at = others; *at; at += strcspn(at, " ") + 1)
+        if (fc_span_eq(text, fc_span(at, strcspn(at, " "))))
+            return true;
+    for (size_t i = 1; i < text.len - 1; i++)
+        if (text.data[i] < 0x80 && !strchr("ABCDEFGHIJKLMNOPQRSTUVWXYZ0/_.", text.data[i]))
+            return false;
+    return text.data[text.len - 1] == '!' || text.data[text.len - 1] == '?';
+}
+
+/* The length of the blank that `text` starts or ends with: ASCII, no-break space, zero-width space
+ * or a stray byte order mark. */
+static size_t blank_length(struct fc_span text, bool at_end)
+{
+    static const char *const wide[] = {"\xc2\xa0", "\xe2\x80\x8b", "\xef\xbb\xbf"};
+    if (text.len == 0)
+        return 0;
+    uint8_t edge = text.data[at_end ? text.len - 1 : 0];
+    if (edge < 0x80)
+        return edge <= ' ';
+    for (size_t i = 0; i < sizeof wide / sizeof wide[0]; i++) {
+        size_t len = strlen(wide[i]);
+        if (text.len >= len && memcmp(text.data + (at_end ? text.len - len : 0), wide[i], len) == 0)
+            return len;
+    }
+    return 0;
+}
+
+void fc_cell_normalise(struct fc_span text, struct fc_buf *out)
+{
+    for (size_t len; (len = blank_length(text, false)) > 0;)
+        text = fc_span(text.data + len, text.len - len);
+    for (size_t len; (len = blank_length(text, true)) > 0;)
+        text.len -= len;
+    const size_t start = out->len;
+    const uint8_t *cr;
+    while (text.len > 0 && (cr = memchr(text.data, '\r', text.len))) { /* never the last byte */
+        size_t len = (size_t)(cr - text.data);
+        fc_buf_append(out, text.data, len);
+        fc_buf_append(out, "\n", cr[1] != '\n');
+        text = fc_span(cr + 1, text.len - len - 1);
+    }
+    fc_buf_append(out, text.data, text.len);
+    fc_text_compose(out, start);
+}
+
+bool fc_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES])
+{
+    enum { DAY = 86400, LAST_SERIAL = 2957000, FALSE_LEAP_DAY = 60 };
+    if (!(serial >= !epoch_1904 && serial < LAST_SERIAL))
+        return false;
+    /* Excel counts a 29 February 1900. */
+    int32_t epoch = epoch_1904 ? fc_date_days(1904, 1, 1)
+                               : fc_date_days(1899, 12, serial < FALSE_LEAP_DAY ? 31 : 30);
+    int64_t seconds = llround(serial * DAY);
+    fc_time_text((int64_t)epoch * DAY + seconds, out);
+    out[seconds % DAY == 0 ? strlen("2026-03-01") : strlen("2026-03-01T12:00:00")] = '\0';
+    return true;
+}
