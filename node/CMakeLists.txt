@@ -32,7 +32,7 @@ install(FILES web/names/LICENSE DESTINATION share/doc/fedcat/web RENAME LICENSE.
 install(FILES web/README.md ${PROJECT_SOURCE_DIR}/sim/assets/LICENSE.world-atlas
         DESTINATION share/doc/fedcat/web COMPONENT node)
 target_link_libraries(fc_node PUBLIC fc_core fc_transport fc_scrub fc_lmdb fc_search fc_rdf fc_store fc_config
-                      PRIVATE PkgConfig::SYSTEMD PkgConfig::JANSSON PkgConfig::SODIUM
+                      PRIVATE PkgConfig::SYSTEMD PkgConfig::SODIUM
                               PkgConfig::MICROHTTPD PkgConfig::ZLIB PkgConfig::CURL
                               PkgConfig::CRYPTO PkgConfig::ARCHIVE PkgConfig::EXPAT
                               PkgConfig::CZMQ PkgConfig::ZMQ resolv m)

@@ -3,6 +3,7 @@
 #define FC_STORE_UTIL_JSON_INSIDE_H
 
 #include "store/util/json/parser.h"
+#include "store/util/json/view.h"
 
 /* Reads any value, also a text or a number alone; of a name that is there twice, the last one
  * counts. FC_E_JSON, FC_E_NOMEM. */
@@ -14,7 +15,40 @@ FC_MUST_USE enum fc_err fc_json_indent(struct fc_span bytes, struct fc_buf *out)
 /* Appends UTF-8 text as a string of JSON, with the shortest escapes and no more of them than there
  * must be: what RFC 8785, 3.2.2.2 asks for. */
 void fc_json_quote(struct fc_span text, struct fc_buf *out);
-struct fc_json_view;
+
+enum fc_json_tree {
+    FC_JSON_TREE_IN_PLACE, /* view.h: the text is not changed */
+    /* For the other two the parser reads a copy of the text, in which strings get their NUL. */
+    FC_JSON_TREE_DOCUMENT, /* view_load.h */
+    /* json.h: strings are checked for UTF-8 and U+0000, arrays get an index, and a scalar counts as
+     * a level of nesting. A NUL must follow the copy. */
+    FC_JSON_TREE_VALUE,
+};
+enum fc_json_duplicates {
+    FC_JSON_REFUSE,
+    FC_JSON_KEEP_FIRST,
+    FC_JSON_KEEP_LAST, /* in the place of the first */
+};
+struct fc_json_loader {
+    struct fc_json_parser parser;
+    enum fc_json_tree tree;
+    enum fc_json_duplicates duplicates;
+    unsigned depth_max;
+    size_t values_max;
+    /* Results. */
+    size_t values;
+    bool has_duplicates;
+    bool has_oversized; /* a value was refused for a number of store/util/json/numbers.h */
+};
+/* Reads one value of any kind into `top` and the parser's arena. On failure the parser's error is
+ * FC_E_JSON, FC_E_BOUND or FC_E_NOMEM. */
+bool fc_json_loader_read(struct fc_json_loader *loader, struct fc_json_view *top);
+/* A value of json.h is a view; the separate type keeps the two sets of functions apart. */
+static inline const struct fc_json_view *fc_json_value_view(const struct fc_json_value *value)
+{
+    return (const void *)value;
+}
+
 /* Reads one array or object into the parser's arena. Returns NULL and sets the parser's error,
  * which is FC_E_BOUND also for nesting deeper than FC_JSON_VIEW_DEPTH_MAX. */
 const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser);

@@ -1,133 +1,173 @@
 #include "store/util/json/json.h"
 
-#include <jansson.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "store/util/decode.h"
 #include "store/util/json/inside.h"
 #include "store/util/json/numbers.h"
 #include "store/util/json/strict.h"
+#include "store/util/sorted.h"
 
-/* A value handed out is jansson's own; the name is only a veil over its type. */
-static json_t *unveil(const struct fc_json_value *value)
+enum { NESTING_MAX = 2048 };
+
+struct tree {
+    struct fc_json_view top; /* first, so that its address is the tree's */
+    struct fc_arena arena;
+    uint8_t text[]; /* a copy, with a NUL after it */
+};
+
+static const struct fc_json_view *view_if(const struct fc_json_value *value, enum fc_json_kind kind)
 {
-    union {
-        const struct fc_json_value *veiled;
-        json_t *plain;
-    } u = {.veiled = value};
-    return u.plain;
+    return fc_json_kind(value) == kind ? fc_json_value_view(value) : NULL;
 }
 
-static struct fc_json_value *veil(json_t *value)
+static enum fc_err load_tree(struct fc_span bytes, enum fc_json_duplicates duplicates,
+                             struct fc_json_value **value, bool *oversized)
 {
-    return (struct fc_json_value *)(void *)value;
+    struct tree *tree = malloc(sizeof *tree + bytes.len + 1);
+    if (!tree)
+        return FC_E_NOMEM;
+    tree->arena = (struct fc_arena){0};
+    if (bytes.len > 0)
+        memcpy(tree->text, bytes.data, bytes.len);
+    tree->text[bytes.len] = '\0';
+    struct fc_json_loader loader = {
+        .parser = {.at = tree->text, .end = tree->text + bytes.len, .arena = &tree->arena},
+        .tree = FC_JSON_TREE_VALUE,
+        .duplicates = duplicates,
+        .depth_max = NESTING_MAX,
+        .values_max = UINT32_MAX,
+    };
+    if (fc_json_loader_read(&loader, &tree->top) && !fc_json_parser_peek(&loader.parser) &&
+        loader.parser.at == loader.parser.end) {
+        *value = (void *)tree;
+        return FC_OK;
+    }
+    *oversized = loader.has_oversized;
+    fc_json_free((void *)tree);
+    return loader.parser.err == FC_E_NOMEM ? FC_E_NOMEM : FC_E_JSON;
 }
 
-static json_t *load(struct fc_span bytes, size_t flags, json_error_t *error)
+static enum fc_err load(struct fc_span bytes, enum fc_json_duplicates duplicates,
+                        struct fc_json_value **value)
 {
     struct fc_buf within = {0};
-    json_t *top = json_loadb((const char *)bytes.data, bytes.len, flags, error);
-    if (!top && json_error_code(error) == json_error_numeric_overflow &&
-        fc_numbers_bring_in(bytes, &within) == FC_OK) {
-        top = json_loadb((const char *)within.data, within.len, flags, error);
-    }
+    bool oversized = false;
+    *value = NULL;
+    enum fc_err err = load_tree(bytes, duplicates, value, &oversized);
+    if (oversized && (err = fc_numbers_bring_in(bytes, &within)) == FC_OK)
+        err = load_tree(fc_buf_span(&within), duplicates, value, &oversized);
     fc_buf_finish(&within);
-    return top;
+    return err == FC_E_MISSING ? FC_E_JSON : err;
 }
 
 enum fc_err fc_json_parse(struct fc_span bytes, struct fc_json_value **value,
                           struct fc_json_fault *fault)
 {
-    json_error_t error = {0};
     struct fc_buf hold = {0};
     *value = NULL;
-    if (fc_decode(bytes, &hold, &bytes) != FC_OK) {
-        fc_buf_finish(&hold);
-        return FC_E_NOMEM;
+    enum fc_err err = fc_decode(bytes, &hold, &bytes);
+    if (err == FC_OK)
+        err = load(bytes, FC_JSON_REFUSE, value);
+    if (err == FC_OK && !view_if(*value, FC_JSON_OBJECT) && !view_if(*value, FC_JSON_ARRAY)) {
+        fc_json_free(*value);
+        *value = NULL;
+        err = FC_E_JSON;
     }
-    json_t *top = load(bytes, JSON_REJECT_DUPLICATES, &error);
-    enum fc_err err = top                                                   ? FC_OK
-                      : json_error_code(&error) == json_error_out_of_memory ? FC_E_NOMEM
-                                                                            : FC_E_JSON;
     if (err == FC_E_JSON && fault) { /* read once more, for what there is to say */
         struct fc_strict_fault said;
-        err = fc_strict_check(bytes, &said);
+        err = fc_strict_check(bytes, &said) == FC_E_NOMEM ? FC_E_NOMEM : err;
         fault->line = said.line;
         fault->column = said.column;
         snprintf(fault->text, sizeof fault->text, "%s", said.text);
     }
     fc_buf_finish(&hold);
-    *value = veil(top);
     return err;
 }
 
 enum fc_err fc_json_load(struct fc_span bytes, struct fc_json_value **value)
 {
-    json_error_t error = {0};
-    json_t *top = load(bytes, JSON_DECODE_ANY, &error);
-    *value = veil(top);
-    return top                                                   ? FC_OK
-           : json_error_code(&error) == json_error_out_of_memory ? FC_E_NOMEM
-                                                                 : FC_E_JSON;
+    return load(bytes, FC_JSON_KEEP_LAST, value);
 }
 
 void fc_json_free(struct fc_json_value *value)
 {
-    json_decref(unveil(value));
+    struct tree *tree = (void *)value;
+    if (tree)
+        fc_arena_finish(&tree->arena);
+    free(tree);
 }
 
 const struct fc_json_value *fc_json_get(const struct fc_json_value *value, const char *key)
 {
-    return veil(json_object_get(unveil(value), key));
+    const struct fc_json_view *object = view_if(value, FC_JSON_OBJECT);
+    if (!object || !key)
+        return NULL;
+    const struct fc_span name = fc_span_str(key);
+    const uint32_t hash = fc_json_view_hash(name);
+    if (object->index) {
+        size_t at = fc_lower_bound(i, object->count, object->index[i]->hash < hash);
+        for (; at < object->count && object->index[at]->hash == hash; at++)
+            if (fc_span_eq(object->index[at]->name, name))
+                return (const void *)object->index[at];
+        return NULL;
+    }
+    const struct fc_json_view *member = object->first;
+    while (member && !(member->hash == hash && fc_span_eq(member->name, name)))
+        member = member->next;
+    return (const void *)member;
 }
 
 size_t fc_json_count(const struct fc_json_value *value)
 {
-    return json_array_size(unveil(value));
+    const struct fc_json_view *array = view_if(value, FC_JSON_ARRAY);
+    return array ? array->count : 0;
 }
 
 const struct fc_json_value *fc_json_at(const struct fc_json_value *value, size_t index)
 {
-    return veil(json_array_get(unveil(value), index));
+    const struct fc_json_view *array = view_if(value, FC_JSON_ARRAY);
+    return array && index < array->count ? (const void *)array->index[index] : NULL;
 }
 
 enum fc_json_kind fc_json_kind(const struct fc_json_value *value)
 {
-    static const enum fc_json_kind kinds[] = {
-        [JSON_OBJECT] = FC_JSON_OBJECT, [JSON_ARRAY] = FC_JSON_ARRAY, [JSON_STRING] = FC_JSON_TEXT,
-        [JSON_INTEGER] = FC_JSON_INT,   [JSON_REAL] = FC_JSON_REAL,   [JSON_TRUE] = FC_JSON_BOOL,
-        [JSON_FALSE] = FC_JSON_BOOL,    [JSON_NULL] = FC_JSON_NULL,
-    };
-    return value ? kinds[json_typeof(unveil(value))] : FC_JSON_NONE;
+    return value ? fc_json_value_view(value)->kind : FC_JSON_NONE;
 }
 
 bool fc_json_as_bool(const struct fc_json_value *value)
 {
-    return json_is_true(unveil(value));
+    const struct fc_json_view *view = view_if(value, FC_JSON_BOOL);
+    return view && view->truth;
 }
 
 int64_t fc_json_as_int(const struct fc_json_value *value)
 {
-    return json_integer_value(unveil(value));
+    const struct fc_json_view *view = view_if(value, FC_JSON_INT);
+    return view ? strtoll((const char *)view->text.data, NULL, 10) : 0;
 }
 
 double fc_json_as_real(const struct fc_json_value *value)
 {
-    return json_number_value(unveil(value));
+    const struct fc_json_view *view = view_if(value, FC_JSON_REAL);
+    return view ? fc_json_view_real(view) : (double)fc_json_as_int(value);
 }
 
 const char *fc_json_next(const struct fc_json_value *object, void **cursor,
                          const struct fc_json_value **value)
 {
-    json_t *plain = unveil(object);
-    *cursor = *cursor ? json_object_iter_next(plain, *cursor) : json_object_iter(plain);
-    *value = veil(json_object_iter_value(*cursor));
-    return json_object_iter_key(*cursor);
+    const struct fc_json_view *parent = view_if(object, FC_JSON_OBJECT), *member = *cursor;
+    member = !parent ? NULL : member ? member->next : parent->first;
+    *cursor = (void *)(uintptr_t)member;
+    *value = (const void *)member;
+    return member ? (const char *)member->name.data : NULL;
 }
 
 const char *fc_json_as_text(const struct fc_json_value *value)
 {
-    return json_string_value(unveil(value));
+    const struct fc_json_view *view = view_if(value, FC_JSON_TEXT);
+    return view ? (const char *)view->text.data : NULL;
 }
 
 const char *fc_json_get_text(const struct fc_json_value *value, const char *key)
@@ -137,14 +177,15 @@ const char *fc_json_get_text(const struct fc_json_value *value, const char *key)
 
 enum fc_err fc_json_get_uint(const struct fc_json_value *value, const char *key, uint64_t *out)
 {
-    json_t *member = unveil(fc_json_get(value, key));
+    const struct fc_json_value *member = fc_json_get(value, key);
     if (!member) {
         return FC_E_MISSING;
     }
-    if (!json_is_integer(member) || json_integer_value(member) < 0) {
+    int64_t number = fc_json_as_int(member);
+    if (fc_json_kind(member) != FC_JSON_INT || number < 0) {
         return FC_E_FORMAT;
     }
-    *out = (uint64_t)json_integer_value(member);
+    *out = (uint64_t)number;
     return FC_OK;
 }
 

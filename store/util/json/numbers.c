@@ -14,13 +14,14 @@ static bool is_in_number(uint8_t c)
     return (c >= '0' && c <= '9') || c == '-' || c == '+' || c == '.' || c == 'e' || c == 'E';
 }
 
-/* In an object or array a delimiter always follows a number, so parsing stops there. */
-static bool is_beyond(struct fc_span number)
+bool fc_numbers_is_beyond(struct fc_span number)
 {
     const char *text = (const char *)number.data;
     for (size_t i = 0; i < number.len; i++)
         if (number.data[i] == '.' || number.data[i] == 'e' || number.data[i] == 'E')
             return isinf(strtod(text, NULL));
+    if (number.len < sizeof "9223372036854775807" - 1)
+        return false;
     errno = 0;
     (void)strtoll(text, NULL, 10);
     return errno == ERANGE;
@@ -37,7 +38,7 @@ bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number)
             while (i < text.len && is_in_number(text.data[i]))
                 i++;
             *number = fc_span(text.data + from, i - from);
-            if (i < text.len && is_beyond(*number)) {
+            if (i < text.len && fc_numbers_is_beyond(*number)) {
                 *at = i;
                 return true;
             }

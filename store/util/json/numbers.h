@@ -1,10 +1,12 @@
 /* Oversized JSON numbers, such as 18446744073709551615 and 1e400, which fit neither 64 bits nor a
- * double. They are valid JSON, but the JSON library rejects any text that contains one. */
+ * double. They are valid JSON, but neither jansson nor a value of json.h can hold one. */
 #ifndef FC_STORE_UTIL_JSON_NUMBERS_H
 #define FC_STORE_UTIL_JSON_NUMBERS_H
 
 #include "store/util/bytes.h"
 
+/* Whether a number is one. A byte that ends the number must follow it. */
+bool fc_numbers_is_beyond(struct fc_span number);
 /* Finds the next one from `*at` (initially 0) and advances past it; false: there is none. */
 bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number);
 /* Appends the text with each replaced by the nearest double. FC_E_MISSING: there is none;

@@ -1,9 +1,10 @@
 #include "store/util/json/view.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "store/util/json/inside.h"
-#include "store/util/json/strict.h"
+#include "store/util/json/view_load.h"
 #include "store/util/pack.h"
 
 void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, unsigned *column)
@@ -89,4 +90,124 @@ bool fc_json_view_is(const struct fc_json_view *value, const char *text)
 double fc_json_view_real(const struct fc_json_view *number)
 {
     return strtod((const char *)number->text.data, NULL); /* a comma or bracket follows it */
+}
+
+/* -- documents (view_load.h) ------------------------------------------------------------------- */
+
+/* The length of the prefix in which every lead byte has its continuation bytes. Lenient reading
+ * asks no more of UTF-8 than that. */
+static size_t utf8_shaped_len(struct fc_span text)
+{
+    for (size_t at = 0, len; at < text.len; at += len) {
+        uint8_t c = text.data[at];
+        len = c < 0x80 ? 1 : c < 0xc0 || c >= 0xf8 ? 0 : 2 + (c >= 0xe0) + (c >= 0xf0);
+        for (size_t i = 1; i < len; i++)
+            if (at + i == text.len || (text.data[at + i] & 0xc0) != 0x80)
+                return at;
+        if (len == 0)
+            return at;
+    }
+    return text.len;
+}
+
+/* Whether the document ends here. Two kinds of trailing garbage are tolerated, so that stored
+ * documents stay readable: a NUL after a regular document, and a string that is never closed. */
+static bool at_end(struct fc_json_parser parser)
+{
+    struct fc_span text;
+    uint8_t next = fc_json_parser_peek(&parser);
+    if (next == '"')
+        return !fc_json_parser_string(&parser, &text) && parser.at == parser.end;
+    return parser.at == parser.end || (next == 0 && !(parser.seen & FC_JSON_SEEN_IRREGULAR));
+}
+
+/* Reads leniently. `*doubtful` is false only if the text certainly passes check_strictly. */
+static enum fc_err build(struct fc_arena *arena, struct fc_span text,
+                         const struct fc_json_view **value, bool *doubtful)
+{
+    struct fc_json_view *top = fc_arena_take(arena, sizeof *top + text.len);
+    if (!top)
+        return FC_E_NOMEM;
+    const uint8_t *copy = memcpy(top + 1, text.len ? text.data : (const uint8_t *)"", text.len);
+    const bool utf8 = fc_utf8_valid(text);
+    const size_t len = utf8 ? text.len : utf8_shaped_len(text);
+    struct fc_json_loader loader = {
+        .parser = {.at = copy, .end = copy + len, .arena = arena, .lenient = true},
+        .tree = FC_JSON_TREE_DOCUMENT,
+        .duplicates = FC_JSON_KEEP_FIRST,
+        .depth_max = FC_JSON_LOAD_DEPTH_MAX,
+        .values_max = FC_JSON_LOAD_VALUES_MAX,
+    };
+    struct fc_json_parser *parser = &loader.parser;
+    parser->seen = utf8 ? 0 : FC_JSON_SEEN_IRREGULAR;
+    if (fc_json_loader_read(&loader, top) &&
+        ((top->kind != FC_JSON_ARRAY && top->kind != FC_JSON_OBJECT) || len < text.len ||
+         !at_end(*parser))) {
+        parser->err = FC_E_JSON;
+    }
+    (void)fc_json_parser_peek(parser);
+    *doubtful = parser->err != FC_OK || parser->at < parser->end || loader.has_duplicates ||
+                (parser->seen & FC_JSON_SEEN_IRREGULAR) ||
+                loader.values > FC_JSON_LOAD_VALUES_MAX / 2;
+    *value = top;
+    return parser->err;
+}
+
+/* The size is estimated first, from brackets and commas alone, because describing a syntax error
+ * takes some hundred bytes for each value. */
+static enum fc_err check_strictly(struct fc_span text, struct fc_strict_fault *fault)
+{
+    size_t values = 1;
+    size_t depth = 0;
+    size_t deepest = 0;
+    for (size_t i = 0; i < text.len; i++) {
+        uint8_t c = text.data[i];
+        if (c == '"')
+            i = (size_t)(fc_json_closing_quote(text.data + i, text.data + text.len) - text.data);
+        values += c == '{' || c == '[' || c == ',';
+        depth += c == '{' || c == '[';
+        depth -= (c == '}' || c == ']') && depth > 0;
+        deepest = depth > deepest ? depth : deepest;
+    }
+    if (deepest > FC_JSON_LOAD_DEPTH_MAX) {
+        (void)snprintf(fault->text, sizeof fault->text,
+                       "JSON nested %zu deep: the limit is %d levels", deepest,
+                       FC_JSON_LOAD_DEPTH_MAX);
+        return FC_E_BOUND;
+    }
+    if (values > FC_JSON_LOAD_VALUES_MAX) {
+        (void)snprintf(fault->text, sizeof fault->text, "JSON with %zu values: the limit is %d",
+                       values, FC_JSON_LOAD_VALUES_MAX);
+        return FC_E_BOUND;
+    }
+    return fc_strict_check(text, fault);
+}
+
+enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
+                              const struct fc_json_view **value, struct fc_strict_fault *fault)
+{
+    bool doubtful = false;
+    *fault = (struct fc_strict_fault){0};
+    enum fc_err err = build(arena, text, value, &doubtful);
+    enum fc_err refused = strict && doubtful ? check_strictly(text, fault) : FC_OK;
+    if (refused != FC_OK) {
+        err = refused;
+    } else if (err == FC_E_JSON) {
+        (void)snprintf(fault->text, sizeof fault->text,
+                       "not JSON, or neither an object nor an array");
+    }
+    if (err != FC_OK)
+        *value = NULL;
+    return err;
+}
+
+struct fc_span fc_json_view_source(const struct fc_json_view *root, struct fc_span text,
+                                   const struct fc_json_view *value)
+{
+    if (!root || (!fc_json_view_is_object(value) && !fc_json_view_is_array(value)))
+        return fc_span(NULL, 0);
+    const uintptr_t offset = (uintptr_t)value->at - (uintptr_t)(root + 1); /* see build */
+    if (offset >= text.len || value->source_len == 0 || value->source_len > text.len - offset)
+        return fc_span(NULL, 0);
+    return fc_span(text.data + offset, value->source_len);
 }

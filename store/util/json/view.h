@@ -1,5 +1,5 @@
 /* Zero-copy JSON tree: names and strings are spans of the input unless they have escapes, and every
- * value records its position. For bulk input; store/util/json/json.h is for small files.
+ * value records its position. For bulk input; store/util/json/json.h wraps it for small files.
  *
  * Strict (RFC 8259, RFC 7493): UTF-8, no duplicate names, no lone surrogates. Numbers of any size
  * are kept as written. */
@@ -24,6 +24,8 @@ struct fc_json_view {
             const struct fc_json_view *first; /* item or member */
             uint32_t count;
             uint32_t source_len; /* its bytes from `at`; set only by store/util/json/view_load.h */
+            /* For store/util/json/json.h: the items, or many members in the order of hashes. */
+            const struct fc_json_view **index;
         };
     };
 };
