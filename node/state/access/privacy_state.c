@@ -1,9 +1,6 @@
 #include "node/state/access/privacy_state.h"
 
-#include <stdlib.h>
-
-#include "store/util/json/json.h"
-#include "store/util/os/file.h"
+#include "node/state/home/state_file.h"
 
 enum { FILE_BYTES = 4096 };
 static const char file_name[] = "privacy.json";
@@ -23,27 +20,19 @@ static bool parse(const struct fc_json_value *value, struct fc_privacy_state *ou
 
 bool fc_privacy_state_load(const struct fc_home *home, struct fc_privacy_state *out)
 {
-    struct fc_buf bytes = {0};
-    struct fc_json_value *value = NULL;
-    char *path = fc_home_path(home, file_name);
-    enum fc_err err = path ? fc_file_read(path, FILE_BYTES, &bytes) : FC_E_NOMEM;
+    struct fc_json_value *value;
+    enum fc_err err = fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &value);
     *out = (struct fc_privacy_state){0};
     bool exists = err != FC_E_MISSING;
-    if (err == FC_OK)
-        err = fc_json_parse(fc_buf_span(&bytes), &value, NULL);
     if (exists && (err != FC_OK || !parse(value, out)))
         out->waiting = true;
     fc_json_free(value);
-    fc_buf_finish(&bytes);
-    free(path);
     return exists;
 }
 
 enum fc_err fc_privacy_state_save(const struct fc_home *home, const struct fc_privacy_state *state)
 {
-    struct fc_buf bytes = {0};
     char epoch[2 * sizeof state->epoch + 1];
-    char *path = fc_home_path(home, file_name);
     struct fc_json *json = fc_json_create();
     fc_hex((const uint8_t *)&state->epoch, sizeof state->epoch, epoch);
     fc_json_object(json, NULL);
@@ -53,13 +42,7 @@ enum fc_err fc_privacy_state_save(const struct fc_home *home, const struct fc_pr
     fc_json_bool(json, "rule_on", state->rule_on);
     fc_json_text(json, "setting", fc_config_privacy_words[state->setting]);
     fc_json_end(json);
-    enum fc_err err = path ? fc_json_write(json, &bytes) : FC_E_NOMEM;
-    if (err == FC_OK)
-        err = fc_file_write(path, fc_buf_span(&bytes), 0644, false);
-    fc_json_destroy(json);
-    fc_buf_finish(&bytes);
-    free(path);
-    return err;
+    return fc_state_file_save(fc_home_path(home, file_name), json, 0644);
 }
 
 const char *fc_privacy_state_text(const struct fc_privacy_state *state)

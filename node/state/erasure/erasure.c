@@ -8,44 +8,31 @@
 #include "node/os/directory.h"
 #include "node/os/terminal.h"
 #include "node/state/config/config.h"
+#include "node/state/home/state_file.h"
 #include "store/util/append.h"
 #include "store/util/date.h"
-#include "store/util/os/file.h"
 
 enum { STATE_BYTES = 16 * 1024 };
 static const char state_file[] = "erasure.json";
 
-static uint64_t number_of(const struct fc_json_value *value, const char *key)
-{
-    uint64_t number = 0;
-    return fc_json_get_uint(value, key, &number) == FC_OK ? number : 0;
-}
-
 void fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure)
 {
-    struct fc_buf text = {0};
-    struct fc_json_value *value = NULL;
-    char *path = fc_home_path(home, state_file);
+    struct fc_json_value *value;
     *erasure = (struct fc_erasure){0};
-    if (path && fc_file_read(path, STATE_BYTES, &text) == FC_OK &&
-        fc_json_parse(fc_buf_span(&text), &value, NULL) == FC_OK) {
+    if (fc_state_file_load(fc_home_path(home, state_file), STATE_BYTES, &value) == FC_OK) {
         const char *problem = fc_json_get_text(value, "problem");
-        erasure->since_ms = number_of(value, "since_ms");
-        erasure->last_pass_ms = number_of(value, "last_pass_ms");
-        erasure->attempt_ms = number_of(value, "attempt_ms");
-        erasure->failures = number_of(value, "failures");
+        erasure->since_ms = fc_state_file_number(value, "since_ms");
+        erasure->last_pass_ms = fc_state_file_number(value, "last_pass_ms");
+        erasure->attempt_ms = fc_state_file_number(value, "attempt_ms");
+        erasure->failures = fc_state_file_number(value, "failures");
         snprintf(erasure->problem, sizeof erasure->problem, "%s", problem ? problem : "");
     }
     fc_json_free(value);
-    fc_buf_finish(&text);
-    free(path);
 }
 
 enum fc_err fc_erasure_write(const struct fc_home *home, const struct fc_erasure *erasure)
 {
-    struct fc_buf text = {0};
     struct fc_json *json = fc_json_create();
-    char *path = fc_home_path(home, state_file);
     fc_json_object(json, NULL);
     fc_json_uint(json, "since_ms", erasure->since_ms);
     fc_json_uint(json, "last_pass_ms", erasure->last_pass_ms);
@@ -53,13 +40,7 @@ enum fc_err fc_erasure_write(const struct fc_home *home, const struct fc_erasure
     fc_json_uint(json, "failures", erasure->failures);
     fc_json_text(json, "problem", erasure->problem);
     fc_json_end(json);
-    enum fc_err err = path ? fc_json_write(json, &text) : FC_E_NOMEM;
-    if (err == FC_OK)
-        err = fc_file_write(path, fc_buf_span(&text), 0600, false);
-    fc_json_destroy(json);
-    fc_buf_finish(&text);
-    free(path);
-    return err;
+    return fc_state_file_save(fc_home_path(home, state_file), json, 0600);
 }
 
 uint64_t fc_erasure_within_ms(const struct fc_home *home)

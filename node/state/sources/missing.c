@@ -18,13 +18,11 @@ void fc_source_missing_json(struct fc_json *json, char *const *keys, size_t coun
 void fc_source_missing_print(const struct fc_home *home, const struct fc_source *source,
                              const char *prefix, FILE *out)
 {
-    struct fc_buf text = {0};
     struct fc_json_value *report = NULL;
     uint64_t count = source->counts.missing;
     if (count == 0)
         return;
-    if (fc_source_report(home, source->name, &text) != FC_OK ||
-        fc_json_parse(fc_buf_span(&text), &report, NULL) != FC_OK)
+    if (fc_source_load_report(home, source->name, &report) != FC_OK)
         report = NULL;
     const struct fc_json_value *last = fc_json_at(fc_json_get(report, "harvests"), 0);
     const struct fc_json_value *keys = fc_json_get(last, "missing_entries");
@@ -40,5 +38,4 @@ void fc_source_missing_print(const struct fc_home *home, const struct fc_source 
         (void)fprintf(out, "%s  and %" PRIu64 " more: see fedcat source report %s\n", prefix,
                       count - KEYS_PRINTED, source->name);
     fc_json_free(report);
-    fc_buf_finish(&text);
 }

@@ -2,17 +2,25 @@
 #include <stdlib.h>
 
 #include "node/os/directory.h"
+#include "node/state/home/state_file.h"
 #include "node/state/sources/source.h"
 #include "store/util/os/file.h"
 
 enum { REPORT_BYTES_MAX = 16 * 1024 * 1024 };
+static const char file_name[] = "report.json";
 
 enum fc_err fc_source_report(const struct fc_home *home, const char *name, struct fc_buf *out)
 {
-    char *path = fc_source_path(home, name, "report.json");
+    char *path = fc_source_path(home, name, file_name);
     enum fc_err err = path ? fc_file_read(path, REPORT_BYTES_MAX, out) : FC_E_NOMEM;
     free(path);
     return err;
+}
+
+enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
+                                  struct fc_json_value **report)
+{
+    return fc_state_file_load(fc_source_path(home, name, file_name), REPORT_BYTES_MAX, report);
 }
 
 /* Writes a harvest's counts without its lists. With `erased`, the lists are written empty, and
@@ -49,14 +57,10 @@ static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *
 enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
                                  struct fc_span harvest)
 {
-    struct fc_buf before = {0}, after = {0};
-    struct fc_json_value *value = NULL;
-    char *path = fc_source_path(home, name, "report.json");
+    struct fc_json_value *value;
     struct fc_json *json = fc_json_create();
-    enum fc_err err = fc_source_report(home, name, &before);
-    if (err == FC_OK && fc_json_parse(fc_buf_span(&before), &value, NULL) == FC_E_NOMEM)
-        err = FC_E_NOMEM;
-    else if (err == FC_E_MISSING || err == FC_E_BOUND)
+    enum fc_err err = fc_source_load_report(home, name, &value);
+    if (err == FC_E_MISSING || err == FC_E_BOUND || err == FC_E_JSON)
         err = FC_OK;
     const struct fc_json_value *list = fc_json_get(value, "harvests");
     fc_json_object(json, NULL);
@@ -66,55 +70,35 @@ enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
         err = put_counts(json, fc_json_at(list, i), NULL);
     fc_json_end(json);
     fc_json_end(json);
-    if (err == FC_OK)
-        err = fc_json_write(json, &after);
-    if (err == FC_OK)
-        err = path ? fc_file_write(path, fc_buf_span(&after), 0600, false) : FC_E_NOMEM;
     fc_json_free(value);
+    if (err == FC_OK)
+        return fc_state_file_save(fc_source_path(home, name, file_name), json, 0600);
     fc_json_destroy(json);
-    fc_buf_finish(&before);
-    fc_buf_finish(&after);
-    free(path);
     return err;
 }
 
-static enum fc_err write_erased(const char *path, const struct fc_json_value *list, bool *changed)
+enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name, bool *changed)
 {
-    struct fc_buf text = {0};
+    struct fc_json_value *value;
+    enum fc_err err = fc_source_load_report(home, name, &value);
+    *changed = err == FC_E_JSON || err == FC_E_BOUND;
+    if (*changed) {
+        char *path = fc_source_path(home, name, file_name);
+        err = path ? fc_directory_remove(path) : FC_E_NOMEM;
+        free(path);
+        return err;
+    }
+    const struct fc_json_value *list = fc_json_get(value, "harvests");
     struct fc_json *json = fc_json_create();
-    enum fc_err err = FC_OK;
     fc_json_object(json, NULL);
     fc_json_array(json, "harvests");
     for (size_t i = 0; i < fc_json_count(list) && err == FC_OK; i++)
         err = put_counts(json, fc_json_at(list, i), changed);
     fc_json_end(json);
     fc_json_end(json);
-    if (err == FC_OK && *changed)
-        err = fc_json_write(json, &text);
-    if (err == FC_OK && *changed)
-        err = fc_file_write(path, fc_buf_span(&text), 0600, false);
-    fc_json_destroy(json);
-    fc_buf_finish(&text);
-    return err;
-}
-
-enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name, bool *changed)
-{
-    struct fc_buf text = {0};
-    struct fc_json_value *value = NULL;
-    char *path = fc_source_path(home, name, "report.json");
-    enum fc_err err = path ? fc_source_report(home, name, &text) : FC_E_NOMEM;
-    *changed = false;
-    if (err == FC_OK)
-        err = fc_json_parse(fc_buf_span(&text), &value, NULL);
-    if (err == FC_OK) {
-        err = write_erased(path, fc_json_get(value, "harvests"), changed);
-    } else if (err == FC_E_JSON || err == FC_E_BOUND) {
-        *changed = true;
-        err = fc_directory_remove(path);
-    }
     fc_json_free(value);
-    fc_buf_finish(&text);
-    free(path);
+    if (err == FC_OK && *changed)
+        return fc_state_file_save(fc_source_path(home, name, file_name), json, 0600);
+    fc_json_destroy(json);
     return err;
 }

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/state/home/state_file.h"
 #include "node/state/sources/reading.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
@@ -52,32 +53,11 @@ char *fc_source_path(const struct fc_home *home, const char *name, const char *f
 
 /* -- files ------------------------------------------------------------------------------------- */
 
-static enum fc_err write_json(const struct fc_home *home, const char *name, const char *file,
-                              struct fc_json *json)
-{
-    struct fc_buf text = {0};
-    char *path = fc_source_path(home, name, file);
-    enum fc_err err = fc_json_write(json, &text);
-    if (err == FC_OK)
-        err = path ? fc_file_write(path, fc_buf_span(&text), 0600, false) : FC_E_NOMEM;
-    fc_json_destroy(json);
-    fc_buf_finish(&text);
-    free(path);
-    return err;
-}
-
 /* Returns FC_OK with `*value` NULL if the file does not exist. */
 static enum fc_err read_json(const struct fc_home *home, const char *name, const char *file,
                              struct fc_json_value **value)
 {
-    struct fc_buf text = {0};
-    char *path = fc_source_path(home, name, file);
-    *value = NULL;
-    enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, &text) : FC_E_NOMEM;
-    if (err == FC_OK)
-        err = fc_json_parse(fc_buf_span(&text), value, NULL);
-    fc_buf_finish(&text);
-    free(path);
+    enum fc_err err = fc_state_file_load(fc_source_path(home, name, file), FILE_BYTES_MAX, value);
     return err == FC_E_MISSING ? FC_OK : err == FC_E_JSON || err == FC_E_BOUND ? FC_E_FORMAT : err;
 }
 
@@ -87,12 +67,6 @@ static bool get_text(const struct fc_json_value *value, const char *key, char *o
     bool fits = text && strlen(text) < size;
     snprintf(out, size, "%s", fits ? text : "");
     return fits;
-}
-
-static void get_number(const struct fc_json_value *value, const char *key, uint64_t *out)
-{
-    if (fc_json_get_uint(value, key, out) != FC_OK)
-        *out = 0;
 }
 
 /* Configuration. */
@@ -186,7 +160,7 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     fc_token_supply_write(json, &source->token);
     fc_json_bool(json, "public", source->access == FC_SOURCE_PUBLIC);
     fc_json_end(json);
-    return write_json(home, source->name, "source.json", json);
+    return fc_state_file_save(fc_source_path(home, source->name, "source.json"), json, 0600);
 }
 
 bool fc_source_has_credential(const struct fc_source *source)
@@ -224,7 +198,7 @@ static enum fc_err read_source(const struct fc_home *home, struct fc_source *sou
     read_credential(value, source);
     read_group(value, source);
     (void)get_text(value, "as", source->as, sizeof source->as);
-    get_number(value, "every_ms", &source->every_ms);
+    source->every_ms = fc_state_file_number(value, "every_ms");
     source->paused = fc_json_as_bool(fc_json_get(value, "paused"));
     source->any_address = fc_json_as_bool(fc_json_get(value, "any_address"));
     source->provider_added = fc_json_as_bool(fc_json_get(value, "provider_added"));
@@ -251,21 +225,21 @@ enum fc_err fc_source_write_state(const struct fc_home *home, const struct fc_so
     FC_SOURCE_COUNT_TABLE(PUT_COUNT)
 #undef PUT_COUNT
     fc_json_end(json);
-    return write_json(home, source->name, "state.json", json);
+    return fc_state_file_save(fc_source_path(home, source->name, "state.json"), json, 0600);
 }
 
 static enum fc_err read_state(const struct fc_home *home, struct fc_source *source)
 {
     struct fc_json_value *value;
     enum fc_err err = read_json(home, source->name, "state.json", &value);
-    get_number(value, "started_ms", &source->started_ms);
-    get_number(value, "ended_ms", &source->ended_ms);
-    get_number(value, "good_ms", &source->good_ms);
-    get_number(value, "next_ms", &source->next_ms);
-    get_number(value, "failures", &source->failures);
+    source->started_ms = fc_state_file_number(value, "started_ms");
+    source->ended_ms = fc_state_file_number(value, "ended_ms");
+    source->good_ms = fc_state_file_number(value, "good_ms");
+    source->next_ms = fc_state_file_number(value, "next_ms");
+    source->failures = fc_state_file_number(value, "failures");
     (void)get_text(value, "text", source->text, sizeof source->text);
     source->end = end_of(fc_json_get_text(value, "end"));
-#define GET_COUNT(id, name) get_number(value, name, &source->counts.id);
+#define GET_COUNT(id, name) source->counts.id = fc_state_file_number(value, name);
     FC_SOURCE_COUNT_TABLE(GET_COUNT)
 #undef GET_COUNT
     fc_json_free(value);

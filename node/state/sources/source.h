@@ -156,5 +156,8 @@ FC_MUST_USE enum fc_err fc_source_erase_report(const struct fc_home *home, const
 /* Appends the report: {"harvests": [...]}. FC_E_MISSING: not harvested yet. */
 FC_MUST_USE enum fc_err fc_source_report(const struct fc_home *home, const char *name,
                                          struct fc_buf *out);
+/* The same, parsed. The errors of fc_state_file_load. */
+FC_MUST_USE enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
+                                              struct fc_json_value **report);
 
 #endif

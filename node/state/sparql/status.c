@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "node/state/home/state_file.h"
 #include "store/util/append.h"
-#include "store/util/os/file.h"
 
 enum { FILE_BYTES = 256 * 1024, REFUSALS_PRINTED = 5 };
 static const char file_name[] = "sparql.json";
@@ -24,8 +24,6 @@ bool fc_sparql_status_same(const struct fc_sparql_status *a, const struct fc_spa
 
 enum fc_err fc_sparql_status_save(const struct fc_home *home, const struct fc_sparql_status *status)
 {
-    struct fc_buf bytes = {0};
-    char *path = fc_home_path(home, file_name);
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "state",
@@ -50,13 +48,7 @@ enum fc_err fc_sparql_status_save(const struct fc_home *home, const struct fc_sp
     }
     fc_json_end(json);
     fc_json_end(json);
-    enum fc_err err = path ? fc_json_write(json, &bytes) : FC_E_NOMEM;
-    if (err == FC_OK)
-        err = fc_file_write(path, fc_buf_span(&bytes), 0644, false);
-    fc_json_destroy(json);
-    fc_buf_finish(&bytes);
-    free(path);
-    return err;
+    return fc_state_file_save(fc_home_path(home, file_name), json, 0644);
 }
 
 void fc_sparql_status_remove(const struct fc_home *home)
@@ -67,24 +59,12 @@ void fc_sparql_status_remove(const struct fc_home *home)
     free(path);
 }
 
-/* NULL: there is no such file. `json`, unless NULL, gets it as a member. */
-static struct fc_json_value *load(const struct fc_home *home, struct fc_json *json)
+/* NULL: there is no such file, or it is damaged. */
+static struct fc_json_value *load(const struct fc_home *home)
 {
-    struct fc_buf bytes = {0};
-    struct fc_json_value *value = NULL;
-    char *path = fc_home_path(home, file_name);
-    if (path && fc_file_read(path, FILE_BYTES, &bytes) == FC_OK &&
-        fc_json_parse(fc_buf_span(&bytes), &value, NULL) == FC_OK && json)
-        fc_json_embed(json, "sparql", fc_buf_span(&bytes));
-    fc_buf_finish(&bytes);
-    free(path);
-    return value;
-}
-
-static uint64_t number(const struct fc_json_value *value, const char *key)
-{
-    uint64_t found = 0;
-    return fc_json_get_uint(value, key, &found) == FC_OK ? found : 0;
+    struct fc_json_value *value;
+    enum fc_err err = fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &value);
+    return err == FC_OK ? value : NULL;
 }
 
 static const char *text(const struct fc_json_value *value, const char *key)
@@ -95,24 +75,26 @@ static const char *text(const struct fc_json_value *value, const char *key)
 
 void fc_sparql_status_print(const struct fc_home *home)
 {
-    struct fc_json_value *value = load(home, NULL);
+    struct fc_json_value *value = load(home);
     if (!value)
         return;
     const struct fc_json_value *refusals = fc_json_get(value, "refusals");
+    const uint64_t percent = fc_state_file_number(value, "percent");
+    const uint64_t refused = fc_state_file_number(value, "refused");
     printf("sparql      %s", text(value, "state"));
     if (text(value, "error")[0])
         printf(": %s", text(value, "error"));
-    else if (text(value, "withheld")[0] && number(value, "percent") < 100)
+    else if (text(value, "withheld")[0] && percent < 100)
         printf(": %s; the store may still hold entries, %" PRIu64 "%% done",
-               text(value, "withheld"), number(value, "percent"));
+               text(value, "withheld"), percent);
     else if (text(value, "withheld")[0])
         printf(": %s; to send entries anyway, set sparql.allow_private", text(value, "withheld"));
-    else if (number(value, "percent") < 100)
-        printf(", %" PRIu64 "%% done", number(value, "percent"));
+    else if (percent < 100)
+        printf(", %" PRIu64 "%% done", percent);
     else
-        printf("; graphs: %" PRIu64, number(value, "graphs"));
-    if (number(value, "refused") > 0)
-        printf("; entries refused: %" PRIu64, number(value, "refused"));
+        printf("; graphs: %" PRIu64, fc_state_file_number(value, "graphs"));
+    if (refused > 0)
+        printf("; entries refused: %" PRIu64, refused);
     printf("\n");
     for (size_t i = 0; i < fc_json_count(refusals) && i < REFUSALS_PRINTED; i++)
         printf("            %s: %s\n", text(fc_json_at(refusals, i), "key"),
@@ -122,7 +104,12 @@ void fc_sparql_status_print(const struct fc_home *home)
 
 void fc_sparql_status_json(struct fc_json *json, const struct fc_home *home)
 {
-    fc_json_free(load(home, json));
+    struct fc_json_value *value = load(home);
+    struct fc_buf bytes = {0};
+    if (value && fc_json_dump(value, &bytes) == FC_OK)
+        fc_json_made(json, "sparql", fc_buf_span(&bytes));
+    fc_buf_finish(&bytes);
+    fc_json_free(value);
 }
 
 static void put_metric(struct fc_buf *out, const char *name, const char *help, uint64_t value)
@@ -135,7 +122,7 @@ static void put_metric(struct fc_buf *out, const char *name, const char *help, u
 
 void fc_sparql_status_metrics(const struct fc_home *home, struct fc_buf *out)
 {
-    struct fc_json_value *value = load(home, NULL);
+    struct fc_json_value *value = load(home);
     if (!value)
         return;
     put_metric(out, "fedcat_sparql_in_step", "1 if the triple store has caught up.",
@@ -145,12 +132,12 @@ void fc_sparql_status_metrics(const struct fc_home *home, struct fc_buf *out)
     put_metric(out, "fedcat_sparql_withheld", "1 if entries are withheld for lack of consent.",
                text(value, "withheld")[0] != 0);
     put_metric(out, "fedcat_sparql_graphs", "Entries that are up to date in the triple store.",
-               number(value, "graphs"));
+               fc_state_file_number(value, "graphs"));
     put_metric(out, "fedcat_sparql_refused_entries", "Entries that the triple store refuses.",
-               number(value, "refused"));
+               fc_state_file_number(value, "refused"));
     put_metric(out, "fedcat_sparql_graphs_written_total", "Entries' graphs replaced or dropped.",
-               number(value, "written"));
+               fc_state_file_number(value, "written"));
     put_metric(out, "fedcat_sparql_failures_total", "Failed attempts to use the triple store.",
-               number(value, "failures"));
+               fc_state_file_number(value, "failures"));
     fc_json_free(value);
 }

@@ -1,0 +1,35 @@
+#include "node/state/home/state_file.h"
+
+#include <stdlib.h>
+
+#include "store/util/os/file.h"
+
+enum fc_err fc_state_file_load(char *path, size_t bytes_max, struct fc_json_value **value)
+{
+    struct fc_buf text = {0};
+    *value = NULL;
+    enum fc_err err = path ? fc_file_read(path, bytes_max, &text) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_json_parse(fc_buf_span(&text), value, NULL);
+    fc_buf_finish(&text);
+    free(path);
+    return err;
+}
+
+enum fc_err fc_state_file_save(char *path, struct fc_json *json, unsigned mode)
+{
+    struct fc_buf text = {0};
+    enum fc_err err = path ? fc_json_write(json, &text) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_buf_span(&text), mode, false);
+    fc_json_destroy(json);
+    fc_buf_finish(&text);
+    free(path);
+    return err;
+}
+
+uint64_t fc_state_file_number(const struct fc_json_value *value, const char *key)
+{
+    uint64_t number = 0;
+    return fc_json_get_uint(value, key, &number) == FC_OK ? number : 0;
+}
