@@ -1,12 +1,13 @@
 #include "node/control/rpc/signature.h"
 
+#include <stdlib.h>
 #include <string.h>
 
-#include "node/control/rpc/status_cache.h"
 #include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
 #include "store/model/description/document.h"
 #include "store/search/run/query.h"
+#include "store/util/cache.h"
 
 /* -- entries under a key ----------------------------------------------------------------------- */
 
@@ -147,6 +148,39 @@ static bool names_list(const struct fc_query_hit *hit)
     return false;
 }
 
+/* Checking a status list costs more than the search, so a reader caches the outcomes by participant
+ * and key hash: for one commit, and for at most a minute because lists expire. */
+enum { STATUS_KEPT_MS = 60 * 1000 };
+struct cached_status {
+    uint64_t checked_ms;
+    enum fc_standing_state state;
+};
+
+static void destroy_status_cache(void *cache)
+{
+    fc_cache_finish(cache);
+    free(cache);
+}
+
+/* Owned by the replica. NULL: it is not a reader's, or memory ran out. */
+static struct fc_cache *status_cache_of(struct fc_replica *replica)
+{
+    static const struct fc_cache_kind kind = {.bytes_max = (size_t)128 * 1024, .sets = 256};
+    uint64_t commit = fc_replica_commit_number(replica);
+    if (commit == 0)
+        return NULL;
+    struct fc_cache *cache = fc_replica_kept(replica);
+    if (!cache) {
+        cache = malloc(sizeof *cache);
+        if (!cache)
+            return NULL;
+        fc_cache_init(cache, &kind, fc_replica_budget(replica));
+        fc_replica_keep(replica, cache, destroy_status_cache);
+    }
+    fc_cache_enter(cache, commit);
+    return cache;
+}
+
 enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *const *views,
                                  const struct fc_query_result *result, uint64_t now_ms,
                                  enum fc_standing_state *states)
@@ -157,13 +191,20 @@ enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *
     const struct fc_standing_source source = {&store, fc_signature_find_entries, &resolver, now_ms};
     struct fc_standing_lists *lists = NULL; /* most pages need none */
     enum fc_err err = FC_OK;
-    struct fc_status_cache *known = fc_status_cache_of(replica, now_ms);
+    struct fc_cache *cache = status_cache_of(replica);
     for (uint32_t i = 0; i < result->hit_count && err == FC_OK; i++) {
         const struct fc_query_hit *hit = &result->hits[i];
         states[i] = FC_STANDING_NONE;
-        bool cached = hit->view == 0; /* the cache is shared by all callers */
-        if (!names_list(hit) || (cached && fc_status_cache_find(known, hit, &states[i])))
+        if (!names_list(hit))
             continue;
+        bool cached = cache && hit->view == 0; /* the cache is shared by all callers */
+        const struct fc_hash key[2] = {hit->participant, hit->key_hash};
+        struct cached_status *known =
+            cached ? fc_cache_find(cache, fc_span(key, sizeof key)) : NULL;
+        if (known && now_ms >= known->checked_ms && now_ms - known->checked_ms <= STATUS_KEPT_MS) {
+            states[i] = known->state;
+            continue;
+        }
         lists = lists ? lists : fc_standing_create(&source);
         if (!lists)
             return FC_E_NOMEM;
@@ -171,8 +212,11 @@ enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *
         err = judge_hit(replica, hit->view && views ? views[hit->view - 1] : replica, lists, hit,
                         now_ms, &standing);
         states[i] = standing.state;
-        if (err == FC_OK && cached)
-            fc_status_cache_put(known, hit, states[i]);
+        known = err == FC_OK && cached
+                    ? fc_cache_add(cache, fc_span(key, sizeof key), sizeof *known, 0)
+                    : NULL;
+        if (known)
+            *known = (struct cached_status){now_ms, states[i]};
     }
     fc_standing_destroy(lists);
     return err;

@@ -31,6 +31,7 @@
 #include "node/http/interop/interop.h"
 #include "node/http/server/server.h"
 #include "node/os/call_queue.h"
+#include "store/util/cache.h"
 
 /* A message that a link did not take; it goes back to the core. */
 struct returned {
@@ -59,6 +60,7 @@ struct fc_daemon {
     struct fc_thesaurus_loader thesauri;
     bool log_given;
     struct fc_log log;
+    struct fc_cache_budget budget;
     struct fc_replica *replica;
     struct fc_verify_pool *pool;
     struct fc_transport *transport;

@@ -88,7 +88,8 @@ static enum fc_err open_replica(struct fc_daemon *d)
                                           .direct_commits = DIRECT_COMMITS,
                                           .damage = &damage};
     struct fc_replica_config config = {.verifier = fc_verify_pool_verifier(d->pool),
-                                       .observer = &fc_search_index};
+                                       .observer = &fc_search_index,
+                                       .budget = &d->budget};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK) {
         err = fc_kv_lmdb_open(&kv_config, &config.kv);
@@ -434,7 +435,11 @@ static void check_stemmer(struct fc_daemon *d)
 
 enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, bool log_given)
 {
-    struct fc_daemon d = {.cli = cli, .config = config, .log_given = log_given, .signal_fd = -1};
+    struct fc_daemon d = {.cli = cli,
+                          .config = config,
+                          .log_given = log_given,
+                          .budget.bytes_max = FC_CACHE_BUDGET_BYTES_MAX,
+                          .signal_fd = -1};
     char key[65];
     fc_log_init(&d.log, &config->log);
     setvbuf(stderr, NULL, _IOLBF, 0);

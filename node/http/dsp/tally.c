@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/derived/views/source.h"
+#include "store/util/cache.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
@@ -27,6 +28,7 @@ struct fc_dsp_tally {
     struct fc_feed_stamp stamp;
     unsigned bits;
     struct bucket *buckets; /* NULL: not started */
+    struct fc_cache_claim claim;
 };
 struct filter {
     struct fc_hash hash;
@@ -113,6 +115,8 @@ static enum fc_err start_tally(struct fc_dsp_tally *tally, uint64_t entries)
     while (tally->bits < BITS && (uint64_t)BUCKET_ENTRIES << tally->bits < entries)
         tally->bits++;
     tally->buckets = calloc(fc_dsp_tally_size(tally), sizeof *tally->buckets);
+    fc_cache_claim_set(&tally->claim,
+                       tally->buckets ? fc_dsp_tally_size(tally) * sizeof *tally->buckets : 0);
     return tally->buckets ? FC_OK : FC_E_NOMEM;
 }
 
@@ -184,8 +188,10 @@ static enum fc_err follow(struct fc_dsp_tally *tally, struct fc_replica *replica
 
 static void clear_filter(struct filter *filter)
 {
-    for (size_t i = 0; i < filter->count; i++)
+    for (size_t i = 0; i < filter->count; i++) {
         free(filter->feeds[i].buckets);
+        fc_cache_claim_set(&filter->feeds[i].claim, 0);
+    }
     free(filter->feeds);
     *filter = (struct filter){0};
 }
@@ -252,6 +258,7 @@ enum fc_err fc_dsp_tallies_open(struct fc_dsp_tallies *tallies, struct fc_replic
                             : FC_E_NOMEM;
     if (err != FC_OK || (tally->buckets && fc_feed_stamp_eq(&tally->stamp, &now)))
         return err;
+    tally->claim.budget = fc_replica_budget(replica);
     bool fits = tally->buckets &&
                 feed->entries <= (uint64_t)GROWTH * BUCKET_ENTRIES * fc_dsp_tally_size(tally);
     err = fits ? follow(tally, replica, &now) : FC_E_BOUND;

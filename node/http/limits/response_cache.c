@@ -6,11 +6,10 @@
 
 enum { PLACES = 16 * 1024 };
 
-/* Each slot holds one response; a later one replaces it. */
+/* Keyed by its slot, so a later response in that slot replaces it. */
 struct answer {
     struct fc_hash question;
     uint64_t until_us;
-    struct answer *younger;
     unsigned form;
     size_t len;
     uint8_t bytes[];
@@ -18,18 +17,20 @@ struct answer {
 
 struct fc_response_cache {
     pthread_mutex_t mutex; /* guards the members below */
-    struct answer *oldest, *youngest;
-    size_t bytes;
-    struct answer *places[PLACES];
+    struct fc_cache cache;
     uint32_t asked[PLACES]; /* fingerprint of the slot's last miss */
 };
 
-enum fc_err fc_response_cache_create(struct fc_response_cache **answers)
+enum fc_err fc_response_cache_create(struct fc_cache_budget *budget,
+                                     struct fc_response_cache **answers)
 {
+    static const struct fc_cache_kind kind = {.bytes_max = FC_RESPONSE_CACHE_BYTES_MAX,
+                                              .sets = PLACES / 4};
     *answers = calloc(1, sizeof **answers);
     if (!*answers)
         return FC_E_NOMEM;
     pthread_mutex_init(&(*answers)->mutex, NULL); /* cannot fail */
+    fc_cache_init(&(*answers)->cache, &kind, budget);
     return FC_OK;
 }
 
@@ -37,7 +38,7 @@ void fc_response_cache_destroy(struct fc_response_cache *answers)
 {
     if (!answers)
         return;
-    (void)fc_response_cache_expire(answers, UINT64_MAX);
+    fc_cache_finish(&answers->cache);
     pthread_mutex_destroy(&answers->mutex);
     free(answers);
 }
@@ -45,19 +46,6 @@ void fc_response_cache_destroy(struct fc_response_cache *answers)
 static size_t place_of(const struct fc_hash *question)
 {
     return fc_get_be32(question->b) % PLACES;
-}
-
-static void drop_oldest(struct fc_response_cache *answers)
-{
-    struct answer *oldest = answers->oldest;
-    struct answer **place = &answers->places[place_of(&oldest->question)];
-    if (*place == oldest)
-        *place = NULL;
-    answers->oldest = oldest->younger;
-    if (!answers->oldest)
-        answers->youngest = NULL;
-    answers->bytes -= sizeof *oldest + oldest->len;
-    free(oldest);
 }
 
 bool fc_response_cache_asked(struct fc_response_cache *answers, const struct fc_hash *question)
@@ -76,28 +64,23 @@ void fc_response_cache_keep(struct fc_response_cache *answers, const struct fc_h
 {
     if (bytes.len == 0 || bytes.len > FC_ANSWER_BYTES_MAX)
         return;
-    struct answer *answer = malloc(sizeof *answer + bytes.len);
-    if (!answer)
-        return;
-    *answer = (struct answer){.question = *question,
-                              .until_us = now_us + FC_ANSWER_KEPT_US,
-                              .form = form,
-                              .len = bytes.len};
-    memcpy(answer->bytes, bytes.data, bytes.len);
+    size_t place = place_of(question);
     pthread_mutex_lock(&answers->mutex);
-    answers->bytes += sizeof *answer + answer->len;
-    while (answers->oldest && answers->bytes > FC_RESPONSE_CACHE_BYTES_MAX)
-        drop_oldest(answers);
-    *(answers->youngest ? &answers->youngest->younger : &answers->oldest) = answer;
-    answers->youngest = answers->places[place_of(question)] = answer;
+    struct answer *answer =
+        fc_cache_add(&answers->cache, fc_span(&place, sizeof place), sizeof *answer + bytes.len, 0);
+    if (answer) {
+        *answer = (struct answer){*question, now_us + FC_ANSWER_KEPT_US, form, bytes.len};
+        memcpy(answer->bytes, bytes.data, bytes.len);
+    }
     pthread_mutex_unlock(&answers->mutex);
 }
 
 bool fc_response_cache_find(struct fc_response_cache *answers, const struct fc_hash *question,
                             uint64_t now_us, struct fc_buf *bytes, unsigned *form)
 {
+    size_t place = place_of(question);
     pthread_mutex_lock(&answers->mutex);
-    const struct answer *answer = answers->places[place_of(question)];
+    const struct answer *answer = fc_cache_find(&answers->cache, fc_span(&place, sizeof place));
     bool found = answer && now_us < answer->until_us && fc_hash_eq(&answer->question, question);
     if (found) {
         fc_buf_append(bytes, answer->bytes, answer->len);
@@ -110,9 +93,10 @@ bool fc_response_cache_find(struct fc_response_cache *answers, const struct fc_h
 size_t fc_response_cache_expire(struct fc_response_cache *answers, uint64_t now_us)
 {
     pthread_mutex_lock(&answers->mutex);
-    while (answers->oldest && answers->oldest->until_us <= now_us)
-        drop_oldest(answers);
-    size_t bytes = answers->bytes;
+    const struct answer *oldest;
+    while ((oldest = fc_cache_oldest(&answers->cache)) && oldest->until_us <= now_us)
+        fc_cache_remove_oldest(&answers->cache);
+    size_t bytes = answers->cache.claim.bytes;
     pthread_mutex_unlock(&answers->mutex);
     return bytes;
 }

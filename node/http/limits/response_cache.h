@@ -1,10 +1,9 @@
 /* Response cache: keeps expensive responses for a few seconds, for when many clients follow the
- * same link or type the same first letters.
- *
- * The oldest response is evicted first. Thread-safe. */
+ * same link or type the same first letters. Thread-safe. */
 #ifndef FC_NODE_HTTP_LIMITS_RESPONSE_CACHE_H
 #define FC_NODE_HTTP_LIMITS_RESPONSE_CACHE_H
 
+#include "store/util/cache.h"
 #include "store/util/crypto.h"
 
 enum {
@@ -14,8 +13,9 @@ enum {
 };
 
 struct fc_response_cache;
-FC_MUST_USE enum fc_err fc_response_cache_create(
-    struct fc_response_cache **answers);                           /* FC_E_NOMEM */
+/* `budget` may be NULL. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_response_cache_create(struct fc_cache_budget *budget,
+                                                 struct fc_response_cache **answers);
 void fc_response_cache_destroy(struct fc_response_cache *answers); /* NULL is fine */
 
 /* `question` is a hash of everything that the response depends on. Records a miss and returns

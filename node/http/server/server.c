@@ -104,7 +104,7 @@ static enum fc_err make_parts(struct fc_http *http)
     if (err == FC_OK)
         err = fc_watches_create(&http->watches);
     if (err == FC_OK)
-        err = fc_response_cache_create(&http->answers);
+        err = fc_response_cache_create(http->setup.budget, &http->answers);
     if (err == FC_OK)
         err = fc_http_queue_create(fc_http_link_wake, &http->queue);
     if (err == FC_OK)

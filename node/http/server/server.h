@@ -21,6 +21,7 @@ struct fc_http_setup {
     const struct fc_home *home;
     const struct fc_log *log;
     struct fc_readers *readers;
+    struct fc_cache_budget *budget;         /* for the response cache; NULL: none */
     struct fc_private_views *private_views; /* NULL: none */
     struct fc_snapshots *snapshots;         /* what the daemon says of itself; NULL: it is asked */
     const struct fc_http_group *const *groups; /* ends with NULL */

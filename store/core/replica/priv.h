@@ -63,6 +63,7 @@ struct fc_replica {
     const struct fc_replica_observer *observer; /* or NULL; it never changes */
     struct fc_index *index, *second;     /* the observer's: the replica does not look at them */
     struct fc_thesaurus_slot *thesaurus; /* store/search/thesaurus/slot.h; or NULL */
+    struct fc_cache_budget *budget;      /* store/util/cache.h; or NULL */
     struct fc_replica_guest searches;    /* store/search/run */
     struct fc_replica_guest kept;        /* of whoever asks (fc_replica_keep) */
     struct fc_replica_guest helpers;     /* store/core/replica/workers.c */

@@ -187,6 +187,7 @@ enum fc_err fc_reader_open(struct fc_readers *readers, struct fc_reader **out)
     reader->replica.federation = readers->replica->federation;
     reader->replica.kv = readers->replica->kv; /* to be checked */
     reader->replica.thesaurus = readers->replica->derived ? NULL : readers->replica->thesaurus;
+    reader->replica.budget = readers->replica->derived ? NULL : readers->replica->budget;
     reader->replica.derived = readers->replica->derived;
     reader->replica.verifier = fc_verifier_plain();
     reader->replica.observer = readers->replica->observer;

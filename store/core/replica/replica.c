@@ -210,6 +210,7 @@ enum fc_err fc_replica_open(const struct fc_replica_config *config, struct fc_re
     replica->kv = config->kv;
     replica->shared = config->shared;
     replica->derived = config->derived;
+    replica->budget = config->budget;
     replica->alone = config->shared || !config->observer || config->derived;
     replica->verifier = config->verifier;
     replica->federation = config->federation;

@@ -16,6 +16,7 @@
 #include "store/kv/core/kv.h"
 #include "store/util/content.h"
 
+struct fc_cache_budget;
 struct fc_replica;
 struct fc_replica_observer;
 
@@ -28,6 +29,8 @@ struct fc_replica_config {
     struct fc_shared *shared;  /* borrowed; NULL: this replica stands alone */
     const struct fc_replica_observer *observer; /* or NULL; usually fc_search_index */
     bool derived; /* from another replica (store/derived/views/derived.h) */
+    /* For the caches of the replica, its readers and its private views; borrowed, or NULL. */
+    struct fc_cache_budget *budget;
 };
 /* FC_E_MISSING: the store is empty and create is not set. FC_E_FEDERATION, FC_E_VERSION,
  * FC_E_CORRUPT, FC_E_IO, FC_E_NOMEM. */
@@ -38,6 +41,7 @@ void fc_replica_close(struct fc_replica *replica); /* NULL is fine; aborts an op
 struct fc_hash fc_replica_federation(const struct fc_replica *replica);
 const struct fc_ledger *fc_replica_ledger(const struct fc_replica *replica);
 struct fc_kv *fc_replica_kv(struct fc_replica *replica);
+struct fc_cache_budget *fc_replica_budget(const struct fc_replica *replica); /* or NULL */
 
 /* For blocks and contents; made when first needed. */
 FC_MUST_USE enum fc_err fc_replica_codec(struct fc_replica *replica, struct fc_codec **codec);

@@ -88,6 +88,11 @@ uint64_t fc_replica_commit_number(const struct fc_replica *replica)
     return replica->at_commit ? fc_kv_txn_number(replica->txn) : 0;
 }
 
+struct fc_cache_budget *fc_replica_budget(const struct fc_replica *replica)
+{
+    return replica->budget;
+}
+
 void *fc_replica_kept(const struct fc_replica *replica)
 {
     return replica->kept.data;

@@ -11,6 +11,7 @@ void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source)
     derived->source = source;
     derived->ledger = source->ledger;
     derived->thesaurus = source->thesaurus;
+    derived->budget = source->budget;
 }
 
 /* Caches tell by the arrival index that a replica has changed. */

@@ -99,7 +99,7 @@ enum fc_err fc_run_cached_hit(struct fc_search_run *run, const struct fc_index_d
     if (entry->state != FC_CONTENT_PRESENT)
         return FC_OK;
     if (!memory->cache)
-        memory->cache = fc_hit_cache_create();
+        memory->cache = fc_hit_cache_create(run->replica->budget);
     if (!memory->cache)
         return FC_E_NOMEM;
     *cached = fc_hit_cache_find(memory->cache, &entry->commitment);

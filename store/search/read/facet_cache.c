@@ -9,8 +9,8 @@
 #include "store/util/quick_hash.h"
 
 enum {
-    FEW_HITS = 256,                  /* in a chunk: up to here the stored columns are as fast */
-    BUDGET_BYTES = 24 * 1024 * 1024, /* once it is used up, nothing more is loaded */
+    FEW_HITS = 256,                /* in a chunk: up to here the stored columns are as fast */
+    FULL_BYTES = 24 * 1024 * 1024, /* from here on, nothing more is loaded */
     BATCH = 2048,
 };
 
@@ -34,11 +34,15 @@ struct fc_facet_cache {
     uint64_t epoch; /* of the index */
     struct chunk *chunks;
     size_t count, cap;
+    struct fc_cache_claim claim;
 };
 
-struct fc_facet_cache *fc_facet_cache_create(void)
+struct fc_facet_cache *fc_facet_cache_create(struct fc_cache_budget *budget)
 {
-    return calloc(1, sizeof(struct fc_facet_cache));
+    struct fc_facet_cache *cache = calloc(1, sizeof *cache);
+    if (cache)
+        cache->claim.budget = budget;
+    return cache;
 }
 
 static void drop(struct fc_facet_cache *cache, struct chunk *chunk)
@@ -58,6 +62,7 @@ static void clear(struct fc_facet_cache *cache)
 {
     while (cache->count > 0)
         drop(cache, &cache->chunks[cache->count - 1]);
+    fc_cache_claim_set(&cache->claim, 0);
 }
 
 void fc_facet_cache_destroy(struct fc_facet_cache *cache)
@@ -211,7 +216,8 @@ static enum fc_err update(struct fc_facet_cache *cache, struct fc_search_run *ru
     if (run->facet_docs_loaded >= FC_FACET_CACHE_STEP_DOCS)
         return FC_E_MISSING;
     drop_outdated(cache, run);
-    if (bytes_of(cache) >= BUDGET_BYTES)
+    fc_cache_claim_set(&cache->claim, bytes_of(cache));
+    if (!fc_cache_claim_fits(&cache->claim, 0, FULL_BYTES))
         return FC_E_MISSING;
     struct chunk *chunk = find(cache, number);
     if (!chunk) {
@@ -223,6 +229,7 @@ static enum fc_err update(struct fc_facet_cache *cache, struct fc_search_run *ru
     enum fc_err err = chunk->loaded ? load(run, chunk) : FC_E_NOMEM;
     if (err != FC_OK)
         drop(cache, chunk);
+    fc_cache_claim_set(&cache->claim, bytes_of(cache));
     *out = chunk;
     return err;
 }

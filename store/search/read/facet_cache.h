@@ -12,8 +12,8 @@
 enum { FC_FACET_CACHE_STEP_DOCS = FC_DOCS_CHUNK / 2 };
 
 struct fc_facet_cache;
-struct fc_facet_cache *fc_facet_cache_create(void);        /* NULL: out of memory */
-void fc_facet_cache_destroy(struct fc_facet_cache *cache); /* NULL is fine */
+struct fc_facet_cache *fc_facet_cache_create(struct fc_cache_budget *budget); /* NULL: no memory */
+void fc_facet_cache_destroy(struct fc_facet_cache *cache);                    /* NULL is fine */
 
 struct fc_facet_counter {
     uint32_t facets; /* a bit for each that is wanted; not the state */

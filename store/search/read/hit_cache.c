@@ -10,48 +10,28 @@
 #include "store/search/read/result.h"
 #include "store/util/date.h"
 
-enum { SETS = 4096, WAYS = 4 }; /* where a hit may stand: one of four places */
-
-/* A hit is one block: its head, its texts, and their bytes. */
-struct kept {
-    struct fc_hash commitment;
-    size_t bytes;
-    uint32_t used; /* when it was looked at last */
-    struct fc_cached_hit cached;
-};
 struct fc_hit_cache {
-    struct kept *places[SETS][WAYS];
-    struct label { /* of a place, so that a lookup touches no other hit */
-        uint16_t tag, bytes;
-    } labels[SETS][WAYS];
-    size_t bytes;
-    uint32_t clock, hand; /* the set where room is made next */
-    struct kept *large;   /* read last, and not to be kept */
-    struct fc_buf texts;  /* struct fc_card_text, their `data` offsets into `words` yet */
+    struct fc_cache hits;        /* each is one block: a struct fc_cached_hit and its texts */
+    struct fc_cached_hit *large; /* the last that was too large to be cached */
+    struct fc_buf texts;         /* struct fc_cached_text, with their bytes in `words` */
     struct fc_buf words;
     struct fc_desc_cache names;
 };
 
-struct fc_hit_cache *fc_hit_cache_create(void)
+struct fc_hit_cache *fc_hit_cache_create(struct fc_cache_budget *budget)
 {
-    return calloc(1, sizeof(struct fc_hit_cache));
-}
-
-static void drop(struct fc_hit_cache *cache, struct kept **place)
-{
-    if (*place)
-        cache->bytes -= (*place)->bytes;
-    free(*place);
-    *place = NULL;
+    static const struct fc_cache_kind kind = {.bytes_max = FC_HIT_CACHE_BYTES_MAX, .sets = 4096};
+    struct fc_hit_cache *cache = calloc(1, sizeof *cache);
+    if (cache)
+        fc_cache_init(&cache->hits, &kind, budget);
+    return cache;
 }
 
 void fc_hit_cache_destroy(struct fc_hit_cache *cache)
 {
     if (!cache)
         return;
-    for (size_t i = 0; i < SETS; i++)
-        for (size_t k = 0; k < WAYS; k++)
-            free(cache->places[i][k]);
+    fc_cache_finish(&cache->hits);
     free(cache->large);
     fc_buf_finish(&cache->texts);
     fc_buf_finish(&cache->words);
@@ -60,45 +40,18 @@ void fc_hit_cache_destroy(struct fc_hit_cache *cache)
 
 size_t fc_hit_cache_bytes(const struct fc_hit_cache *cache)
 {
-    return cache->bytes;
-}
-
-_Static_assert(FC_CACHED_HIT_BYTES_MAX <= UINT16_MAX, "a label holds a hit's size");
-
-static size_t set_of(const struct fc_hash *commitment)
-{
-    return fc_get_be32(commitment->b) % SETS;
-}
-
-static uint16_t tag_of(const struct fc_hash *commitment)
-{
-    return (uint16_t)fc_get_be32(commitment->b + 4);
+    return cache->hits.claim.bytes;
 }
 
 void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *commitment)
 {
-    enum { LINE_BYTES = 64, AHEAD_BYTES = 1536 };
-    const struct label *labels = cache->labels[set_of(commitment)];
-    for (size_t k = 0; k < WAYS; k++) {
-        const uint8_t *kept = (const uint8_t *)cache->places[set_of(commitment)][k];
-        size_t bytes = kept && labels[k].tag == tag_of(commitment) ? labels[k].bytes : 0;
-        for (size_t at = 0; at < bytes && at < AHEAD_BYTES; at += LINE_BYTES)
-            __builtin_prefetch(kept + at);
-    }
+    fc_cache_prefetch(&cache->hits, fc_span(commitment->b, sizeof commitment->b));
 }
 
 const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
                                               const struct fc_hash *commitment)
 {
-    struct kept **set = cache->places[set_of(commitment)];
-    const struct label *labels = cache->labels[set_of(commitment)];
-    for (size_t k = 0; k < WAYS; k++)
-        if (labels[k].tag == tag_of(commitment) && set[k] &&
-            fc_hash_eq(&set[k]->commitment, commitment)) {
-            set[k]->used = ++cache->clock;
-            return &set[k]->cached;
-        }
-    return NULL;
+    return fc_cache_find(&cache->hits, fc_span(commitment->b, sizeof commitment->b));
 }
 
 /* -- reading ----------------------------------------------------------------------------------- */
@@ -174,18 +127,28 @@ static void put_facts(const struct fc_document *document, struct fc_document_fac
         }
 }
 
-static struct kept *make(const struct fc_hit_cache *cache, const struct fc_hash *commitment,
-                         const struct fc_document *document)
+static struct fc_cached_hit *allocate(struct fc_hit_cache *cache, const struct fc_hash *commitment,
+                                      size_t bytes)
+{
+    if (bytes <= FC_CACHED_HIT_BYTES_MAX)
+        return fc_cache_add(&cache->hits, fc_span(commitment->b, sizeof commitment->b), bytes, 0);
+    free(cache->large);
+    cache->large = malloc(bytes);
+    return cache->large;
+}
+
+static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_hash *commitment,
+                                  const struct fc_document *document)
 {
     size_t count = cache->texts.len / sizeof(struct fc_cached_text);
     uint32_t fact_count;
-    size_t bytes = sizeof(struct kept) + cache->texts.len + cache->words.len +
+    size_t bytes = sizeof(struct fc_cached_hit) + cache->texts.len + cache->words.len +
                    fact_bytes(document, &fact_count) + length(document->name) +
                    length(document->kind) + length(document->provider) +
                    length(document->provider_name) + length(document->country);
     size_t card_bytes = fc_card_pack(&document->about, NULL);
     bytes += card_bytes;
-    struct kept *kept = malloc(bytes);
+    struct fc_cached_hit *kept = allocate(cache, commitment, bytes);
     if (!kept)
         return NULL;
     struct fc_cached_text *texts = (struct fc_cached_text *)(void *)(kept + 1);
@@ -202,8 +165,7 @@ static struct kept *make(const struct fc_hit_cache *cache, const struct fc_hash 
     uint64_t until_ms = 0;
     if (document->valid_until && !fc_time_read(document->valid_until, &until_ms))
         until_ms = 0;
-    *kept = (struct kept){.commitment = *commitment, .bytes = bytes};
-    kept->cached = (struct fc_cached_hit){
+    *kept = (struct fc_cached_hit){
         .name = put(&to, document->name, length(document->name)),
         .kind = put(&to, document->kind, length(document->kind)),
         .provider = put(&to, document->provider, length(document->provider)),
@@ -216,53 +178,8 @@ static struct kept *make(const struct fc_hit_cache *cache, const struct fc_hash 
         .facts = facts,
         .fact_count = fact_count,
     };
-    kept->cached.card = fc_span(to, fc_card_pack(&document->about, to));
+    kept->card = fc_span(to, fc_card_pack(&document->about, to));
     return kept;
-}
-
-/* -- keeping ----------------------------------------------------------------------------------- */
-
-static struct kept **oldest(struct kept **set, uint32_t clock)
-{
-    struct kept **found = set;
-    for (size_t k = 0; k < WAYS; k++) {
-        if (!set[k])
-            return &set[k];
-        if (clock - set[k]->used > clock - (*found)->used)
-            found = &set[k];
-    }
-    return found;
-}
-
-/* Goes round the sets and takes from each what was not looked at for longest. */
-static void make_room(struct fc_hit_cache *cache)
-{
-    while (cache->bytes > FC_HIT_CACHE_BYTES_MAX) {
-        struct kept **set = cache->places[cache->hand++ % SETS], **old = NULL;
-        for (size_t k = 0; k < WAYS; k++)
-            if (set[k] && (!old || cache->clock - set[k]->used > cache->clock - (*old)->used))
-                old = &set[k];
-        if (old)
-            drop(cache, old);
-    }
-}
-
-static void keep(struct fc_hit_cache *cache, struct kept *kept)
-{
-    if (kept->bytes > FC_CACHED_HIT_BYTES_MAX) {
-        free(cache->large);
-        cache->large = kept;
-        return;
-    }
-    cache->bytes += kept->bytes;
-    kept->used = ++cache->clock;
-    size_t set = set_of(&kept->commitment);
-    struct kept **place = oldest(cache->places[set], cache->clock);
-    cache->labels[set][place - cache->places[set]] =
-        (struct label){tag_of(&kept->commitment), (uint16_t)kept->bytes};
-    drop(cache, place);
-    make_room(cache); /* before it stands anywhere: it is not the one that goes */
-    *place = kept;
 }
 
 enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *commitment,
@@ -277,11 +194,7 @@ enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *
     if (err != FC_OK)
         document = (struct fc_document){0};
     bool whole = !cache->texts.failed && !cache->words.failed;
-    struct kept *kept = whole ? make(cache, commitment, &document) : NULL;
+    *cached = whole ? make(cache, commitment, &document) : NULL;
     fc_document_finish(&document);
-    if (!kept)
-        return FC_E_NOMEM;
-    keep(cache, kept);
-    *cached = &kept->cached;
-    return FC_OK;
+    return *cached ? FC_OK : FC_E_NOMEM;
 }

@@ -1,9 +1,10 @@
 /* Hit cache: the display fields of recently found documents. The same hits recur, and reading one
- * costs more than finding it. Keyed by content commitment; memory is limited, with LRU eviction. */
+ * costs more than finding it. Keyed by content commitment. */
 #ifndef FC_STORE_SEARCH_READ_HIT_CACHE_H
 #define FC_STORE_SEARCH_READ_HIT_CACHE_H
 
 #include "store/model/description/document.h"
+#include "store/util/cache.h"
 #include "store/util/crypto.h"
 
 enum {
@@ -30,8 +31,8 @@ struct fc_cached_hit { /* spans with NULL data: absent from the document */
 };
 
 struct fc_hit_cache;
-struct fc_hit_cache *fc_hit_cache_create(void);        /* NULL without memory */
-void fc_hit_cache_destroy(struct fc_hit_cache *cache); /* NULL is fine */
+struct fc_hit_cache *fc_hit_cache_create(struct fc_cache_budget *budget); /* NULL without memory */
+void fc_hit_cache_destroy(struct fc_hit_cache *cache);                    /* NULL is fine */
 /* Borrowed until the next call; NULL: not cached. */
 const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
                                               const struct fc_hash *commitment);

@@ -37,13 +37,15 @@ void fc_key_columns_finish(struct fc_key_columns *columns)
         free(columns->chunks[i]);
     free((void *)columns->chunks);
     free(columns->feeds);
+    fc_cache_claim_set(&columns->claim, 0);
     *columns = (struct fc_key_columns){0};
 }
 
 void fc_key_columns_trim(struct fc_key_columns *columns, const struct fc_docs *seen)
 {
     for (uint32_t i = 0; i < columns->chunk_count; i++) {
-        if (fc_docs_chunk(seen, i) != i) {
+        if (columns->chunks[i] && fc_docs_chunk(seen, i) != i) {
+            fc_cache_claim_set(&columns->claim, columns->claim.bytes - sizeof(struct fc_key_chunk));
             free(columns->chunks[i]);
             columns->chunks[i] = NULL;
         }
@@ -70,9 +72,13 @@ static enum fc_err add_chunk(struct fc_key_columns *columns, uint32_t chunk)
     if (!chunks)
         return FC_E_NOMEM;
     columns->chunks = (struct fc_key_chunk **)chunks;
+    if (columns->chunks[chunk])
+        return FC_OK;
+    columns->chunks[chunk] = calloc(1, sizeof(struct fc_key_chunk));
     if (!columns->chunks[chunk])
-        columns->chunks[chunk] = calloc(1, sizeof(struct fc_key_chunk));
-    return columns->chunks[chunk] ? FC_OK : FC_E_NOMEM;
+        return FC_E_NOMEM;
+    fc_cache_claim_set(&columns->claim, columns->claim.bytes + sizeof(struct fc_key_chunk));
+    return FC_OK;
 }
 
 static enum fc_err list_docs(struct filling *filling)

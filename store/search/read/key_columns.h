@@ -15,7 +15,8 @@ struct fc_key_columns { /* all zero: empty. A reader's is in store/search/read/n
     size_t chunk_count;
     struct fc_key_feed *feeds; /* by generation */
     size_t feed_count;
-    uint64_t reads; /* of documents and rows so far, for tests */
+    struct fc_cache_claim claim; /* of the chunks */
+    uint64_t reads;              /* of documents and rows so far, for tests */
 };
 void fc_key_columns_finish(struct fc_key_columns *columns); /* leaves it empty */
 /* Frees the chunks that have no visible document left. */

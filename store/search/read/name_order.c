@@ -9,6 +9,7 @@ struct order {
     uint32_t *docs;
     size_t count;
     struct fc_docs *having; /* the same as a set */
+    struct fc_cache_claim claim;
 };
 struct fc_name_orders {
     uint64_t epoch, number; /* of the index and of the last commit seen; 0: valid for one search */
@@ -21,6 +22,7 @@ static void drop(struct order *order)
 {
     free(order->docs);
     fc_docs_destroy(order->having);
+    fc_cache_claim_set(&order->claim, 0);
     *order = (struct order){0};
 }
 
@@ -47,6 +49,7 @@ static enum fc_err enter(struct fc_search_run *run, struct fc_name_orders **out)
         drop(&orders->list[i]);
     if (!same)
         fc_key_columns_finish(&orders->keys);
+    orders->keys.claim.budget = run->replica->budget;
     orders->epoch = run->index->epoch;
     orders->number = run->number;
     return FC_OK;
@@ -167,6 +170,8 @@ enum fc_err fc_run_name_order(struct fc_search_run *run, const struct fc_collati
         err = FC_E_NOMEM;
     if (err != FC_OK)
         drop(order);
+    order->claim.budget = run->replica->budget;
+    fc_cache_claim_set(&order->claim, order->count * sizeof *order->docs);
     *docs = order->docs;
     *count = order->count;
     return err;

@@ -5,12 +5,11 @@
 #include "store/core/replica/priv.h"
 #include "store/derived/rules/sets.h"
 #include "store/index/postings/priv.h"
-#include "store/search/cache/entry_cache.h"
-#include "store/search/cache/word_cache.h"
 #include "store/search/parse/expansion.h"
 #include "store/search/parse/firsts.h"
-#include "store/search/read/concept_cache.h"
+#include "store/search/read/entry_cache.h"
 #include "store/search/read/hit_cache.h"
+#include "store/search/read/postings_cache.h"
 #include "store/search/read/result.h"
 
 enum {
@@ -23,19 +22,17 @@ enum {
     FC_PHRASE_DOCS_MAX = 2000,     /* texts scanned for phrases */
 };
 
-/* Caches kept with the replica between searches; each is NULL until first used. */
+/* Caches kept with the replica between searches; each pointer is NULL until first used. */
 struct fc_query_memory {
+    struct fc_cache words, concepts, spellings;
     struct fc_hit_cache *cache;
     struct fc_entry_cache *entries;
-    struct fc_word_cache *words;
     struct fc_places *places;
     struct fc_values *values;
     struct fc_members *members;
-    struct fc_concept_cache *concepts;
     struct fc_name_orders *orders;
     struct fc_name_walks *walks;
     struct fc_unmerged_items *unmerged;
-    struct fc_spellings *spellings;
     /* As in store/search/read/by_name.h; smaller in tests. */
     uint32_t names_read_max, names_kept_max, names_walked_max;
     struct fc_spoken *spoken;

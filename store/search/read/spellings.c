@@ -1,55 +1,22 @@
 #include "store/search/read/spellings.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "store/index/analyser/filter_values.h"
 #include "store/model/document/text.h"
-#include "store/util/quick_hash.h"
 
 enum {
     DOCUMENTS = 8, /* sampled, newest first */
     COMMITS = 1000,
-    SLOTS = 4096,
-    NEAR = 8,         /* slots that a value may be in */
     NAME_BYTES = 200, /* longer values are shown in folded form */
 };
 
-struct slot {
-    uint64_t number; /* of the commit that was sampled; 0: empty */
-    enum fc_facet facet;
-    uint8_t value_len, name_len;
-    char value[FC_INDEX_PROVIDER_BYTES], name[NAME_BYTES];
+struct spelling {
+    uint64_t number; /* of the commit that was sampled */
+    size_t len;
+    char name[];
 };
-struct fc_spellings {
-    struct slot slots[SLOTS];
-};
-
-void fc_spellings_destroy(struct fc_spellings *spellings)
-{
-    free(spellings);
-}
-
-static bool is_of(const struct slot *slot, enum fc_facet facet, struct fc_span value)
-{
-    return slot->number > 0 && slot->facet == facet &&
-           fc_span_eq(fc_span(slot->value, slot->value_len), value);
-}
-
-/* Finds a value's slot, or else the oldest of its candidate slots. */
-static struct slot *slot_of(struct fc_spellings *spellings, enum fc_facet facet,
-                            struct fc_span value)
-{
-    uint32_t first = (uint32_t)fc_quick_hash(facet, value);
-    struct slot *oldest = &spellings->slots[first % SLOTS];
-    for (uint32_t i = 0; i < NEAR; i++) {
-        struct slot *slot = &spellings->slots[(first + i) % SLOTS];
-        if (is_of(slot, facet, value))
-            return slot;
-        oldest = slot->number < oldest->number ? slot : oldest;
-    }
-    return oldest;
-}
+const struct fc_cache_kind fc_spelling_cache = {.bytes_max = (size_t)1024 * 1024, .sets = 2048};
 
 /* -- what documents say ------------------------------------------------------------------------ */
 
@@ -141,40 +108,36 @@ static enum fc_err ask(struct fc_search_run *run, enum fc_facet facet, struct fc
 
 /* -- and is kept ------------------------------------------------------------------------------- */
 
-static void keep(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
-                 struct fc_span name)
+static void keep(struct fc_search_run *run, struct fc_span key, struct fc_span name)
 {
-    if (run->number == 0)
-        return;
-    struct slot *slot = slot_of(run->memory->spellings, facet, value);
-    *slot = (struct slot){.number = run->number,
-                          .facet = facet,
-                          .value_len = (uint8_t)value.len,
-                          .name_len = (uint8_t)name.len};
-    memcpy(slot->value, value.data, value.len);
-    memcpy(slot->name, name.data, name.len);
+    struct spelling *kept = fc_cache_add(&run->memory->spellings, key, sizeof *kept + name.len, 0);
+    if (kept) {
+        *kept = (struct spelling){run->number, name.len};
+        memcpy(kept->name, name.data, name.len);
+    }
 }
 
 enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
                            struct fc_span *name)
 {
-    struct fc_query_memory *memory = run->memory;
-    struct votes votes = {.count = 0};
+    uint8_t bytes[1 + FC_INDEX_PROVIDER_BYTES];
     *name = value;
     if (value.len == 0 || value.len > FC_INDEX_PROVIDER_BYTES)
         return FC_OK;
-    if (!memory->spellings && !(memory->spellings = calloc(1, sizeof *memory->spellings)))
-        return FC_E_NOMEM;
-    const struct slot *slot = slot_of(memory->spellings, facet, value);
-    if (is_of(slot, facet, value) && run->number - slot->number < COMMITS) {
-        *name = fc_run_keep(run, fc_span(slot->name, slot->name_len));
+    bytes[0] = (uint8_t)facet;
+    memcpy(bytes + 1, value.data, value.len);
+    struct fc_span key = fc_span(bytes, 1 + value.len);
+    const struct spelling *kept = fc_cache_find(&run->memory->spellings, key);
+    if (kept && run->number - kept->number < COMMITS) {
+        *name = fc_run_keep(run, fc_span(kept->name, kept->len));
         return run->err;
     }
+    struct votes votes = {.count = 0};
     enum fc_err err = ask(run, facet, value, &votes);
     const char *written = commonest(&votes);
     if (err == FC_OK && written)
         *name = fc_run_keep(run, fc_span_str(written));
-    if (err == FC_OK && run->err == FC_OK)
-        keep(run, facet, value, *name);
+    if (err == FC_OK && run->err == FC_OK && run->number > 0)
+        keep(run, key, *name);
     return err == FC_OK ? run->err : err;
 }

@@ -5,7 +5,7 @@
 
 #include "store/search/read/run.h"
 
-void fc_spellings_destroy(struct fc_spellings *spellings); /* NULL is fine */
+extern const struct fc_cache_kind fc_spelling_cache;
 
 /* The display form of a label, a theme or a provider's IRI, owned by the result. It is sampled
  * from a few documents and cached for the next thousand commits. */

@@ -13,6 +13,7 @@ struct fc_values {
     uint64_t number; /* of the commit */
     struct kept *lists[FC_FACETS];
     uint32_t caps[FC_FACETS];
+    struct fc_cache_claim claim;   /* of the texts */
     struct fc_facet_cache *by_doc; /* outlasts the commit */
 };
 
@@ -23,6 +24,7 @@ static void forget_texts(struct fc_values *values)
             free(values->lists[facet][i].text);
         free(values->lists[facet]);
     }
+    fc_cache_claim_set(&values->claim, 0);
     *values = (struct fc_values){.by_doc = values->by_doc};
 }
 
@@ -64,7 +66,7 @@ struct fc_facet_cache *fc_run_facet_cache(struct fc_search_run *run)
 {
     struct fc_values *values = run->memory->values ? run->memory->values : of_commit(run);
     if (values && !values->by_doc)
-        values->by_doc = fc_facet_cache_create();
+        values->by_doc = fc_facet_cache_create(run->replica->budget);
     return values ? values->by_doc : NULL;
 }
 
@@ -98,4 +100,6 @@ void fc_run_keep_value(struct fc_search_run *run, unsigned facet, uint32_t numbe
     if (text.len > 0)
         memcpy(copy, text.data, text.len);
     *kept = (struct kept){copy, (uint32_t)text.len};
+    values->claim.budget = run->replica->budget;
+    fc_cache_claim_set(&values->claim, values->claim.bytes + sizeof *kept + text.len);
 }

@@ -1,6 +1,11 @@
 /* Concept search: finds the documents that mention a concept in any language. */
 #include "store/search/run/priv.h"
 
+enum side {
+    ITSELF,
+    AROUND, /* matches of the concept's ambiguous words */
+};
+
 static bool is_declined(const struct fc_search_run *run, struct fc_span word)
 {
     const struct fc_query *query = run->query;
@@ -27,7 +32,7 @@ static void note_word(struct fc_buf *words, uint32_t number, struct fc_span term
 /* The documents that mention it; with `loose`, those with an ambiguous word for it: "Entwicklung"
  * rarely means a trend. */
 static enum fc_err gather(struct fc_search_run *run, uint16_t concept, bool loose,
-                          struct fc_concept_docs *out)
+                          struct fc_cached_postings *out)
 {
     enum fc_err err = FC_OK;
     struct fc_concept_word word;
@@ -49,35 +54,27 @@ static enum fc_err gather(struct fc_search_run *run, uint16_t concept, bool loos
     return err == FC_OK ? fc_buf_check(&out->words) : err;
 }
 
-static enum fc_err enter_cache(struct fc_search_run *run)
-{
-    struct fc_query_memory *memory = run->memory;
-    if (!memory->concepts)
-        memory->concepts = fc_concept_cache_create(fc_concept_count());
-    if (memory->concepts && !run->has_concepts)
-        fc_concept_cache_enter(memory->concepts, run->number);
-    run->has_concepts = memory->concepts != NULL;
-    return memory->concepts ? FC_OK : FC_E_NOMEM;
-}
-
 /* Borrowed from the cache or, if the query excludes words, collected into `own`, which the caller
  * always frees. */
-static enum fc_err docs_of(struct fc_search_run *run, uint16_t concept, enum fc_concept_side side,
-                           struct fc_concept_docs *own, const struct fc_concept_docs **docs)
+static enum fc_err docs_of(struct fc_search_run *run, uint16_t concept, enum side side,
+                           struct fc_cached_postings *own, const struct fc_cached_postings **docs)
 {
+    struct fc_cache *cache = &run->memory->concepts;
+    const uint16_t key[2] = {concept, side};
     bool apart = run->query->declined_count > 0;
-    enum fc_err err = apart ? FC_OK : enter_cache(run);
-    *docs =
-        apart || err != FC_OK ? NULL : fc_concept_cache_find(run->memory->concepts, concept, side);
-    if (err != FC_OK || *docs)
-        return err;
-    err = gather(run, concept, side == FC_CONCEPT_AROUND, own);
+    if (!apart && !run->has_concepts) {
+        fc_cache_enter(cache, run->number);
+        run->has_concepts = true;
+    }
+    *docs = apart ? NULL : fc_cache_find(cache, fc_span(key, sizeof key));
+    if (*docs)
+        return FC_OK;
+    enum fc_err err = gather(run, concept, side == AROUND, own);
     *docs = own;
     if (err != FC_OK || apart)
         return err;
-    err = fc_concept_cache_keep(run->memory->concepts, concept, side, own);
-    *docs = fc_concept_cache_find(run->memory->concepts, concept, side);
-    return err;
+    *docs = fc_postings_cache_move(cache, fc_span(key, sizeof key), own);
+    return *docs ? FC_OK : FC_E_NOMEM;
 }
 
 /* Adds the forms that highlight and explain a word's matches. */
@@ -129,15 +126,14 @@ static enum fc_err join_words(struct fc_buf *words, struct fc_span more)
 }
 
 /* Adds a concept's documents to a unit: with `typed` as synonyms, and otherwise as related. */
-static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept,
-                               enum fc_concept_side side, const struct fc_span *typed,
-                               struct fc_unit *unit)
+static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum side side,
+                               const struct fc_span *typed, struct fc_unit *unit)
 {
     struct fc_buf words = {0};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
-        struct fc_concept_docs own = {0};
-        const struct fc_concept_docs *docs;
+        struct fc_cached_postings own = {0};
+        const struct fc_cached_postings *docs;
         err = docs_of(run->parts[i], concept, side, &own, &docs);
         for (unsigned tier = 0; tier < (typed ? FC_TIERS : FC_TIER_DETAIL) && err == FC_OK;
              tier++) {
@@ -149,7 +145,7 @@ static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept,
             err = join_words(&words, fc_buf_span(&docs->words));
         if (err == FC_OK && i + 1 == run->part_count)
             tell_words(run, concept, typed, fc_buf_span(i > 0 ? &words : &docs->words));
-        fc_concept_docs_finish(&own);
+        fc_cached_postings_finish(&own);
     }
     fc_buf_finish(&words);
     return err;
@@ -158,7 +154,7 @@ static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept,
 enum fc_err fc_run_concept(struct fc_search_run *run, uint16_t concept, struct fc_span typed,
                            struct fc_unit *unit)
 {
-    return add_concept(run, concept, FC_CONCEPT_ITSELF, &typed, unit);
+    return add_concept(run, concept, ITSELF, &typed, unit);
 }
 
 enum fc_err fc_run_synonym(struct fc_search_run *run, const struct fc_concept_word *word,
@@ -194,8 +190,8 @@ enum fc_err fc_run_broader(struct fc_search_run *run, uint16_t concept, uint16_t
 
 /* -- related concepts -------------------------------------------------------------------------- */
 
-static enum fc_err add_related(struct fc_search_run *run, uint16_t concept,
-                               enum fc_concept_side side, struct fc_unit *unit)
+static enum fc_err add_related(struct fc_search_run *run, uint16_t concept, enum side side,
+                               struct fc_unit *unit)
 {
     return add_concept(run, concept, side, NULL, unit);
 }
@@ -220,12 +216,12 @@ static bool is_shared(const struct fc_search_run *run, const struct fc_unit *uni
 static enum fc_err add_near(struct fc_search_run *run, struct fc_unit *unit)
 {
     struct fc_concept concept = fc_concept(unit->concept);
-    enum fc_err err = add_related(run, unit->concept, FC_CONCEPT_AROUND, unit);
+    enum fc_err err = add_related(run, unit->concept, AROUND, unit);
     if (err == FC_OK && unit->alone != FC_CONCEPT_NONE)
-        err = add_related(run, unit->alone, FC_CONCEPT_ITSELF, unit);
+        err = add_related(run, unit->alone, ITSELF, unit);
     for (size_t k = 0; k < FC_CONCEPT_NEAR_MAX && err == FC_OK; k++)
         if (concept.near[k] != FC_CONCEPT_NONE && !is_shared(run, unit, concept.near[k]))
-            err = add_related(run, concept.near[k], FC_CONCEPT_ITSELF, unit);
+            err = add_related(run, concept.near[k], ITSELF, unit);
     return err;
 }
 
@@ -234,7 +230,7 @@ static enum fc_err add_narrower(struct fc_search_run *run, struct fc_unit *unit)
 {
     enum fc_err err = FC_OK;
     for (uint16_t at = 0; err == FC_OK && fc_concept_narrower(unit->concept, &at); at++)
-        err = add_related(run, at, FC_CONCEPT_ITSELF, unit);
+        err = add_related(run, at, ITSELF, unit);
     return err;
 }
 
@@ -246,7 +242,7 @@ enum fc_err fc_run_near(struct fc_search_run *run, bool narrower)
         run->origin.group = unit->group;
         for (size_t k = 0; k < FC_EXPANSION_OTHERS && unit->needed && err == FC_OK; k++)
             if (unit->others[k] != FC_CONCEPT_NONE)
-                err = add_related(run, unit->others[k], FC_CONCEPT_ITSELF, unit);
+                err = add_related(run, unit->others[k], ITSELF, unit);
         if (err == FC_OK && unit->concept != FC_CONCEPT_NONE)
             err = add_near(run, unit);
         if (err == FC_OK && unit->concept != FC_CONCEPT_NONE && narrower)

@@ -353,7 +353,7 @@ static struct fc_entry_cache *entry_cache(struct fc_search_run *part)
     if (part->number == 0 || part->replica->derived)
         return NULL;
     if (!part->memory->entries)
-        part->memory->entries = fc_entry_cache_create();
+        part->memory->entries = fc_entry_cache_create(part->replica->budget);
     return part->memory->entries;
 }
 

@@ -410,15 +410,15 @@ static void memory_destroy(void *kept)
     struct fc_query_memory *memory = kept;
     fc_hit_cache_destroy(memory->cache);
     fc_entry_cache_destroy(memory->entries);
-    fc_word_cache_destroy(memory->words);
+    fc_cache_finish(&memory->words);
     fc_places_destroy(memory->places);
     fc_values_destroy(memory->values);
     fc_members_destroy(memory->members);
-    fc_concept_cache_destroy(memory->concepts);
+    fc_cache_finish(&memory->concepts);
     fc_name_orders_destroy(memory->orders);
     fc_name_walks_destroy(memory->walks);
     fc_unmerged_items_destroy(memory->unmerged);
-    fc_spellings_destroy(memory->spellings);
+    fc_cache_finish(&memory->spellings);
     fc_spoken_destroy(memory->spoken);
     fc_copies_destroy(memory->copies);
     free(memory);
@@ -430,6 +430,9 @@ static struct fc_query_memory *memory_of(struct fc_replica *replica)
     struct fc_query_memory *memory = replica->searches.data;
     if (memory || !(memory = calloc(1, sizeof *memory)))
         return memory;
+    fc_cache_init(&memory->words, &fc_word_cache, replica->budget);
+    fc_cache_init(&memory->concepts, &fc_concept_cache, replica->budget);
+    fc_cache_init(&memory->spellings, &fc_spelling_cache, replica->budget);
     memory->names_read_max = FC_NAMES_READ_MAX;
     memory->names_kept_max = FC_NAME_ORDER_DOCS_MAX;
     memory->names_walked_max = FC_NAMES_WALKED;

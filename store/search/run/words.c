@@ -386,17 +386,17 @@ static enum fc_err cached_forms_docs(struct fc_search_run *run, struct forms *fo
 {
     uint8_t room[KEY_BYTES];
     struct fc_span key = cache_key(forms, tiers, room);
-    struct fc_word_cache **cache = &run->memory->words;
-    if (key.len == 0 || (!*cache && !(*cache = fc_word_cache_create())))
+    struct fc_cache *cache = &run->memory->words;
+    if (key.len == 0)
         return forms_docs_in(run, forms, tiers, unit);
-    fc_word_cache_enter(*cache, run->number);
-    struct fc_docs *const *kept = fc_word_cache_find(*cache, key);
+    fc_cache_enter(cache, run->number);
+    const struct fc_cached_postings *kept = fc_cache_find(cache, key);
     struct fc_unit own = {0};
     enum fc_err err = kept ? FC_OK : forms_docs_in(run, forms, tiers, &own);
     if (!kept && err == FC_OK && run->err == FC_OK)
-        fc_word_cache_keep(*cache, key, own.tiers);
+        fc_postings_cache_copy(cache, key, own.tiers);
     for (unsigned tier = 0; kept && tier < FC_TIERS; tier++)
-        if (kept[tier] && !(own.tiers[tier] = fc_docs_copy(kept[tier])))
+        if (kept->tiers[tier] && !(own.tiers[tier] = fc_docs_copy(kept->tiers[tier])))
             err = FC_E_NOMEM;
     fc_unit_merge(unit, &own);
     return err;

@@ -35,7 +35,7 @@ static bool has(struct fc_response_cache *answers, struct fc_hash asked, uint64_
 static int begin(void **state)
 {
     struct fc_response_cache *answers = NULL;
-    enum fc_err err = fc_response_cache_create(&answers);
+    enum fc_err err = fc_response_cache_create(NULL, &answers);
     *state = answers;
     return err;
 }

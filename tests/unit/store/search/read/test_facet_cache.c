@@ -168,7 +168,7 @@ static void publish_many(struct world *world)
 static void a_search_loads_one_full_chunk(void **state)
 {
     struct world *world = *state = calloc(1, sizeof *world);
-    struct fc_facet_cache *cache = fc_facet_cache_create();
+    struct fc_facet_cache *cache = fc_facet_cache_create(NULL);
     const struct fc_facet_counter nothing = {0};
     world_init(world, "facets", FC_TEST_LMDB);
     publish_many(world);

@@ -43,7 +43,7 @@ static bool is(struct fc_span span, const char *text)
 static void a_hit_says_what_the_document_says(void **state)
 {
     char *text = malloc(TEXT_MAX);
-    struct fc_hit_cache *cache = fc_hit_cache_create();
+    struct fc_hit_cache *cache = fc_hit_cache_create(NULL);
     const struct fc_cached_hit *cached = NULL;
     struct fc_hash one = number(1);
     (void)state;
@@ -74,7 +74,7 @@ static void a_hit_says_what_the_document_says(void **state)
 
 static void what_cannot_be_read_says_nothing(void **state)
 {
-    struct fc_hit_cache *cache = fc_hit_cache_create();
+    struct fc_hit_cache *cache = fc_hit_cache_create(NULL);
     const struct fc_cached_hit *cached = NULL;
     struct fc_hash one = number(1);
     (void)state;
@@ -88,7 +88,7 @@ static void what_cannot_be_read_says_nothing(void **state)
 static void large_ones_are_not_kept(void **state)
 {
     char *text = malloc(TEXT_MAX);
-    struct fc_hit_cache *cache = fc_hit_cache_create();
+    struct fc_hit_cache *cache = fc_hit_cache_create(NULL);
     const struct fc_cached_hit *cached = NULL;
     struct fc_hash one = number(1), two = number(2);
     (void)state;
@@ -110,7 +110,7 @@ static void it_stays_within_its_bound(void **state)
 {
     enum { READS = 20000, OFTEN = 20 };
     char *text = malloc(TEXT_MAX), name[32];
-    struct fc_hit_cache *cache = fc_hit_cache_create();
+    struct fc_hit_cache *cache = fc_hit_cache_create(NULL);
     uint64_t seed = 3;
     unsigned found = 0, missed = 0;
     size_t most = 0;

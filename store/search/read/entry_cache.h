@@ -1,13 +1,15 @@
 /* Entry cache: the entries of recent hits by document number, valid for one commit. It saves two
  * B-tree lookups per hit. Direct-mapped, with a fixed size of 3.5 MB. */
-#ifndef FC_STORE_SEARCH_CACHE_ENTRY_CACHE_H
-#define FC_STORE_SEARCH_CACHE_ENTRY_CACHE_H
+#ifndef FC_STORE_SEARCH_READ_ENTRY_CACHE_H
+#define FC_STORE_SEARCH_READ_ENTRY_CACHE_H
 
 #include "store/core/record/entry.h"
 #include "store/index/postings/priv.h"
+#include "store/util/cache.h"
 
 struct fc_entry_cache;
-struct fc_entry_cache *fc_entry_cache_create(void);        /* NULL without memory */
+/* NULL: out of memory, or the budget has no room for it. */
+struct fc_entry_cache *fc_entry_cache_create(struct fc_cache_budget *budget);
 void fc_entry_cache_destroy(struct fc_entry_cache *cache); /* NULL is fine */
 /* `number` is the commit's, and not 0. The place has no name, and the entry no media type or salt;
  * its key is borrowed until the next insertion. False: not cached. */

@@ -1,4 +1,4 @@
-#include "store/search/cache/entry_cache.h"
+#include "store/search/read/entry_cache.h"
 
 #include <stdlib.h>
 
@@ -15,15 +15,26 @@ struct slot {
 };
 struct fc_entry_cache {
     struct slot slots[SLOTS];
+    struct fc_cache_claim claim;
 };
 
-struct fc_entry_cache *fc_entry_cache_create(void)
+struct fc_entry_cache *fc_entry_cache_create(struct fc_cache_budget *budget)
 {
-    return calloc(1, sizeof(struct fc_entry_cache));
+    const struct fc_cache_claim claim = {.budget = budget};
+    const size_t bytes = sizeof(struct fc_entry_cache);
+    struct fc_entry_cache *cache =
+        fc_cache_claim_fits(&claim, bytes, bytes) ? calloc(1, bytes) : NULL;
+    if (cache) {
+        cache->claim = claim;
+        fc_cache_claim_set(&cache->claim, bytes);
+    }
+    return cache;
 }
 
 void fc_entry_cache_destroy(struct fc_entry_cache *cache)
 {
+    if (cache)
+        fc_cache_claim_set(&cache->claim, 0);
     free(cache);
 }
 

@@ -1,0 +1,56 @@
+#include "store/search/read/postings_cache.h"
+
+void fc_cached_postings_finish(struct fc_cached_postings *postings)
+{
+    for (unsigned tier = 0; tier < FC_TIERS; tier++)
+        fc_docs_destroy(postings->tiers[tier]);
+    fc_buf_finish(&postings->words);
+    *postings = (struct fc_cached_postings){0};
+}
+
+static void finish_value(void *postings)
+{
+    fc_cached_postings_finish(postings);
+}
+
+const struct fc_cache_kind fc_word_cache = {FC_WORD_CACHE_BYTES_MAX, 512, finish_value};
+const struct fc_cache_kind fc_concept_cache = {FC_CONCEPT_CACHE_BYTES_MAX, 2048, finish_value};
+
+static size_t bytes_of(struct fc_docs *const tiers[FC_TIERS])
+{
+    size_t bytes = 0;
+    for (unsigned tier = 0; tier < FC_TIERS; tier++)
+        bytes += fc_docs_bytes(tiers[tier]);
+    return bytes;
+}
+
+static const struct fc_cached_postings *add(struct fc_cache *cache, struct fc_span key,
+                                            struct fc_cached_postings *postings, size_t bytes)
+{
+    struct fc_cached_postings *cached = fc_cache_add(cache, key, sizeof *cached, bytes);
+    if (cached) {
+        *cached = *postings;
+        *postings = (struct fc_cached_postings){0};
+    }
+    return cached;
+}
+
+const struct fc_cached_postings *fc_postings_cache_move(struct fc_cache *cache, struct fc_span key,
+                                                        struct fc_cached_postings *postings)
+{
+    return add(cache, key, postings, bytes_of(postings->tiers) + postings->words.cap);
+}
+
+void fc_postings_cache_copy(struct fc_cache *cache, struct fc_span key,
+                            struct fc_docs *const tiers[FC_TIERS])
+{
+    struct fc_cached_postings copy = {0};
+    size_t bytes = bytes_of(tiers);
+    bool whole = bytes <= cache->kind->bytes_max / 8;
+    for (unsigned tier = 0; tier < FC_TIERS && whole; tier++) {
+        copy.tiers[tier] = tiers[tier] ? fc_docs_copy(tiers[tier]) : NULL;
+        whole = copy.tiers[tier] || !tiers[tier];
+    }
+    if (!whole || !add(cache, key, &copy, bytes))
+        fc_cached_postings_finish(&copy);
+}

@@ -1,0 +1,29 @@
+/* Caches of decoded postings, kept for later searches of the same commit. Queries share words, and
+ * copying a set costs less than reading it from its rows. Collecting a concept means looking up its
+ * words in 24 languages. */
+#ifndef FC_STORE_SEARCH_READ_POSTINGS_CACHE_H
+#define FC_STORE_SEARCH_READ_POSTINGS_CACHE_H
+
+#include "store/index/postings/docs.h"
+#include "store/model/description/document.h"
+#include "store/util/cache.h"
+
+enum { FC_WORD_CACHE_BYTES_MAX = 4 * 1024 * 1024, FC_CONCEPT_CACHE_BYTES_MAX = 8 * 1024 * 1024 };
+
+struct fc_cached_postings {          /* the value of both caches */
+    struct fc_docs *tiers[FC_TIERS]; /* NULL: no matches */
+    struct fc_buf words; /* a concept's words that occur in documents, for the caller to report */
+};
+void fc_cached_postings_finish(struct fc_cached_postings *postings);
+
+extern const struct fc_cache_kind fc_word_cache, fc_concept_cache;
+
+/* Moves `postings` into the cache, and returns them there. NULL: out of memory, and they stay with
+ * the caller. */
+const struct fc_cached_postings *fc_postings_cache_move(struct fc_cache *cache, struct fc_span key,
+                                                        struct fc_cached_postings *postings);
+/* Caches copies of the sets, unless they are too large or memory is short. */
+void fc_postings_cache_copy(struct fc_cache *cache, struct fc_span key,
+                            struct fc_docs *const tiers[FC_TIERS]);
+
+#endif
