@@ -45,7 +45,7 @@ static bool lost_a_guess(const struct fc_download *download)
     return false;
 }
 
-static void assess(struct fc_coverage *coverage, const struct fc_harvest_state *ledger,
+static void assess(struct fc_coverage *coverage, const struct fc_harvest_state *state,
                    struct fc_download *download)
 {
     struct fc_catalogue *catalogue = &download->catalogue;
@@ -76,34 +76,34 @@ static void assess(struct fc_coverage *coverage, const struct fc_harvest_state *
         (void)snprintf(doubt, size, "the source sent an error in place of its next page");
     else if (lost_a_guess(download))
         (void)snprintf(doubt, size, "the source refused the page after a full one");
-    else if (ledger->had_total && !coverage->has_total && !coverage->changes)
+    else if (state->had_total && !coverage->has_total && !coverage->changes)
         (void)snprintf(doubt, size, "the source no longer announces its total");
 }
 
-static bool are_changes_due(struct fc_coverage *coverage, const struct fc_harvest_state *ledger,
+static bool are_changes_due(struct fc_coverage *coverage, const struct fc_harvest_state *state,
                             const struct fc_download *download)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    return download->kind->changes && !download->anew && ledger->absences.count == 0 &&
-           ledger->since_ms > FC_COVERAGE_OVERLAP_MS && ledger->complete_ms <= now_ms &&
-           now_ms - ledger->complete_ms < FC_COVERAGE_COMPLETE_EVERY_MS &&
-           download->kind->changes(download->url, ledger->since_ms - FC_COVERAGE_OVERLAP_MS,
+    return download->kind->changes && !download->anew && state->absences.count == 0 &&
+           state->since_ms > FC_COVERAGE_OVERLAP_MS && state->complete_ms <= now_ms &&
+           now_ms - state->complete_ms < FC_COVERAGE_COMPLETE_EVERY_MS &&
+           download->kind->changes(download->url, state->since_ms - FC_COVERAGE_OVERLAP_MS,
                                    coverage->url);
 }
 
 /* Whether the changes account for every record that may have been withdrawn. */
 static bool do_changes_suffice(const struct fc_coverage *coverage,
-                               const struct fc_harvest_state *ledger,
+                               const struct fc_harvest_state *state,
                                const struct fc_inventory *inventory)
 {
     if (inventory->has_size)
         return !coverage->partial &&
-               inventory->size == fc_harvest_state_count_known(ledger, inventory);
+               inventory->size == fc_harvest_state_count_known(state, inventory);
     return inventory->reports_deletions;
 }
 
 /* Leaves `coverage->changes` false if a complete harvest must follow. */
-static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harvest_state *ledger,
+static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harvest_state *state,
                                     struct fc_download *download, char *fault, size_t fault_bytes)
 {
     const struct fc_download unused = *download;
@@ -114,8 +114,8 @@ static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harv
     if (err == FC_OK && download->visit.unchanged)
         return FC_OK;
     if (err == FC_OK) {
-        assess(coverage, ledger, download);
-        if (do_changes_suffice(coverage, ledger, &download->catalogue.inventory))
+        assess(coverage, state, download);
+        if (do_changes_suffice(coverage, state, &download->catalogue.inventory))
             return FC_OK;
     } else if (err != FC_E_FORMAT && err != FC_E_DENIED && err != FC_E_MISSING) {
         return err; /* otherwise the server may not support the request */
@@ -124,48 +124,48 @@ static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harv
     fc_download_finish(download);
     *download = unused;
     coverage->changes = false;
-    ledger->complete_ms = 0; /* so that the complete harvest is resumed if it is interrupted */
-    return err == FC_OK ? fc_harvest_state_write(download->folder, ledger) : err;
+    state->complete_ms = 0; /* so that the complete harvest is resumed if it is interrupted */
+    return err == FC_OK ? fc_harvest_state_write(download->folder, state) : err;
 }
 
-static bool awaits_confirmation(const struct fc_harvest_state *ledger)
+static bool awaits_confirmation(const struct fc_harvest_state *state)
 {
-    for (size_t i = 0; i < ledger->absences.count; i++)
-        if (!ledger->absences.list[i].proven)
-            return ledger->rereads < REREADS;
+    for (size_t i = 0; i < state->absences.count; i++)
+        if (!state->absences.list[i].proven)
+            return state->rereads < REREADS;
     return false;
 }
 
-enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest_state *ledger,
+enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest_state *state,
                                  struct fc_download *download, bool allowed, char *fault,
                                  size_t fault_bytes)
 {
     enum fc_err err = FC_OK;
     *coverage = (struct fc_coverage){.changes = false};
-    if (allowed && are_changes_due(coverage, ledger, download))
-        err = download_changes(coverage, ledger, download, fault, fault_bytes);
+    if (allowed && are_changes_due(coverage, state, download))
+        err = download_changes(coverage, state, download, fault, fault_bytes);
     if (err != FC_OK || coverage->changes)
         return err;
-    download->reread = awaits_confirmation(ledger);
+    download->reread = awaits_confirmation(state);
     err = fc_download_run(download, fault, fault_bytes);
     if (err != FC_OK || download->visit.unchanged)
         return err;
-    ledger->rereads = download->was_reread ? ledger->rereads + 1 : 0;
-    assess(coverage, ledger, download);
+    state->rereads = download->was_reread ? state->rereads + 1 : 0;
+    assess(coverage, state, download);
     return FC_OK;
 }
 
-void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_state *ledger,
+void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_state *state,
                          const struct fc_inventory *inventory, uint64_t started_ms)
 {
     if (!coverage->changes) {
-        ledger->had_total = coverage->has_total || (ledger->had_total && coverage->partial);
-        ledger->complete_ms = coverage->doubt[0] || inventory->complete_only ? 0 : started_ms;
-        ledger->since_ms = 0;
-        ledger->server_clock = inventory->time_ms > 0;
+        state->had_total = coverage->has_total || (state->had_total && coverage->partial);
+        state->complete_ms = coverage->doubt[0] || inventory->complete_only ? 0 : started_ms;
+        state->since_ms = 0;
+        state->server_clock = inventory->time_ms > 0;
     }
     uint64_t time_ms =
-        ledger->server_clock && inventory->time_ms < started_ms ? inventory->time_ms : started_ms;
-    if (!coverage->doubt[0] && time_ms > ledger->since_ms)
-        ledger->since_ms = time_ms;
+        state->server_clock && inventory->time_ms < started_ms ? inventory->time_ms : started_ms;
+    if (!coverage->doubt[0] && time_ms > state->since_ms)
+        state->since_ms = time_ms;
 }

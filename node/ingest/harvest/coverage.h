@@ -24,11 +24,12 @@ struct fc_coverage {
  * Unchanged pages are read again while an absence awaits confirmation. Errors and `fault` as for
  * fc_download_run. */
 FC_MUST_USE enum fc_err fc_coverage_download(struct fc_coverage *coverage,
-                                             struct fc_harvest_state *ledger,
+                                             struct fc_harvest_state *state,
                                              struct fc_download *download, bool allowed,
                                              char *fault, size_t fault_bytes);
-/* Notes in the ledger where the next harvest starts, after one that began at `started_ms`. */
-void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_state *ledger,
+/* Notes in the harvest state where the next harvest starts, after one that began at `started_ms`.
+ */
+void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_state *state,
                          const struct fc_inventory *inventory, uint64_t started_ms);
 
 #endif

@@ -282,9 +282,9 @@ static enum fc_err suspect_all(struct judging *judging, const struct fc_harvest_
 static enum fc_err find_suspects(struct judging *judging)
 {
     const struct fc_deletion_rule *rule = judging->rule;
-    const struct fc_absences *earlier = &rule->ledger->absences;
+    const struct fc_absences *earlier = &rule->state->absences;
     bool whole = is_whole(rule->coverage);
-    enum fc_err err = fc_harvest_state_update(rule->ledger, &rule->download->catalogue.inventory,
+    enum fc_err err = fc_harvest_state_update(rule->state, &rule->download->catalogue.inventory,
                                               whole, &judging->keys);
     if (err == FC_OK)
         err = suspect_all(judging, whole ? rule->harvest->absent : &judging->keys.deleted);
@@ -326,7 +326,7 @@ static enum fc_err note_missing(void *ctx, const struct fc_message_entry *messag
         free(missing->list[--missing->count]);
         return FC_OK;
     }
-    const struct fc_absence *earlier = fc_harvest_state_absence(rule->ledger, &hash);
+    const struct fc_absence *earlier = fc_harvest_state_absence(rule->state, &hash);
     absences->list[absences->count++] = earlier ? *earlier : (struct fc_absence){.key = hash};
     return FC_OK;
 }
@@ -347,7 +347,7 @@ static void weigh_skipped(struct judging *judging)
 {
     const struct fc_deletion_rule *rule = judging->rule;
     uint64_t skipped = rule->download->catalogue.inventory.unidentified;
-    uint64_t *known = &rule->ledger->unidentified;
+    uint64_t *known = &rule->state->unidentified;
     judging->may_be_skipped = skipped > *known || skipped >= judging->absences.count;
     if (is_complete(rule->coverage) && (judging->absences.count == 0 || skipped < *known))
         *known = skipped;
@@ -434,7 +434,7 @@ static int by_key(const void *a, const void *b)
     return fc_hash_cmp(&((const struct fc_absence *)a)->key, &((const struct fc_absence *)b)->key);
 }
 
-/* Divides the missing entries; those that stay become the ledger's absences. */
+/* Divides the missing entries; those that stay become the harvest state's absences. */
 static enum fc_err divide(struct judging *judging, bool may_delete, struct fc_harvest_names *gone,
                           struct fc_harvest_keys *gone_keys, struct fc_harvest_names *kept)
 {
@@ -451,8 +451,8 @@ static enum fc_err divide(struct judging *judging, bool may_delete, struct fc_ha
     }
     if (absences->count > 1)
         qsort(absences->list, absences->count, sizeof *absences->list, by_key);
-    const struct fc_absences earlier = judging->rule->ledger->absences;
-    judging->rule->ledger->absences = *absences;
+    const struct fc_absences earlier = judging->rule->state->absences;
+    judging->rule->state->absences = *absences;
     *absences = earlier;
     fc_harvest_keys_sort(gone_keys);
     return err;

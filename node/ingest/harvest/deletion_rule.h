@@ -25,7 +25,7 @@ struct fc_deletion_rule {
     const struct fc_harvest *harvest; /* has run; deleted keys are removed from its `now` */
     const struct fc_download *download;
     const struct fc_coverage *coverage;
-    struct fc_harvest_state *ledger; /* is updated, but not written */
+    struct fc_harvest_state *state; /* is updated, but not written */
 };
 struct fc_deletion_result { /* all zero is empty */
     uint64_t deleted;

@@ -163,7 +163,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
     fc_harvest_keys_sort(&comparison.versions);
     if (err == FC_OK)
         err =
-            fc_coverage_download(&crawl->coverage, &crawl->ledger, full, false, fault, fault_bytes);
+            fc_coverage_download(&crawl->coverage, &crawl->state, full, false, fault, fault_bytes);
     if (err == FC_OK && !full->visit.unchanged)
         err = each_entry(full, &comparison, compare);
     fc_download_folder_remove(folder);
@@ -177,7 +177,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
 void fc_private_crawl_finish(struct fc_private_crawl *crawl)
 {
     fc_download_finish(&crawl->download);
-    fc_harvest_state_finish(&crawl->ledger);
+    fc_harvest_state_finish(&crawl->state);
     *crawl = (struct fc_private_crawl){.coverage.changes = false};
 }
 

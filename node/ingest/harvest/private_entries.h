@@ -17,7 +17,7 @@ struct fc_private_entries {          /* all zero is empty */
 struct fc_private_crawl {        /* all zero is empty */
     struct fc_download download; /* its pages are no longer on disk */
     struct fc_coverage coverage;
-    struct fc_harvest_state ledger; /* an input */
+    struct fc_harvest_state state; /* an input */
 };
 void fc_private_crawl_finish(struct fc_private_crawl *crawl);
 

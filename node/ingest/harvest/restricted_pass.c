@@ -16,7 +16,7 @@
 
 enum { NAMES_PRINTED = 20 };
 
-static const char ledger_file[] = "restricted_ledger";
+static const char state_file[] = "restricted_ledger";
 
 struct selection {
     const struct fc_harvest_keys *keys;
@@ -35,8 +35,7 @@ enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass, const struc
     *pass = (struct fc_restricted_pass){.source = source, .folder = folder};
     enum fc_err err = fc_harvested_add_restricted(home, source->name, &pass->mine);
     fc_harvest_keys_sort(&pass->mine);
-    return err == FC_OK ? fc_harvest_state_read_file(folder, ledger_file, &pass->crawl.ledger)
-                        : err;
+    return err == FC_OK ? fc_harvest_state_read_file(folder, state_file, &pass->crawl.state) : err;
 }
 
 void fc_restricted_pass_finish(struct fc_restricted_pass *pass)
@@ -135,7 +134,7 @@ static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harv
     harvest.fault = print_fault;
     harvest.progress = ignore_progress;
     const struct fc_deletion_rule rule = {&harvest, &crawl->download, &crawl->coverage,
-                                          &crawl->ledger};
+                                          &crawl->state};
     enum fc_err err = prepare_catalogue(pass, &harvest);
     if (err == FC_OK)
         err = (crawl->download.kind->documents ? fc_signed_run : fc_harvest_run)(
@@ -148,9 +147,8 @@ static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harv
     free(absent.list);
     if (err != FC_OK || plan->dry_run)
         return err;
-    fc_coverage_advance(&crawl->coverage, &crawl->ledger, &catalogue->inventory,
-                        fc_clock_wall_ms());
-    return fc_harvest_state_write_file(pass->folder, ledger_file, &crawl->ledger);
+    fc_coverage_advance(&crawl->coverage, &crawl->state, &catalogue->inventory, fc_clock_wall_ms());
+    return fc_harvest_state_write_file(pass->folder, state_file, &crawl->state);
 }
 
 static enum fc_err note_selected(void *ctx, const struct fc_message_entry *entry)

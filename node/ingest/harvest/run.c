@@ -44,7 +44,7 @@ struct work {
     struct fc_import_report report;
     struct fc_harvest_keys mine, others, now, absent;
     struct fc_harvest_keys not_restricted; /* that the restricted pass leaves alone */
-    struct fc_harvest_state ledger;
+    struct fc_harvest_state state;
     struct fc_coverage coverage;
     struct fc_deletion_result deletion;
     struct fc_private_entries held_back;
@@ -98,13 +98,13 @@ static void show_entries(void *ctx, uint64_t done, uint64_t total)
 static enum fc_err delete_gone(struct work *work, const struct fc_harvest *harvest)
 {
     struct fc_harvest_counts *counts = &work->report.counts;
-    const struct fc_deletion_rule rule = {harvest, &work->gather, &work->coverage, &work->ledger};
+    const struct fc_deletion_rule rule = {harvest, &work->gather, &work->coverage, &work->state};
     enum fc_err err = fc_deletion_rule_apply(&rule, &work->deletion);
     counts->deleted = work->deletion.deleted;
     counts->gone = counts->deleted + work->deletion.kept.count;
     uint64_t affected = counts->changed + counts->gone + counts->elsewhere + counts->failed;
-    if (work->coverage.changes && work->ledger.entries > affected) /* most were not delivered */
-        counts->unchanged = work->ledger.entries - affected;
+    if (work->coverage.changes && work->state.entries > affected) /* most were not delivered */
+        counts->unchanged = work->state.entries - affected;
     return err;
 }
 
@@ -176,7 +176,7 @@ static enum fc_err withdraw(struct work *work)
 {
     const struct fc_harvest_names *hidden = &work->held_back.hidden;
     /* A shifted list can hide a public entry from the anonymous crawl, but hardly twice. */
-    bool certain = !work->coverage.doubt[0] || !work->ledger.filtered;
+    bool certain = !work->coverage.doubt[0] || !work->state.filtered;
     struct fc_harvest_names names = {0};
     struct fc_harvest_keys keys = {0};
     enum fc_err err = FC_OK;
@@ -184,7 +184,7 @@ static enum fc_err withdraw(struct work *work)
         struct fc_span key = fc_span_str(hidden->list[i]);
         struct fc_hash key_hash = fc_key_hash(key);
         if (fc_harvest_keys_have(&work->mine, &key_hash) &&
-            (certain || fc_harvest_state_absence(&work->ledger, &key_hash))) {
+            (certain || fc_harvest_state_absence(&work->state, &key_hash))) {
             err = fc_harvest_names_add(&names, key);
             err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
         }
@@ -520,7 +520,7 @@ static enum fc_err crawl(struct work *work)
     work->gather.anew =
         work->gather.anew || fc_source_group(source) || work->restricted.mine.count > 0;
     work->gather.credential = filtered ? NULL : work->credential;
-    err = fc_coverage_download(&work->coverage, &work->ledger, &work->gather,
+    err = fc_coverage_download(&work->coverage, &work->state, &work->gather,
                                !filtered && work->mine.count > 0, work->fault, sizeof work->fault);
     if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)
         say(work, "cannot remove the cached pages from its folder");
@@ -539,20 +539,20 @@ static enum fc_err publish_nothing(struct work *work)
 }
 
 /* What could not be published must be delivered again, so the next harvest does not skip it. */
-static enum fc_err write_ledger(struct work *work)
+static enum fc_err write_state(struct work *work)
 {
-    struct fc_harvest_state *ledger = &work->ledger;
+    struct fc_harvest_state *state = &work->state;
     const struct fc_harvest_counts *counts = &work->report.counts;
     /* A resumed harvest has pages from earlier attempts. */
     uint64_t started_ms = work->source->started_ms - (work->source->failures > 0 ? DAY_MS : 0);
     if (!work->coverage.changes || counts->failed == 0)
-        fc_coverage_advance(&work->coverage, ledger, &work->gather.catalogue.inventory, started_ms);
+        fc_coverage_advance(&work->coverage, state, &work->gather.catalogue.inventory, started_ms);
     if (work->publisher.full[0] || work->unowned > 0)
-        ledger->complete_ms = 0;
-    ledger->entries =
+        state->complete_ms = 0;
+    state->entries =
         counts->fresh + counts->changed + counts->unchanged + counts->elsewhere + counts->failed;
-    ledger->filtered = work->source->access == FC_SOURCE_FILTERED;
-    return fc_harvest_state_write(work->gather.folder, ledger);
+    state->filtered = work->source->access == FC_SOURCE_FILTERED;
+    return fc_harvest_state_write(work->gather.folder, state);
 }
 
 static enum fc_err harvest_public(struct work *work)
@@ -564,7 +564,7 @@ static enum fc_err harvest_public(struct work *work)
     }
     enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->others);
     if (err == FC_OK)
-        err = fc_harvest_state_read(work->gather.folder, &work->ledger);
+        err = fc_harvest_state_read(work->gather.folder, &work->state);
     if (err == FC_OK)
         err = fc_restricted_pass_init(&work->restricted, home, work->source, work->gather.folder);
     if (err == FC_OK)
@@ -586,7 +586,7 @@ static enum fc_err harvest_public(struct work *work)
     if (err == FC_OK)
         err = fc_harvested_write(home, work->source->name, &work->now);
     if (err == FC_OK)
-        err = write_ledger(work);
+        err = write_state(work);
     /* After these, the next harvest must not count as unchanged. */
     if (err == FC_OK && (work->uncompared[0] || fc_source_contexts_failed(&work->gather.fetched)))
         err = fc_crawl_drop(&work->gather.visit);
@@ -622,7 +622,7 @@ static void finish(struct work *work)
     free(work->not_restricted.list);
     free(work->now.list);
     free(work->absent.list);
-    fc_harvest_state_finish(&work->ledger);
+    fc_harvest_state_finish(&work->state);
     fc_harvest_names_finish(&work->deletion.kept);
 }
 

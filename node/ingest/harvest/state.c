@@ -23,7 +23,7 @@ enum field {
 enum { THIS_FORMAT = 1, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
 _Static_assert(sizeof(struct fc_absence) == sizeof(struct fc_hash) + 3, "stored without padding");
 
-static enum fc_err decode(struct fc_span file, struct fc_harvest_state *ledger)
+static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
 {
     uint64_t fields[FIELDS] = {0};
     for (size_t i = 0; i < HEADER_BYTES && file.len >= HEADER_BYTES; i++)
@@ -35,74 +35,74 @@ static enum fc_err decode(struct fc_span file, struct fc_harvest_state *ledger)
     size_t absence_bytes = absences * sizeof(struct fc_absence);
     if (HEADER_BYTES + record_bytes + absence_bytes != file.len)
         return FC_OK;
-    *ledger = (struct fc_harvest_state){.records = {malloc(record_bytes + 1), records, records},
-                                        .absences = {malloc(absence_bytes + 1), absences, absences},
-                                        .complete_ms = fields[COMPLETE_MS],
-                                        .since_ms = fields[SINCE_MS],
-                                        .entries = fields[ENTRIES],
-                                        .rereads = fields[REREADS],
-                                        .unidentified = fields[UNIDENTIFIED],
-                                        .server_clock = fields[SERVER_CLOCK] != 0,
-                                        .had_total = fields[HAD_TOTAL] != 0,
-                                        .filtered = fields[FILTERED] != 0};
-    if (!ledger->records.list || !ledger->absences.list) {
-        fc_harvest_state_finish(ledger);
+    *state = (struct fc_harvest_state){.records = {malloc(record_bytes + 1), records, records},
+                                       .absences = {malloc(absence_bytes + 1), absences, absences},
+                                       .complete_ms = fields[COMPLETE_MS],
+                                       .since_ms = fields[SINCE_MS],
+                                       .entries = fields[ENTRIES],
+                                       .rereads = fields[REREADS],
+                                       .unidentified = fields[UNIDENTIFIED],
+                                       .server_clock = fields[SERVER_CLOCK] != 0,
+                                       .had_total = fields[HAD_TOTAL] != 0,
+                                       .filtered = fields[FILTERED] != 0};
+    if (!state->records.list || !state->absences.list) {
+        fc_harvest_state_finish(state);
         return FC_E_NOMEM;
     }
-    memcpy(ledger->records.list, file.data + HEADER_BYTES, record_bytes);
-    memcpy(ledger->absences.list, file.data + HEADER_BYTES + record_bytes, absence_bytes);
+    memcpy(state->records.list, file.data + HEADER_BYTES, record_bytes);
+    memcpy(state->absences.list, file.data + HEADER_BYTES + record_bytes, absence_bytes);
     return FC_OK;
 }
 
-enum fc_err fc_harvest_state_read(const char *folder, struct fc_harvest_state *ledger)
+enum fc_err fc_harvest_state_read(const char *folder, struct fc_harvest_state *state)
 {
-    return fc_harvest_state_read_file(folder, "ledger", ledger);
+    return fc_harvest_state_read_file(folder, "ledger", state);
 }
 
-enum fc_err fc_harvest_state_write(const char *folder, const struct fc_harvest_state *ledger)
+enum fc_err fc_harvest_state_write(const char *folder, const struct fc_harvest_state *state)
 {
-    return fc_harvest_state_write_file(folder, "ledger", ledger);
+    return fc_harvest_state_write_file(folder, "ledger", state);
 }
 
 enum fc_err fc_harvest_state_read_file(const char *folder, const char *name,
-                                       struct fc_harvest_state *ledger)
+                                       struct fc_harvest_state *state)
 {
     struct fc_buf file = {0};
     char *path = fc_path_join(folder, name);
-    *ledger = (struct fc_harvest_state){.entries = 0};
+    *state = (struct fc_harvest_state){.entries = 0};
     enum fc_err err = path ? fc_file_read(path, INT32_MAX, &file) : FC_E_NOMEM;
     if (err == FC_OK)
-        err = decode(fc_buf_span(&file), ledger);
+        err = decode(fc_buf_span(&file), state);
     fc_buf_finish(&file);
     free(path);
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
 }
 
 enum fc_err fc_harvest_state_write_file(const char *folder, const char *name,
-                                        const struct fc_harvest_state *ledger)
+                                        const struct fc_harvest_state *state)
 {
     const uint64_t fields[FIELDS] = {[FORMAT] = THIS_FORMAT,
-                                     [RECORDS] = ledger->records.count,
-                                     [ABSENCES] = ledger->absences.count,
-                                     [COMPLETE_MS] = ledger->complete_ms,
-                                     [SINCE_MS] = ledger->since_ms,
-                                     [ENTRIES] = ledger->entries,
-                                     [REREADS] = ledger->rereads,
-                                     [SERVER_CLOCK] = ledger->server_clock,
-                                     [HAD_TOTAL] = ledger->had_total,
-                                     [FILTERED] = ledger->filtered,
-                                     [UNIDENTIFIED] = ledger->unidentified};
+                                     [RECORDS] = state->records.count,
+                                     [ABSENCES] = state->absences.count,
+                                     [COMPLETE_MS] = state->complete_ms,
+                                     [SINCE_MS] = state->since_ms,
+                                     [ENTRIES] = state->entries,
+                                     [REREADS] = state->rereads,
+                                     [SERVER_CLOCK] = state->server_clock,
+                                     [HAD_TOTAL] = state->had_total,
+                                     [FILTERED] = state->filtered,
+                                     [UNIDENTIFIED] = state->unidentified};
     uint8_t header[HEADER_BYTES];
     struct fc_buf file = {0};
     for (size_t i = 0; i < HEADER_BYTES; i++)
         header[i] = (uint8_t)(fields[i / FIELD_BYTES] >> (8 * (FIELD_BYTES - 1 - i % FIELD_BYTES)));
     fc_buf_append(&file, header, sizeof header);
-    if (ledger->records.count > 0)
-        fc_buf_append(&file, ledger->records.list,
-                      ledger->records.count * sizeof *ledger->records.list);
-    if (ledger->absences.count > 0)
-        fc_buf_append(&file, ledger->absences.list,
-                      ledger->absences.count * sizeof *ledger->absences.list);
+    if (state->records.count > 0)
+        fc_buf_append(&file, state->records.list,
+                      state->records.count * sizeof *state->records.list);
+    if (state->absences.count > 0)
+        fc_buf_append(&file, state->absences.list,
+                      state->absences.count * sizeof *state->absences.list);
     char *path = fc_path_join(folder, name);
     enum fc_err err = path ? fc_buf_check(&file) : FC_E_NOMEM;
     if (err == FC_OK)
@@ -112,17 +112,17 @@ enum fc_err fc_harvest_state_write_file(const char *folder, const char *name,
     return err;
 }
 
-void fc_harvest_state_finish(struct fc_harvest_state *ledger)
+void fc_harvest_state_finish(struct fc_harvest_state *state)
 {
-    free(ledger->records.list);
-    free(ledger->absences.list);
-    *ledger = (struct fc_harvest_state){.entries = 0};
+    free(state->records.list);
+    free(state->absences.list);
+    *state = (struct fc_harvest_state){.entries = 0};
 }
 
-const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state *ledger,
+const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state *state,
                                                   const struct fc_hash *key)
 {
-    const struct fc_absences *all = &ledger->absences;
+    const struct fc_absences *all = &state->absences;
     return all->count > 0
                ? bsearch(key, all->list, all->count, sizeof *all->list, fc_compare_hashes)
                : NULL;
@@ -179,10 +179,10 @@ uint64_t fc_harvest_state_count_listed(const struct fc_inventory *inventory)
     return count_ids(&inventory->records, &inventory->deleted, NULL) + inventory->deleted.count;
 }
 
-uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *ledger,
+uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *state,
                                       const struct fc_inventory *changes)
 {
-    return count_ids(&ledger->records, &changes->deleted, &changes->records) +
+    return count_ids(&state->records, &changes->deleted, &changes->records) +
            count_ids(&changes->records, &changes->deleted, NULL);
 }
 
@@ -195,14 +195,14 @@ static enum fc_err add(struct fc_inventory_records *records,
     return fc_harvest_keys_add(&keys->live, &record->key);
 }
 
-enum fc_err fc_harvest_state_update(struct fc_harvest_state *ledger,
+enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,
                                     const struct fc_inventory *inventory, bool whole,
                                     struct fc_harvest_state_keys *keys)
 {
     struct fc_inventory_records next = {0};
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < ledger->records.count && err == FC_OK; i++) {
-        const struct fc_inventory_record *old = &ledger->records.list[i];
+    for (size_t i = 0; i < state->records.count && err == FC_OK; i++) {
+        const struct fc_inventory_record *old = &state->records.list[i];
         const struct fc_inventory_record *listed = find(&inventory->records, &old->id);
         if (find(&inventory->deleted, &old->id))
             err = fc_harvest_keys_add(&keys->deleted, &old->key);
@@ -217,8 +217,8 @@ enum fc_err fc_harvest_state_update(struct fc_harvest_state *ledger,
     for (size_t i = 0; i < inventory->deleted.count && err == FC_OK; i++)
         err = fc_harvest_keys_add(&keys->deleted, &inventory->deleted.list[i].id);
     sort(&next);
-    free(ledger->records.list);
-    ledger->records = next;
+    free(state->records.list);
+    state->records = next;
     fc_harvest_keys_sort(&keys->live);
     fc_harvest_keys_sort(&keys->deleted);
     fc_harvest_keys_sort(&keys->replaced);

@@ -1,5 +1,6 @@
-/* Ledger: what a source's harvests remember about its records, in the file `ledger` in its folder.
- * It holds only hashes and numbers, no harvested text. Losing it costs one complete harvest. */
+/* Harvest state: what a source's harvests remember about its records, in the file `ledger` in its
+ * folder. It holds only hashes and numbers, no harvested text. Losing it costs one complete
+ * harvest. */
 #ifndef FC_NODE_INGEST_HARVEST_STATE_H
 #define FC_NODE_INGEST_HARVEST_STATE_H
 
@@ -32,17 +33,17 @@ struct fc_harvest_state {                /* all zero is empty */
 };
 
 /* A missing or damaged file reads as empty. File errors. */
-FC_MUST_USE enum fc_err fc_harvest_state_read(const char *folder, struct fc_harvest_state *ledger);
+FC_MUST_USE enum fc_err fc_harvest_state_read(const char *folder, struct fc_harvest_state *state);
 FC_MUST_USE enum fc_err fc_harvest_state_write(const char *folder,
-                                               const struct fc_harvest_state *ledger);
+                                               const struct fc_harvest_state *state);
 /* The same with another file name. */
 FC_MUST_USE enum fc_err fc_harvest_state_read_file(const char *folder, const char *name,
-                                                   struct fc_harvest_state *ledger);
+                                                   struct fc_harvest_state *state);
 FC_MUST_USE enum fc_err fc_harvest_state_write_file(const char *folder, const char *name,
-                                                    const struct fc_harvest_state *ledger);
-void fc_harvest_state_finish(struct fc_harvest_state *ledger);
+                                                    const struct fc_harvest_state *state);
+void fc_harvest_state_finish(struct fc_harvest_state *state);
 /* NULL if the entry was not missing. */
-const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state *ledger,
+const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state *state,
                                                   const struct fc_hash *key);
 
 /* Sorts the inventory's lists and removes duplicates, as the functions below require. */
@@ -50,7 +51,7 @@ void fc_harvest_state_prepare(struct fc_inventory *inventory);
 /* The number of distinct records in the inventory, deleted ones included. */
 uint64_t fc_harvest_state_count_listed(const struct fc_inventory *inventory);
 /* The number of records that exist once the inventory's changes are applied. */
-uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *ledger,
+uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *state,
                                       const struct fc_inventory *changes);
 
 struct fc_harvest_state_keys {       /* each sorted */
@@ -60,7 +61,7 @@ struct fc_harvest_state_keys {       /* each sorted */
 };
 /* Updates the records from an inventory. Unless it is `whole`, records that it does not mention
  * stay. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_state_update(struct fc_harvest_state *ledger,
+FC_MUST_USE enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,
                                                 const struct fc_inventory *inventory, bool whole,
                                                 struct fc_harvest_state_keys *keys);
 void fc_harvest_state_keys_finish(struct fc_harvest_state_keys *keys);
