@@ -2,12 +2,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/catalogue/ingest/setup.h"
 #include "node/control/cli/cli.h"
 #include "node/formats/convert/schema_org_documents.h"
 #include "node/formats/input/catalogue_file.h"
 #include "node/formats/input/cause.h"
 #include "node/formats/input/packed.h"
-#include "node/ingest/publish/named_contexts.h"
 #include "store/model/document/text.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/canon.h"

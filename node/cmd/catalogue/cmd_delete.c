@@ -2,11 +2,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/catalogue/ingest/setup.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client_restricted.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
-#include "node/ingest/publish/publisher.h"
 
 struct input {
     struct fc_publisher_options key;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/catalogue/ingest/setup.h"
 #include "node/control/cli/cli.h"
 #include "node/formats/input/documents.h"
 #include "node/ingest/crawl/fetch_retry.h"
@@ -55,8 +56,7 @@ static void check(struct argp_state *state)
 struct work {
     struct fc_cli *cli;
     const struct input *input;
-    struct fc_client *client; /* while a page is gone through */
-    struct fc_publisher publisher;
+    struct fc_publisher publisher; /* connected while a page is gone through */
     struct fc_hash participant;
     struct fc_batch *batch;
     struct fc_hash held[FC_FOLLOW_PAGE * 8]; /* keys in the batch */
@@ -84,15 +84,8 @@ static enum fc_err open_batch(struct work *work)
     if (work->batch) {
         return FC_OK;
     }
-    enum fc_err err = fc_client_open(work->cli, &work->client);
-    if (err == FC_OK) {
-        err = fc_publisher_open(work->cli, work->client, &work->input->key, &work->publisher);
-        work->publisher.audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
-        if (err != FC_OK) {
-            fc_client_close(work->client);
-            work->client = NULL;
-        }
-    }
+    enum fc_err err = fc_publisher_connect(work->cli, &work->input->key, &work->publisher);
+    work->publisher.audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
     struct fc_batch_config config = {.ops_max = err == FC_OK ? work->publisher.ops_max : 0,
                                      .publisher = &work->publisher,
                                      .ctx = work,
@@ -110,10 +103,8 @@ static void close_batch(struct work *work)
         fc_batch_destroy(work->batch);
         work->batch = NULL;
     }
-    if (work->client) {
-        fc_publisher_close(&work->publisher);
-        fc_client_close(work->client);
-        work->client = NULL;
+    if (work->publisher.client) {
+        fc_publisher_disconnect(&work->publisher);
     }
     work->held_count = 0;
 }

@@ -4,6 +4,9 @@
 #include <sys/stat.h>
 
 #include "node/cmd/catalogue/export/export_sheet.h"
+#include "node/cmd/catalogue/ingest/conformity.h"
+#include "node/cmd/catalogue/ingest/import_report.h"
+#include "node/cmd/catalogue/ingest/setup.h"
 #include "node/control/cli/cli.h"
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_import/split.h"
@@ -11,13 +14,8 @@
 #include "node/formats/input/cause.h"
 #include "node/formats/sheet/converter.h"
 #include "node/formats/table/workbook.h"
-#include "node/ingest/import/import_conformity.h"
-#include "node/ingest/import/import_report.h"
-#include "node/ingest/import/sheet_import.h"
 #include "node/ingest/import/unnamed_keys.h"
-#include "node/ingest/publish/audience_options.h"
 #include "node/ingest/publish/held.h"
-#include "node/ingest/publish/named_contexts.h"
 #include "store/model/document/text.h"
 #include "store/util/config/quantity.h"
 #include "store/util/list.h"
@@ -38,8 +36,8 @@ struct input {
 };
 
 struct work {
+    struct fc_cli *cli;
     struct fc_publisher publisher;
-    struct fc_progress progress;
     struct fc_catalogue catalogue;
     struct fc_import_report report;
     struct fc_spill_text *sheet_texts; /* of the files, if they are spreadsheets */
@@ -144,7 +142,7 @@ static enum fc_exit parse_bytes(struct work *work, const struct input *input, co
                                 struct fc_span bytes)
 {
     struct fc_rdf_fault fault = {0};
-    struct fc_cli *cli = work->report.cli;
+    struct fc_cli *cli = work->cli;
     const struct fc_catalogue_file file = {path, input->base, bytes};
     enum fc_err err = fc_catalogue_file_add(&work->catalogue, &file, &input->file_format, &fault);
     work->has_text = work->has_text || bytes.len > 0;
@@ -192,7 +190,7 @@ static enum fc_exit keep_sheet(struct work *work, const struct input *input, con
         work->sheet_texts = calloc((size_t)input->path_count, sizeof *work->sheet_texts);
     }
     if (!work->sheets || !work->sheet_texts)
-        return fc_cli_fail(work->report.cli, FC_E_NOMEM, "%s", path);
+        return fc_cli_fail(work->cli, FC_E_NOMEM, "%s", path);
     fc_spill_rest(text->bytes, text->cap);
     work->sheets[work->sheet_count] = (struct fc_sheet_file){path, fc_spill_text_span(text)};
     work->sheet_texts[work->sheet_count++] = *text;
@@ -203,7 +201,7 @@ static enum fc_exit keep_sheet(struct work *work, const struct input *input, con
 /* All files into one graph: they are the pages of one catalogue. */
 static enum fc_exit read_catalogue(struct work *work, const struct input *input)
 {
-    struct fc_cli *cli = work->report.cli;
+    struct fc_cli *cli = work->cli;
     enum fc_exit status = FC_EXIT_OK;
     for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
         struct fc_spill_text text = {0};
@@ -239,26 +237,20 @@ static enum fc_exit read_catalogue(struct work *work, const struct input *input)
 static void keep_fault(void *ctx, const char *place, const char *text)
 {
     struct work *work = ctx;
-    fc_faults_keep(&work->report.faults, work->report.cli, place, text);
-}
-
-static void progress(void *ctx, uint64_t done, uint64_t total)
-{
-    struct work *work = ctx;
-    fc_progress_show(&work->progress, done, total);
+    fc_faults_keep(&work->report.faults, work->cli, place, text);
 }
 
 static enum fc_exit report(struct work *work, enum fc_err err)
 {
-    struct fc_cli *cli = work->report.cli;
+    struct fc_cli *cli = work->cli;
     const struct fc_harvest_counts *counts = &work->report.counts;
-    fc_progress_end(&work->progress);
+    fc_report_end(&work->publisher.reporter);
     if (err == FC_E_DENIED && work->report.deleted.count > 0 &&
         counts->fresh + counts->changed + counts->unchanged == 0) {
-        fc_import_report_refusal(&work->report);
+        fc_import_report_refusal(cli, &work->report);
         return FC_EXIT_REFUSED;
     }
-    enum fc_exit status = fc_import_report_print(&work->report);
+    enum fc_exit status = fc_import_report_print(cli, &work->report);
     return err == FC_OK ? status : fc_client_fail(cli, work->publisher.client, err, "stopped");
 }
 
@@ -268,7 +260,7 @@ static enum fc_exit explain_nothing(struct work *work, const struct input *input
 {
     char cause[400];
     bool fails = status != FC_EXIT_REFUSED && work->has_text && work->report.counts.deleted == 0;
-    (fails ? fc_cli_warn : fc_cli_note)(work->report.cli, "%s: %s", input->paths[0],
+    (fails ? fc_cli_warn : fc_cli_note)(work->cli, "%s: %s", input->paths[0],
                                         fc_cause_no_entries(&work->catalogue, cause, sizeof cause));
     return fails && status == FC_EXIT_OK ? FC_EXIT_USAGE : status;
 }
@@ -281,16 +273,16 @@ static enum fc_err refuse_if_listed(void *ctx, const struct fc_message_entry *en
                    (const char *)entry->entry.key.data);
     if (!fc_dcat_has(work->catalogue.rdf, key))
         return FC_OK;
-    work->report.cli->status = fc_audience_refuse_unspecified(work->report.cli, key);
+    work->cli->status = fc_audience_refuse_unspecified(work->cli, key);
     return FC_E_KNOWN;
 }
 
 /* If --for was forgotten, the catalogue's new entries must not become public either. */
 static enum fc_exit set_audience(struct work *work, const struct input *input)
 {
-    struct fc_cli *cli = work->report.cli;
+    struct fc_cli *cli = work->cli;
     if (input->audience.group || input->audience.is_public || work->sheets)
-        return fc_audience_apply(&work->publisher, &input->audience);
+        return fc_audience_apply(cli, &work->publisher, &input->audience);
     work->publisher.audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
     enum fc_err err = fc_held_for_others(&work->publisher, refuse_if_listed, work);
     if (err == FC_E_KNOWN)
@@ -321,24 +313,27 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
         .percent = input->percent,
         .ctx = work,
         .fault = keep_fault,
-        .progress = progress,
     };
     if (work->sheets)
-        return fc_sheet_import(&harvest, input->sheet, input->strict, work->sheets,
-                               work->sheet_count);
+        return fc_sheet_import_print(work->cli,
+                                     (struct fc_sheet_import){.plan = &harvest,
+                                                              .options = input->sheet,
+                                                              .strict = input->strict,
+                                                              .files = work->sheets,
+                                                              .count = work->sheet_count});
     work->report.publisher = &work->publisher;
     work->report.catalogue = &work->catalogue;
     work->report.name = input->paths[0];
     work->report.dry_run = input->dry_run;
     work->report.keep = input->keep;
-    fc_progress_start(&work->progress, work->report.cli, "entries:");
+    fc_report_begin(&work->publisher.reporter, "entries:");
     enum fc_err err =
         fc_unnamed_keys_keep(&harvest, &work->catalogue, !harvest.part && !harvest.keep);
     if (err == FC_OK)
         err = fc_harvest_run(&harvest, work->catalogue.rdf, &work->report.counts);
     enum fc_exit status = report(work, err);
     if (err == FC_OK && only_adds && !input->keep && work->report.counts.gone > 0)
-        fc_cli_note(work->report.cli,
+        fc_cli_note(work->cli,
                     "%" PRIu64 " entries from earlier imports are not in this input and were kept. "
                     "If it is the whole catalogue, delete them with --max-delete %" PRIu64,
                     work->report.counts.gone, work->report.counts.gone);
@@ -348,7 +343,7 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
-    struct work work = {.report.cli = cli};
+    struct work work = {.cli = cli};
     struct fc_client *client = NULL;
     char *folder = NULL;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);

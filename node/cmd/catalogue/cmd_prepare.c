@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/catalogue/ingest/setup.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/output.h"

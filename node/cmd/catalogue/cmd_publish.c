@@ -1,16 +1,16 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "node/cmd/catalogue/ingest/conformity.h"
+#include "node/cmd/catalogue/ingest/named_contexts.h"
+#include "node/cmd/catalogue/ingest/setup.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/faults.h"
 #include "node/control/render/record_text.h"
 #include "node/formats/input/documents.h"
 #include "node/formats/restricted/exported.h"
-#include "node/ingest/publish/audience_options.h"
 #include "node/ingest/publish/batch.h"
-#include "node/ingest/publish/conformity.h"
 #include "node/ingest/publish/held.h"
-#include "node/ingest/publish/named_contexts.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
 
@@ -261,7 +261,7 @@ static enum fc_exit work_on(struct fc_cli *cli, struct fc_client *client, void *
     struct work work = {.cli = cli};
     if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK)
         return cli->status;
-    enum fc_exit status = fc_audience_apply(&work.publisher, &input->audience);
+    enum fc_exit status = fc_audience_apply(cli, &work.publisher, &input->audience);
     if (status == FC_EXIT_OK)
         status = fc_conformity_init(&work.conformity, cli, client, input->strict);
     if (status == FC_EXIT_OK)

@@ -5,12 +5,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/source_report.h"
 #include "node/control/cli/cli.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/discover.h"
-#include "node/ingest/harvest/run.h"
-#include "node/ingest/publish/audience_options.h"
-#include "node/ingest/publish/publisher.h"
 #include "node/state/config/outbound.h"
 #include "node/state/sources/missing.h"
 #include "store/util/ascii.h"
@@ -275,19 +274,13 @@ static enum fc_exit check_group(struct fc_cli *cli, const struct input *input, c
 {
     const struct fc_publisher_options key = {.as = as && as[0] ? as : NULL};
     struct fc_publisher publisher;
-    struct fc_client *client = NULL;
     if (!input->group || strcmp(input->group, FC_GROUP_OF_MEMBERS) == 0)
         return FC_EXIT_OK;
-    if (fc_client_open(cli, &client) != FC_OK)
+    if (fc_publisher_connect(cli, &key, &publisher) != FC_OK)
         return cli->status;
-    enum fc_exit status = FC_EXIT_OK;
-    if (fc_publisher_open(cli, client, &key, &publisher) == FC_OK) {
-        status = fc_audience_apply(&publisher, &(struct fc_audience){.group = input->group});
-        fc_publisher_close(&publisher);
-    } else {
-        status = cli->status;
-    }
-    fc_client_close(client);
+    enum fc_exit status =
+        fc_audience_apply(cli, &publisher, &(struct fc_audience){.group = input->group});
+    fc_publisher_disconnect(&publisher);
     return status;
 }
 
@@ -496,7 +489,7 @@ static enum fc_exit run_one(struct fc_cli *cli, const struct input *input, struc
         fc_cli_warn(cli, "--max-delete must be a number of entries or a percentage such as 20%%");
         return FC_EXIT_USAGE;
     }
-    return fc_source_harvest(cli, source, &order);
+    return fc_source_harvest(cli, source, order);
 }
 
 /* Harvests all sources that are not paused; returns the worst exit status. */

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "node/cmd/catalogue/ingest/setup.h"
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/governance/ruleset_trial.h"
 #include "node/cmd/review/quorum/governance.h"
@@ -12,7 +13,6 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
 #include "node/control/restricted/checks.h"
-#include "node/ingest/publish/publisher.h"
 #include "node/os/terminal.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/section.h"

@@ -6,6 +6,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "node/cmd/catalogue/ingest/setup.h"
 #include "node/cmd/node/descriptor.h"
 #include "node/cmd/node/peer_wait.h"
 #include "node/cmd/review/quorum/governance.h"
@@ -13,7 +14,6 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/output.h"
 #include "node/control/cli/prompt.h"
-#include "node/ingest/publish/publisher.h"
 #include "node/state/sources/source.h"
 #include "store/core/ledger/ledger.h"
 #include "store/core/ledger/restart.h"
@@ -198,19 +198,19 @@ static enum fc_exit confirm(struct leaving *at, uint64_t entries)
 
 enum { POLL_MS = 200, DELETES_PER_DELTA = 512 /* with the longest keys, these fit one delta */ };
 
-static bool publishes_to(const struct fc_publisher *publisher, const struct fc_source *source)
+static bool publishes_to(struct fc_cli *cli, const struct fc_publisher *publisher,
+                         const struct fc_source *source)
 {
     const struct fc_publisher_options as = {.as = source->as[0] ? source->as : NULL};
     struct fc_keyfile key;
     struct fc_hash id;
     char *path = NULL;
-    bool named = fc_publisher_key_path(publisher->cli, &as, &path) == FC_OK &&
-                 fc_keyfile_read(path, &key) == FC_OK;
+    bool named =
+        fc_publisher_key_path(cli, &as, &path) == FC_OK && fc_keyfile_read(path, &key) == FC_OK;
     free(path);
     if (named)
         return fc_key_eq(&key.public_key, &publisher->feed_key);
-    return as.as &&
-           fc_client_find_participant(publisher->cli, publisher->client, as.as, &id) == FC_OK &&
+    return as.as && fc_client_find_participant(cli, publisher->client, as.as, &id) == FC_OK &&
            fc_hash_eq(&id, &publisher->participant);
 }
 
@@ -232,17 +232,16 @@ static bool wait_until_idle(const struct fc_home *home, const char *name, uint64
 }
 
 /* Pauses the sources that publish to the feed, and waits for their running harvests. */
-static enum fc_exit withdraw_sources(const struct fc_publisher *publisher, uint64_t timeout_ms,
-                                     uint64_t *paused)
+static enum fc_exit withdraw_sources(struct fc_cli *cli, const struct fc_publisher *publisher,
+                                     uint64_t timeout_ms, uint64_t *paused)
 {
-    struct fc_cli *cli = publisher->cli;
     struct fc_source *sources = NULL;
     size_t count = 0;
     enum fc_err err = fc_source_list(&cli->home, &sources, &count);
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "sources");
     for (size_t i = 0; i < count && status == FC_EXIT_OK; i++) {
         struct fc_source *source = &sources[i];
-        if (!publishes_to(publisher, source))
+        if (!publishes_to(cli, publisher, source))
             continue;
         *paused += !source->paused;
         source->paused = true;
@@ -320,7 +319,8 @@ static enum fc_err delete_keys(struct fc_publisher *publisher, const struct keys
 }
 
 /* Deletes these entries, and adds their number to `*deleted`. */
-static enum fc_exit withdraw_entries(struct fc_publisher *publisher, uint64_t *deleted)
+static enum fc_exit withdraw_entries(struct fc_cli *cli, struct fc_publisher *publisher,
+                                     uint64_t *deleted)
 {
     struct keys keys = {0};
     publisher->forces = true;
@@ -330,12 +330,11 @@ static enum fc_exit withdraw_entries(struct fc_publisher *publisher, uint64_t *d
         err = delete_keys(publisher, &keys, deleted);
     fc_buf_finish(&keys.bytes);
     return err == FC_OK ? FC_EXIT_OK
-                        : fc_client_fail(publisher->cli, publisher->client, err,
-                                         "cannot delete the entries");
+                        : fc_client_fail(cli, publisher->client, err, "cannot delete the entries");
 }
 
 /* Retires a node of the participant; `feed` is its open feed key. */
-static enum fc_exit withdraw_node(const struct fc_publisher *publisher,
+static enum fc_exit withdraw_node(struct fc_cli *cli, const struct fc_publisher *publisher,
                                   const struct fc_keyfile *feed, const struct fc_ledger *ledger,
                                   const struct fc_certificate *certificate,
                                   const struct fc_node *node)
@@ -348,9 +347,8 @@ static enum fc_exit withdraw_node(const struct fc_publisher *publisher,
     if (err == FC_OK)
         err = fc_client_submit_record(publisher->client, fc_buf_span(&record), &hash);
     fc_buf_finish(&record);
-    return err == FC_OK
-               ? FC_EXIT_OK
-               : fc_client_fail(publisher->cli, publisher->client, err, "cannot retire a node");
+    return err == FC_OK ? FC_EXIT_OK
+                        : fc_client_fail(cli, publisher->client, err, "cannot retire a node");
 }
 
 static enum fc_exit wait_for_peer(struct leaving *at)
@@ -411,7 +409,7 @@ static enum fc_exit retire(struct leaving *at, bool this_node)
         fc_ledger_participant_node_at(at->ledger, &at->member.id, i, &node);
         if (fc_key_eq(&node.key, &at->this_node) != this_node)
             continue;
-        status = withdraw_node(&at->publisher, &feed, at->ledger,
+        status = withdraw_node(at->cli, &at->publisher, &feed, at->ledger,
                                &at->member.certificate->certificate, &node);
         at->retired += status == FC_EXIT_OK;
     }
@@ -500,9 +498,9 @@ static enum fc_exit leave(struct leaving *at, const char *path)
     if (status == FC_EXIT_OK)
         status = check_node(at, entries);
     if (status == FC_EXIT_OK)
-        status = withdraw_sources(&at->publisher, at->input->wait_ms, &at->paused);
+        status = withdraw_sources(at->cli, &at->publisher, at->input->wait_ms, &at->paused);
     if (status == FC_EXIT_OK)
-        status = withdraw_entries(&at->publisher, &at->deleted);
+        status = withdraw_entries(at->cli, &at->publisher, &at->deleted);
     if (status == FC_EXIT_OK)
         status = wait_for_peer(at);
     if (status == FC_EXIT_OK)

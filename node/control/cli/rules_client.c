@@ -111,24 +111,6 @@ enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *ma
     return fc_section_join(manifest, fetch_piece, client, out);
 }
 
-static enum fc_err warn(void *ctx, const struct fc_block *block)
-{
-    if (!block->lifted && block->key.len > 0)
-        fc_cli_warn(ctx,
-                    "%.*s was taken down by the governors (%.*s): every version of it is withheld "
-                    "until they lift the block",
-                    (int)block->key.len, (const char *)block->key.data,
-                    block->reason.len ? (int)block->reason.len : 15,
-                    block->reason.len ? (const char *)block->reason.data : "no reason given");
-    return FC_OK;
-}
-
-void fc_blocks_warn(struct fc_cli *cli, struct fc_client *client, const struct fc_hash *participant)
-{
-    /* A node that went away has been reported by the command already. */
-    (void)!fc_client_blocks(client, participant, false, warn, cli);
-}
-
 /* -- ruleset client ---------------------------------------------------------------------------- */
 
 static enum fc_err hash_in_force(struct fc_client *client, struct fc_hash *hash)

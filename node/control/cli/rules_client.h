@@ -36,10 +36,6 @@ FC_MUST_USE enum fc_err fc_client_covered(
 FC_MUST_USE enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *manifest,
                                           struct fc_buf *out);
 
-/* Warns about each of the participant's entries that a block withholds. */
-void fc_blocks_warn(struct fc_cli *cli, struct fc_client *client,
-                    const struct fc_hash *participant);
-
 /* Fetches rule sets from the node and compiles them in this process. */
 
 /* The rule set with this hash, or with NULL the one in force. Errors as for fc_ruleset_in_force,

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/cli/cli.h"
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_ap/ldes_names.h"
 #include "node/ingest/crawl/crawl.h"
@@ -134,7 +133,6 @@ static void novelty_finish(struct fc_novelty *novelty)
 
 struct work {
     struct fc_download *gather;
-    struct fc_progress progress;
     struct fc_novelty novelty;
 };
 
@@ -180,7 +178,7 @@ static void show_pages(void *ctx, uint64_t pages, uint64_t bytes)
 {
     struct work *work = ctx;
     (void)bytes;
-    fc_progress_show(&work->progress, pages, 0);
+    fc_report_step(work->gather->reporter, pages, 0);
 }
 
 /* Reports an unavailable document, unless another form of it was fetched from the same URL. */
@@ -307,11 +305,11 @@ enum fc_err fc_download_run(struct fc_download *gather, char *fault, size_t faul
     gather->fetched.any_address = gather->any_address;
     gather->catalogue.contexts = (struct fc_contexts){
         .folder = gather->contexts, .entry = fc_source_contexts_get, .ctx = &gather->fetched};
-    fc_progress_start(&work.progress, gather->cli, "pages:");
+    fc_report_begin(gather->reporter, "pages:");
     enum fc_err err = fc_crawl_run(&setup, &gather->visit, fault, fault_bytes);
     if (err == FC_OK && gather->visit.unchanged && gather->reread)
         err = reread(gather, setup, fault, fault_bytes);
-    fc_progress_end(&work.progress);
+    fc_report_end(gather->reporter);
     novelty_finish(&work.novelty);
     if (err != FC_OK || gather->visit.unchanged)
         return err;

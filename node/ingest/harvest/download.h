@@ -8,15 +8,16 @@
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/harvest/source_contexts.h"
 #include "node/ingest/harvesters/harvesters.h"
+#include "node/ingest/publish/reporter.h"
 
 struct fc_download {
     const struct fc_harvester *kind;
     const char *url, *folder;               /* as in struct fc_crawl_setup */
     struct fc_crawl_credential *credential; /* NULL: none */
     bool any_address, anew;
-    const struct fc_cli *cli; /* for progress output */
-    const char *contexts;     /* context folder (store/rdf/contexts/contexts.h), or NULL */
-    bool reread;              /* read the catalogue even if no page has changed */
+    const struct fc_reporter *reporter;
+    const char *contexts; /* context folder (store/rdf/contexts/contexts.h), or NULL */
+    bool reread;          /* read the catalogue even if no page has changed */
     /* Results. */
     bool was_reread;
     struct fc_crawl visit;

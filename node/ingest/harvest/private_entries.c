@@ -10,15 +10,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "node/control/cli/cli.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvest/download.h"
 #include "store/core/record/part.h"
+#include "store/core/record/record.h"
 #include "store/util/bytes.h"
 #include "store/util/os/file.h"
-
-enum { NAMED_MAX = 10 };
 
 struct comparison {
     struct fc_harvest_keys keys, versions; /* public entries: hashes of key, and key + content */
@@ -145,7 +143,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
                                  .credential = credential,
                                  .any_address = anonymous->any_address,
                                  .anew = true,
-                                 .cli = anonymous->cli,
+                                 .reporter = anonymous->reporter,
                                  .contexts = anonymous->contexts};
     enum fc_err err = fc_download_folder_create(folder);
     if (err != FC_OK) {
@@ -179,22 +177,6 @@ void fc_private_crawl_finish(struct fc_private_crawl *crawl)
     fc_download_finish(&crawl->download);
     fc_harvest_state_finish(&crawl->state);
     *crawl = (struct fc_private_crawl){.coverage.changes = false};
-}
-
-static void print_names(const struct fc_harvest_names *names, const char *label, struct fc_cli *cli)
-{
-    size_t count = 0;
-    for (size_t i = 0; i < names->count; i++)
-        if (!fc_part_is(fc_span_str(names->list[i])) && count++ < NAMED_MAX)
-            fc_cli_note(cli, "  %s: %s", label, names->list[i]);
-    if (count > NAMED_MAX)
-        fc_cli_note(cli, "  %s: %zu more", label, count - NAMED_MAX);
-}
-
-void fc_private_entries_print(const struct fc_private_entries *held_back, struct fc_cli *cli)
-{
-    print_names(&held_back->hidden, "held back", cli);
-    print_names(&held_back->reduced, "partly held back", cli);
 }
 
 void fc_private_entries_finish(struct fc_private_entries *held_back)

@@ -29,8 +29,6 @@ FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonym
                                                 struct fc_private_crawl *crawl,
                                                 struct fc_private_entries *out, char *fault,
                                                 size_t fault_bytes);
-/* Names the first few on the terminal. They must not go into the report, which is public. */
-void fc_private_entries_print(const struct fc_private_entries *held_back, struct fc_cli *cli);
 void fc_private_entries_finish(struct fc_private_entries *held_back);
 
 /* Discards a source's cached pages when it switches between anonymous and authenticated crawls: a

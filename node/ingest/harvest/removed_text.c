@@ -179,7 +179,7 @@ static enum fc_err update(struct review *review, const struct fc_harvest_keys *k
 
 static struct review review_of(const struct fc_publisher *publisher, const char *name)
 {
-    return (struct review){.home = &publisher->cli->home,
+    return (struct review){.home = publisher->home,
                            .client = publisher->client,
                            .name = name,
                            .participant = publisher->participant};

@@ -1,20 +1,19 @@
 #include "node/ingest/harvest/restricted_pass.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
-#include "node/control/cli/cli.h"
 #include "node/formats/dcat_import/origins.h"
 #include "node/ingest/harvest/internal.h"
 #include "node/ingest/harvesters/offer_ids.h"
 #include "node/ingest/harvesters/signed.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/unnamed_keys.h"
-#include "node/ingest/publish/audience_options.h"
 #include "node/ingest/publish/held.h"
 #include "node/os/clock.h"
 
-enum { NAMES_PRINTED = 20 };
+enum { NAMES_REPORTED = 20 };
 
 static const char state_file[] = "restricted_ledger";
 
@@ -25,7 +24,7 @@ struct selection {
 };
 
 struct faults {
-    const struct fc_cli *cli;
+    const struct fc_reporter *reporter;
     uint64_t count;
 };
 
@@ -64,8 +63,8 @@ enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
     if (err == FC_E_NOMEM || err == FC_E_CLOSED)
         return err;
     if (err != FC_OK) {
-        fc_cli_note(publisher->cli, "%s: %s", pass->source->name,
-                    fc_publisher_explain(publisher, err));
+        fc_report_note(&publisher->reporter, "%s: %s", pass->source->name,
+                       fc_publisher_explain(publisher, err));
         pass->unusable = true;
         pass->crawled = false;
     }
@@ -76,28 +75,24 @@ enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
     return err;
 }
 
-static void print_fault(void *ctx, const char *name, const char *text)
+static void report_fault(void *ctx, const char *name, const char *text)
 {
     struct faults *faults = ctx;
-    if (faults->count++ < NAMES_PRINTED)
-        fc_cli_note(faults->cli, "%s: %s", name, text);
+    if (faults->count++ < NAMES_REPORTED)
+        fc_report_note(faults->reporter, "%s: %s", name, text);
 }
 
-static void ignore_progress(void *ctx, uint64_t done, uint64_t total)
-{
-    (void)ctx, (void)done, (void)total;
-}
-
-static void print_details(const struct fc_restricted_pass *pass, const struct fc_cli *cli)
+static void report_details(const struct fc_restricted_pass *pass,
+                           const struct fc_reporter *reporter)
 {
     const struct fc_download *download = &pass->crawl.download;
-    if (cli->quiet || cli->json)
-        return;
-    fc_rdf_diagnostics_print(&download->catalogue.odds, true);
+    fc_report(reporter, (struct fc_report_event){.kind = FC_REPORT_DIAGNOSTICS,
+                                                 .diagnostics = &download->catalogue.odds});
     if (download->visit.missing[0])
-        fc_cli_note(cli, "a page is missing: %s", download->visit.missing);
-    for (size_t i = 0; i < pass->deletion.kept.count && i < NAMES_PRINTED; i++)
-        fc_cli_note(cli, "%s: missing from the source but kept", pass->deletion.kept.list[i]);
+        fc_report_note(reporter, "a page is missing: %s", download->visit.missing);
+    for (size_t i = 0; i < pass->deletion.kept.count && i < NAMES_REPORTED; i++)
+        fc_report_note(reporter, "%s: missing from the source but kept",
+                       pass->deletion.kept.list[i]);
 }
 
 static enum fc_err prepare_catalogue(struct fc_restricted_pass *pass,
@@ -122,7 +117,7 @@ static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harv
 {
     struct fc_private_crawl *crawl = &pass->crawl;
     struct fc_catalogue *catalogue = &crawl->download.catalogue;
-    struct faults faults = {.cli = plan->publisher->cli};
+    struct faults faults = {.reporter = &plan->publisher->reporter};
     struct fc_harvest_keys absent = {0};
     struct fc_harvest harvest = *plan;
     harvest.mine = &pass->mine;
@@ -131,8 +126,7 @@ static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harv
     harvest.keep = true; /* only the deletion rule deletes */
     harvest.part = crawl->download.visit.missing[0] || catalogue->pages.part;
     harvest.ctx = &faults;
-    harvest.fault = print_fault;
-    harvest.progress = ignore_progress;
+    harvest.fault = report_fault;
     const struct fc_deletion_rule rule = {&harvest, &crawl->download, &crawl->coverage,
                                           &crawl->state};
     enum fc_err err = prepare_catalogue(pass, &harvest);
@@ -143,7 +137,7 @@ static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harv
         err = fc_deletion_rule_apply(&rule, &pass->deletion);
     pass->counts.deleted = pass->deletion.deleted;
     pass->values = fc_rdf_diagnostics_values(&catalogue->odds);
-    print_details(pass, faults.cli);
+    report_details(pass, faults.reporter);
     free(absent.list);
     if (err != FC_OK || plan->dry_run)
         return err;
@@ -195,7 +189,7 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     fc_harvest_keys_sort(&now);
     enum fc_err saved = FC_OK;
     if (!plan->dry_run && err != FC_E_NOMEM && now.count + pass->mine.count > 0)
-        saved = fc_harvested_write_restricted(&publisher->cli->home, pass->source->name, &now);
+        saved = fc_harvested_write_restricted(publisher->home, pass->source->name, &now);
     free(now.list);
     /* After an error too: what the source has closed must not stay public. */
     publisher->audience = (struct fc_audience){.group = NULL};
@@ -204,12 +198,13 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     return err != FC_OK ? err : saved != FC_OK ? saved : closed;
 }
 
-void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass, const struct fc_cli *cli,
-                                enum fc_err err, char fault[FC_SOURCE_TEXT_BYTES])
+void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
+                                const struct fc_reporter *reporter, enum fc_err err,
+                                char fault[FC_SOURCE_TEXT_BYTES])
 {
     if (!pass->crawl.download.first_read && err != FC_E_FORMAT)
         return;
-    fc_cli_note(cli, "%s: %s", pass->source->name, fault);
+    fc_report_note(reporter, "%s: %s", pass->source->name, fault);
     (void)snprintf(fault, FC_SOURCE_TEXT_BYTES,
                    "its restricted records cannot be read; fedcat source run %s shows why",
                    pass->source->name);

@@ -5,7 +5,8 @@
  *     restricted_ledger   like `ledger` (node/ingest/harvest/state.h)
  *     restricted_offers   a connector's offer ids (node/ingest/harvesters/offer_ids.h)
  *
- * Messages that may quote a record are notes on the terminal; they never reach the report. */
+ * Messages that may quote a record are notes to the reporter; they never reach the stored report.
+ */
 #ifndef FC_NODE_INGEST_HARVEST_RESTRICTED_PASS_H
 #define FC_NODE_INGEST_HARVEST_RESTRICTED_PASS_H
 
@@ -44,9 +45,10 @@ FC_MUST_USE enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pa
 FC_MUST_USE enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass,
                                                const struct fc_harvest *plan);
 
-/* Replaces the message of a failed crawl if it may quote a record, and prints the original. */
-void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass, const struct fc_cli *cli,
-                                enum fc_err err, char fault[FC_SOURCE_TEXT_BYTES]);
+/* Replaces the message of a failed crawl if it may quote a record, and reports the original. */
+void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
+                                const struct fc_reporter *reporter, enum fc_err err,
+                                char fault[FC_SOURCE_TEXT_BYTES]);
 /* Writes what the operator may need to fix, without naming a record. False: nothing. */
 bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass,
                                 char out[FC_SOURCE_TEXT_BYTES]);

@@ -21,9 +21,8 @@
 #include "node/ingest/harvest/restricted_pass.h"
 #include "node/ingest/harvesters/signed.h"
 #include "node/ingest/import/deletions.h"
-#include "node/ingest/import/import_report.h"
+#include "node/ingest/import/import.h"
 #include "node/ingest/import/unnamed_keys.h"
-#include "node/ingest/publish/named_contexts.h"
 #include "node/os/clock.h"
 #include "node/state/home/restored.h"
 #include "node/state/sources/reading.h"
@@ -34,12 +33,11 @@ enum { FAULTS_REPORTED = 500, PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
 enum { RESIDENT_BYTES = 150 * 1024 * 1024 };
 
 struct work {
-    struct fc_cli *cli;
+    const struct fc_home *home;
     struct fc_source *source;
     const struct fc_harvest_order *order;
     struct fc_download gather;
     struct fc_crawl_credential *credential; /* NULL: none */
-    struct fc_client *client;
     struct fc_publisher publisher;
     struct fc_import_report report;
     struct fc_harvest_keys mine, others, now, absent;
@@ -54,7 +52,6 @@ struct work {
     uint64_t withdrawn;  /* entries that were published and are now held back */
     uint64_t unowned;    /* entries that seem to be from before its key list was lost */
     char uncompared[FC_SOURCE_TEXT_BYTES]; /* why the crawl with the credential failed */
-    struct fc_progress progress;
     char fault[FC_SOURCE_TEXT_BYTES];
 };
 
@@ -85,14 +82,9 @@ static enum fc_err remember(const struct work *work, bool whole)
 static void keep_fault(void *ctx, const char *place, const char *text)
 {
     struct work *work = ctx;
-    if (work->report.faults.count < FAULTS_REPORTED)
-        fc_faults_keep(&work->report.faults, work->cli, place, text);
-}
-
-static void show_entries(void *ctx, uint64_t done, uint64_t total)
-{
-    struct work *work = ctx;
-    fc_progress_show(&work->progress, done, total);
+    struct fc_faults *faults = &work->report.faults;
+    if (faults->count < FAULTS_REPORTED && !fc_faults_add(faults, place, text))
+        fc_report_warning(&work->order->reporter, "%s: %s", place, text);
 }
 
 static enum fc_err delete_gone(struct work *work, const struct fc_harvest *harvest)
@@ -129,14 +121,13 @@ static enum fc_err harvest(struct work *work)
         .deletes_max = order->deletes_max,
         .ctx = work,
         .fault = keep_fault,
-        .progress = show_entries,
     };
-    fc_progress_start(&work->progress, work->cli, "entries:");
+    fc_report_begin(&order->reporter, "entries:");
     enum fc_err err = fc_unnamed_keys_keep(&harvest, &work->gather.catalogue,
                                            !harvest.part && !work->coverage.doubt[0]);
     if (err == FC_OK)
         err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
-    fc_progress_end(&work->progress);
+    fc_report_end(&order->reporter);
     if (err == FC_OK)
         err = delete_gone(work, &harvest);
     const struct fc_unowned search = {.harvest = &harvest,
@@ -152,12 +143,12 @@ static enum fc_err settle_origins(struct work *work)
 {
     struct fc_message_status status;
     size_t own = 0;
-    enum fc_err err = fc_client_status(work->client, &status);
+    enum fc_err err = fc_client_status(work->publisher.client, &status);
     if (err == FC_OK)
         err = fc_dcat_origins_settle(work->gather.catalogue.rdf, &status.federation, &own);
     if (own > 0)
-        fc_cli_note(work->cli, "%s: skipped %zu %s that came from this federation",
-                    work->source->name, own, fc_cli_entries(own));
+        fc_report_note(&work->order->reporter, "%s: skipped %zu %s that came from this federation",
+                       work->source->name, own, own == 1 ? "entry" : "entries");
     return err;
 }
 
@@ -208,16 +199,13 @@ static enum fc_err withdraw(struct work *work)
 
 static enum fc_err bring_in(struct work *work)
 {
-    struct fc_publisher_options key = {.as = work->source->as[0] ? work->source->as : NULL};
+    const char *as = work->source->as[0] ? work->source->as : NULL;
     if (!work->nothing_public && !work->gather.kind->documents && work->mine.count == 0 &&
         fc_dcat_count(work->gather.catalogue.rdf) == 0) {
         fc_cause_no_entries(&work->gather.catalogue, work->fault, sizeof work->fault);
         return FC_E_FORMAT;
     }
-    enum fc_err err = fc_client_open(work->cli, &work->client);
-    if (err != FC_OK)
-        return err;
-    err = fc_publisher_open(work->cli, work->client, &key, &work->publisher);
+    enum fc_err err = work->order->connect(work->order->ctx, as, &work->publisher);
     if (err != FC_OK)
         return err;
     work->report.publisher = &work->publisher;
@@ -240,7 +228,8 @@ static enum fc_err bring_in(struct work *work)
         err = harvest(work);
     work->report.counts.deleted += work->withdrawn;
     if (err != FC_OK)
-        say(work, "the node rejected the changes: %s", fc_client_explain(work->client, err));
+        say(work, "the node rejected the changes: %s",
+            fc_client_explain(work->publisher.client, err));
     return err;
 }
 
@@ -268,7 +257,8 @@ static enum fc_err harvest_restricted(struct work *work)
     to->gone += from->deleted;
     to->failed += from->failed;
     if (err != FC_OK) {
-        fc_cli_note(work->cli, "%s: %s", work->source->name, fc_client_explain(work->client, err));
+        fc_report_note(&work->order->reporter, "%s: %s", work->source->name,
+                       fc_client_explain(work->publisher.client, err));
         say(work, "its restricted records could not be published: %s", fc_err_text(err));
     }
     return err;
@@ -314,8 +304,8 @@ static void explain_unowned(struct work *work)
         "%" PRIu64
         " imported %s of the feed may have left this source, but no source owns them. Check the "
         "list, then delete them: xargs -rd '\\n' fedcat delete%s%s%s < %s/sources/%s/unowned",
-        work->unowned, fc_cli_entries(work->unowned), as ? " --as \"" : "", source->as,
-        as ? "\"" : "", work->cli->home.path, source->name);
+        work->unowned, work->unowned == 1 ? "entry" : "entries", as ? " --as \"" : "", source->as,
+        as ? "\"" : "", work->home->path, source->name);
 }
 
 /* Reports the most important problem that the operator may need to fix. */
@@ -416,45 +406,18 @@ static enum fc_err write_report(struct work *work)
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, &text);
     if (err == FC_OK)
-        err = fc_source_add_report(&work->cli->home, source->name, fc_buf_span(&text));
+        err = fc_source_add_report(work->home, source->name, fc_buf_span(&text));
     fc_json_destroy(json);
     fc_buf_finish(&text);
     return err;
 }
 
-static enum fc_exit print(struct work *work, enum fc_err err)
-{
-    struct fc_source *source = work->source;
-    char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
-    if (err != FC_OK)
-        return fc_source_refuse(work->cli, fc_source_url(source->catalogue, url), err, work->fault);
-    if (fc_source_warning(source, text) || fc_source_held_back(source, text))
-        fc_cli_warn(work->cli, "%s: %s", source->name, text);
-    struct fc_private_entries withheld = work->held_back;
-    if (work->restricted.crawled) /* they are in the group */
-        withheld.hidden.count = 0;
-    fc_private_entries_print(&withheld, work->cli);
-    if (work->gather.visit.unchanged) {
-        fc_cli_note(work->cli, "%s: unchanged", source->name);
-        return FC_EXIT_OK;
-    }
-    enum fc_exit status = fc_import_report_print(&work->report);
-    if (work->fault[0])
-        fc_cli_warn(work->cli, "%s: %s", source->name, work->fault);
-    if (!work->cli->quiet && !work->cli->json && !work->order->dry_run)
-        fc_source_missing_print(&work->cli->home, source, "", stderr);
-    else if (source->counts.missing > 0)
-        fc_cli_note(work->cli, "%" PRIu64 " missing from the source would be kept: %s",
-                    source->counts.missing, work->deletion.reason);
-    return work->fault[0] && status == FC_EXIT_OK ? FC_EXIT_PARTLY : status;
-}
-
 /* -- the whole harvest ------------------------------------------------------------------------- */
 
 /* Locks the source. -1: another process holds the lock, or there is no folder. */
-static int lock(const struct work *work)
+static int lock(const struct fc_home *home, const char *name)
 {
-    char *path = fc_source_path(&work->cli->home, work->source->name, "lock");
+    char *path = fc_source_path(home, name, "lock");
     int fd = path ? open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600) : -1;
     free(path);
     if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
@@ -479,7 +442,7 @@ static enum fc_err compare(struct work *work, enum fc_err crawled)
     if (!fc_source_group(work->source))
         fc_private_crawl_finish(&work->restricted.crawl);
     else if (err != FC_OK)
-        fc_restricted_pass_conceal(&work->restricted, work->cli, err, fault);
+        fc_restricted_pass_conceal(&work->restricted, &work->order->reporter, err, fault);
     else
         work->restricted.crawled = work->restricted.crawl.download.catalogue.rdf != NULL;
     if (err != FC_OK) {
@@ -502,10 +465,10 @@ static enum fc_err crawl(struct work *work)
     enum fc_err err =
         fc_credential_create(source, &work->credential, work->fault, sizeof work->fault);
     if (err == FC_OK)
-        err = fc_provider_source_discover(&work->cli->home, work->source, work->order->dry_run,
+        err = fc_provider_source_discover(work->home, work->source, work->order->dry_run,
                                           work->fault, sizeof work->fault);
     if (err == FC_OK)
-        err = fc_source_upgrade_kind(&work->cli->home, work->source, work->credential,
+        err = fc_source_upgrade_kind(work->home, work->source, work->credential,
                                      work->order->dry_run);
     if (err == FC_OK)
         err = fc_private_entries_check_cache(work->gather.folder, filtered);
@@ -534,7 +497,7 @@ static enum fc_err publish_nothing(struct work *work)
     if (err == FC_OK)
         err = bring_in(work);
     if (err == FC_OK && !work->order->dry_run)
-        err = fc_harvested_write(&work->cli->home, work->source->name, &work->mine);
+        err = fc_harvested_write(work->home, work->source->name, &work->mine);
     return err;
 }
 
@@ -557,7 +520,7 @@ static enum fc_err write_state(struct work *work)
 
 static enum fc_err harvest_public(struct work *work)
 {
-    struct fc_home *home = &work->cli->home;
+    const struct fc_home *home = work->home;
     if (!work->gather.kind) {
         say(work, "this version does not support sources of kind \"%s\"", work->source->kind);
         return FC_E_VERSION;
@@ -610,8 +573,7 @@ static enum fc_err do_it(struct work *work)
 static void finish(struct work *work)
 {
     if (work->report.publisher)
-        fc_publisher_close(&work->publisher);
-    fc_client_close(work->client);
+        fc_publisher_disconnect(&work->publisher);
     fc_import_report_finish(&work->report);
     fc_download_finish(&work->gather);
     fc_private_entries_finish(&work->held_back);
@@ -662,7 +624,7 @@ static enum fc_err do_and_confirm(struct work *work)
 static enum fc_err do_within_limits(struct work *work)
 {
     struct fc_provider_harvest provider;
-    fc_provider_harvest_begin(&provider, &work->cli->home, work->source);
+    fc_provider_harvest_begin(&provider, work->home, work->source);
     fc_resident_budget_start(RESIDENT_BYTES);
     enum fc_err err = do_and_confirm(work);
     fc_resident_budget_stop();
@@ -680,61 +642,86 @@ static enum fc_err write_begun(const struct fc_home *home, const struct fc_sourc
     return fc_source_write_state(home, &begun);
 }
 
-enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
-                               const struct fc_harvest_order *order)
+struct fc_source_run {
+    struct work work;
+    char *folder;
+    int lock;
+};
+
+enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
+                               const struct fc_harvest_order *order, struct fc_source_run **out)
 {
-    struct work work = {.cli = cli, .source = source, .order = order};
-    work.report = (struct fc_import_report){
-        .cli = cli, .catalogue = &work.gather.catalogue, .name = source->name};
-    work.report.harvested = true;
-    work.report.dry_run = order->dry_run;
-    if (!order->dry_run && fc_restored_pending(&cli->home)) {
-        fc_cli_warn(cli, "%s: not harvested, because this node was " FC_RESTORED_TEXT,
-                    source->name);
-        return FC_EXIT_REFUSED;
-    }
-    char *folder = fc_source_path(&cli->home, source->name, ""), *contexts = NULL;
-    int fd = folder ? lock(&work) : -1;
+    *out = NULL;
+    if (!order->dry_run && fc_restored_pending(home))
+        return FC_E_DENIED;
+    char *folder = fc_source_path(home, source->name, "");
+    struct fc_source_run *run = calloc(1, sizeof *run);
+    const int fd = folder && run ? lock(home, source->name) : -1;
     if (fd < 0) {
-        fc_cli_warn(cli, "%s: another process is harvesting it", source->name);
+        const enum fc_err err = run ? FC_E_LOCKED : FC_E_NOMEM;
         free(folder);
-        return FC_EXIT_BUSY;
+        free(run);
+        return err;
     }
     /* Its settings may have changed since the caller read them, --public among them. */
-    struct fc_source before;
-    if (fc_source_find(&cli->home, source->name, &before) == FC_OK)
-        *source = before;
-    else
-        before = *source;
-    work.gather = (struct fc_download){.kind = fc_harvester(source->kind),
-                                       .url = source->catalogue,
-                                       .folder = folder,
-                                       .any_address = source->any_address,
-                                       .anew = order->anew || order->dry_run,
-                                       .cli = cli};
-    if (fc_context_folder(cli, &contexts) == FC_OK)
-        work.gather.contexts = contexts;
-    if (!order->dry_run)
-        fc_source_reading_mark(fd);
+    struct fc_source stored;
+    if (fc_source_find(home, source->name, &stored) == FC_OK)
+        *source = stored;
+    struct work *work = &run->work;
+    *run = (struct fc_source_run){{.home = home, .source = source, .order = order}, folder, fd};
+    work->report = (struct fc_import_report){.catalogue = &work->gather.catalogue,
+                                             .harvested = true,
+                                             .name = source->name,
+                                             .dry_run = order->dry_run};
+    work->gather = (struct fc_download){.kind = fc_harvester(source->kind),
+                                        .url = source->catalogue,
+                                        .folder = folder,
+                                        .any_address = source->any_address,
+                                        .anew = order->anew || order->dry_run,
+                                        .reporter = &order->reporter};
+    *out = run;
+    return FC_OK;
+}
+
+enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *contexts,
+                                  struct fc_harvest_result *result)
+{
+    struct work *work = &run->work;
+    struct fc_source *source = work->source;
+    const struct fc_source_counts before = source->counts;
+    const bool dry_run = work->order->dry_run;
+    work->gather.contexts = contexts;
+    if (!dry_run)
+        fc_source_reading_mark(run->lock);
     source->started_ms = fc_clock_wall_ms();
-    enum fc_err err = order->dry_run ? FC_OK : write_begun(&cli->home, source);
-    err = err == FC_OK ? do_within_limits(&work) : err;
-    if (!work.gather.visit.unchanged)
-        count(&work);
+    enum fc_err err = dry_run ? FC_OK : write_begun(work->home, source);
+    err = err == FC_OK ? do_within_limits(work) : err;
+    if (!work->gather.visit.unchanged)
+        count(work);
     else
-        source->counts = before.counts;
-    conclude(&work, err);
-    enum fc_err kept = FC_OK;
-    if (!order->dry_run && (err != FC_OK || !work.gather.visit.unchanged))
-        kept = write_report(&work);
-    count_held(&work, err);
-    if (kept == FC_OK && !order->dry_run)
-        kept = fc_source_write_state(&cli->home, source);
-    enum fc_exit status = print(&work, err);
-    finish(&work);
-    free(folder);
-    free(contexts);
-    close(fd);
-    return kept == FC_OK || status != FC_EXIT_OK ? status
-                                                 : fc_cli_fail(cli, kept, "%s", source->name);
+        source->counts = before;
+    conclude(work, err);
+    enum fc_err saved = FC_OK;
+    if (!dry_run && (err != FC_OK || !work->gather.visit.unchanged))
+        saved = write_report(work);
+    count_held(work, err);
+    if (saved == FC_OK && !dry_run)
+        saved = fc_source_write_state(work->home, source);
+    *result = (struct fc_harvest_result){.problem = work->fault,
+                                         .unchanged = work->gather.visit.unchanged,
+                                         .report = &work->report,
+                                         .reduced = work->held_back.reduced,
+                                         .kept_reason = work->deletion.reason,
+                                         .saved = saved};
+    if (!work->restricted.crawled) /* else they are in the group */
+        result->hidden = work->held_back.hidden;
+    return err;
+}
+
+void fc_source_run_close(struct fc_source_run *run)
+{
+    finish(&run->work);
+    free(run->folder);
+    close(run->lock);
+    free(run);
 }

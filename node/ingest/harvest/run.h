@@ -2,8 +2,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_RUN_H
 #define FC_NODE_INGEST_HARVEST_RUN_H
 
-#include "node/control/cli/cli.h"
-#include "node/ingest/crawl/credential.h"
+#include "node/ingest/import/import.h"
 #include "node/state/sources/source.h"
 
 struct fc_harvest_order {
@@ -11,17 +10,32 @@ struct fc_harvest_order {
     bool anew;             /* download everything, even if unchanged */
     bool limited, percent; /* as in struct fc_harvest */
     uint64_t deletes_max;
+    struct fc_reporter reporter;
+    void *ctx;
+    /* Opens a client and the publisher `as` (NULL: the operator), which the run disconnects. It is
+     * called only after the download, so that the store is not locked meanwhile. */
+    enum fc_err (*connect)(void *ctx, const char *as, struct fc_publisher *out);
 };
-/* Harvests, prints the result and updates `source`, which is saved unless this is a dry run.
- * FC_EXIT_PARTLY if something was skipped, FC_EXIT_BUSY if another process is harvesting it. */
-FC_MUST_USE enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
-                                           const struct fc_harvest_order *order);
+struct fc_harvest_result { /* borrowed from the run */
+    const char *problem;   /* why it failed, or what the operator may need to fix; "": nothing */
+    bool unchanged;        /* the source is, so there is no report */
+    const struct fc_import_report *report;
+    /* Entries that are held back wholly or partly. Unlike the report, these keys are private. */
+    struct fc_harvest_names hidden, reduced;
+    const char *kept_reason; /* why missing entries were not deleted */
+    enum fc_err saved;       /* of writing the report and the source's state */
+};
 
-/* Previews a URL before it is added as a source; needs no node. */
-FC_MUST_USE enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
-                                         struct fc_crawl_credential *credential);
-/* Reports why a URL is unusable (node/ingest/harvest/discover.h) and returns the exit status. */
-enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err err,
-                              const char *fault);
+struct fc_source_run;
+/* Locks the source and reads it again. The arguments are borrowed. FC_E_DENIED: the node was
+ * restored and must catch up first; FC_E_LOCKED: another process is harvesting it; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
+                                           const struct fc_harvest_order *order,
+                                           struct fc_source_run **run);
+/* Harvests once and updates the source, which is saved unless this is a dry run. `contexts` is as
+ * in struct fc_download. `result` is also set after an error. */
+FC_MUST_USE enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *contexts,
+                                              struct fc_harvest_result *result);
+void fc_source_run_close(struct fc_source_run *run);
 
 #endif

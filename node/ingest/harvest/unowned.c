@@ -89,7 +89,7 @@ enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count)
 {
     const struct fc_harvest *harvest = search->harvest;
     struct finding finding = {.search = search};
-    char *path = fc_source_path(&harvest->publisher->cli->home, search->source, "unowned");
+    char *path = fc_source_path(harvest->publisher->home, search->source, "unowned");
     *count = 0;
     if (!path)
         return FC_E_NOMEM;

@@ -84,7 +84,7 @@ static enum fc_err put(void *ctx, const char *key, struct fc_span bytes)
     const struct fc_publisher *publisher = harvest->publisher;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     struct fc_buf held = {0};
-    harvest->progress(harvest->ctx, ++run->done, run->given.count);
+    fc_report_step(&publisher->reporter, ++run->done, run->given.count);
     if (fc_harvest_keys_have(harvest->others, &key_hash)) {
         run->counts->elsewhere++;
         return FC_OK;

@@ -159,8 +159,7 @@ static enum fc_err count_all(struct attribution *all, const struct fc_publisher 
             fc_rdf_kind(all->catalogue, triples[i].s) == FC_RDF_IRI &&
             fc_dcat_is_entry(all->catalogue, triples[i].s))
             count_present(all, triples[i].s);
-    enum fc_err err =
-        fc_feed_sources_read(&publisher->cli->home, &publisher->feed_key, true, &sources);
+    enum fc_err err = fc_feed_sources_read(publisher->home, &publisher->feed_key, true, &sources);
     for (size_t i = 0; i < all->gone->count && err == FC_OK; i++) {
         const struct fc_hash hash = fc_key_hash(fc_span_str(all->gone->list[i]));
         all->members[i].harvested = fc_feed_sources_owner(&sources, &hash) != NULL;

@@ -127,7 +127,7 @@ static enum fc_err look_at_feed(struct fc_harvesting *run)
 {
     const struct fc_publisher *publisher = run->harvest->publisher;
     enum fc_err err =
-        fc_harvest_memory_open(&publisher->cli->home, &publisher->participant, &run->memory);
+        fc_harvest_memory_open(publisher->home, &publisher->participant, &run->memory);
     if (err == FC_OK)
         err = fc_held_entries(publisher, look_at, run);
     if (err != FC_OK && err != FC_E_MISSING) /* else nothing was published yet */
@@ -194,4 +194,39 @@ enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf
     free(run.there.list);
     free(run.listed);
     return err;
+}
+
+void fc_import_report_finish(struct fc_import_report *report)
+{
+    fc_faults_finish(&report->faults);
+    fc_harvest_names_finish(&report->deleted);
+    fc_harvest_names_finish(&report->unattributed);
+}
+
+static void put_pages(struct fc_json *json, const struct fc_dcat_pages *pages)
+{
+    if (!pages->part) {
+        fc_json_null(json, "part");
+        return;
+    }
+    fc_json_object(json, "part");
+    fc_json_uint(json, "page", pages->page);
+    fc_json_uint(json, "pages", pages->pages);
+    fc_json_uint(json, "entries", pages->entries);
+    fc_json_uint(json, "total", pages->total);
+    fc_json_text(json, "next", pages->next);
+    fc_json_end(json);
+}
+
+void fc_import_report_json(struct fc_json *json, const struct fc_import_report *report)
+{
+    const struct fc_harvest_counts *counts = &report->counts;
+    fc_json_uint(json, "new", counts->fresh);
+    fc_json_uint(json, "changed", counts->changed);
+    fc_json_uint(json, "unchanged", counts->unchanged);
+    fc_json_uint(json, "deleted", counts->deleted);
+    fc_json_uint(json, "gone", counts->gone + report->unattributed.count);
+    fc_faults_json(json, &report->faults, "entry");
+    fc_rdf_diagnostics_json(json, &report->catalogue->odds);
+    put_pages(json, &report->catalogue->pages);
 }

@@ -3,6 +3,8 @@
 #ifndef FC_NODE_INGEST_IMPORT_IMPORT_H
 #define FC_NODE_INGEST_IMPORT_IMPORT_H
 
+#include "node/control/cli/faults.h"
+#include "node/formats/dcat_import/catalogue.h"
 #include "node/ingest/import/key_list.h"
 #include "node/ingest/publish/publisher.h"
 #include "store/rdf/graph/rdf.h"
@@ -31,7 +33,6 @@ struct fc_harvest {
     bool percent; /* of those the catalogue had */
     void *ctx;
     void (*fault)(void *ctx, const char *name, const char *text);
-    void (*progress)(void *ctx, uint64_t done, uint64_t total);
 };
 struct fc_harvest_counts {
     uint64_t fresh, changed, unchanged, deleted, failed;
@@ -46,5 +47,20 @@ struct fc_harvest_counts {
  * catalogue still lists. */
 FC_MUST_USE enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
                                        struct fc_harvest_counts *counts);
+
+/* What was imported, and what failed. */
+struct fc_import_report {
+    const struct fc_publisher *publisher;
+    const struct fc_catalogue *catalogue;
+    bool harvested;   /* from a source, which explains missing pages itself */
+    const char *name; /* display name of the input */
+    bool dry_run, keep;
+    struct fc_faults faults; /* entries that failed */
+    struct fc_harvest_counts counts;
+    struct fc_harvest_names deleted, unattributed; /* as in struct fc_harvest */
+};
+void fc_import_report_finish(struct fc_import_report *report);
+/* Writes the report as members of the open JSON object. */
+void fc_import_report_json(struct fc_json *json, const struct fc_import_report *report);
 
 #endif

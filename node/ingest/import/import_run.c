@@ -228,7 +228,7 @@ static bool begin(struct fc_harvesting *run, const char *iri)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
     run->done += !fc_part_is(fc_span_str(iri));
-    run->harvest->progress(run->harvest->ctx, run->done, run->total);
+    fc_report_step(&run->harvest->publisher->reporter, run->done, run->total);
     bool ours = run->err == FC_OK && is_ours(run, iri);
     if (ours && run->err == FC_OK)
         run->err = fc_harvest_keys_add(&run->given, &key_hash);

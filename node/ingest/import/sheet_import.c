@@ -1,41 +1,26 @@
 #include "node/ingest/import/sheet_import.h"
-#include "node/ingest/import/import_report.h"
 
-#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
-#include "node/control/cli/faults.h"
-#include "node/control/render/record_text.h"
 #include "node/ingest/import/deletions.h"
-#include "node/ingest/publish/audience_options.h"
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/held.h"
 #include "store/util/os/resident.h"
 
-enum {
-    RESIDENT_BYTES = 48 * 1024 * 1024,
-    PRINTED = 100, /* errors; also warnings */
-    LISTED = 1000, /* problems and changes in JSON */
-};
+enum { RESIDENT_BYTES = 48 * 1024 * 1024 };
 
 struct run { /* one pass over the files */
+    const struct fc_sheet_import *import;
     const struct fc_harvest *plan;
     struct fc_publisher *publisher;
-    struct fc_cli *cli;
+    struct fc_sheet_result *result;
     const char *path;
-    bool silent, dry, force;
+    bool silent;
     struct fc_batch *batch;
     struct fc_harvest_keys there, given;
-    struct fc_harvest_keys apart;          /* entries that have another audience now */
-    char restricted[FC_KEY_BYTES_MAX + 1]; /* one in the files that needs --for or --public */
-    struct fc_harvest_names gone;
-    struct fc_harvest_counts counts;
-    uint64_t skipped;
-    fc_version exported;     /* of the oldest export in the files; 0: there is none */
-    struct fc_faults faults; /* for JSON */
-    struct fc_json *problems, *changes;
-    uint64_t problem_counts[3], change_count; /* errors, warnings, notes */
-    struct fc_progress progress;
+    struct fc_harvest_keys apart; /* entries that have another audience now */
+    fc_version exported;          /* of the oldest export in the files; 0: there is none */
 };
 
 static enum fc_err note_entry(void *ctx, const struct fc_message_entry *entry)
@@ -130,56 +115,16 @@ static enum fc_err list_entries(void *ctx, const char *prefix,
 
 static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
 {
-    struct run *run = ctx;
-    char place[FC_SHEET_PLACE_BYTES];
-    if (++run->problem_counts[problem->warning + problem->note] >
-            (run->cli->json ? LISTED : PRINTED) ||
-        run->silent)
-        return;
-    fc_sheet_place(problem, place);
-    if (!run->cli->json || problem->row == 0)
-        fc_cli_warn(run->cli, "%s: %s%s%s%s", run->path, place, place[0] ? ": " : "",
-                    problem->warning && !problem->note ? "warning: " : "", problem->message);
-    if (!problem->warning)
-        fc_faults_keep(&run->faults, run->cli, place, problem->message);
-    fc_json_object(run->problems, NULL);
-    fc_json_text(run->problems, "file", run->path);
-    fc_sheet_problem_json(run->problems, problem);
-    fc_json_end(run->problems);
+    const struct run *run = ctx;
+    const uint64_t number = ++run->result->problem_counts[problem->warning + problem->note];
+    if (!run->silent)
+        run->import->problem(run->import->ctx, run->path, problem, number);
 }
 
-static void print_line(const char *text)
+static void preview(const struct run *run, const char *change, const struct fc_sheet_offer *offer)
 {
-    for (; *text; text++)
-        (void)putchar((uint8_t)*text < ' ' ? ' ' : *text);
-}
-
-static void preview(struct run *run, const char *change, const struct fc_sheet_offer *offer)
-{
-    if (run->silent || !run->plan->dry_run)
-        return;
-    if (!run->cli->json) {
-        printf("%-8s %s", change, offer->key);
-        if (offer->row)
-            printf("  row %u: ", offer->row);
-        print_line(offer->title);
-        for (size_t i = 0; i < offer->field_count; i++) {
-            print_line(i ? ", " : " (");
-            print_line(offer->fields[i]);
-        }
-        (void)puts(offer->field_count > 0 ? ")" : "");
-    } else if (run->change_count++ < LISTED) {
-        fc_json_object(run->changes, NULL);
-        fc_json_text(run->changes, "change", change);
-        fc_json_text(run->changes, "key", offer->key);
-        fc_json_text(run->changes, "title", offer->title);
-        fc_json_uint(run->changes, "row", offer->row);
-        fc_json_array(run->changes, "fields");
-        for (size_t i = 0; i < offer->field_count; i++)
-            fc_json_text(run->changes, NULL, offer->fields[i]);
-        fc_json_end(run->changes);
-        fc_json_end(run->changes);
-    }
+    if (!run->silent && run->plan->dry_run)
+        run->import->preview(run->import->ctx, change, offer);
 }
 
 /* An export cannot have an entry that is newer than it, so that entry is not missing from it. */
@@ -187,13 +132,13 @@ static void report_newer(struct run *run, const char *key)
 {
     char message[FC_KEY_BYTES_MAX + 128];
     (void)snprintf(message, sizeof message, "%s was added or changed after the export%s", key,
-                   run->force ? ", and --force deletes it"
-                              : " and is kept. Use --force to delete it anyway");
-    if (!run->force)
+                   run->import->options.force ? ", and --force deletes it"
+                                              : " and is kept. Use --force to delete it anyway");
+    if (!run->import->options.force)
         on_problem(
             run, &(struct fc_sheet_problem){"newer_offer", true, "", 0, "", "", key, message, ""});
     else if (!run->silent)
-        fc_cli_warn(run->cli, "%s: %s", run->path, message);
+        fc_report_warning(&run->publisher->reporter, "%s: %s", run->path, message);
 }
 
 static enum fc_err note_gone(void *ctx, const struct fc_message_entry *entry)
@@ -212,8 +157,8 @@ static enum fc_err note_gone(void *ctx, const struct fc_message_entry *entry)
     fc_buf_finish(&document);
     if (made && newer && run->plan->limited && !run->plan->keep)
         report_newer(run, text);
-    if (made && (!newer || run->force))
-        return fc_harvest_names_add(&run->gone, key);
+    if (made && (!newer || run->import->options.force))
+        return fc_harvest_names_add(&run->result->gone, key);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -222,24 +167,22 @@ static void on_refused(void *ctx, const char *key, const char *text)
 {
     struct run *run = ctx;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    --*(exists(run, &key_hash) ? &run->counts.changed : &run->counts.fresh);
-    run->counts.failed++;
-    if (++run->problem_counts[0] <= PRINTED && !run->cli->json)
-        fc_cli_warn(run->cli, "%s: %s", key, text);
-    fc_faults_keep(&run->faults, run->cli, key, text);
+    --*(exists(run, &key_hash) ? &run->result->counts.changed : &run->result->counts.fresh);
+    run->result->counts.failed++;
+    run->import->rejected(run->import->ctx, key, text, ++run->result->problem_counts[0]);
 }
 
 static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
     struct run *run = ctx;
-    uint64_t *counts[] = {[FC_SHEET_ADDED] = &run->counts.fresh,
-                          [FC_SHEET_CHANGED] = &run->counts.changed,
-                          [FC_SHEET_UNCHANGED] = &run->counts.unchanged,
-                          [FC_SHEET_FAILED] = &run->counts.failed,
-                          [FC_SHEET_SKIPPED] = &run->skipped};
+    uint64_t *counts[] = {[FC_SHEET_ADDED] = &run->result->counts.fresh,
+                          [FC_SHEET_CHANGED] = &run->result->counts.changed,
+                          [FC_SHEET_UNCHANGED] = &run->result->counts.unchanged,
+                          [FC_SHEET_FAILED] = &run->result->counts.failed,
+                          [FC_SHEET_SKIPPED] = &run->result->skipped};
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
     ++*counts[offer->change];
-    fc_progress_show(&run->progress, run->given.count, 0);
+    fc_report_step(&run->publisher->reporter, run->given.count, 0);
     if (offer->exported && (!run->exported || offer->exported < run->exported))
         run->exported = offer->exported;
     if (offer->change == FC_SHEET_SKIPPED)
@@ -248,7 +191,7 @@ static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
     if (err != FC_OK || offer->document.len == 0)
         return err;
     preview(run, offer->change == FC_SHEET_ADDED ? "added" : "changed", offer);
-    if (run->dry)
+    if (run->result->dry)
         return FC_OK;
     char key[FC_KEY_BYTES_MAX + 1], media_type[] = "application/ld+json";
     (void)snprintf(key, sizeof key, "%s", offer->key);
@@ -265,7 +208,7 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
     if (!fc_harvest_keys_have(&run->apart, &key_hash))
         return put_offer(run, offer);
     if (!audience->group && !audience->is_public) {
-        (void)snprintf(run->restricted, sizeof run->restricted, "%s", offer->key);
+        (void)snprintf(run->result->restricted, sizeof run->result->restricted, "%s", offer->key);
         return FC_E_DENIED;
     }
     if (offer->change != FC_SHEET_UNCHANGED)
@@ -280,47 +223,48 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
     return err;
 }
 
-static enum fc_err read_files(struct run *run, const struct fc_sheet_options *options,
-                              const struct fc_sheet_file *files, size_t count)
+static enum fc_err read_files(struct run *run)
 {
+    const struct fc_sheet_import *import = run->import;
+    struct fc_harvest_counts *counts = &run->result->counts;
+    struct fc_sheet_options options = import->options;
+    char base[FC_SHEET_BASE_BYTES];
     const struct fc_sheet_sink sink = {run,        get_current,  on_offer,
                                        on_problem, list_entries, would_expose};
     const struct fc_batch_config config = {.ops_max = run->publisher->ops_max,
                                            .publisher = run->publisher,
                                            .ctx = run,
                                            .fault = on_refused};
-    run->force = options->force;
+    options.base = options.base ? options.base : fc_sheet_base(&run->publisher->participant, base);
+    options.publisher = run->publisher->name;
+    options.participant = &run->publisher->participant;
     enum fc_err err = list_feed(run);
     if (err == FC_OK)
         err = fc_batch_create(&config, &run->batch);
-    fc_progress_start(&run->progress, run->cli, "offers:");
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        run->path = files[i].path;
-        err = fc_sheet_read(files[i].bytes, options, &sink);
+    fc_report_begin(&run->publisher->reporter, "offers:");
+    for (size_t i = 0; i < import->count && err == FC_OK; i++) {
+        run->path = import->files[i].path;
+        err = fc_sheet_read(import->files[i].bytes, &options, &sink);
     }
     if (err == FC_OK)
         err = fc_batch_flush(run->batch);
-    fc_progress_end(&run->progress);
+    fc_report_end(&run->publisher->reporter);
     fc_harvest_keys_sort(&run->given);
     if (err == FC_OK)
         err = run->there.count == 0 ? FC_OK : fc_held_entries(run->publisher, note_gone, run);
-    run->counts.gone = run->gone.count;
-    run->counts.held =
-        run->counts.gone + run->counts.changed + run->counts.unchanged + run->skipped;
+    counts->gone = run->result->gone.count;
+    counts->held = counts->gone + counts->changed + counts->unchanged + run->result->skipped;
     return err;
 }
 
-static void start(struct run *run, const struct fc_harvest *plan, bool silent)
+static struct run start(const struct fc_sheet_import *import, struct fc_sheet_result *result,
+                        bool silent)
 {
-    *run = (struct run){.plan = plan,
-                        .publisher = plan->publisher,
-                        .cli = plan->publisher->cli,
-                        .silent = silent,
-                        .dry = silent || plan->dry_run,
-                        .problems = fc_json_create(),
-                        .changes = fc_json_create()};
-    fc_json_array(run->problems, NULL);
-    fc_json_array(run->changes, NULL);
+    return (struct run){.import = import,
+                        .plan = import->plan,
+                        .publisher = import->plan->publisher,
+                        .result = result,
+                        .silent = silent};
 }
 
 static void finish(struct run *run)
@@ -329,93 +273,6 @@ static void finish(struct run *run)
     free(run->there.list);
     free(run->apart.list);
     free(run->given.list);
-    fc_harvest_names_finish(&run->gone);
-    fc_faults_finish(&run->faults);
-    fc_json_destroy(run->problems);
-    fc_json_destroy(run->changes);
-}
-
-static void embed(struct fc_json *json, const char *name, struct fc_json *list)
-{
-    struct fc_buf text = {0};
-    fc_json_end(list);
-    if (fc_json_write(list, &text) == FC_OK)
-        fc_json_embed(json, name, fc_buf_span(&text));
-    fc_buf_finish(&text);
-}
-
-static enum fc_exit print_json(struct run *run, const char *version)
-{
-    struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    fc_json_hash(json, "participant", &run->publisher->participant);
-    fc_json_text(json, "name", run->publisher->name);
-    fc_json_text(json, "version", version);
-    fc_json_bool(json, "dry_run", run->dry);
-    fc_json_uint(json, "new", run->counts.fresh);
-    fc_json_uint(json, "changed", run->counts.changed);
-    fc_json_uint(json, "unchanged", run->counts.unchanged);
-    fc_json_uint(json, "skipped", run->skipped);
-    fc_json_uint(json, "deleted", run->counts.deleted);
-    fc_json_uint(json, "gone", run->counts.gone);
-    fc_faults_json(json, &run->faults, "entry");
-    fc_json_uint(json, "errors", run->problem_counts[0]);
-    fc_json_uint(json, "warnings", run->problem_counts[1]);
-    fc_import_keys_json(json, "deleted_keys", run->gone.list, (size_t)run->counts.deleted);
-    embed(json, "problems", run->problems);
-    embed(json, "changes", run->changes);
-    fc_json_end(json);
-    return fc_cli_print_json(run->cli, json);
-}
-
-static enum fc_exit report(struct run *run)
-{
-    const struct fc_harvest_counts *counts = &run->counts;
-    char text[FC_VERSION_TEXT_BYTES], skipped[32] = "";
-    const char *version =
-        run->publisher->version ? fc_version_text(run->publisher->version, text) : NULL;
-    enum fc_exit status = run->cli->json ? print_json(run, version) : FC_EXIT_OK;
-    if (run->skipped > 0)
-        (void)snprintf(skipped, sizeof skipped, ", %" PRIu64 " skipped", run->skipped);
-    if (!run->cli->json)
-        printf("%s: %s%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " unchanged, %" PRIu64
-               " deleted, %" PRIu64 " failed%s%s%s\n",
-               run->publisher->name, run->dry ? "dry run: " : "", counts->fresh, counts->changed,
-               counts->unchanged, counts->deleted, counts->failed, skipped,
-               version ? "; version " : "", version ? version : "");
-    (void)fflush(stdout);
-    if (!run->cli->json && !run->dry)
-        fc_import_keys_print(run->cli, "deleted", run->gone.list, (size_t)counts->deleted);
-    if (!run->cli->json && (run->problem_counts[0] > PRINTED || run->problem_counts[1] > PRINTED))
-        fc_cli_warn(run->cli,
-                    "%" PRIu64 " errors and %" PRIu64 " warnings; at most %d of each shown",
-                    run->problem_counts[0], run->problem_counts[1], PRINTED);
-    if (counts->gone > counts->deleted && !run->plan->keep)
-        fc_cli_note(run->cli,
-                    "%" PRIu64 " entries from earlier sheets are not in this input and were kept. "
-                    "If it has all your offers, %sdelete them with --max-delete %" PRIu64,
-                    counts->gone, counts->failed ? "correct its errors and " : "", counts->gone);
-    if (status != FC_EXIT_OK || counts->failed == 0)
-        return status;
-    return counts->fresh + counts->changed + counts->unchanged + run->skipped > 0 ? FC_EXIT_PARTLY
-                                                                                  : FC_EXIT_USAGE;
-}
-
-static enum fc_exit conclude(struct run *run, enum fc_err err)
-{
-    bool deletes = run->plan->limited && !run->plan->keep && run->counts.failed == 0;
-    if ((err == FC_E_FORMAT || err == FC_E_BOUND) && run->problem_counts[0] > 0)
-        return run->cli->json && print_json(run, NULL) != FC_EXIT_OK ? run->cli->status
-                                                                     : FC_EXIT_USAGE;
-    for (size_t i = 0; i < run->gone.count && !run->plan->keep; i++)
-        preview(run, deletes ? "deleted" : "kept",
-                &(struct fc_sheet_offer){.key = run->gone.list[i], .title = ""});
-    if (err == FC_OK && deletes && run->dry)
-        run->counts.deleted = run->counts.gone;
-    else if (err == FC_OK && deletes)
-        err = fc_harvest_delete(run->publisher, &run->gone, &run->counts.deleted);
-    enum fc_exit status = report(run);
-    return err == FC_OK ? status : fc_client_fail(run->cli, run->publisher->client, err, "stopped");
 }
 
 static enum fc_err stop_at_first(void *ctx, const struct fc_message_entry *entry)
@@ -424,45 +281,56 @@ static enum fc_err stop_at_first(void *ctx, const struct fc_message_entry *entry
     return FC_E_KNOWN;
 }
 
-enum fc_exit fc_sheet_import(const struct fc_harvest *plan, struct fc_sheet_options options,
-                             bool strict, const struct fc_sheet_file *files, size_t count)
+/* Finds what refuses the import before anything is signed. */
+static void check_files(const struct fc_sheet_import *import, struct fc_sheet_result *result)
 {
-    struct run run;
-    char base[FC_SHEET_BASE_BYTES];
-    enum fc_exit status = FC_EXIT_OK;
-    bool refused = false;
-    options.base = options.base ? options.base : fc_sheet_base(&plan->publisher->participant, base);
-    options.publisher = plan->publisher->name;
-    options.participant = &plan->publisher->participant;
+    struct run run = start(import, result, true);
+    result->dry = true;
+    const bool invalid =
+        read_files(&run) != FC_OK ||
+        (import->strict && result->problem_counts[0] + result->problem_counts[1] > 0);
+    finish(&run);
+    if (result->restricted[0]) {
+        result->end = FC_SHEET_NEEDS_AUDIENCE;
+    } else if (!invalid && run.plan->limited && !fc_harvest_may_delete(run.plan, &result->counts)) {
+        result->end = FC_SHEET_TOO_MANY_GONE;
+    } else {
+        fc_harvest_names_finish(&result->gone);
+        *result = (struct fc_sheet_result){.invalid = invalid};
+    }
+}
+
+static enum fc_err import_files(const struct fc_sheet_import *import,
+                                struct fc_sheet_result *result)
+{
+    const struct fc_harvest *plan = import->plan;
+    struct run run = start(import, result, false);
+    result->dry = plan->dry_run || result->invalid;
+    enum fc_err err = read_files(&run);
+    finish(&run);
+    if ((err == FC_E_FORMAT || err == FC_E_BOUND) && result->problem_counts[0] > 0) {
+        result->end = FC_SHEET_UNREADABLE;
+        return err;
+    }
+    const bool deletes = plan->limited && !plan->keep && result->counts.failed == 0;
+    for (size_t i = 0; i < result->gone.count && !plan->keep; i++)
+        preview(&run, deletes ? "deleted" : "kept",
+                &(struct fc_sheet_offer){.key = result->gone.list[i], .title = ""});
+    if (err == FC_OK && deletes && result->dry)
+        result->counts.deleted = result->counts.gone;
+    else if (err == FC_OK && deletes)
+        err = fc_harvest_delete(plan->publisher, &result->gone, &result->counts.deleted);
+    return err;
+}
+
+enum fc_err fc_sheet_import(const struct fc_sheet_import *import, struct fc_sheet_result *result)
+{
+    *result = (struct fc_sheet_result){.end = FC_SHEET_READ};
     fc_resident_budget_start(RESIDENT_BYTES);
-    /* Find what refuses it before anything is signed. */
-    if (strict || plan->limited || count > 1 ||
-        fc_held_for_others(plan->publisher, stop_at_first, NULL) != FC_OK) {
-        start(&run, plan, true);
-        refused = read_files(&run, &options, files, count) != FC_OK ||
-                  (strict && run.problem_counts[0] + run.problem_counts[1] > 0);
-        if (run.restricted[0]) {
-            status = fc_audience_refuse_unspecified(run.cli, run.restricted);
-            refused = false;
-        } else if (!refused && plan->limited && !fc_harvest_may_delete(plan, &run.counts)) {
-            fc_cli_warn(run.cli,
-                        "%s: %" PRIu64 " of %" PRIu64
-                        " entries are no longer in the sheet; nothing "
-                        "was changed. Raise --max-delete to delete them, or omit it to keep them",
-                        files[0].path, run.counts.gone, run.counts.held);
-            status = FC_EXIT_REFUSED;
-        }
-        finish(&run);
-    }
-    if (status == FC_EXIT_OK) {
-        start(&run, plan, false);
-        run.dry = run.dry || refused;
-        status = conclude(&run, read_files(&run, &options, files, count));
-        if (refused)
-            fc_cli_warn(run.cli, "nothing was imported; fix the input%s",
-                        strict ? " or omit --strict" : "");
-        finish(&run);
-    }
+    if (import->strict || import->plan->limited || import->count > 1 ||
+        fc_held_for_others(import->plan->publisher, stop_at_first, NULL) != FC_OK)
+        check_files(import, result);
+    enum fc_err err = result->end == FC_SHEET_READ ? import_files(import, result) : FC_E_DENIED;
     fc_resident_budget_stop();
-    return refused ? FC_EXIT_USAGE : status;
+    return err;
 }

@@ -1,4 +1,4 @@
-/* Imports spreadsheets into a feed, and reports what changed. */
+/* Imports spreadsheets into a feed. */
 #ifndef FC_NODE_INGEST_IMPORT_SHEET_IMPORT_H
 #define FC_NODE_INGEST_IMPORT_SHEET_IMPORT_H
 
@@ -9,10 +9,41 @@ struct fc_sheet_file {
     const char *path;
     struct fc_span bytes;
 };
-/* Uses the publisher, prefix, dry run and deletion limit of `plan`. Entries that a sheet created
- * and these files lack are deleted only if a limit is given and no offer failed. With `strict`, any
- * problem refuses all files. Prints the report and returns the exit status. */
-enum fc_exit fc_sheet_import(const struct fc_harvest *plan, struct fc_sheet_options options,
-                             bool strict, const struct fc_sheet_file *files, size_t count);
+struct fc_sheet_import {
+    const struct fc_harvest *plan; /* for its publisher, prefix, dry run and deletion limit */
+    struct fc_sheet_options options;
+    bool strict; /* any problem refuses all files */
+    const struct fc_sheet_file *files;
+    size_t count;
+    void *ctx;
+    /* `number` counts the errors, the warnings and the notes separately, from 1. */
+    void (*problem)(void *ctx, const char *path, const struct fc_sheet_problem *problem,
+                    uint64_t number);
+    /* The node did not accept an offer, which counts as an error. */
+    void (*rejected)(void *ctx, const char *key, const char *text, uint64_t number);
+    /* In a dry run: an offer would be "added", "changed", "skipped", "deleted" or "kept". */
+    void (*preview)(void *ctx, const char *change, const struct fc_sheet_offer *offer);
+};
+enum fc_sheet_end {
+    FC_SHEET_READ,
+    FC_SHEET_UNREADABLE,     /* a file is; its problems say why */
+    FC_SHEET_NEEDS_AUDIENCE, /* nothing was changed, because the offer `restricted` is in the files
+                              */
+    FC_SHEET_TOO_MANY_GONE,  /* nothing was changed, because of the deletion limit */
+};
+struct fc_sheet_result {
+    enum fc_sheet_end end;
+    bool invalid; /* the files were refused, and read only for their problems */
+    bool dry;     /* nothing was signed, for that reason or in a dry run */
+    struct fc_harvest_counts counts;
+    uint64_t skipped;
+    uint64_t problem_counts[3];   /* errors, warnings, notes */
+    struct fc_harvest_names gone; /* the first `counts.deleted` were deleted; finish it */
+    char restricted[FC_KEY_BYTES_MAX + 1];
+};
+/* Entries that a sheet created and these files lack are deleted only if a limit is given and no
+ * offer failed. Errors of the node, unless `result->end` gives another reason. */
+FC_MUST_USE enum fc_err fc_sheet_import(const struct fc_sheet_import *import,
+                                        struct fc_sheet_result *result);
 
 #endif

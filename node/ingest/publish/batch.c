@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/cli/cli.h"
 #include "node/control/cli/faults.h"
 #include "node/ingest/publish/upload.h"
 #include "node/os/call_queue.h"
@@ -20,7 +19,7 @@ enum {
     WINDOW_BYTES_MAX = 256 * 1024 * 1024,
 };
 
-/* Counts the warnings about published documents, so that each kind is printed once. */
+/* Counts the warnings about published documents, so that each kind is reported once. */
 
 enum { FC_WARNING_KINDS = 20, FC_WARNING_BYTES = 400 };
 
@@ -72,20 +71,20 @@ static void warnings_add(struct warnings *warnings, const char *place, struct fc
     }
 }
 
-/* Prints them as notes and forgets them. */
-static void publish_warnings_print(struct warnings *warnings, const struct fc_cli *cli)
+/* Reports them as notes and forgets them. */
+static void warnings_report(struct warnings *warnings, const struct fc_reporter *reporter)
 {
     for (size_t i = 0; i < warnings->kind_count; i++) {
         const char *place = warnings->kinds[i].place;
         const char *text = warnings->kinds[i].text;
         uint64_t more = warnings->kinds[i].documents - 1;
         if (more > 0)
-            fc_cli_note(cli, "warning: %s and %" PRIu64 " more: %s", place, more, text);
+            fc_report_note(reporter, "warning: %s and %" PRIu64 " more: %s", place, more, text);
         else
-            fc_cli_note(cli, "warning: %s: %s", place, text);
+            fc_report_note(reporter, "warning: %s: %s", place, text);
     }
     if (warnings->others > 0)
-        fc_cli_note(cli, "warning: %" PRIu64 " more of other kinds", warnings->others);
+        fc_report_note(reporter, "warning: %" PRIu64 " more of other kinds", warnings->others);
     memset(warnings, 0, sizeof *warnings);
 }
 
@@ -264,7 +263,7 @@ enum fc_err fc_batch_flush(struct fc_batch *batch)
     enum fc_err err = turn(batch);
     err = err == FC_OK ? fc_batch_wait(batch) : err;
     if (batch->config.publisher)
-        publish_warnings_print(&batch->warnings, batch->config.publisher->cli);
+        warnings_report(&batch->warnings, &batch->config.publisher->reporter);
     return err;
 }
 
@@ -321,10 +320,11 @@ static enum fc_err check_key(struct fc_batch *batch, const char *place,
     }
     enum fc_err err = fc_hash_map_add(&batch->seen, key, place, strlen(place) + 1);
     if (err == FC_OK && document->id_bytes > 0 && batch->config.publisher)
-        fc_cli_note(batch->config.publisher->cli,
-                    "%s: its identifier has %zu bytes, but the limit for a key is %d: the entry's "
-                    "key is %s",
-                    place, document->id_bytes, FC_KEY_BYTES_MAX, document->key);
+        fc_report_note(
+            &batch->config.publisher->reporter,
+            "%s: its identifier has %zu bytes, but the limit for a key is %d: the entry's "
+            "key is %s",
+            place, document->id_bytes, FC_KEY_BYTES_MAX, document->key);
     *good = err == FC_OK;
     return err;
 }
@@ -353,8 +353,7 @@ enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place, struct 
 /* A document is described only for the sake of its warnings, which are notes. */
 static bool shows_warnings(const struct fc_batch *batch)
 {
-    const struct fc_cli *cli = batch->config.publisher ? batch->config.publisher->cli : NULL;
-    return cli && !cli->quiet && !cli->json;
+    return batch->config.publisher && batch->config.publisher->reporter.wants_notes;
 }
 
 enum fc_err fc_batch_add(struct fc_batch *batch, const char *place, struct fc_span bytes)

@@ -46,7 +46,7 @@ FC_MUST_USE enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *plac
 /* The same of one that was read already. */
 FC_MUST_USE enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place,
                                           struct fc_span bytes, const struct fc_document *document);
-/* Only counts a document's warnings, for a dry run. The flush prints those of all documents. */
+/* Only counts a document's warnings, for a dry run. The flush reports those of all documents. */
 void fc_batch_warn(struct fc_batch *batch, const char *place, const struct fc_document *document);
 /* Until what is being sent has arrived, and its faults are told; errors as of fc_batch_add. What
  * was added since stays. */

@@ -3,260 +3,10 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
-#include <unistd.h>
 
-#include "node/control/cli/passphrase.h"
 #include "node/control/cli/rules_client.h"
-#include "node/control/render/show.h"
 #include "node/os/clock.h"
-#include "node/state/config/config.h"
-#include "node/state/home/expiry.h"
-#include "node/state/home/keyfile.h"
 #include "store/util/date.h"
-
-static enum fc_err fail(struct fc_cli *cli, enum fc_err err, const char *what)
-{
-    fc_cli_fail(cli, err, "%s", what);
-    return err;
-}
-
-enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_options *options,
-                                  char **path)
-{
-    struct fc_config *config = NULL;
-    char fault[200];
-    *path = NULL;
-    if (options->key_file) {
-        *path = strdup(options->key_file);
-        return *path ? FC_OK : fail(cli, FC_E_NOMEM, "cannot start");
-    }
-    enum fc_err err = FC_OK;
-    if (!options->as) {
-        err = fc_config_load(&cli->home, &config, fault, sizeof fault);
-        if (err != FC_OK) {
-            fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
-                        fault[0] ? fault : fc_err_text(err));
-            cli->status = fc_cli_exit(err);
-            return err;
-        }
-    }
-    const char *name = options->as ? options->as : config->operator_name;
-    enum fc_exit status = fc_cli_key_path(cli, "feed", name, path);
-    fc_config_free(config);
-    return status == FC_EXIT_OK ? FC_OK : FC_E_ARG;
-}
-
-static bool is_key(const struct fc_home *home, const char *name)
-{
-    char *path = NULL;
-    bool is = fc_home_key_path(home, "feed", name, &path) == FC_OK && access(path, F_OK) == 0;
-    free(path);
-    return is;
-}
-
-/* The file in keys/ with the feed key of a participant's certificate. */
-static enum fc_err find_key(struct fc_cli *cli, const struct fc_key *feed_key, char **path)
-{
-    char **names = NULL;
-    size_t count = 0;
-    enum fc_err err = fc_home_keys(&cli->home, "feed", &names, &count);
-    for (size_t i = 0; i < count && err == FC_OK && !*path; i++) {
-        struct fc_keyfile key;
-        err = fc_home_key_path(&cli->home, "feed", names[i], path);
-        if (err == FC_OK &&
-            (fc_keyfile_read(*path, &key) != FC_OK || !fc_key_eq(&key.public_key, feed_key))) {
-            free(*path);
-            *path = NULL;
-        }
-    }
-    fc_home_names_free(names, count);
-    return err == FC_OK && !*path ? FC_E_MISSING : err;
-}
-
-struct hosted_search {
-    const char *name;
-    struct fc_hash id;
-    unsigned found;
-    bool legal; /* it is also a participant's legal name, which takes precedence */
-};
-
-static enum fc_err match_hosted(void *ctx, const struct fc_message_participant *participant)
-{
-    struct hosted_search *search = ctx;
-    struct fc_record record;
-    struct fc_certificate certificate;
-    char url[FC_TEXT_BYTES_MAX + 1], name[FC_HOME_NAME_BYTES_MAX + 1];
-    if (fc_record_parse(participant->certificate, &record) != FC_OK ||
-        fc_certificate_parse(&record, &certificate) != FC_OK)
-        return FC_OK;
-    snprintf(url, sizeof url, "%.*s", (int)certificate.url.len, (const char *)certificate.url.data);
-    fc_hosted_key(url, name);
-    search->legal = search->legal || fc_span_eq(certificate.name, fc_span_str(search->name));
-    if (strcmp(name, search->name) == 0) {
-        search->id = participant->id;
-        search->found++;
-    }
-    return FC_OK;
-}
-
-/* Also by the name that `fedcat host` gives its key, which may be on another node. */
-static enum fc_err find_named(struct fc_cli *cli, struct fc_client *client, const char *name,
-                              struct fc_hash *id)
-{
-    struct hosted_search search = {.name = name};
-    if (fc_client_participants(client, match_hosted, &search) != FC_OK || search.found != 1 ||
-        search.legal)
-        return fc_client_find_participant(cli, client, name, id);
-    *id = search.id;
-    return FC_OK;
-}
-
-/* Whoever names a participant, as `fedcat participants` lists them, means its key. */
-static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *client,
-                                      const char *name, char **path)
-{
-    struct fc_hash id;
-    struct fc_message_participant participant;
-    struct fc_record record;
-    struct fc_certificate certificate;
-    enum fc_err err = find_named(cli, client, name, &id);
-    if (err != FC_OK)
-        return err;
-    err = fc_client_participant(client, &id, &participant);
-    if (err == FC_OK)
-        err = fc_record_parse(participant.certificate, &record);
-    if (err == FC_OK)
-        err = fc_certificate_parse(&record, &certificate);
-    if (err == FC_OK)
-        err = find_key(cli, &certificate.feed_key, path);
-    if (err == FC_E_MISSING) {
-        fc_cli_warn(cli,
-                    "the feed key of \"%s\" was not found on this node (see fedcat key list); to "
-                    "publish from here, run fedcat takeover --recovery KEY",
-                    name);
-        cli->status = FC_EXIT_MISSING;
-    } else if (err != FC_OK) {
-        fc_client_fail(cli, client, err, name);
-    }
-    return err;
-}
-
-struct former_key {
-    struct fc_key key;
-    struct fc_hash participant; /* zero: no certificate has named it */
-};
-
-static enum fc_err note_holder(void *ctx, uint64_t index, const struct fc_record *record)
-{
-    struct former_key *former = ctx;
-    struct fc_certificate certificate;
-    (void)index;
-    if (record->type == FC_RECORD_CERTIFICATE &&
-        fc_certificate_parse(record, &certificate) == FC_OK &&
-        fc_key_eq(&certificate.feed_key, &former->key))
-        former->participant = certificate.participant;
-    return FC_OK;
-}
-
-/* Says so and returns true if a recovery has replaced the key. */
-static bool explain_replaced(const struct fc_publisher *publisher)
-{
-    struct former_key former = {.key = publisher->feed_key};
-    struct fc_message_participant now;
-    struct fc_record record;
-    struct fc_certificate standing;
-    if (fc_client_records(publisher->client, note_holder, &former) != FC_OK ||
-        fc_client_participant(publisher->client, &former.participant, &now) != FC_OK ||
-        fc_record_parse(now.certificate, &record) != FC_OK ||
-        fc_certificate_parse(&record, &standing) != FC_OK || standing.incarnation == 1 ||
-        fc_key_eq(&standing.feed_key, &former.key))
-        return false;
-    fc_cli_warn(publisher->cli,
-                "this feed key of %.*s was replaced with the recovery key and no longer signs: "
-                "publish on the node that took over, or run fedcat takeover here",
-                (int)standing.name.len, (const char *)standing.name.data);
-    return true;
-}
-
-static enum fc_err find_participant(struct fc_publisher *publisher)
-{
-    struct fc_cli *cli = publisher->cli;
-    struct fc_message_participant participant;
-    struct fc_record record;
-    struct fc_certificate certificate;
-    enum fc_err err = fc_client_by_feed_key(publisher->client, &publisher->feed_key, &participant);
-    if (err == FC_E_MISSING && explain_replaced(publisher)) {
-        cli->status = FC_EXIT_REFUSED;
-        return err;
-    }
-    if (err == FC_E_MISSING) {
-        char hex[65];
-        fc_hex(publisher->feed_key.b, 32, hex);
-        fc_cli_warn(cli,
-                    "no participant's certificate names the feed key %.16s...: it is not admitted "
-                    "(fedcat apply), was replaced (fedcat recover), or this node has not received "
-                    "the certificate yet",
-                    hex);
-        cli->status = FC_EXIT_REFUSED;
-        return err;
-    }
-    if (err == FC_OK)
-        err = fc_record_parse(participant.certificate, &record);
-    if (err == FC_OK)
-        err = fc_certificate_parse(&record, &certificate);
-    if (err != FC_OK) {
-        fc_client_fail(cli, publisher->client, err, "participant");
-        return err;
-    }
-    uint64_t now_ms = fc_clock_wall_ms();
-    if (fc_expiry_soon(certificate.not_after_ms, now_ms)) {
-        char text[FC_EXPIRY_TEXT_BYTES];
-        fc_cli_warn(cli, "the certificate of %.*s %s: governors can renew it with fedcat review",
-                    (int)certificate.name.len, (const char *)certificate.name.data,
-                    fc_expiry_text(certificate.not_after_ms, now_ms, text));
-    }
-    publisher->participant = participant.id;
-    publisher->held_bytes = participant.feed.bytes;
-    snprintf(publisher->name, sizeof publisher->name, "%.*s", (int)certificate.name.len,
-             (const char *)certificate.name.data);
-    publisher->ops_max = certificate.quota_ops && certificate.quota_ops < FC_OPS_MAX
-                             ? certificate.quota_ops
-                             : FC_OPS_MAX;
-    return FC_OK;
-}
-
-static enum fc_err open_own(struct fc_publisher *publisher, const char *path)
-{
-    struct fc_cli *cli = publisher->cli;
-    enum fc_exit status = FC_EXIT_OK;
-    enum fc_err err = fc_passphrase_open_key(cli, path, &publisher->key.key, &status);
-    if (err != FC_OK) {
-        cli->status = status;
-        return err;
-    }
-    err = fc_counter_open(path, &publisher->feed_key, &publisher->key.counter);
-    if (err == FC_E_COUNTER) {
-        fc_cli_warn(cli,
-                    "%s: its signing counter is missing, so it might sign the same version twice; "
-                    "replace a key that has lost its counter with fedcat recover",
-                    path);
-        cli->status = FC_EXIT_REFUSED;
-    } else if (err != FC_OK) {
-        fc_cli_fail(cli, err, "%s", path);
-    }
-    return err;
-}
-
-static void read_status(struct fc_publisher *publisher)
-{
-    struct fc_message_status status;
-    if (fc_client_status(publisher->client, &status) == FC_OK) {
-        publisher->refused =
-            status.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&status);
-        publisher->arrivals = status.arrivals;
-    }
-}
 
 uint64_t fc_publisher_other_changes(struct fc_publisher *publisher)
 {
@@ -266,41 +16,6 @@ uint64_t fc_publisher_other_changes(struct fc_publisher *publisher)
         return 0;
     publisher->arrivals = status.arrivals;
     return status.arrivals > known ? status.arrivals - known : 0;
-}
-
-enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
-                              const struct fc_publisher_options *options, struct fc_publisher *out)
-{
-    struct fc_keyfile about;
-    char *path = NULL;
-    *out = (struct fc_publisher){.cli = cli, .client = client};
-    bool by_participant = !options->key_file && options->as && !is_key(&cli->home, options->as);
-    enum fc_err err = by_participant ? key_of_participant(cli, client, options->as, &path)
-                                     : fc_publisher_key_path(cli, options, &path);
-    if (err == FC_OK) {
-        err = fc_keyfile_read(path, &about);
-        if (err == FC_OK && about.kind != FC_KEY_FEED) {
-            err = FC_E_ARG;
-            fc_cli_warn(cli, "%s: a %s key cannot sign entries; use a feed key", path,
-                        fc_key_kind_name(about.kind));
-            cli->status = FC_EXIT_USAGE;
-        } else if (err != FC_OK) {
-            fc_cli_fail(cli, err, "%s", path);
-        }
-    }
-    if (err == FC_OK) {
-        out->feed_key = about.public_key;
-        err = find_participant(out);
-    }
-    if (err == FC_OK) {
-        read_status(out);
-        out->own = options->key_file || about.sealed;
-        err = out->own ? open_own(out, path) : FC_OK;
-    }
-    free(path);
-    if (err != FC_OK)
-        fc_publisher_close(out);
-    return err;
 }
 
 uint64_t fc_publisher_held_until(struct fc_publisher *publisher)
@@ -313,25 +28,47 @@ uint64_t fc_publisher_held_until(struct fc_publisher *publisher)
     return fc_held_back_until(participant.feed.time_ms, fc_clock_wall_ms());
 }
 
+static enum fc_err warn_blocked(void *ctx, const struct fc_block *block)
+{
+    if (!block->lifted && block->key.len > 0)
+        fc_report_warning(
+            ctx,
+            "%.*s was taken down by the governors (%.*s): every version of it is withheld "
+            "until they lift the block",
+            (int)block->key.len, (const char *)block->key.data,
+            block->reason.len ? (int)block->reason.len : 15,
+            block->reason.len ? (const char *)block->reason.data : "no reason given");
+    return FC_OK;
+}
+
 void fc_publisher_close(struct fc_publisher *publisher)
 {
     char until[FC_DATE_TEXT_BYTES];
     uint64_t until_ms = fc_publisher_held_until(publisher);
     if (until_ms) {
-        fc_cli_warn(publisher->cli,
-                    "other nodes hold this feed back until %s: an earlier version was signed while "
-                    "the clock was ahead. Governors can restart the feed; see fedcat status",
-                    fc_date_text(until_ms, until));
+        fc_report_warning(
+            &publisher->reporter,
+            "other nodes hold this feed back until %s: an earlier version was signed while "
+            "the clock was ahead. Governors can restart the feed; see fedcat status",
+            fc_date_text(until_ms, until));
     }
     if (publisher->refused && publisher->version != 0) {
-        fc_cli_warn(
-            publisher->cli,
+        fc_report_warning(
+            &publisher->reporter,
             "peers refuse this node, so these changes reach no other node; see fedcat status");
     }
-    if (publisher->sent_puts)
-        fc_blocks_warn(publisher->cli, publisher->client, &publisher->participant);
+    if (publisher->sent_puts) /* a node that went away has been reported already */
+        (void)!fc_client_blocks(publisher->client, &publisher->participant, false, warn_blocked,
+                                &publisher->reporter);
     if (publisher->own)
         fc_author_key_finish(&publisher->key);
+}
+
+void fc_publisher_disconnect(struct fc_publisher *publisher)
+{
+    fc_publisher_close(publisher);
+    fc_client_close(publisher->client);
+    publisher->client = NULL;
 }
 
 static enum fc_err submit(struct fc_publisher *publisher, struct fc_span head_record,
@@ -395,7 +132,8 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
     }
     /* The key may be outside the home, where no erasure pass finds its counter. */
     if (err == FC_OK && fc_counter_erase_earlier(publisher->key.counter) != FC_OK)
-        fc_cli_warn(publisher->cli, "cannot erase earlier documents from the key's counter");
+        fc_report_warning(&publisher->reporter,
+                          "cannot erase earlier documents from the key's counter");
     fc_buf_finish(&record);
     free(contents);
     return err;
@@ -519,5 +257,19 @@ enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op
     if (err == FC_E_QUOTA && op_count == 1)
         look_at_quota(publisher, ops->size);
     fc_buf_finish(&batch);
+    return err;
+}
+
+enum fc_err fc_audience_choose(struct fc_publisher *publisher, const struct fc_audience *audience)
+{
+    publisher->audience = *audience;
+    publisher->audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
+    if (!audience->group)
+        return FC_OK;
+    /* A request without operations only checks the group. */
+    const fc_version before = publisher->version;
+    uint32_t changed;
+    enum fc_err err = fc_publisher_send(publisher, NULL, 0, NULL, 0, &changed);
+    publisher->version = before;
     return err;
 }

@@ -1,16 +1,19 @@
 /* A command's hand on one feed: which key signs, and how its operations reach the node. A key that
  * lies open in the node's home is used by the node itself, in one transaction; any other is used
- * here: the node prepares, this process signs under the key's counter, the node takes it in. */
+ * here: the node prepares, this process signs under the key's counter, the node takes it in.
+ * Opening one may need a passphrase, so it is in node/cmd/catalogue/ingest/setup.h. */
 #ifndef FC_NODE_INGEST_PUBLISH_PUBLISHER_H
 #define FC_NODE_INGEST_PUBLISH_PUBLISHER_H
 
 #include "node/control/cli/client.h"
 #include "node/control/rpc/write_request.h"
+#include "node/ingest/publish/reporter.h"
 #include "node/state/home/author.h"
 
 struct fc_publisher {
-    struct fc_cli *cli;
+    const struct fc_home *home;
     struct fc_client *client;
+    struct fc_reporter reporter;
     struct fc_hash participant;
     char name[FC_TEXT_BYTES_MAX + 1]; /* of the participant */
     uint32_t ops_max;                 /* in one delta */
@@ -28,42 +31,23 @@ struct fc_publisher {
     char full[200];              /* which quota an entry did not fit into, and what helps; "" */
 };
 
-/* Options that every command which signs shares: FC_PUBLISHER_OPTIONS in its table, where its
- * `struct input` has this as `key`. */
-struct fc_publisher_options {
-    const char *as;       /* a feed key in keys/, or its participant; NULL: the node's operator */
-    const char *key_file; /* a key file elsewhere */
-};
-#define FC_PUBLISHER_OPTIONS                                                                       \
-    {"as",                                                                                         \
-     0,                                                                                            \
-     "NAME",                                                                                       \
-     "Sign for this participant, or with keys/feed-NAME.key (default: the node's operator)",       \
-     FC_TEXT(key.as),                                                                              \
-     .group = 10},                                                                                 \
-    {                                                                                              \
-        "key", 0, "FILE", "Sign with this key file; its counter file must be in the same folder",  \
-            FC_TEXT(key.key_file), .group = 10                                                     \
-    }
-
-/* The path of the key that is meant; free it. Prints what is wrong and sets cli->status. */
-FC_MUST_USE enum fc_err fc_publisher_key_path(struct fc_cli *cli,
-                                              const struct fc_publisher_options *options,
-                                              char **path);
-/* Finds the key and its participant. Prints what is wrong and sets cli->status. */
-FC_MUST_USE enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
-                                          const struct fc_publisher_options *options,
-                                          struct fc_publisher *out);
 /* Says so when others hold back what was signed, or when entries are blocked. */
 void fc_publisher_close(struct fc_publisher *publisher);
 /* Until when they do, for the feed is dated ahead; 0: they do not, or nothing was signed. */
 uint64_t fc_publisher_held_until(struct fc_publisher *publisher);
+/* fc_publisher_close, and then closes its client. */
+void fc_publisher_disconnect(struct fc_publisher *publisher);
 /* One delta; whole or nothing. `*changed` is how many operations it holds: entries that are the
  * same already are left out, and when none is left nothing is signed. An entry that is there keeps
  * its status whatever a put says. */
 FC_MUST_USE enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op *ops,
                                           uint32_t op_count, const struct fc_content *contents,
                                           uint32_t content_count, uint32_t *changed);
+
+/* Sets the publisher's audience, which is borrowed, after the node has accepted its group. Nothing
+ * is published. On error fc_publisher_explain gives the reason. */
+FC_MUST_USE enum fc_err fc_audience_choose(struct fc_publisher *publisher,
+                                           const struct fc_audience *audience);
 
 /* How many changes of others the node has accepted since the last call, or since the opening. 0 if
  * it does not say. */

@@ -28,6 +28,10 @@ done
 grep -q ",'=1+1," all.csv || fail "a formula was exported: $(cat all.csv)"
 sed 's/Bänke/Sitze/; /Buses/d' all.csv >edited.csv
 says 'Sitze (Title (de))' import --dry-run edited.csv
+status=0
+fc solo import --max-delete 0 edited.csv >out 2>err || status=$?
+[ $status = 5 ] || fail "too many deletions: status $status: $(cat out err)"
+grep -q 'no longer in the sheet; nothing was changed' err || fail "$(cat err)"
 says '1 changed, 2 unchanged, 1 deleted' import --max-delete 1 edited.csv
 says 'green.*Sitze\|Sitze.*green' export
 printf '%s\n' ID,Title '1,Bus stops' '3,Mapping by hand' >second.csv

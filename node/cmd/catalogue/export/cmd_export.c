@@ -8,12 +8,12 @@
 #include "node/cmd/catalogue/export/export_line.h"
 #include "node/cmd/catalogue/export/export_sheet.h"
 #include "node/cmd/catalogue/groups/provider.h"
+#include "node/cmd/catalogue/ingest/setup.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/output.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/own_offer.h"
-#include "node/ingest/publish/named_contexts.h"
 #include "store/util/os/file.h"
 
 struct input {

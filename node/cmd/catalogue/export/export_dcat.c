@@ -5,12 +5,12 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/export/export_line.h"
+#include "node/cmd/catalogue/ingest/named_contexts.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/feed_times.h"
 #include "node/formats/dcat_ap/described.h"
 #include "node/formats/dcat_import/origins.h"
-#include "node/ingest/publish/named_contexts.h"
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
 #include "store/model/document/text.h"

@@ -81,7 +81,7 @@ static enum fc_exit replace_key(struct fc_cli *cli, struct fc_client *client,
         return FC_EXIT_OK;
     if (fc_publisher_open(cli, client, key, &publisher) != FC_OK)
         return cli->status;
-    enum fc_exit status = fc_provider_new_reading_key(&publisher, &made);
+    enum fc_exit status = fc_provider_new_reading_key(cli, &publisher, &made);
     if (status == FC_EXIT_OK)
         fc_cli_warn(cli,
                     "%s has a new reading key, and its groups have new keys. Your saved copy is "

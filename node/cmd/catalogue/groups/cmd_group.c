@@ -64,16 +64,17 @@ static int by_id(const void *a, const void *b)
 }
 
 /* Sets the audience's members, without repeats. */
-static enum fc_exit find_members(struct fc_publisher *publisher, const struct input *input,
-                                 struct fc_hash *ids, struct fc_audience *audience)
+static enum fc_exit find_members(struct fc_cli *cli, struct fc_publisher *publisher,
+                                 const struct input *input, struct fc_hash *ids,
+                                 struct fc_audience *audience)
 {
     size_t count = (size_t)input->argument_count - 1;
     for (size_t i = 0; i < count; i++) {
         const char *text = input->arguments[i + 1];
         /* A whole id may be that of a member whose certificate is gone. */
         if (fc_cli_hash(text, &ids[i]) != FC_OK &&
-            fc_client_find_participant(publisher->cli, publisher->client, text, &ids[i]) != FC_OK) {
-            return publisher->cli->status;
+            fc_client_find_participant(cli, publisher->client, text, &ids[i]) != FC_OK) {
+            return cli->status;
         }
     }
     qsort(ids, count, sizeof *ids, by_id);
@@ -84,9 +85,9 @@ static enum fc_exit find_members(struct fc_publisher *publisher, const struct in
     return FC_EXIT_OK;
 }
 
-static enum fc_exit report(struct fc_publisher *publisher, const struct input *input)
+static enum fc_exit report(struct fc_cli *cli, struct fc_publisher *publisher,
+                           const struct input *input)
 {
-    struct fc_cli *cli = publisher->cli;
     const char *name = input->arguments[0];
     if (input->verb == DELETE) {
         fc_cli_note(cli, "deleted the group %s", name);
@@ -101,7 +102,8 @@ static enum fc_exit report(struct fc_publisher *publisher, const struct input *i
                : fc_group_report_show(cli, publisher->client, &publisher->participant, name, false);
 }
 
-static enum fc_exit change(struct fc_publisher *publisher, const struct input *input)
+static enum fc_exit change(struct fc_cli *cli, struct fc_publisher *publisher,
+                           const struct input *input)
 {
     static const enum fc_group_action actions[] = {FC_GROUP_NEW, FC_GROUP_ADD, FC_GROUP_REMOVE,
                                                    FC_GROUP_DELETE};
@@ -110,28 +112,26 @@ static enum fc_exit change(struct fc_publisher *publisher, const struct input *i
     struct fc_key key;
     bool has_signed;
     if (!ids)
-        return fc_cli_fail(publisher->cli, FC_E_NOMEM, "members");
+        return fc_cli_fail(cli, FC_E_NOMEM, "members");
     bool had_key =
         fc_provider_reading_key(publisher->client, &publisher->participant, &key) == FC_OK;
-    enum fc_exit status = find_members(publisher, input, ids, &audience);
+    enum fc_exit status = find_members(cli, publisher, input, ids, &audience);
     if (status == FC_EXIT_OK)
-        status = fc_provider_send(publisher, &audience, &has_signed);
+        status = fc_provider_send(cli, publisher, &audience, &has_signed);
     free(ids);
     if (status == FC_EXIT_OK && !had_key && input->verb != DELETE) {
-        fc_cli_note(publisher->cli, "made a reading key. Backups leave it out, and your groups are "
-                                    "lost without it: save it with fedcat reading-key export FILE");
+        fc_cli_note(cli, "made a reading key. Backups leave it out, and your groups are "
+                         "lost without it: save it with fedcat reading-key export FILE");
     }
-    return status == FC_EXIT_OK ? report(publisher, input) : status;
+    return status == FC_EXIT_OK ? report(cli, publisher, input) : status;
 }
 
-static enum fc_exit refresh(struct fc_publisher *publisher)
+static enum fc_exit refresh(struct fc_cli *cli, struct fc_publisher *publisher)
 {
     uint64_t deltas;
-    enum fc_exit status = fc_provider_repeat(publisher, FC_GROUP_REFRESH, &deltas);
-    if (status == FC_EXIT_OK) {
-        fc_cli_note(publisher->cli,
-                    deltas > 0 ? "updated the groups" : "the groups are up to date");
-    }
+    enum fc_exit status = fc_provider_repeat(cli, publisher, FC_GROUP_REFRESH, &deltas);
+    if (status == FC_EXIT_OK)
+        fc_cli_note(cli, deltas > 0 ? "updated the groups" : "the groups are up to date");
     return status;
 }
 
@@ -182,7 +182,8 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     }
     if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;
-    enum fc_exit status = input->verb == REFRESH ? refresh(&publisher) : change(&publisher, input);
+    enum fc_exit status =
+        input->verb == REFRESH ? refresh(cli, &publisher) : change(cli, &publisher, input);
     fc_publisher_close(&publisher);
     return status;
 }

@@ -79,11 +79,11 @@ static enum fc_exit print_key(struct fc_cli *cli, const struct fc_hash *particip
     return fc_cli_print_json(cli, json);
 }
 
-static enum fc_exit publish_new(struct fc_publisher *publisher, const struct input *input)
+static enum fc_exit publish_new(struct fc_cli *cli, struct fc_publisher *publisher,
+                                const struct input *input)
 {
-    struct fc_cli *cli = publisher->cli;
     struct fc_key key;
-    enum fc_exit status = fc_provider_new_reading_key(publisher, &key);
+    enum fc_exit status = fc_provider_new_reading_key(cli, publisher, &key);
     if (status != FC_EXIT_OK)
         return status;
     fc_cli_note(
@@ -109,12 +109,12 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
                          "import, or use --replace if it was lost or stolen");
         status = FC_EXIT_USAGE;
     } else if (input->discard_groups) {
-        status = fc_provider_repeat(&publisher, FC_GROUP_DISCARD, &deltas);
+        status = fc_provider_repeat(cli, &publisher, FC_GROUP_DISCARD, &deltas);
         if (status == FC_EXIT_OK) /* nothing is left to confirm */
             (void)!fc_mark_clear(&cli->home, FC_MARK_UNCONFIRMED, publisher.participant.b);
     }
     if (status == FC_EXIT_OK)
-        status = publish_new(&publisher, input);
+        status = publish_new(cli, &publisher, input);
     fc_publisher_close(&publisher);
     return status;
 }

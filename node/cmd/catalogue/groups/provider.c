@@ -70,8 +70,8 @@ static fc_version stored_version(struct fc_publisher *publisher)
                : 0;
 }
 
-enum fc_exit fc_provider_send(struct fc_publisher *publisher, const struct fc_audience *audience,
-                              bool *has_signed)
+enum fc_exit fc_provider_send(struct fc_cli *cli, struct fc_publisher *publisher,
+                              const struct fc_audience *audience, bool *has_signed)
 {
     uint32_t changed;
     fc_version before = stored_version(publisher);
@@ -79,25 +79,25 @@ enum fc_exit fc_provider_send(struct fc_publisher *publisher, const struct fc_au
     publisher->audience = *audience;
     enum fc_err err = fc_publisher_send(publisher, NULL, 0, NULL, 0, &changed);
     if (err != FC_OK)
-        return fc_provider_fail(publisher->cli, publisher->client, err);
+        return fc_provider_fail(cli, publisher->client, err);
     *has_signed = stored_version(publisher) > before;
     return FC_EXIT_OK;
 }
 
-enum fc_exit fc_provider_repeat(struct fc_publisher *publisher, enum fc_group_action action,
-                                uint64_t *deltas)
+enum fc_exit fc_provider_repeat(struct fc_cli *cli, struct fc_publisher *publisher,
+                                enum fc_group_action action, uint64_t *deltas)
 {
     const struct fc_audience audience = {.action = action};
     enum fc_exit status = FC_EXIT_OK;
     *deltas = 0;
     for (bool has_signed = true; has_signed && status == FC_EXIT_OK; *deltas += has_signed)
-        status = fc_provider_send(publisher, &audience, &has_signed);
+        status = fc_provider_send(cli, publisher, &audience, &has_signed);
     return status;
 }
 
-enum fc_exit fc_provider_new_reading_key(struct fc_publisher *publisher, struct fc_key *key)
+enum fc_exit fc_provider_new_reading_key(struct fc_cli *cli, struct fc_publisher *publisher,
+                                         struct fc_key *key)
 {
-    struct fc_cli *cli = publisher->cli;
     uint64_t deltas;
     bool has_signed;
     enum fc_err err = fc_reading_key_create(&cli->home, &publisher->participant, key);
@@ -106,7 +106,7 @@ enum fc_exit fc_provider_new_reading_key(struct fc_publisher *publisher, struct 
     fc_home_give_back(&cli->home); /* the node has to read it now */
     const struct fc_audience audience = {.action = FC_GROUP_READING_KEY, .reading_key = *key};
     fc_version before = publisher->version;
-    enum fc_exit status = fc_provider_send(publisher, &audience, &has_signed);
+    enum fc_exit status = fc_provider_send(cli, publisher, &audience, &has_signed);
     /* After any other failure the delta may have been signed, and will be submitted again. */
     if ((status == FC_EXIT_REFUSED || status == FC_EXIT_USAGE) && publisher->version == before &&
         fc_reading_key_remove(&cli->home, &publisher->participant, key) != FC_OK) {
@@ -116,5 +116,5 @@ enum fc_exit fc_provider_new_reading_key(struct fc_publisher *publisher, struct 
         return status;
     /* A mark that stays has no effect while a key is published. */
     (void)!fc_mark_clear(&cli->home, FC_MARK_STOLEN, publisher->participant.b);
-    return fc_provider_repeat(publisher, FC_GROUP_REFRESH, &deltas);
+    return fc_provider_repeat(cli, publisher, FC_GROUP_REFRESH, &deltas);
 }

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CMD_CATALOGUE_GROUPS_PROVIDER_H
 #define FC_NODE_CMD_CATALOGUE_GROUPS_PROVIDER_H
 
-#include "node/ingest/publish/publisher.h"
+#include "node/cmd/catalogue/ingest/setup.h"
 
 /* Like fc_publisher_open, but needs no passphrase, and no feed key if --as names a participant.
  * Prints what is wrong. */
@@ -14,13 +14,14 @@ FC_MUST_USE enum fc_err fc_provider_reading_key(struct fc_client *client,
                                                 const struct fc_hash *participant,
                                                 struct fc_key *key);
 /* Sends one request without documents. `*has_signed`: it led to a delta. Prints what is wrong. */
-FC_MUST_USE enum fc_exit fc_provider_send(struct fc_publisher *publisher,
+FC_MUST_USE enum fc_exit fc_provider_send(struct fc_cli *cli, struct fc_publisher *publisher,
                                           const struct fc_audience *audience, bool *has_signed);
 /* Repeats an action until it leads to no more deltas, and counts them. */
-FC_MUST_USE enum fc_exit fc_provider_repeat(struct fc_publisher *publisher,
+FC_MUST_USE enum fc_exit fc_provider_repeat(struct fc_cli *cli, struct fc_publisher *publisher,
                                             enum fc_group_action action, uint64_t *deltas);
 /* Makes and publishes a reading key, and gives the groups new keys. Prints what is wrong. */
-FC_MUST_USE enum fc_exit fc_provider_new_reading_key(struct fc_publisher *publisher,
+FC_MUST_USE enum fc_exit fc_provider_new_reading_key(struct fc_cli *cli,
+                                                     struct fc_publisher *publisher,
                                                      struct fc_key *key);
 /* Prints the node's explanation of a failed call. */
 enum fc_exit fc_provider_fail(struct fc_cli *cli, const struct fc_client *client, enum fc_err err);

@@ -77,31 +77,6 @@ void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *
     fc_fetch_destroy(fetch);
 }
 
-void fc_oai_sets_print(const struct fc_oai_sets *sets)
-{
-    if (sets->count > 0) {
-        (void)fprintf(stderr, "%s (to harvest only one, add set=NAME to the URL's query):\n",
-                      sets->more ? "its first sets" : "its sets");
-    }
-    for (size_t i = 0; i < sets->count; i++)
-        (void)fprintf(stderr, "  %-24s %s\n", sets->list[i].spec, sets->list[i].name);
-}
-
-void fc_oai_sets_json(const struct fc_oai_sets *sets, struct fc_json *json)
-{
-    if (sets->count == 0)
-        return;
-    fc_json_array(json, "sets");
-    for (size_t i = 0; i < sets->count; i++) {
-        fc_json_object(json, NULL);
-        fc_json_text(json, "set", sets->list[i].spec);
-        fc_json_text(json, "name", sets->list[i].name);
-        fc_json_end(json);
-    }
-    fc_json_end(json);
-    fc_json_bool(json, "more_sets", sets->more);
-}
-
 void fc_oai_sets_finish(struct fc_oai_sets *sets)
 {
     for (size_t i = 0; i < sets->count; i++) {

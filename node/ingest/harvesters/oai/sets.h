@@ -3,7 +3,6 @@
 #define FC_NODE_INGEST_HARVESTERS_OAI_SETS_H
 
 #include "node/ingest/crawl/crawl.h"
-#include "store/util/json/json.h"
 
 struct fc_oai_set {
     char *spec, *name;
@@ -16,9 +15,6 @@ struct fc_oai_sets { /* all zero is empty */
 /* Uses the kind, URL, credential and address rule of `source`. Other kinds of sources, and
  * repositories that do not answer, have no sets. */
 void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *sets);
-void fc_oai_sets_print(const struct fc_oai_sets *sets);
-/* Adds "sets" and "more_sets", unless there are none. */
-void fc_oai_sets_json(const struct fc_oai_sets *sets, struct fc_json *json);
 void fc_oai_sets_finish(struct fc_oai_sets *sets);
 
 #endif

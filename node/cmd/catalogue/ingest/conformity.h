@@ -1,9 +1,10 @@
 /* Checks documents against the federation's rule set before they are signed. */
-#ifndef FC_NODE_INGEST_PUBLISH_CONFORMITY_H
-#define FC_NODE_INGEST_PUBLISH_CONFORMITY_H
+#ifndef FC_NODE_CMD_CATALOGUE_INGEST_CONFORMITY_H
+#define FC_NODE_CMD_CATALOGUE_INGEST_CONFORMITY_H
 
 #include "node/control/cli/client.h"
 #include "store/derived/rules/judge.h"
+#include "store/rdf/graph/rdf.h"
 
 struct fc_conformity {
     struct fc_cli *cli;
@@ -25,9 +26,12 @@ void fc_conformity_finish(struct fc_conformity *check);
  * caller. Errors of fc_judge_document. */
 FC_MUST_USE enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
                                             const struct fc_judge_input *input, bool *refused);
-/* Whether further documents would not be checked: without `strict`, only the first ones are. */
-bool fc_conformity_is_done(const struct fc_conformity *check);
 /* After publishing without `strict`: a brief note if some documents failed. */
 void fc_conformity_warn(const struct fc_conformity *check);
+
+/* Checks a catalogue's entries before an import. With `strict`, prints the violations and returns
+ * FC_EXIT_REFUSED if one does not conform. Otherwise it only warns. The graph is sorted. */
+enum fc_exit fc_import_check_conformity(struct fc_cli *cli, struct fc_client *client,
+                                        const struct fc_rdf *catalogue, bool strict);
 
 #endif

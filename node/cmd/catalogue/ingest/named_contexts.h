@@ -1,7 +1,7 @@
 /* Warnings about unknown JSON-LD contexts: collects the contexts that published documents
  * reference. The documents are published regardless. */
-#ifndef FC_NODE_INGEST_PUBLISH_NAMED_CONTEXTS_H
-#define FC_NODE_INGEST_PUBLISH_NAMED_CONTEXTS_H
+#ifndef FC_NODE_CMD_CATALOGUE_INGEST_NAMED_CONTEXTS_H
+#define FC_NODE_CMD_CATALOGUE_INGEST_NAMED_CONTEXTS_H
 
 #include "node/control/cli/client.h"
 
@@ -21,12 +21,6 @@ void fc_named_contexts_tell(const struct fc_named_contexts *contexts, struct fc_
                             struct fc_client *client, const struct fc_hash *participant);
 void fc_named_contexts_finish(struct fc_named_contexts *contexts);
 
-/* JSON-LD context look-up for commands that read documents: the configured folder, and published
- * entries. */
-
-/* The folder is "" if none is configured. Free it. On error, prints a message and sets cli->status.
- */
-FC_MUST_USE enum fc_err fc_context_folder(struct fc_cli *cli, char **folder);
 /* Callback for store/rdf/contexts/contexts.h: reads a participant's entry through `client`, a
  * struct fc_client. */
 FC_MUST_USE enum fc_err fc_context_entry(void *client, const struct fc_hash *publisher,

@@ -1,4 +1,4 @@
-#include "node/ingest/import/import_report.h"
+#include "node/cmd/catalogue/ingest/import_report.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -11,41 +11,6 @@ enum {
     REASONS_MAX = 64,
     KEYS_PRINTED = 20,
 };
-
-void fc_import_report_finish(struct fc_import_report *report)
-{
-    fc_faults_finish(&report->faults);
-    fc_harvest_names_finish(&report->deleted);
-    fc_harvest_names_finish(&report->unattributed);
-}
-
-static void put_pages(struct fc_json *json, const struct fc_dcat_pages *pages)
-{
-    if (!pages->part) {
-        fc_json_null(json, "part");
-        return;
-    }
-    fc_json_object(json, "part");
-    fc_json_uint(json, "page", pages->page);
-    fc_json_uint(json, "pages", pages->pages);
-    fc_json_uint(json, "entries", pages->entries);
-    fc_json_uint(json, "total", pages->total);
-    fc_json_text(json, "next", pages->next);
-    fc_json_end(json);
-}
-
-void fc_import_report_json(struct fc_json *json, const struct fc_import_report *report)
-{
-    const struct fc_harvest_counts *counts = &report->counts;
-    fc_json_uint(json, "new", counts->fresh);
-    fc_json_uint(json, "changed", counts->changed);
-    fc_json_uint(json, "unchanged", counts->unchanged);
-    fc_json_uint(json, "deleted", counts->deleted);
-    fc_json_uint(json, "gone", counts->gone + report->unattributed.count);
-    fc_faults_json(json, &report->faults, "entry");
-    fc_rdf_diagnostics_json(json, &report->catalogue->odds);
-    put_pages(json, &report->catalogue->pages);
-}
 
 /* After an error, only the first keys have been deleted, or none. */
 static size_t count_deleted(const struct fc_import_report *report)
@@ -62,7 +27,7 @@ void fc_import_keys_json(struct fc_json *json, const char *name, char *const *ke
     fc_json_end(json);
 }
 
-static enum fc_exit print_json(struct fc_import_report *report)
+static enum fc_exit print_json(struct fc_cli *cli, const struct fc_import_report *report)
 {
     struct fc_json *json = fc_json_create();
     char version[FC_VERSION_TEXT_BYTES];
@@ -76,7 +41,7 @@ static enum fc_exit print_json(struct fc_import_report *report)
     fc_import_keys_json(json, "deleted_keys", report->deleted.list, count_deleted(report));
     fc_import_keys_json(json, "kept_keys", report->unattributed.list, report->unattributed.count);
     fc_json_end(json);
-    return fc_cli_print_json(report->cli, json);
+    return fc_cli_print_json(cli, json);
 }
 
 /* Groups entries by reason, so that an error shared by thousands is not printed for each. */
@@ -105,11 +70,11 @@ static void print_faults(const struct fc_faults *faults, const char *full)
     fc_faults_print_shared(faults, full);
 }
 
-static void print_pages(const struct fc_import_report *report)
+static void print_pages(struct fc_cli *cli, const struct fc_import_report *report)
 {
     const struct fc_dcat_pages *pages = &report->catalogue->pages;
     char which[64] = "", entries[96] = "", next[512] = "";
-    if (!pages->part || report->harvested || (report->keep && report->cli->quiet))
+    if (!pages->part || report->harvested || (report->keep && cli->quiet))
         return;
     if (pages->page > 0 && pages->pages > 0)
         fc_rdf_format(which, sizeof which, "page %" PRIu64 " of %" PRIu64 ", ", pages->page,
@@ -136,12 +101,12 @@ void fc_import_keys_print(const struct fc_cli *cli, const char *label, char *con
         fc_cli_note(cli, "%s %zu more, which are not listed here", label, count - KEYS_PRINTED);
 }
 
-static void print_unattributed(const struct fc_import_report *report)
+static void print_unattributed(struct fc_cli *cli, const struct fc_import_report *report)
 {
     const struct fc_harvest_names *kept = &report->unattributed;
     if (kept->count == 0)
         return;
-    fc_cli_note(report->cli,
+    fc_cli_note(cli,
                 "%s: %s the %zu entries below, which were imported earlier and are kept. If any "
                 "were removed from this catalogue, use fedcat delete, or import it with a --prefix "
                 "that covers them",
@@ -149,10 +114,10 @@ static void print_unattributed(const struct fc_import_report *report)
                 report->counts.held ? "does not seem to be the origin of"
                                     : "has nothing in common with",
                 kept->count);
-    fc_import_keys_print(report->cli, "kept", kept->list, kept->count);
+    fc_import_keys_print(cli, "kept", kept->list, kept->count);
 }
 
-void fc_import_report_refusal(const struct fc_import_report *report)
+void fc_import_report_refusal(struct fc_cli *cli, const struct fc_import_report *report)
 {
     const size_t others = report->unattributed.count;
     char more[128] = "";
@@ -160,7 +125,7 @@ void fc_import_report_refusal(const struct fc_import_report *report)
         fc_rdf_format(more, sizeof more,
                       ". Without --prefix, --max-delete also deletes %zu %s of other catalogues",
                       others, fc_cli_entries(others));
-    fc_cli_warn(report->cli,
+    fc_cli_warn(cli,
                 "%s: %" PRIu64 " of %" PRIu64
                 " entries are no longer in the catalogue; nothing was changed. One is %s. Use "
                 "--max-delete to delete them (add --dry-run for a list) or --keep to keep them, as "
@@ -169,7 +134,7 @@ void fc_import_report_refusal(const struct fc_import_report *report)
                 more);
 }
 
-static void print_text(const struct fc_import_report *report)
+static void print_text(struct fc_cli *cli, const struct fc_import_report *report)
 {
     const struct fc_harvest_counts *counts = &report->counts;
     char version[FC_VERSION_TEXT_BYTES];
@@ -182,21 +147,21 @@ static void print_text(const struct fc_import_report *report)
     (void)putchar('\n');
     (void)fflush(stdout);
     print_faults(&report->faults, report->publisher->full);
-    fc_rdf_diagnostics_print(&report->catalogue->odds, !report->cli->quiet);
-    print_pages(report);
-    fc_import_keys_print(report->cli, report->dry_run ? "would delete" : "deleted",
-                         report->deleted.list, count_deleted(report));
-    print_unattributed(report);
+    fc_rdf_diagnostics_print(&report->catalogue->odds, !cli->quiet);
+    print_pages(cli, report);
+    fc_import_keys_print(cli, report->dry_run ? "would delete" : "deleted", report->deleted.list,
+                         count_deleted(report));
+    print_unattributed(cli, report);
 }
 
-enum fc_exit fc_import_report_print(struct fc_import_report *report)
+enum fc_exit fc_import_report_print(struct fc_cli *cli, const struct fc_import_report *report)
 {
     const struct fc_harvest_counts *counts = &report->counts;
     enum fc_exit status = FC_EXIT_OK;
-    if (report->cli->json)
-        status = print_json(report);
+    if (cli->json)
+        status = print_json(cli, report);
     else
-        print_text(report);
+        print_text(cli, report);
     bool whole = counts->failed == 0 && fc_rdf_diagnostics_values(&report->catalogue->odds) == 0 &&
                  (report->keep || !report->catalogue->pages.part);
     if (status != FC_EXIT_OK || whole)

@@ -1,0 +1,235 @@
+#include "node/cmd/catalogue/ingest/source_report.h"
+
+#include <inttypes.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/catalogue/ingest/import_report.h"
+#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/control/cli/faults.h"
+#include "node/formats/dcat_import/listed.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/ingest/crawl/page_list.h"
+#include "node/ingest/harvest/discover.h"
+#include "node/ingest/harvest/download.h"
+#include "node/ingest/harvesters/oai/sets.h"
+#include "node/state/home/restored.h"
+#include "node/state/sources/missing.h"
+#include "store/core/record/part.h"
+
+enum { NAMED_MAX = 10 };
+
+enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err err,
+                              const char *fault)
+{
+    if (err == FC_E_DENIED && strstr(fault, "private network"))
+        fc_cli_warn(cli, "%s: %s: use --any-address if this is intended", url, fault);
+    else
+        fc_cli_warn(cli, "%s: %s", url, fault[0] ? fault : fc_err_text(err));
+    return err == FC_E_AGAIN || err == FC_E_STALE ? FC_EXIT_FAILED : fc_cli_exit(err);
+}
+
+/* -- source check ------------------------------------------------------------------------------ */
+
+struct checking {
+    struct fc_cli *cli;
+    struct fc_faults faults;
+    uint64_t entries;
+    struct fc_oai_sets sets;
+};
+
+static enum fc_err count_entry(void *ctx, const char *iri, struct fc_span document)
+{
+    struct checking *checking = ctx;
+    (void)document;
+    checking->entries += !fc_part_is(fc_span_str(iri));
+    return FC_OK;
+}
+
+static void keep_fault(void *ctx, const char *name, const char *text)
+{
+    struct checking *checking = ctx;
+    fc_faults_keep(&checking->faults, checking->cli, name, text);
+}
+
+static void keep_bare(void *ctx, const char *iri)
+{
+    keep_fault(ctx, iri, "is listed in the catalogue but not described");
+}
+
+static void print_sets(const struct fc_oai_sets *sets)
+{
+    if (sets->count > 0) {
+        (void)fprintf(stderr, "%s (to harvest only one, add set=NAME to the URL's query):\n",
+                      sets->more ? "its first sets" : "its sets");
+    }
+    for (size_t i = 0; i < sets->count; i++)
+        (void)fprintf(stderr, "  %-24s %s\n", sets->list[i].spec, sets->list[i].name);
+}
+
+static void put_sets(const struct fc_oai_sets *sets, struct fc_json *json)
+{
+    if (sets->count == 0)
+        return;
+    fc_json_array(json, "sets");
+    for (size_t i = 0; i < sets->count; i++) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "set", sets->list[i].spec);
+        fc_json_text(json, "name", sets->list[i].name);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_bool(json, "more_sets", sets->more);
+}
+
+static enum fc_exit print_check(struct checking *checking, const struct fc_download *gather)
+{
+    struct fc_cli *cli = checking->cli;
+    const struct fc_rdf_diagnostics *odds = &gather->catalogue.odds;
+    bool whole = checking->faults.count == 0 && fc_rdf_diagnostics_values(odds) == 0 &&
+                 !gather->visit.missing[0] && checking->entries > 0;
+    if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_json_text(json, "catalogue", gather->url);
+        fc_json_uint(json, "pages", gather->visit.count);
+        fc_json_uint(json, "bytes", gather->visit.bytes);
+        fc_json_uint(json, "entries", checking->entries);
+        fc_json_text(json, "missing", gather->visit.missing[0] ? gather->visit.missing : NULL);
+        fc_faults_json(json, &checking->faults, "entry");
+        fc_rdf_diagnostics_json(json, odds);
+        put_sets(&checking->sets, json);
+        fc_json_end(json);
+        enum fc_exit status = fc_cli_print_json(cli, json);
+        return status != FC_EXIT_OK || whole ? status : FC_EXIT_PARTLY;
+    }
+    printf("%s: %" PRIu64 " %s, %zu page%s, %" PRIu64 " bytes\n", gather->url, checking->entries,
+           fc_cli_entries(checking->entries), gather->visit.count,
+           gather->visit.count == 1 ? "" : "s", gather->visit.bytes);
+    (void)fflush(stdout);
+    fc_faults_print(&checking->faults, NULL);
+    fc_rdf_diagnostics_print(odds, !cli->quiet);
+    if (gather->visit.missing[0])
+        fc_cli_warn(cli, "a page is missing: %s", gather->visit.missing);
+    return whole ? FC_EXIT_OK : FC_EXIT_PARTLY;
+}
+
+static enum fc_err look_into(struct checking *checking, struct fc_download *gather, char *fault,
+                             size_t fault_bytes)
+{
+    const struct fc_dcat_split split = {checking, count_entry, keep_fault};
+    enum fc_err err = fc_download_run(gather, fault, fault_bytes);
+    if (err == FC_OK && gather->kind->documents)
+        return fc_newest_each(gather->catalogue.rdf, checking, count_entry);
+    if (err == FC_OK)
+        err = fc_dcat_split(gather->catalogue.rdf, &split);
+    if (err == FC_OK)
+        err = fc_dcat_listed_bare(gather->catalogue.rdf, keep_bare, checking);
+    return err;
+}
+
+enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
+                             struct fc_crawl_credential *credential)
+{
+    struct checking checking = {.cli = cli};
+    const struct fc_reporter reporter = fc_cli_reporter(cli);
+    char folder[PATH_MAX];
+    struct fc_find find = {.url = url, .any_address = any_address, .credential = credential};
+    enum fc_err err = fc_discover_catalogue(&find);
+    struct fc_download gather = {.kind = find.kind,
+                                 .url = find.found,
+                                 .folder = folder,
+                                 .credential = credential,
+                                 .any_address = any_address,
+                                 .anew = true,
+                                 .reporter = &reporter};
+    if (err != FC_OK)
+        return fc_source_refuse(cli, url, err, find.fault);
+    if (fc_download_folder_create(folder) != FC_OK)
+        return fc_cli_fail(cli, FC_E_IO, "%s", folder);
+    const struct fc_crawl_setup source = {
+        .kind = find.kind, .url = find.found, .credential = credential, .any_address = any_address};
+    fc_oai_sets_fetch(&source, &checking.sets);
+    if (!cli->json && !cli->quiet) /* first, since reading all records may take hours */
+        print_sets(&checking.sets);
+    err = look_into(&checking, &gather, find.fault, sizeof find.fault);
+    enum fc_exit status = err == FC_OK ? print_check(&checking, &gather)
+                                       : fc_source_refuse(cli, find.found, err, find.fault);
+    fc_download_folder_remove(folder);
+    fc_download_finish(&gather);
+    fc_faults_finish(&checking.faults);
+    fc_oai_sets_finish(&checking.sets);
+    return status;
+}
+
+/* -- source run -------------------------------------------------------------------------------- */
+
+static void print_names(const struct fc_harvest_names *names, const char *label, struct fc_cli *cli)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < names->count; i++)
+        if (!fc_part_is(fc_span_str(names->list[i])) && count++ < NAMED_MAX)
+            fc_cli_note(cli, "  %s: %s", label, names->list[i]);
+    if (count > NAMED_MAX)
+        fc_cli_note(cli, "  %s: %zu more", label, count - NAMED_MAX);
+}
+
+static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *source,
+                                  const struct fc_harvest_result *result, enum fc_err err)
+{
+    char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
+    if (err != FC_OK)
+        return fc_source_refuse(cli, fc_source_url(source->catalogue, url), err, result->problem);
+    if (fc_source_warning(source, text) || fc_source_held_back(source, text))
+        fc_cli_warn(cli, "%s: %s", source->name, text);
+    print_names(&result->hidden, "held back", cli);
+    print_names(&result->reduced, "partly held back", cli);
+    if (result->unchanged) {
+        fc_cli_note(cli, "%s: unchanged", source->name);
+        return FC_EXIT_OK;
+    }
+    enum fc_exit status = fc_import_report_print(cli, result->report);
+    if (result->problem[0])
+        fc_cli_warn(cli, "%s: %s", source->name, result->problem);
+    if (!cli->quiet && !cli->json && !result->report->dry_run)
+        fc_source_missing_print(&cli->home, source, "", stderr);
+    else if (source->counts.missing > 0)
+        fc_cli_note(cli, "%" PRIu64 " missing from the source would be kept: %s",
+                    source->counts.missing, result->kept_reason);
+    return result->problem[0] && status == FC_EXIT_OK ? FC_EXIT_PARTLY : status;
+}
+
+static enum fc_err connect_as(void *cli, const char *as, struct fc_publisher *out)
+{
+    return fc_publisher_connect(cli, &(struct fc_publisher_options){.as = as}, out);
+}
+
+enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
+                               struct fc_harvest_order order)
+{
+    struct fc_source_run *run = NULL;
+    struct fc_harvest_result result;
+    char *contexts = NULL;
+    order.reporter = fc_cli_reporter(cli);
+    order.ctx = cli;
+    order.connect = connect_as;
+    enum fc_err err = fc_source_run_open(&cli->home, source, &order, &run);
+    if (err == FC_E_DENIED)
+        fc_cli_warn(cli, "%s: not harvested, because this node was " FC_RESTORED_TEXT,
+                    source->name);
+    else if (err == FC_E_LOCKED)
+        fc_cli_warn(cli, "%s: another process is harvesting it", source->name);
+    else if (err != FC_OK)
+        fc_cli_fail(cli, err, "%s", source->name);
+    if (err != FC_OK)
+        return fc_cli_exit(err);
+    (void)!fc_context_folder(cli, &contexts); /* the harvest can do without */
+    err = fc_source_run_harvest(run, contexts, &result);
+    enum fc_exit status = print_harvest(cli, source, &result, err);
+    fc_source_run_close(run);
+    free(contexts);
+    return result.saved == FC_OK || status != FC_EXIT_OK
+               ? status
+               : fc_cli_fail(cli, result.saved, "%s", source->name);
+}

@@ -1,0 +1,22 @@
+/* Output and exit statuses of `fedcat source run` and `fedcat source check`. */
+#ifndef FC_NODE_CMD_CATALOGUE_INGEST_SOURCE_REPORT_H
+#define FC_NODE_CMD_CATALOGUE_INGEST_SOURCE_REPORT_H
+
+#include "node/control/cli/cli.h"
+#include "node/ingest/crawl/credential.h"
+#include "node/ingest/harvest/run.h"
+
+/* Harvests, prints the result and updates `source`, which is saved unless this is a dry run.
+ * FC_EXIT_PARTLY if something was skipped, FC_EXIT_BUSY if another process is harvesting it. It
+ * sets the order's reporter and `connect`. */
+FC_MUST_USE enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
+                                           struct fc_harvest_order order);
+
+/* Previews a URL before it is added as a source; needs no node. */
+FC_MUST_USE enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
+                                         struct fc_crawl_credential *credential);
+/* Reports why a URL is unusable (node/ingest/harvest/discover.h) and returns the exit status. */
+enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err err,
+                              const char *fault);
+
+#endif
