@@ -19,6 +19,13 @@ static inline bool fc_ascii_digit(uint32_t c)
 {
     return c >= '0' && c <= '9';
 }
+static inline bool fc_ascii_alnum(uint32_t c)
+{
+    return fc_ascii_letter(c) || fc_ascii_digit(c);
+}
+/* The same as sets, for strspn and fc_span_is_made_of. */
+#define FC_ASCII_UPPER "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+#define FC_ASCII_ALNUM "abcdefghijklmnopqrstuvwxyz" FC_ASCII_UPPER "0123456789"
 /* White space as JSON, XML and Turtle define it. */
 static inline bool fc_ascii_space(uint32_t c)
 {
@@ -32,7 +39,7 @@ static inline int fc_ascii_hex(uint32_t c)
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (int)(c | 0x20) - 'a' + 10 : -1;
 }
 
-/* These two ignore case. */
+/* These three ignore case. */
 static inline bool fc_ascii_begins(struct fc_span text, const char *prefix)
 {
     size_t len = strlen(prefix);
@@ -42,6 +49,22 @@ static inline bool fc_ascii_eq(struct fc_span text, const char *word)
 {
     return text.len == strlen(word) && fc_ascii_begins(text, word);
 }
+static inline bool fc_ascii_is_one_of(struct fc_span text, const char *const *words) /* to NULL */
+{
+    while (*words && !fc_ascii_eq(text, *words))
+        words++;
+    return *words != NULL;
+}
+
+/* A UUID in the form of RFC 9562, section 4, in either case. */
+static inline bool fc_ascii_is_uuid(const char *text)
+{
+    static const char form[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
+    size_t i = 0;
+    while (form[i] && (form[i] == '-' ? text[i] == '-' : fc_ascii_hex((uint8_t)text[i]) >= 0))
+        i++;
+    return !form[i] && !text[i];
+}
 
 /* Removes spaces and tabs from both ends. */
 static inline struct fc_span fc_ascii_trim(struct fc_span text)
@@ -49,6 +72,15 @@ static inline struct fc_span fc_ascii_trim(struct fc_span text)
     while (text.len > 0 && (text.data[0] == ' ' || text.data[0] == '\t'))
         text = fc_span(text.data + 1, text.len - 1);
     while (text.len > 0 && (text.data[text.len - 1] == ' ' || text.data[text.len - 1] == '\t'))
+        text.len--;
+    return text;
+}
+/* Removes line breaks too. */
+static inline struct fc_span fc_ascii_strip(struct fc_span text)
+{
+    while (text.len > 0 && fc_ascii_space(text.data[0]))
+        text = fc_span(text.data + 1, text.len - 1);
+    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1]))
         text.len--;
     return text;
 }

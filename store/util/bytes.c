@@ -1,5 +1,7 @@
 #include "store/util/bytes.h"
 
+#include <stdarg.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,6 +17,70 @@ int fc_span_cmp(struct fc_span a, struct fc_span b)
     if (order != 0)
         return order;
     return (a.len > b.len) - (a.len < b.len);
+}
+
+struct fc_span fc_span_take(struct fc_span *rest, char separator)
+{
+    const uint8_t *found = rest->len > 0 ? memchr(rest->data, separator, rest->len) : NULL;
+    struct fc_span taken = fc_span(rest->data, found ? (size_t)(found - rest->data) : rest->len);
+    size_t used = taken.len + (found != NULL);
+    if (used > 0)
+        *rest = fc_span(rest->data + used, rest->len - used);
+    return taken;
+}
+
+bool fc_span_contains(struct fc_span text, const char *part)
+{
+    return text.len > 0 && memmem(text.data, text.len, part, strlen(part));
+}
+
+bool fc_span_has_at(struct fc_span text, size_t at, const char *part)
+{
+    return at <= text.len && fc_span_begins(fc_span_from(text, at), fc_span_str(part));
+}
+
+bool fc_span_ends(struct fc_span text, const char *suffix)
+{
+    size_t len = strlen(suffix);
+    return len <= text.len && fc_span_has_at(text, text.len - len, suffix);
+}
+
+bool fc_span_is_made_of(struct fc_span text, const char *set)
+{
+    for (size_t i = 0; i < text.len; i++)
+        if (text.data[i] == 0 || !strchr(set, text.data[i]))
+            return false;
+    return true;
+}
+
+int fc_span_index(struct fc_span text, const char *const *words)
+{
+    for (int i = 0; words[i]; i++)
+        if (fc_span_eq(text, fc_span_str(words[i])))
+            return i;
+    return -1;
+}
+
+bool fc_is_one_of(const char *text, const char *const *words)
+{
+    for (; text && *words; words++)
+        if (strcmp(text, *words) == 0)
+            return true;
+    return false;
+}
+
+bool fc_span_uint(struct fc_span text, uint64_t max, uint64_t *out)
+{
+    uint64_t value = 0;
+    for (size_t i = 0; i < text.len; i++) {
+        unsigned next = (unsigned)text.data[i] - '0';
+        if (next > 9 || next > max || value > (max - next) / 10)
+            return false;
+        value = value * 10 + next;
+    }
+    if (text.len > 0)
+        *out = value;
+    return text.len > 0;
 }
 
 void fc_buf_finish(struct fc_buf *buf)
@@ -62,6 +128,28 @@ void fc_buf_append_any(struct fc_buf *buf, const void *data, size_t len)
     uint8_t *room = fc_buf_extend(buf, len);
     if (room)
         memcpy(room, data, len);
+}
+
+void fc_buf_format(struct fc_buf *buf, const char *format, ...)
+{
+    char text[256];
+    va_list args;
+    va_start(args, format);
+    int len = vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    if (len < 0) {
+        buf->failed = true;
+    } else if ((size_t)len < sizeof text) {
+        fc_buf_append(buf, text, (size_t)len);
+    } else {
+        char *to = (char *)fc_buf_extend(buf, (size_t)len + 1);
+        if (!to)
+            return;
+        va_start(args, format);
+        (void)vsnprintf(to, (size_t)len + 1, format, args);
+        va_end(args);
+        buf->len--; /* the NUL */
+    }
 }
 
 enum fc_err fc_buf_check(const struct fc_buf *buf)
@@ -113,16 +201,21 @@ static int digit(char c)
     return -1;
 }
 
-enum fc_err fc_unhex(const char *text, uint8_t *out, size_t len)
+bool fc_span_unhex(struct fc_span text, uint8_t *out, size_t len)
 {
-    if (strlen(text) != 2 * len)
-        return FC_E_FORMAT;
+    if (text.len != 2 * len)
+        return false;
     for (size_t i = 0; i < len; i++) {
-        int high = digit(text[2 * i]);
-        int low = digit(text[2 * i + 1]);
+        int high = digit((char)text.data[2 * i]);
+        int low = digit((char)text.data[2 * i + 1]);
         if (high < 0 || low < 0)
-            return FC_E_FORMAT;
+            return false;
         out[i] = (uint8_t)(high << 4 | low);
     }
-    return FC_OK;
+    return true;
+}
+
+enum fc_err fc_unhex(const char *text, uint8_t *out, size_t len)
+{
+    return fc_span_unhex(fc_span_str(text), out, len) ? FC_OK : FC_E_FORMAT;
 }

@@ -31,6 +31,36 @@ bool fc_span_begins(struct fc_span bytes, struct fc_span prefix);
 /* Orders by bytes, a prefix first; <0, 0, >0. */
 int fc_span_cmp(struct fc_span a, struct fc_span b);
 
+/* What follows the first `at` bytes; empty if there are no more. */
+static inline struct fc_span fc_span_from(struct fc_span text, size_t at)
+{
+    return at < text.len ? fc_span(text.data + at, text.len - at) : fc_span("", 0);
+}
+/* The first `len` bytes, or all if there are fewer. */
+static inline struct fc_span fc_span_head(struct fc_span text, size_t len)
+{
+    return fc_span(text.data, text.len < len ? text.len : len);
+}
+/* Returns what precedes the first `separator`, or all, and moves `*rest` past both. */
+struct fc_span fc_span_take(struct fc_span *rest, char separator);
+
+bool fc_span_contains(struct fc_span text, const char *part);
+bool fc_span_has_at(struct fc_span text, size_t at, const char *part);
+bool fc_span_ends(struct fc_span text, const char *suffix);
+/* Whether every byte is in `set`, which a NUL never is. True for an empty span. */
+bool fc_span_is_made_of(struct fc_span text, const char *set);
+
+/* The index of `text` in a list of words that ends with NULL, or -1. */
+int fc_span_index(struct fc_span text, const char *const *words);
+static inline bool fc_span_is_one_of(struct fc_span text, const char *const *words)
+{
+    return fc_span_index(text, words) >= 0;
+}
+bool fc_is_one_of(const char *text, const char *const *words); /* false if `text` is NULL */
+
+/* Reads one or more decimal digits and nothing else. False, with `*out` unchanged, above `max`. */
+bool fc_span_uint(struct fc_span text, uint64_t max, uint64_t *out);
+
 /* Owned and growing; all zero is empty. A failed growth sets `failed` and later appends do
  * nothing, so a run of appends needs one check at its end. */
 struct fc_buf {
@@ -54,6 +84,9 @@ static inline void fc_buf_append(struct fc_buf *buf, const void *data, size_t le
         fc_buf_append_any(buf, data, len);
     }
 }
+/* Appends as printf writes, without a NUL. No argument may point into the buffer. */
+void fc_buf_format(struct fc_buf *buf, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 /* FC_OK or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_buf_check(const struct fc_buf *buf);
 static inline struct fc_span fc_buf_span(const struct fc_buf *buf)
@@ -101,5 +134,13 @@ static inline uint64_t fc_get_be64(const uint8_t in[8])
 void fc_hex(const uint8_t *data, size_t len, char *out);
 /* Reads exactly 2 * len digits; FC_E_FORMAT otherwise. */
 FC_MUST_USE enum fc_err fc_unhex(const char *text, uint8_t *out, size_t len);
+FC_MUST_USE bool fc_span_unhex(struct fc_span text, uint8_t *out, size_t len); /* false otherwise */
+/* The 64 digits of a hash or a key, given by pointer. They last until the enclosing block ends. */
+#define fc_hex_of(id) fc_hex_32((id)->b, (char[65]){0})
+static inline const char *fc_hex_32(const uint8_t bytes[32], char out[65])
+{
+    fc_hex(bytes, 32, out);
+    return out;
+}
 
 #endif

@@ -12,5 +12,14 @@ bool fc_text_valid(struct fc_span text, size_t len_min, size_t len_max);
 size_t fc_utf8_length(struct fc_span text);
 /* The length of the longest prefix of at most `bytes_max` bytes that splits no character. */
 size_t fc_utf8_fit(struct fc_span text, size_t bytes_max);
+/* Whether `text` begins with a control that changes the direction of writing: U+202A to U+202E, or
+ * U+2066 to U+2069. Each takes three bytes. */
+static inline bool fc_utf8_begins_bidi_control(struct fc_span text)
+{
+    const uint8_t *c = text.data;
+    return text.len >= 3 && c[0] == 0xe2 &&
+           ((c[1] == 0x80 && c[2] >= 0xaa && c[2] <= 0xae) ||
+            (c[1] == 0x81 && c[2] >= 0xa6 && c[2] <= 0xa9));
+}
 
 #endif
