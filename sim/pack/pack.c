@@ -1,6 +1,5 @@
 #include "sim/pack/pack.h"
 
-#include <dirent.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -15,6 +14,7 @@
 #include "sim/sweep/rows.h"
 #include "store/util/append.h"
 #include "store/util/list.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
@@ -334,30 +334,24 @@ static bool add_runs(struct pack *pack)
     return ok;
 }
 
-static int is_table(const struct dirent *entry)
+static bool is_table(const char *name)
 {
-    const char *ending = strrchr(entry->d_name, '.');
-    return (ending && strcmp(ending, ".csv") == 0) || strcmp(entry->d_name, "summary.json") == 0 ||
-           strcmp(entry->d_name, "scenario.yaml") == 0;
+    return fc_span_ends(fc_span_str(name), ".csv") || strcmp(name, "summary.json") == 0 ||
+           strcmp(name, "scenario.yaml") == 0;
 }
 
 static bool add_folder(struct pack *pack)
 {
     const char *folder = pack->spec->results[0];
-    struct dirent **entries;
-    int count = scandir(folder, &entries, is_table, alphasort);
-    if (count < 0)
+    struct fc_directory files;
+    if (fc_directory_list(folder, "*", &files) != FC_OK)
         return fc_fail_file(folder, FC_E_IO);
     bool ok = true;
-    for (int i = 0; i < count; i++) {
-        char *path = fc_path_join(folder, entries[i]->d_name);
-        uint32_t index;
-        ok = ok && (path ? pack_file(pack->archive, "results", path, &pack->results, &index)
-                         : fc_fail_memory());
-        free(path);
-        free(entries[i]);
-    }
-    free(entries);
+    uint32_t index;
+    for (size_t i = 0; i < files.count && ok; i++)
+        if (is_table(files.entries[i].name))
+            ok = pack_file(pack->archive, "results", files.entries[i].path, &pack->results, &index);
+    fc_directory_finish(&files);
     return ok;
 }
 

@@ -7,10 +7,10 @@
 #include "node/formats/input/documents.h"
 #include "node/formats/input/elements.h"
 #include "node/formats/input/split.h"
-#include "node/os/directory.h"
 #include "store/rdf/parse/read.h"
 #include "store/util/ascii.h"
 #include "store/util/decode.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/spill.h"
 
 enum { FOLDER_LEVELS = 32 };
@@ -140,26 +140,15 @@ static enum fc_err read_path(struct fc_validate_inputs *inputs, const char *path
 
 static enum fc_err read_folder(struct fc_validate_inputs *inputs, const char *path, unsigned level)
 {
-    char **names = NULL;
-    size_t count = 0;
+    struct fc_directory files;
     if (level == FOLDER_LEVELS)
         return inputs->fault(inputs->ctx, path, "folders are nested more than 32 levels deep");
-    enum fc_err err = fc_directory_names(path, &names, &count);
+    enum fc_err err = fc_directory_list_if_any(path, FC_DIRECTORY_VISIBLE, &files);
     if (err == FC_E_IO)
         err = inputs->fault(inputs->ctx, path, strerror(errno));
-    for (size_t i = 0; i < count; i++) {
-        char *below = NULL;
-        const char *slash = path[strlen(path) - 1] == '/' ? "" : "/";
-        if (err == FC_OK && asprintf(&below, "%s%s%s", path, slash, names[i]) < 0) {
-            below = NULL;
-            err = FC_E_NOMEM;
-        }
-        if (err == FC_OK && names[i][0] != '.')
-            err = read_path(inputs, below, level + 1);
-        free(below);
-        free(names[i]);
-    }
-    free(names);
+    for (size_t i = 0; i < files.count && err == FC_OK; i++)
+        err = read_path(inputs, files.entries[i].path, level + 1);
+    fc_directory_finish(&files);
     return err;
 }
 

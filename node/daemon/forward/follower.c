@@ -158,14 +158,6 @@ static void start_round(struct fc_follower *follower, const struct fc_config *co
     fc_call_start(&follower->call, &kind, run_round, follower);
 }
 
-static bool has_hosted(const struct fc_home *home)
-{
-    char *path = fc_home_path(home, fc_folder_hosting.path);
-    bool found = path && access(path, F_OK) == 0;
-    free(path);
-    return found;
-}
-
 void fc_follower_run(struct fc_follower *follower, const struct fc_config *config,
                      const struct fc_hash *queues, uint64_t now_us)
 {
@@ -184,7 +176,7 @@ void fc_follower_run(struct fc_follower *follower, const struct fc_config *confi
     }
     if (now_us < follower->due_us)
         return;
-    if (config->http.sign_in.review || has_hosted(follower->service->home))
+    if (config->http.sign_in.review || fc_home_has(follower->service->home, fc_folder_hosting.path))
         start_round(follower, config);
     else
         follower->due_us = now_us + PAUSE_LAST_US;

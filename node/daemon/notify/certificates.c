@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "node/os/directory.h"
 #include "store/util/decode.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 
 enum { CERTIFICATE_BYTES = 64 * 1024 };
@@ -115,18 +115,16 @@ static char *subscriber_path(const struct fc_home *home, const char *name)
     return fc_home_path(home, inside);
 }
 
-/* False: the file is not named NAME.key. */
-static bool read_subscriber(const struct fc_home *home, char *file, struct fc_curve_subscriber *out)
+/* `file` is NAME.key. False: NAME is not a valid name. */
+static bool read_subscriber(const struct fc_home *home, const char *file,
+                            struct fc_curve_subscriber *out)
 {
     struct fc_curve_pair pair = {0};
-    char *suffix = strrchr(file, '.');
-    if (!suffix || strcmp(suffix, ".key") != 0)
+    size_t len = strlen(file) - strlen(".key");
+    snprintf(out->name, sizeof out->name, "%.*s", (int)len, file);
+    if (len >= sizeof out->name || !fc_home_name_fits(out->name))
         return false;
-    *suffix = 0;
-    if (!fc_home_name_fits(file))
-        return false;
-    char *path = subscriber_path(home, file);
-    snprintf(out->name, sizeof out->name, "%s", file);
+    char *path = subscriber_path(home, out->name);
     out->err = path ? fc_curve_read(path, &pair) : FC_E_NOMEM;
     out->key = pair.public_key;
     fc_wipe(&pair, sizeof pair);
@@ -137,14 +135,14 @@ static bool read_subscriber(const struct fc_home *home, char *file, struct fc_cu
 enum fc_err fc_curve_subscribers(const struct fc_home *home, struct fc_curve_subscriber **list,
                                  size_t *count)
 {
-    char *folder = fc_home_path(home, FC_CURVE_SUBSCRIBERS), **files = NULL;
-    size_t file_count = 0;
-    enum fc_err err = folder ? fc_directory_names(folder, &files, &file_count) : FC_E_NOMEM;
+    char *folder = fc_home_path(home, FC_CURVE_SUBSCRIBERS);
+    struct fc_directory files = {0};
+    enum fc_err err = folder ? fc_directory_list_if_any(folder, "*.key", &files) : FC_E_NOMEM;
     *count = 0;
-    *list = err == FC_OK ? calloc(file_count + 1, sizeof **list) : NULL;
-    for (size_t i = 0; *list && i < file_count; i++)
-        *count += read_subscriber(home, files[i], &(*list)[*count]);
-    fc_home_names_free(files, file_count);
+    *list = err == FC_OK ? calloc(files.count + 1, sizeof **list) : NULL;
+    for (size_t i = 0; *list && i < files.count; i++)
+        *count += read_subscriber(home, files.entries[i].name, &(*list)[*count]);
+    fc_directory_finish(&files);
     free(folder);
     return err == FC_OK && !*list ? FC_E_NOMEM : err;
 }

@@ -49,14 +49,14 @@ static void reap(struct fc_erasure_schedule *schedule, uint64_t within_ms, uint6
 /* Earlier releases set stores aside without saying that they would be deleted. */
 static void announce_set_aside(const struct fc_erasure_schedule *schedule)
 {
-    char **names = NULL;
-    size_t count = 0;
-    if (fc_set_aside_list(schedule->home, &names, &count) != FC_OK)
+    struct fc_directory files;
+    if (fc_directory_list(schedule->home->path, "store.*", &files) != FC_OK)
         return;
-    for (size_t i = 0; i < count; i++)
-        fc_log_say(schedule->log, FC_LOG_WARNING, "%s/%s is a previous store. %s",
-                   schedule->home->path, names[i], fc_set_aside_warning);
-    fc_home_names_free(names, count);
+    for (size_t i = 0; i < files.count; i++)
+        if (fc_set_aside_time_ms(files.entries[i].name) > 0)
+            fc_log_say(schedule->log, FC_LOG_WARNING, "%s is a previous store. %s",
+                       files.entries[i].path, fc_set_aside_warning);
+    fc_directory_finish(&files);
 }
 
 static bool is_due(const struct fc_erasure_schedule *schedule, uint64_t within_ms)

@@ -1,6 +1,5 @@
 #include "node/formats/input/documents.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,6 +11,7 @@
 #include "node/formats/table/workbook.h"
 #include "store/util/decode.h"
 #include "store/util/limits.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 
 static bool ends_with(const char *name, const char *const *endings, size_t count)
@@ -310,45 +310,24 @@ static enum fc_err read_path(const struct fc_documents *documents, const char *p
                                                : read_whole(documents, path);
 }
 
-static int visible(const struct dirent *entry)
-{
-    return entry->d_name[0] != '.';
-}
-
-static int by_bytes(const struct dirent **a, const struct dirent **b)
-{
-    return strcmp((*a)->d_name, (*b)->d_name);
-}
-
 static enum fc_err read_directory(const struct fc_documents *documents, const char *path,
                                   uint64_t *skipped, unsigned depth)
 {
     enum { DEPTH_MAX = 32 };
-    struct dirent **list = NULL;
+    struct fc_directory list;
     if (depth == DEPTH_MAX) {
         documents->fault(documents->ctx, path,
                          "directories are nested too deeply: the limit is 32 levels");
         return FC_OK;
     }
-    int count = scandir(path, &list, visible, by_bytes);
-    if (count < 0) {
+    if (fc_directory_list(path, FC_DIRECTORY_VISIBLE, &list) != FC_OK) {
         documents->fault(documents->ctx, path, strerror(errno));
         return FC_OK;
     }
     enum fc_err err = FC_OK;
-    for (int i = 0; i < count; i++) {
-        char *below = NULL;
-        const char *slash = path[strlen(path) - 1] == '/' ? "" : "/";
-        if (err == FC_OK && asprintf(&below, "%s%s%s", path, slash, list[i]->d_name) < 0) {
-            err = FC_E_NOMEM;
-            below = NULL;
-        }
-        if (err == FC_OK)
-            err = read_path(documents, below, false, skipped, depth + 1);
-        free(below);
-        free(list[i]);
-    }
-    free(list);
+    for (size_t i = 0; i < list.count && err == FC_OK; i++)
+        err = read_path(documents, list.entries[i].path, false, skipped, depth + 1);
+    fc_directory_finish(&list);
     return err;
 }
 

@@ -2,10 +2,10 @@
 
 #include <sys/stat.h>
 
-#include "node/os/directory.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
 #include "store/util/list.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 
 /* A copy with a NUL after it; NULL: out of memory. */
@@ -103,23 +103,13 @@ static enum fc_err add_neighbours(struct fc_shape_paths *out, const char *path, 
 {
     const char *slash = strrchr(path, '/');
     const char *folder = keep(out, fc_span(path, slash ? (size_t)(slash - path) + 1 : 0));
-    char **names = NULL;
-    size_t count = 0;
+    struct fc_directory files = {0};
     enum fc_err err =
-        folder ? fc_directory_names(slash ? folder : ".", &names, &count) : FC_E_NOMEM;
+        folder ? fc_directory_list(slash ? folder : ".", FC_DIRECTORY_VISIBLE, &files) : FC_E_NOMEM;
     err = err == FC_E_NOMEM ? err : FC_OK;
-    for (size_t i = 0; i < count; i++) {
-        char *below = NULL;
-        if (err == FC_OK && asprintf(&below, "%s%s", folder, names[i]) < 0) {
-            below = NULL;
-            err = FC_E_NOMEM;
-        }
-        if (err == FC_OK && names[i][0] != '.')
-            err = add_candidate(out, below, bytes_left);
-        free(below);
-        free(names[i]);
-    }
-    free(names);
+    for (size_t i = 0; i < files.count && err == FC_OK; i++)
+        err = add_candidate(out, slash ? files.entries[i].path : files.entries[i].name, bytes_left);
+    fc_directory_finish(&files);
     return err;
 }
 

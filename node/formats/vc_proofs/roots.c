@@ -1,11 +1,10 @@
 #include "node/formats/vc_proofs/roots.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 
 enum { FILE_BYTES_MAX = 4 * 1024 * 1024 };
@@ -34,40 +33,22 @@ static enum fc_err add_file(struct fc_roots *roots, const char *path, char *faul
     return err;
 }
 
-static enum fc_err add_folder(struct fc_roots *roots, DIR *folder, const char *path, char *fault,
-                              size_t fault_bytes)
-{
-    const struct dirent *entry;
-    enum fc_err err = FC_OK;
-    unsigned count = 0;
-    while (err == FC_OK && (entry = readdir(folder))) {
-        char *file = NULL;
-        if (entry->d_name[0] == '.')
-            continue;
-        if (asprintf(&file, "%s/%s", path, entry->d_name) < 0)
-            return FC_E_NOMEM;
-        err = add_file(roots, file, fault, fault_bytes);
-        free(file);
-        count++;
-    }
-    return err == FC_OK && count == 0
-               ? fail(FC_E_FORMAT, path, "the folder is empty", fault, fault_bytes)
-               : err;
-}
-
 enum fc_err fc_roots_load(const char *path, struct fc_roots **roots, char *fault,
                           size_t fault_bytes)
 {
+    struct fc_directory files;
     *roots = NULL;
     if (!path[0])
         return FC_OK;
-    DIR *folder = opendir(path);
-    if (!folder)
-        return fail(fc_file_error(errno), path, strerror(errno), fault, fault_bytes);
-    enum fc_err err = fc_roots_create(roots);
-    if (err == FC_OK)
-        err = add_folder(*roots, folder, path, fault, fault_bytes);
-    closedir(folder);
+    enum fc_err err = fc_directory_list(path, FC_DIRECTORY_VISIBLE, &files);
+    if (err != FC_OK)
+        return fail(err, path, strerror(errno), fault, fault_bytes);
+    if (files.count == 0)
+        return fail(FC_E_FORMAT, path, "the folder is empty", fault, fault_bytes);
+    err = fc_roots_create(roots);
+    for (size_t i = 0; i < files.count && err == FC_OK; i++)
+        err = add_file(*roots, files.entries[i].path, fault, fault_bytes);
+    fc_directory_finish(&files);
     if (err != FC_OK) {
         fc_roots_destroy(*roots);
         *roots = NULL;

@@ -291,14 +291,12 @@ enum fc_err fc_bootfile_load(const struct fc_home *home, struct fc_bootfile *out
 {
     struct fc_buf bytes = {0};
     char fault[200];
-    char *path = fc_home_path(home, "bootstrap.json");
     *out = (struct fc_bootfile){0};
-    enum fc_err err = path ? fc_file_read(path, FC_BOOTFILE_BYTES_MAX, &bytes) : FC_E_NOMEM;
+    enum fc_err err = fc_home_read(home, "bootstrap.json", FC_BOOTFILE_BYTES_MAX, &bytes);
     if (err == FC_OK) {
         err = fc_bootfile_parse(fc_buf_span(&bytes), out, fault, sizeof fault);
     }
     fc_buf_finish(&bytes);
-    free(path);
     return err;
 }
 

@@ -446,15 +446,13 @@ enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config
                            size_t fault_bytes)
 {
     struct fc_buf text = {0};
-    char *path = fc_home_path(home, "fedcat.yaml");
     *config = NULL;
     fault[0] = 0;
-    enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, &text) : FC_E_NOMEM;
+    enum fc_err err = fc_home_read(home, "fedcat.yaml", FILE_BYTES_MAX, &text);
     if (err == FC_E_MISSING)
         err = fc_config_default(config);
     else if (err == FC_OK)
         err = fc_config_parse(fc_buf_span(&text), config, fault, fault_bytes);
-    free(path);
     fc_buf_finish(&text);
     return err;
 }

@@ -1,8 +1,8 @@
 #include "node/state/config/thesaurus_files.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <malloc.h>
 #include <stdarg.h>
 #include <strings.h>
@@ -15,6 +15,7 @@
 #include "store/search/thesaurus/snapshot.h"
 #include "store/util/ascii.h"
 #include "store/util/list.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 #include "store/util/os/spill.h"
 
@@ -87,37 +88,21 @@ static enum fc_err add_file(struct fc_thesaurus_files *files, const char *path)
     return FC_OK;
 }
 
-static int is_rdf_file(const struct dirent *entry)
-{
-    return entry->d_name[0] != '.' && syntax_of(entry->d_name, fc_span_str("")) != 0;
-}
-
-static int by_name(const struct dirent **a, const struct dirent **b)
-{
-    return strcmp((*a)->d_name, (*b)->d_name);
-}
-
 static enum fc_err add_path(struct fc_thesaurus_files *files, const char *path)
 {
-    struct dirent **entries;
-    int count = scandir(path, &entries, is_rdf_file, by_name);
-    if (count < 0)
+    struct fc_directory list;
+    if (fc_directory_list(path, FC_DIRECTORY_VISIBLE, &list) != FC_OK)
         return errno == ENOTDIR ? add_file(files, path) : fail_with_errno(files, path);
+    const size_t before = files->count;
     enum fc_err err = FC_OK;
-    if (count == 0) {
-        err =
-            fail(files, FC_E_MISSING, path,
-                 "the folder has no RDF files: add SKOS files named like *.rdf, *.ttl or *.nt.gz");
-    }
-    for (int i = 0; i < count; i++) {
-        char file[PATH_MAX];
-        fc_rdf_format(file, sizeof file, "%s%s%s", path, path[strlen(path) - 1] == '/' ? "" : "/",
-                      entries[i]->d_name);
-        err = err == FC_OK ? add_file(files, file) : err;
-        free(entries[i]);
-    }
-    free((void *)entries);
-    return err;
+    for (size_t i = 0; i < list.count && err == FC_OK; i++)
+        if (syntax_of(list.entries[i].name, fc_span_str("")) != 0)
+            err = add_file(files, list.entries[i].path);
+    fc_directory_finish(&list);
+    if (err != FC_OK || files->count > before)
+        return err;
+    return fail(files, FC_E_MISSING, path,
+                "the folder has no RDF files: add SKOS files named like *.rdf, *.ttl or *.nt.gz");
 }
 
 static enum fc_err with_message(struct fc_thesaurus_files *files, enum fc_err err)

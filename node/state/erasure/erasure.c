@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/os/directory.h"
 #include "node/os/terminal.h"
 #include "node/state/config/config.h"
 #include "node/state/home/state_file.h"
@@ -146,17 +145,4 @@ uint64_t fc_set_aside_time_ms(const char *name)
     const char *digits = name + sizeof prefix - 1;
     bool matches = strspn(digits, "0123456789") == DIGITS && digits[DIGITS] == 0;
     return matches ? strtoull(digits, NULL, 10) : 0;
-}
-
-enum fc_err fc_set_aside_list(const struct fc_home *home, char ***names, size_t *count)
-{
-    enum fc_err err = fc_directory_names(home->path, names, count);
-    size_t kept = 0;
-    for (size_t i = 0; i < *count; i++)
-        if (fc_set_aside_time_ms((*names)[i]) > 0)
-            (*names)[kept++] = (*names)[i];
-        else
-            free((*names)[i]);
-    *count = kept;
-    return err;
 }

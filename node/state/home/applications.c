@@ -1,6 +1,5 @@
 #include "node/state/home/applications.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,62 +7,16 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/util/list.h"
 #include "store/util/os/file.h"
 
 static const char suffix[] = ".fcr";
 
-static bool is_file(const char *name)
+/* The files that are named after a hash. */
+static enum fc_err list_files(const struct fc_home *home, struct fc_directory *out)
 {
-    size_t len = strlen(name);
-    return len == 64 + sizeof suffix - 1 && strspn(name, "0123456789abcdef") == 64 &&
-           strcmp(name + 64, suffix) == 0;
-}
-
-static char *path_of(const struct fc_home *home, const char *file)
-{
-    char *path = NULL;
-    return asprintf(&path, "%s/applications/%s", home->path, file) < 0 ? NULL : path;
-}
-
-static int by_name(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
-/* Sorted. A missing directory holds none. */
-static enum fc_err names_read(const struct fc_home *home, char ***out, size_t *count)
-{
-    char *path = fc_home_path(home, "applications"), **names = NULL;
-    DIR *directory = path ? opendir(path) : NULL;
-    enum fc_err err = directory ? FC_OK : !path ? FC_E_NOMEM : fc_file_error(errno);
-    free(path);
-    *out = NULL;
-    *count = 0;
-    if (err != FC_OK) {
-        return err == FC_E_MISSING ? FC_OK : err;
-    }
-    for (struct dirent *at = readdir(directory); at && err == FC_OK; at = readdir(directory)) {
-        if (!is_file(at->d_name)) {
-            continue;
-        }
-        char *name = fc_list_room_of(names, *count) ? strdup(at->d_name) : NULL;
-        if (name) {
-            names[(*count)++] = name;
-        } else {
-            err = FC_E_NOMEM;
-        }
-    }
-    closedir(directory);
-    if (err != FC_OK) {
-        fc_home_names_free(names, *count);
-        return err;
-    }
-    if (*count > 1) {
-        qsort(names, *count, sizeof *names, by_name);
-    }
-    *out = names;
-    return FC_OK;
+#define DIGITS_4  "[0-9a-f][0-9a-f][0-9a-f][0-9a-f]"
+#define DIGITS_16 DIGITS_4 DIGITS_4 DIGITS_4 DIGITS_4
+    return fc_home_list(home, "applications", DIGITS_16 DIGITS_16 DIGITS_16 DIGITS_16 ".fcr", out);
 }
 
 /* -- taking one in ----------------------------------------------------------------------------- */
@@ -138,42 +91,29 @@ enum fc_err fc_applications_check(const struct fc_home *home, const struct fc_ha
 }
 
 /* When it came; FC_E_MISSING: it was dropped meanwhile. */
-static enum fc_err came_at(const struct fc_home *home, const char *file, uint64_t *came_ms)
+static enum fc_err came_at(const char *path, uint64_t *came_ms)
 {
     struct stat status;
-    char *path = path_of(home, file);
-    enum fc_err err = path ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && stat(path, &status) != 0) {
-        err = fc_file_error(errno);
+    if (stat(path, &status) != 0) {
+        return fc_file_error(errno);
     }
-    if (err == FC_OK) {
-        *came_ms = (uint64_t)status.st_mtim.tv_sec * 1000;
-    }
-    free(path);
-    return err;
+    *came_ms = (uint64_t)status.st_mtim.tv_sec * 1000;
+    return FC_OK;
 }
 
-static enum fc_err remove_one(const struct fc_home *home, const char *file)
+static enum fc_err remove_one(const char *path)
 {
-    char *path = path_of(home, file);
-    enum fc_err err = path ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && unlink(path) != 0) {
-        err = fc_file_error(errno);
-    }
-    free(path);
-    return err;
+    return unlink(path) == 0 ? FC_OK : fc_file_error(errno);
 }
 
-static bool holds_signed(const struct fc_home *home, const char *file)
+static bool holds_signed(const char *path)
 {
     struct fc_buf bytes = {0};
     struct fc_record record;
-    char *path = path_of(home, file);
-    bool is = path && fc_file_read(path, FC_APPLICATION_BYTES_MAX, &bytes) == FC_OK &&
+    bool is = fc_file_read(path, FC_APPLICATION_BYTES_MAX, &bytes) == FC_OK &&
               fc_record_parse(fc_buf_span(&bytes), &record) == FC_OK &&
               fc_record_is_governed(record.type);
     fc_buf_finish(&bytes);
-    free(path);
     return is;
 }
 
@@ -181,24 +121,23 @@ static bool holds_signed(const struct fc_home *home, const char *file)
 struct sweeping {
     bool signed_ones; /* counts governors' records instead of applications */
     uint64_t before_ms, oldest_ms;
-    unsigned dropped, left;
-    char *oldest; /* among the names */
+    unsigned left;
+    const char *oldest; /* its path, in the listing */
 };
 
-static enum fc_err sweep(const struct fc_home *home, char **names, size_t count,
-                         struct sweeping *sweeping)
+static enum fc_err sweep(const struct fc_directory *files, struct sweeping *sweeping)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
+    for (size_t i = 0; i < files->count && err == FC_OK; i++) {
+        const char *path = files->entries[i].path;
         uint64_t came_ms = 0;
-        err = came_at(home, names[i], &came_ms);
+        err = came_at(path, &came_ms);
         if (err == FC_OK && came_ms < sweeping->before_ms) {
-            err = remove_one(home, names[i]);
-            sweeping->dropped += err == FC_OK;
-        } else if (err == FC_OK && (count < FC_APPLICATIONS_MAX || /* no quota can be full */
-                                    holds_signed(home, names[i]) == sweeping->signed_ones)) {
+            err = remove_one(path);
+        } else if (err == FC_OK && (files->count < FC_APPLICATIONS_MAX || /* no quota can be full */
+                                    holds_signed(path) == sweeping->signed_ones)) {
             if (sweeping->left++ == 0 || came_ms < sweeping->oldest_ms) {
-                sweeping->oldest = names[i];
+                sweeping->oldest = path;
                 sweeping->oldest_ms = came_ms;
             }
         }
@@ -207,27 +146,12 @@ static enum fc_err sweep(const struct fc_home *home, char **names, size_t count,
     return err;
 }
 
-enum fc_err fc_applications_drop_before(const struct fc_home *home, uint64_t before_ms,
-                                        unsigned *dropped)
-{
-    char **names;
-    size_t count;
-    struct sweeping sweeping = {.before_ms = before_ms};
-    enum fc_err err = names_read(home, &names, &count);
-    if (err == FC_OK) {
-        err = sweep(home, names, count, &sweeping);
-    }
-    fc_home_names_free(names, count);
-    *dropped = sweeping.dropped;
-    return err;
-}
-
-static bool is_listed(char **names, size_t count, const struct fc_hash *hash)
+static bool is_listed(const struct fc_directory *files, const struct fc_hash *hash)
 {
     char digits[65];
     fc_hex(hash->b, 32, digits);
-    for (size_t i = 0; i < count; i++) {
-        if (strncmp(names[i], digits, 64) == 0) {
+    for (size_t i = 0; i < files->count; i++) {
+        if (strncmp(files->entries[i].name, digits, 64) == 0) {
             return true;
         }
     }
@@ -238,53 +162,45 @@ enum fc_err fc_applications_keep(const struct fc_home *home, struct fc_span byte
                                  const struct fc_hash *hash, uint64_t now_ms)
 {
     const uint64_t hour_ms = 3600 * 1000;
-    char **names;
-    size_t count;
+    struct fc_directory files;
     struct sweeping sweeping = {.before_ms = now_ms - FC_APPLICATION_DAYS * 24 * hour_ms};
     struct fc_record record;
     sweeping.signed_ones =
         fc_record_parse(bytes, &record) == FC_OK && fc_record_is_governed(record.type);
-    enum fc_err err = names_read(home, &names, &count);
+    enum fc_err err = list_files(home, &files);
     if (err == FC_OK) {
-        err = sweep(home, names, count, &sweeping);
+        err = sweep(&files, &sweeping);
     }
-    if (err == FC_OK && sweeping.left >= FC_APPLICATIONS_MAX && !is_listed(names, count, hash)) {
+    if (err == FC_OK && sweeping.left >= FC_APPLICATIONS_MAX && !is_listed(&files, hash)) {
         bool safe = sweeping.signed_ones ||
                     sweeping.oldest_ms + FC_APPLICATION_SAFE_HOURS * hour_ms > now_ms;
-        err = safe ? FC_E_AGAIN : remove_one(home, sweeping.oldest);
+        err = safe ? FC_E_AGAIN : remove_one(sweeping.oldest);
         err = err == FC_E_MISSING ? FC_OK : err;
     }
-    fc_home_names_free(names, count);
+    fc_directory_finish(&files);
     return err == FC_OK ? write_one(home, bytes, hash) : err;
 }
 
 /* -- looking at them --------------------------------------------------------------------------- */
 
-static enum fc_err read_one(const struct fc_home *home, const char *file, struct fc_buf *out,
-                            uint64_t *came_ms)
+static enum fc_err read_one(const char *path, struct fc_buf *out, uint64_t *came_ms)
 {
-    char *path = path_of(home, file);
-    enum fc_err err = path ? came_at(home, file, came_ms) : FC_E_NOMEM;
-    if (err == FC_OK) {
-        err = fc_file_read(path, FC_APPLICATION_BYTES_MAX, out);
-    }
-    free(path);
-    return err;
+    enum fc_err err = came_at(path, came_ms);
+    return err == FC_OK ? fc_file_read(path, FC_APPLICATION_BYTES_MAX, out) : err;
 }
 
 enum fc_err fc_applications_each(const struct fc_home *home, void *ctx,
                                  enum fc_err (*each)(void *ctx, const struct fc_record *record,
                                                      uint64_t came_ms))
 {
-    char **names;
-    size_t count;
+    struct fc_directory files;
     struct fc_buf bytes = {0};
-    enum fc_err err = names_read(home, &names, &count);
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
+    enum fc_err err = list_files(home, &files);
+    for (size_t i = 0; i < files.count && err == FC_OK; i++) {
         struct fc_record record;
         uint64_t came_ms = 0;
         fc_buf_clear(&bytes);
-        err = read_one(home, names[i], &bytes, &came_ms);
+        err = read_one(files.entries[i].path, &bytes, &came_ms);
         if (err == FC_E_MISSING) { /* dropped meanwhile */
             err = FC_OK;
             continue;
@@ -296,28 +212,28 @@ enum fc_err fc_applications_each(const struct fc_home *home, void *ctx,
             err = each(ctx, &record, came_ms);
         }
     }
-    fc_home_names_free(names, count);
+    fc_directory_finish(&files);
     fc_buf_finish(&bytes);
     return err;
 }
 
-/* The one file whose name begins so. */
+/* The path of the one file whose name begins so. */
 static enum fc_err find(const struct fc_home *home, const char *prefix, char **file)
 {
-    char **names;
-    size_t count, found = 0, len = strlen(prefix);
+    struct fc_directory files;
+    size_t found = 0, len = strlen(prefix);
     *file = NULL;
     if (len == 0 || len > 64 || strspn(prefix, "0123456789abcdef") != len) {
         return FC_E_ARG;
     }
-    enum fc_err err = names_read(home, &names, &count);
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        if (strncmp(names[i], prefix, len) == 0 && found++ == 0) {
-            *file = strdup(names[i]);
+    enum fc_err err = list_files(home, &files);
+    for (size_t i = 0; i < files.count && err == FC_OK; i++) {
+        if (strncmp(files.entries[i].name, prefix, len) == 0 && found++ == 0) {
+            *file = strdup(files.entries[i].path);
             err = *file ? FC_OK : FC_E_NOMEM;
         }
     }
-    fc_home_names_free(names, count);
+    fc_directory_finish(&files);
     if (err == FC_OK && found != 1) {
         free(*file);
         *file = NULL;
@@ -338,7 +254,7 @@ enum fc_err fc_applications_drop(const struct fc_home *home, const char *const *
     }
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         *bad = i;
-        err = remove_one(home, files[i]);
+        err = remove_one(files[i]);
         err = err == FC_E_MISSING ? FC_OK : err; /* named twice */
     }
     fc_home_names_free(files, files ? count : 0);
@@ -348,10 +264,9 @@ enum fc_err fc_applications_drop(const struct fc_home *home, const char *const *
 enum fc_err fc_applications_read(const struct fc_home *home, const char *prefix, struct fc_buf *out)
 {
     char *file = NULL;
-    uint64_t came_ms;
     enum fc_err err = find(home, prefix, &file);
     if (err == FC_OK) {
-        err = read_one(home, file, out, &came_ms);
+        err = fc_file_read(file, FC_APPLICATION_BYTES_MAX, out);
     }
     free(file);
     return err;

@@ -31,9 +31,6 @@ FC_MUST_USE enum fc_err fc_applications_check(const struct fc_home *home,
  * are counted separately, and never make room. FC_E_IO, FC_E_FULL. */
 FC_MUST_USE enum fc_err fc_applications_keep(const struct fc_home *home, struct fc_span bytes,
                                              const struct fc_hash *hash, uint64_t now_ms);
-/* Drops those that came before a time, and counts them. */
-FC_MUST_USE enum fc_err fc_applications_drop_before(const struct fc_home *home, uint64_t before_ms,
-                                                    unsigned *dropped);
 /* Calls back for each in order of hash; a non-zero return stops and is returned. */
 FC_MUST_USE enum fc_err fc_applications_each(const struct fc_home *home, void *ctx,
                                              enum fc_err (*each)(void *ctx,

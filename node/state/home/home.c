@@ -11,7 +11,9 @@
 #include <unistd.h>
 
 #include "store/util/list.h"
+#include "store/util/os/file.h"
 #include "store/util/os/path.h"
+#include "store/util/sorted.h"
 
 static const char system_home[] = "/var/lib/fedcat";
 
@@ -134,6 +136,50 @@ char *fc_home_path(const struct fc_home *home, const char *name)
     return fc_path_join(home->path, name);
 }
 
+bool fc_home_has(const struct fc_home *home, const char *name)
+{
+    char *path = fc_home_path(home, name);
+    bool there = path && access(path, F_OK) == 0;
+    free(path);
+    return there;
+}
+
+enum fc_err fc_home_read(const struct fc_home *home, const char *name, size_t bytes_max,
+                         struct fc_buf *out)
+{
+    char *path = fc_home_path(home, name);
+    enum fc_err err = path ? fc_file_read(path, bytes_max, out) : FC_E_NOMEM;
+    free(path);
+    return err;
+}
+
+enum fc_err fc_home_write(const struct fc_home *home, const char *name, struct fc_span bytes,
+                          unsigned mode)
+{
+    char *path = fc_home_path(home, name);
+    enum fc_err err = path ? fc_file_write(path, bytes, mode, false) : FC_E_NOMEM;
+    free(path);
+    return err;
+}
+
+enum fc_err fc_home_remove(const struct fc_home *home, const char *name)
+{
+    char *path = fc_home_path(home, name);
+    enum fc_err err = path ? fc_file_remove(path) : FC_E_NOMEM;
+    free(path);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_home_list(const struct fc_home *home, const char *folder, const char *pattern,
+                         struct fc_directory *out)
+{
+    char *path = fc_home_path(home, folder);
+    *out = (struct fc_directory){0};
+    enum fc_err err = path ? fc_directory_list(path, pattern, out) : FC_E_NOMEM;
+    free(path);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
 /* Like mkdir -p for the last component's parents, which keep the usual mode. */
 static enum fc_err make_directory(const char *path)
 {
@@ -173,10 +219,7 @@ enum fc_err fc_home_create(const struct fc_home *home)
 
 bool fc_home_exists(const struct fc_home *home)
 {
-    char *path = fc_home_path(home, "keys/node.key");
-    bool there = path && access(path, F_OK) == 0;
-    free(path);
-    return there;
+    return fc_home_has(home, "keys/node.key");
 }
 
 bool fc_home_name_fits(const char *name)
@@ -202,53 +245,29 @@ enum fc_err fc_home_key_path(const struct fc_home *home, const char *kind, const
     return asprintf(path, "%s/keys/%s-%s.key", home->path, kind, name) < 0 ? FC_E_NOMEM : FC_OK;
 }
 
-static int by_name(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
-/* The NAME in "<kind>-NAME.key", on the heap; NULL when the file is not one. */
-static char *key_name(const char *file, const char *kind)
-{
-    size_t prefix = strlen(kind), len = strlen(file);
-    if (len < prefix + 6 || strncmp(file, kind, prefix) != 0 || file[prefix] != '-' ||
-        strcmp(file + len - 4, ".key") != 0) {
-        return NULL;
-    }
-    char *name = strndup(file + prefix + 1, len - prefix - 5);
-    if (name && !fc_home_name_fits(name)) {
-        free(name);
-        name = NULL;
-    }
-    return name;
-}
-
 enum fc_err fc_home_keys(const struct fc_home *home, const char *kind, char ***names, size_t *count)
 {
+    char pattern[FC_HOME_NAME_BYTES_MAX];
+    struct fc_directory keys;
     *names = NULL;
     *count = 0;
-    char *path = fc_home_path(home, "keys");
-    DIR *directory = path ? opendir(path) : NULL;
-    free(path);
-    if (!directory) {
-        return errno == ENOENT ? FC_OK : FC_E_IO;
-    }
-    enum fc_err err = FC_OK;
-    for (struct dirent *at = readdir(directory); at && err == FC_OK; at = readdir(directory)) {
-        char *name = key_name(at->d_name, kind);
-        if (!name) {
-            continue;
-        }
-        if (!fc_list_room_of(*names, *count)) {
+    (void)snprintf(pattern, sizeof pattern, "%s-?*.key", kind);
+    enum fc_err err = fc_home_list(home, "keys", pattern, &keys);
+    for (size_t i = 0; i < keys.count && err == FC_OK; i++) {
+        const char *rest = keys.entries[i].name + strlen(kind) + 1;
+        char *name = strndup(rest, strlen(rest) - strlen(".key"));
+        if (name && !fc_home_name_fits(name)) {
+            free(name);
+        } else if (name && fc_list_room_of(*names, *count)) {
+            (*names)[(*count)++] = name;
+        } else {
             free(name);
             err = FC_E_NOMEM;
-            break;
         }
-        (*names)[(*count)++] = name;
     }
-    closedir(directory);
-    if (*count > 1) {
-        qsort(*names, *count, sizeof **names, by_name);
+    fc_directory_finish(&keys);
+    if (*count > 1) { /* "a-b.key" precedes "a.key", but "a" precedes "a-b" */
+        qsort(*names, *count, sizeof **names, fc_compare_strings);
     }
     return err;
 }

@@ -20,6 +20,7 @@
 #define FC_NODE_STATE_HOME_HOME_H
 
 #include "store/util/bytes.h"
+#include "store/util/os/directory.h"
 
 struct fc_home {
     char *path;  /* owned */
@@ -52,6 +53,17 @@ bool fc_home_exists(const struct fc_home *home); /* it holds a node's key */
 
 /* A path inside, on the heap; NULL when out of memory. "keys/node.key" */
 char *fc_home_path(const struct fc_home *home, const char *name);
+/* These act on a path inside, with the errors of store/util/os/file.h and directory.h. */
+bool fc_home_has(const struct fc_home *home, const char *name);
+FC_MUST_USE enum fc_err fc_home_read(const struct fc_home *home, const char *name, size_t bytes_max,
+                                     struct fc_buf *out);
+FC_MUST_USE enum fc_err fc_home_write(const struct fc_home *home, const char *name,
+                                      struct fc_span bytes, unsigned mode);
+/* For these two, a missing file or folder is no error. */
+FC_MUST_USE enum fc_err fc_home_remove(const struct fc_home *home, const char *name);
+FC_MUST_USE enum fc_err fc_home_list(const struct fc_home *home, const char *folder,
+                                     const char *pattern, struct fc_directory *out);
+
 /* keys/<kind>-<name>.key, or keys/node.key for the kind "node". FC_E_ARG unless `name` is made of
  * letters, digits, '-', '_' and '.', starts with none of the last and is short. */
 FC_MUST_USE enum fc_err fc_home_key_path(const struct fc_home *home, const char *kind,

@@ -1,6 +1,5 @@
 #include "node/state/home/token.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
@@ -123,18 +122,14 @@ static enum fc_err each(const struct fc_home *home, void *ctx,
                         enum fc_err (*found)(void *ctx, const struct fc_home *home,
                                              const char *name))
 {
-    char *path = fc_home_path(home, "tokens");
-    DIR *directory = path ? opendir(path) : NULL;
-    enum fc_err err = !path ? FC_E_NOMEM : directory || errno == ENOENT ? FC_OK : FC_E_IO;
-    free(path);
-    if (!directory)
-        return err;
-    for (struct dirent *at = readdir(directory); at && err == FC_OK; at = readdir(directory)) {
+    struct fc_directory files;
+    enum fc_err err = fc_home_list(home, "tokens", "*", &files);
+    for (size_t i = 0; i < files.count && err == FC_OK; i++) {
         char name[FC_HOME_NAME_BYTES_MAX + 1];
-        if (name_of(at->d_name, name))
+        if (name_of(files.entries[i].name, name))
             err = found(ctx, home, name);
     }
-    closedir(directory);
+    fc_directory_finish(&files);
     return err;
 }
 
@@ -199,10 +194,8 @@ enum fc_err fc_token_revoke(const struct fc_home *home, const char *name)
 {
     char *path = NULL;
     enum fc_err err = path_of(home, name, &path);
-    if (err == FC_OK && unlink(path) != 0)
-        err = fc_file_error(errno);
     if (err == FC_OK)
-        err = fc_file_sync_directory(path);
+        err = fc_file_remove(path);
     free(path);
     return err;
 }

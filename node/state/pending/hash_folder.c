@@ -1,6 +1,5 @@
 #include "node/state/pending/hash_folder.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,36 +21,21 @@ const struct fc_hash_folder fc_folder_applications = {"applications", ".fcr"},
 
 static bool parse_name(const char *text, const char *suffix, struct fc_hash *name)
 {
-    char digits[65] = "";
-    if (strspn(text, "0123456789abcdef") != 64 || strcmp(text + 64, suffix) != 0)
-        return false;
-    memcpy(digits, text, 64);
-    return fc_unhex(digits, name->b, sizeof name->b) == FC_OK;
-}
-
-static int by_name(const void *a, const void *b)
-{
-    return fc_hash_cmp(&((const struct fc_hash_file *)a)->name,
-                       &((const struct fc_hash_file *)b)->name);
+    return fc_span_unhex(fc_span_head(fc_span_str(text), 64), name->b, sizeof name->b) &&
+           strcmp(text + 64, suffix) == 0;
 }
 
 enum fc_err fc_hash_folder_list(const struct fc_home *home, const struct fc_hash_folder *folder,
                                 struct fc_hash_files *out)
 {
+    struct fc_directory files;
     *out = (struct fc_hash_files){0};
-    char *path = fc_home_path(home, folder->path);
-    if (!path)
-        return FC_E_NOMEM;
-    DIR *directory = opendir(path);
-    enum fc_err err = directory || errno == ENOENT ? FC_OK : FC_E_IO;
-    free(path);
-    if (!directory)
-        return err;
-    for (struct dirent *at = readdir(directory); at && err == FC_OK; at = readdir(directory)) {
+    enum fc_err err = fc_home_list(home, folder->path, "*", &files);
+    for (size_t i = 0; i < files.count && err == FC_OK; i++) {
         struct fc_hash_file file;
         struct stat status;
-        if (!parse_name(at->d_name, folder->suffix, &file.name) ||
-            fstatat(dirfd(directory), at->d_name, &status, 0) != 0)
+        if (!parse_name(files.entries[i].name, folder->suffix, &file.name) ||
+            stat(files.entries[i].path, &status) != 0)
             continue;
         file.written_ms =
             (uint64_t)status.st_mtim.tv_sec * 1000 + (uint64_t)status.st_mtim.tv_nsec / 1000000;
@@ -60,9 +44,7 @@ enum fc_err fc_hash_folder_list(const struct fc_home *home, const struct fc_hash
         else
             err = FC_E_NOMEM;
     }
-    closedir(directory);
-    if (out->count > 1)
-        qsort(out->files, out->count, sizeof *out->files, by_name);
+    fc_directory_finish(&files);
     return err;
 }
 

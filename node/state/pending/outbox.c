@@ -45,11 +45,9 @@ enum fc_err fc_outbox_set_sponsor(const struct fc_home *home, const char *url)
 bool fc_outbox_sponsor(const struct fc_home *home, char url[FC_OUTBOX_URL_BYTES])
 {
     struct fc_buf bytes = {0};
-    char *path = fc_home_path(home, sponsor_file);
     url[0] = 0;
-    if (path && fc_file_read(path, FC_OUTBOX_URL_BYTES - 1, &bytes) == FC_OK && bytes.len > 0)
+    if (fc_home_read(home, sponsor_file, FC_OUTBOX_URL_BYTES - 1, &bytes) == FC_OK && bytes.len > 0)
         snprintf(url, FC_OUTBOX_URL_BYTES, "%.*s", (int)bytes.len, (const char *)bytes.data);
     fc_buf_finish(&bytes);
-    free(path);
     return fc_config_url_fits(url);
 }

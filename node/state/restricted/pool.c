@@ -6,10 +6,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "node/os/directory.h"
 #include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/util/list.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/entropy.h"
 #include "store/util/os/file.h"
 
@@ -49,18 +49,18 @@ bool fc_view_pool_has_key_file(const struct fc_home *home, const char *name)
 
 enum fc_err fc_private_views_sweep(const struct fc_home *home)
 {
-    char **names = NULL;
-    size_t count = 0;
+    struct fc_directory views = {0};
     char *path = view_path(home, "");
-    enum fc_err err = path ? fc_directory_names(path, &names, &count) : FC_E_NOMEM;
-    for (size_t i = 0; i < count; i++) {
-        bool is_view = strlen(names[i]) == FC_READING_KEY_NAME_BYTES - 1;
-        if (!is_view || fc_view_pool_has_key_file(home, names[i]))
+    enum fc_err err = path ? fc_directory_list_if_any(path, "*", &views) : FC_E_NOMEM;
+    for (size_t i = 0; i < views.count; i++) {
+        const char *name = views.entries[i].name;
+        bool is_view = strlen(name) == FC_READING_KEY_NAME_BYTES - 1;
+        if (!is_view || fc_view_pool_has_key_file(home, name))
             continue;
-        enum fc_err removed = remove_files(home, names[i]);
+        enum fc_err removed = remove_files(home, name);
         err = err == FC_OK ? removed : err;
     }
-    fc_home_names_free(names, count);
+    fc_directory_finish(&views);
     free(path);
     return err;
 }

@@ -1,6 +1,5 @@
 #include "node/state/restricted/reading_keys.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -72,44 +71,32 @@ enum fc_err fc_reading_key_load(const struct fc_home *home, const struct fc_hash
 static bool parse_file_name(const char *file, struct fc_reading_key *key)
 {
     enum { START = sizeof PREFIX - 1, END = START + FC_READING_KEY_NAME_BYTES - 1 };
-    char id[ID_DIGITS + 1] = "";
     if (strlen(file) != END + sizeof SUFFIX - 1 || strncmp(file, PREFIX, START) != 0 ||
         strcmp(file + END, SUFFIX) != 0) {
         return false;
     }
     *key = (struct fc_reading_key){0};
     memcpy(key->name, file + START, END - START);
-    memcpy(id, file + START, ID_DIGITS);
-    return fc_unhex(id, key->participant.b, sizeof key->participant.b) == FC_OK;
+    return fc_span_unhex(fc_span(file + START, ID_DIGITS), key->participant.b,
+                         sizeof key->participant.b);
 }
 
-static int by_name(const void *a, const void *b)
-{
-    return strcmp(((const struct fc_reading_key *)a)->name,
-                  ((const struct fc_reading_key *)b)->name);
-}
-
-/* Lists the keys without their secrets, so that growing and sorting leave no copies of them. */
+/* Lists the keys without their secrets, so that growing the list leaves no copies of them. */
 static enum fc_err list_names(const struct fc_home *home, const struct fc_hash *participant,
                               struct fc_buf *names)
 {
-    char *path = fc_home_path(home, "keys");
-    if (!path)
-        return FC_E_NOMEM;
-    DIR *directory = opendir(path);
-    bool absent = !directory && errno == ENOENT;
-    free(path);
-    if (!directory)
-        return absent ? FC_OK : FC_E_IO;
-    for (const struct dirent *at = readdir(directory); at; at = readdir(directory)) {
+    char pattern[sizeof PREFIX + ID_DIGITS + sizeof SUFFIX];
+    struct fc_directory files;
+    (void)snprintf(pattern, sizeof pattern, PREFIX "%s*" SUFFIX,
+                   participant ? fc_hex_of(participant) : "");
+    enum fc_err err = fc_home_list(home, "keys", pattern, &files);
+    for (size_t i = 0; i < files.count; i++) {
         struct fc_reading_key key;
-        if (parse_file_name(at->d_name, &key) &&
-            (!participant || fc_hash_eq(participant, &key.participant))) {
+        if (parse_file_name(files.entries[i].name, &key))
             fc_buf_append(names, &key, sizeof key);
-        }
     }
-    closedir(directory);
-    return fc_buf_check(names);
+    fc_directory_finish(&files);
+    return err == FC_OK ? fc_buf_check(names) : err;
 }
 
 enum fc_err fc_reading_keys_load(const struct fc_home *home, const struct fc_hash *participant,
@@ -119,8 +106,6 @@ enum fc_err fc_reading_keys_load(const struct fc_home *home, const struct fc_has
     enum fc_err err = list_names(home, participant, &names);
     size_t count = names.len / sizeof *out->list;
     *out = (struct fc_reading_keys){.list = (void *)names.data};
-    if (count > 1)
-        qsort(out->list, count, sizeof *out->list, by_name);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         out->list[out->count] = out->list[i];
         enum fc_err opened = open_named(home, &out->list[out->count]);

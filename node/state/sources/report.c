@@ -1,9 +1,9 @@
 /* Harvest reports of a source: the latest with all its errors, earlier ones with counts only. */
 #include <stdlib.h>
 
-#include "node/os/directory.h"
 #include "node/state/home/state_file.h"
 #include "node/state/sources/source.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 
 enum { REPORT_BYTES_MAX = 16 * 1024 * 1024 };

@@ -1,6 +1,5 @@
 #include "node/state/sources/source.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -275,37 +274,24 @@ static enum fc_err read_one(const struct fc_home *home, const char *name, struct
     return err == FC_OK ? read_current_state(home, source) : err;
 }
 
-static int by_name(const void *a, const void *b)
-{
-    return strcmp(((const struct fc_source *)a)->name, ((const struct fc_source *)b)->name);
-}
-
 enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **sources, size_t *count)
 {
-    char *path = fc_home_path(home, "sources");
-    DIR *folder = path ? opendir(path) : NULL;
-    enum fc_err err = !path ? FC_E_NOMEM : folder || errno == ENOENT ? FC_OK : FC_E_IO;
+    struct fc_directory folders;
     struct fc_source *list = NULL;
-    size_t cap = 0;
+    enum fc_err err = fc_home_list(home, "sources", "*", &folders);
     *count = 0;
-    for (struct dirent *at; folder && err == FC_OK && (at = readdir(folder));) {
-        if (!fc_list_room(list, *count, cap)) {
-            err = FC_E_NOMEM;
-            break;
-        }
-        enum fc_err read = read_one(home, at->d_name, &list[*count]);
+    for (size_t i = 0, cap = 0; i < folders.count && err == FC_OK; i++) {
+        enum fc_err read = fc_list_room(list, *count, cap)
+                               ? read_one(home, folders.entries[i].name, &list[*count])
+                               : FC_E_NOMEM;
         *count += read == FC_OK;
         err = read == FC_E_NOMEM ? read : FC_OK;
     }
-    if (folder)
-        closedir(folder);
-    free(path);
+    fc_directory_finish(&folders);
     if (err != FC_OK) {
         free(list);
         list = NULL;
         *count = 0;
-    } else if (*count > 1) {
-        qsort(list, *count, sizeof *list, by_name);
     }
     *sources = list;
     return err;
@@ -339,16 +325,13 @@ enum fc_err fc_source_find(const struct fc_home *home, const char *text, struct 
 
 static enum fc_err empty_folder(const char *path)
 {
-    DIR *folder = opendir(path);
-    enum fc_err err = folder || errno == ENOENT ? FC_OK : FC_E_IO;
-    for (struct dirent *at; folder && err == FC_OK && (at = readdir(folder));) {
-        if (strcmp(at->d_name, ".") == 0 || strcmp(at->d_name, "..") == 0)
-            continue;
-        if (unlinkat(dirfd(folder), at->d_name, 0) != 0 && errno != EISDIR && errno != EPERM)
+    struct fc_directory files;
+    enum fc_err err = fc_directory_list(path, "*", &files);
+    err = err == FC_E_MISSING ? FC_OK : err;
+    for (size_t i = 0; i < files.count && err == FC_OK; i++)
+        if (unlink(files.entries[i].path) != 0 && errno != EISDIR && errno != EPERM)
             err = fc_file_error(errno);
-    }
-    if (folder)
-        closedir(folder);
+    fc_directory_finish(&files);
     return err;
 }
 

@@ -7,10 +7,10 @@
 
 #include "node/cmd/catalogue/groups/after_recovery.h"
 #include "node/cmd/catalogue/groups/provider.h"
-#include "node/os/directory.h"
 #include "node/state/home/marks.h"
 #include "node/state/restricted/reading_keys.h"
 #include "store/util/append.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
@@ -91,27 +91,27 @@ static bool is_exported(const char *name, struct fc_hash *reader, bool *is_readi
 
 enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
 {
-    char **names = NULL, *keys = fc_home_path(&cli->home, "keys");
-    size_t count = 0, saved = 0, failed = 0;
-    enum fc_err err = keys ? fc_directory_names(keys, &names, &count) : FC_E_NOMEM;
-    err = err == FC_OK && count == 0 ? FC_E_MISSING : err;
+    struct fc_directory keys = {0};
+    char *path = fc_home_path(&cli->home, "keys");
+    size_t saved = 0, failed = 0;
+    enum fc_err err = path ? fc_directory_list_if_any(path, "*", &keys) : FC_E_NOMEM;
+    free(path);
+    err = err == FC_OK && keys.count == 0 ? FC_E_MISSING : err;
     enum fc_exit status =
         err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/keys", cli->home.path);
     if (status == FC_EXIT_OK && mkdir(folder, 0700) != 0 && errno != EEXIST)
         status = fc_cli_fail(cli, fc_file_error(errno), "cannot create the folder %s", folder);
-    for (size_t i = 0; i < count && status == FC_EXIT_OK; i++) {
+    for (size_t i = 0; i < keys.count && status == FC_EXIT_OK; i++) {
         struct fc_hash reader;
         bool is_reading;
-        if (!is_exported(names[i], &reader, &is_reading))
+        if (!is_exported(keys.entries[i].name, &reader, &is_reading))
             continue;
-        char *from = fc_path_join(keys, names[i]), *to = fc_path_join(folder, names[i]);
+        char *from = keys.entries[i].path, *to = fc_path_join(folder, keys.entries[i].name);
         ++*(export_key(cli, from, is_reading ? &reader : NULL, to) == FC_EXIT_OK ? &saved
                                                                                  : &failed);
-        free(from);
         free(to);
     }
-    fc_home_names_free(names, count);
-    free(keys);
+    fc_directory_finish(&keys);
     if (status == FC_EXIT_OK)
         fc_cli_note(cli,
                     "%s: saved %zu key%s. Keep the folder off this machine and secret, and give it "
@@ -218,26 +218,25 @@ enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file)
 /* A participant may have several keys, so all are installed before any is used. */
 static enum fc_exit import_folder(struct fc_cli *cli, struct fc_client *client, const char *folder)
 {
-    char **names = NULL;
-    size_t count = 0, found = 0;
-    enum fc_err err = fc_directory_names(folder, &names, &count);
+    struct fc_directory files;
+    enum fc_err err = fc_directory_list_if_any(folder, "*", &files);
+    size_t count = files.count, found = 0;
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", folder);
     for (size_t i = 0; i < 2 * count; i++) {
         struct fc_hash participant;
-        const char *name = names[i % count];
-        char *file = fc_path_join(folder, name);
+        const struct fc_directory_entry *entry = &files.entries[i < count ? i : i - count];
+        const char *name = entry->name, *file = entry->path;
         enum fc_exit one = FC_EXIT_OK;
-        if (file && fc_reading_key_identify(file, &participant)) {
+        if (fc_reading_key_identify(file, &participant)) {
             found++;
             one = i < count ? fc_reading_key_install(cli, file)
                             : fc_groups_resume(cli, client, &participant, NULL);
         } else if (i < count && fc_span_begins(fc_span_str(name), fc_span_str("reading-"))) {
-            one = file ? fc_reading_key_install(cli, file) : FC_EXIT_FAILED; /* says why not */
+            one = fc_reading_key_install(cli, file); /* says why not */
         }
         status = one == FC_EXIT_OK ? status : FC_EXIT_PARTLY;
-        free(file);
     }
-    fc_home_names_free(names, count);
+    fc_directory_finish(&files);
     if (status != FC_EXIT_OK || found > 0)
         return status;
     fc_cli_warn(cli, "%s: no exported reading key in this folder", folder);

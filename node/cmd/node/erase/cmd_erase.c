@@ -13,7 +13,6 @@
 #include "node/control/cli/client.h"
 #include "node/ingest/harvest/removed_text.h"
 #include "node/os/clock.h"
-#include "node/os/directory.h"
 #include "node/os/terminal.h"
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/applications.h"
@@ -22,6 +21,7 @@
 #include "node/state/sources/source.h"
 #include "store/util/date.h"
 #include "store/util/list.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
@@ -125,21 +125,21 @@ static void erase_each(struct fc_erase_pass *pass, const char *folder,
                        void (*visit)(struct fc_erase_pass *pass, const char *path,
                                      const char *name))
 {
-    char **names = NULL;
-    size_t count = 0;
+    struct fc_directory files = {0};
     char *full = fc_home_path(&pass->cli->home, folder);
-    enum fc_err err = full ? fc_directory_names(full, &names, &count) : FC_E_NOMEM;
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        char *path = folder[0] ? fc_path_join(folder, names[i]) : strdup(names[i]);
+    enum fc_err err = full ? fc_directory_list_if_any(full, "*", &files) : FC_E_NOMEM;
+    for (size_t i = 0; i < files.count && err == FC_OK; i++) {
+        const char *name = files.entries[i].name;
+        char *path = folder[0] ? fc_path_join(folder, name) : strdup(name);
         if (path)
-            visit(pass, path, names[i]);
+            visit(pass, path, name);
         else
             err = FC_E_NOMEM;
         free(path);
     }
     if (err != FC_OK)
         erase_failed(pass, folder[0] ? folder : ".", err);
-    fc_home_names_free(names, count);
+    fc_directory_finish(&files);
     free(full);
 }
 
@@ -511,11 +511,10 @@ static enum fc_err lock_source(const struct fc_home *home, const char *name, int
 
 static bool is_empty(const struct fc_home *home, const char *folder)
 {
-    char **names = NULL;
-    size_t count = 0;
+    struct fc_directory files = {0};
     char *path = fc_home_path(home, folder);
-    bool empty = path && fc_directory_names(path, &names, &count) == FC_OK && count == 0;
-    fc_home_names_free(names, count);
+    bool empty = path && fc_directory_list_if_any(path, "*", &files) == FC_OK && files.count == 0;
+    fc_directory_finish(&files);
     free(path);
     return empty;
 }

@@ -1,7 +1,6 @@
 /* `backup` and `restore`. Keys and counters are in neither: a restored node never forks itself. */
 #include "node/cmd/node/recovery/cmd_backup.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -15,12 +14,12 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/os/clock.h"
-#include "node/os/directory.h"
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/restored.h"
 #include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/maintenance/scrub.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/entropy.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
@@ -190,39 +189,34 @@ static enum fc_err copy_large(const char *from, const char *to)
 /* Every plain file of one directory into another, which is made. */
 static enum fc_err copy_directory(const char *from, const char *to)
 {
-    DIR *directory = opendir(from);
-    if (!directory) {
-        return fc_file_error(errno);
+    struct fc_directory files;
+    enum fc_err err = fc_directory_list(from, "*", &files);
+    if (err == FC_OK && mkdir(to, 0700) != 0) {
+        err = fc_file_error(errno);
     }
-    enum fc_err err = mkdir(to, 0700) == 0 ? FC_OK : fc_file_error(errno);
-    for (struct dirent *at = readdir(directory); at && err == FC_OK; at = readdir(directory)) {
+    for (size_t i = 0; i < files.count && err == FC_OK; i++) {
         struct stat about;
-        char *source = fc_path_join(from, at->d_name), *target = fc_path_join(to, at->d_name);
-        if (!source || !target) {
+        char *target = fc_path_join(to, files.entries[i].name);
+        if (!target) {
             err = FC_E_NOMEM;
-        } else if (stat(source, &about) == 0 && S_ISREG(about.st_mode)) {
-            err = copy_large(source, target);
+        } else if (stat(files.entries[i].path, &about) == 0 && S_ISREG(about.st_mode)) {
+            err = copy_large(files.entries[i].path, target);
         }
-        free(source);
         free(target);
     }
-    closedir(directory);
+    fc_directory_finish(&files);
     return err;
 }
 
 static void remove_directory(const char *path)
 {
-    DIR *directory = opendir(path);
-    for (struct dirent *at = directory ? readdir(directory) : NULL; at; at = readdir(directory)) {
-        char *file = fc_path_join(path, at->d_name);
-        if (file) {
-            unlink(file);
+    struct fc_directory files;
+    if (fc_directory_list(path, "*", &files) == FC_OK) {
+        for (size_t i = 0; i < files.count; i++) {
+            unlink(files.entries[i].path);
         }
-        free(file);
     }
-    if (directory) {
-        closedir(directory);
-    }
+    fc_directory_finish(&files);
     rmdir(path);
 }
 

@@ -72,14 +72,6 @@ static void check(struct argp_state *state)
         argp_error(state, "--listen: invalid endpoint; example: tcp://0.0.0.0:7400");
 }
 
-static bool has_store(const struct fc_home *home)
-{
-    char *path = fc_home_path(home, "store/data.mdb");
-    bool there = path && access(path, F_OK) == 0;
-    free(path);
-    return there;
-}
-
 static enum fc_exit refuse_running(const struct fc_cli *cli)
 {
     fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
@@ -99,7 +91,7 @@ static enum fc_exit use_backup(struct fc_cli *cli, const struct input *input)
     }
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", input->path);
-    if (guided && !input->force && has_store(&cli->home)) {
+    if (guided && !input->force && fc_home_has(&cli->home, "store/data.mdb")) {
         if (!fc_restoring_is_unfinished(&cli->home, &id)) {
             fc_cli_warn(cli,
                         "%s already has a store, and it is not an unfinished restore of %s. To "
@@ -126,7 +118,7 @@ static enum fc_exit install(struct fc_cli *cli, const struct input *input)
         return refuse_running(cli);
     if (input->path)
         return use_backup(cli, input);
-    if (input->via_count > 0 || has_store(&cli->home))
+    if (input->via_count > 0 || fc_home_has(&cli->home, "store/data.mdb"))
         return FC_EXIT_OK;
     fc_cli_warn(cli, "%s: no node found; name a backup directory or a member's URL",
                 cli->home.path);

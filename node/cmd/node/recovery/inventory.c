@@ -189,10 +189,7 @@ static bool has_file(const struct fc_home *home, const char *before, const char 
 {
     char relative[2 * FC_HOME_NAME_BYTES_MAX];
     (void)snprintf(relative, sizeof relative, "%s%.96s%s", before, name, after);
-    char *path = fc_home_path(home, relative);
-    bool there = path && access(path, F_OK) == 0;
-    free(path);
-    return there;
+    return fc_home_has(home, relative);
 }
 
 static void report_sources(const struct fc_cli *cli, bool listed)

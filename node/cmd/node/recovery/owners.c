@@ -1,6 +1,5 @@
 #include "node/cmd/node/recovery/owners.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -50,25 +49,19 @@ static enum fc_exit add_path(struct fc_cli *cli, char *path, struct fc_owners *o
     return FC_EXIT_OK;
 }
 
-static int is_key_file(const struct dirent *entry)
-{
-    const char *dot = strrchr(entry->d_name, '.');
-    return dot && strcmp(dot, ".key") == 0;
-}
-
 /* Keys of other kinds are skipped; an unreadable one is kept, so that opening it says why. */
 static enum fc_exit add_folder(struct fc_cli *cli, const char *folder, struct fc_owners *owners)
 {
-    struct dirent **entries = NULL;
+    struct fc_directory files;
     size_t before = owners->count;
     enum fc_exit status = FC_EXIT_OK;
-    int count = scandir(folder, &entries, is_key_file, alphasort);
-    if (count < 0)
-        return fc_cli_fail(cli, fc_file_error(errno), "%s", folder);
-    for (int i = 0; i < count; i++) {
+    enum fc_err err = fc_directory_list(folder, "*.key", &files);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", folder);
+    for (size_t i = 0; i < files.count; i++) {
         struct fc_keyfile key;
         struct fc_hash reader;
-        char *path = fc_path_join(folder, entries[i]->d_name);
+        char *path = strdup(files.entries[i].path);
         if (path && fc_reading_key_identify(path, &reader) &&
             fc_list_room_of(owners->reading, owners->reading_count))
             owners->reading[owners->reading_count++] = path;
@@ -77,9 +70,8 @@ static enum fc_exit add_folder(struct fc_cli *cli, const char *folder, struct fc
             free(path);
         else
             status = add_path(cli, path, owners);
-        free(entries[i]);
     }
-    free(entries);
+    fc_directory_finish(&files);
     if (status != FC_EXIT_OK || owners->count > before)
         return status;
     fc_cli_warn(cli, "%s: no recovery key (*.key) in this folder", folder);

@@ -45,32 +45,23 @@ static struct fc_span format_line(const struct fc_hash *id, bool guided, char li
 
 enum fc_err fc_restoring_begin(const struct fc_home *home, const struct fc_hash *id, bool guided)
 {
-    char line[LINE_BYTES], *path = fc_home_path(home, file_name);
-    enum fc_err err =
-        path ? fc_file_write(path, format_line(id, guided, line), 0600, false) : FC_E_NOMEM;
-    free(path);
-    return err;
+    char line[LINE_BYTES];
+    return fc_home_write(home, file_name, format_line(id, guided, line), 0600);
 }
 
 bool fc_restoring_is_unfinished(const struct fc_home *home, const struct fc_hash *id)
 {
     struct fc_buf text = {0};
-    char line[LINE_BYTES], *path = fc_home_path(home, file_name);
-    bool unfinished = path && fc_file_read(path, LINE_BYTES, &text) == FC_OK &&
+    char line[LINE_BYTES];
+    bool unfinished = fc_home_read(home, file_name, LINE_BYTES, &text) == FC_OK &&
                       (fc_span_eq(fc_buf_span(&text), format_line(id, true, line)) ||
                        (fc_span_eq(fc_buf_span(&text), format_line(id, false, line)) &&
                         fc_restored_pending(home)));
     fc_buf_finish(&text);
-    free(path);
     return unfinished;
 }
 
 enum fc_err fc_restoring_end(const struct fc_home *home)
 {
-    char *path = fc_home_path(home, file_name);
-    if (!path)
-        return FC_E_NOMEM;
-    enum fc_err err = fc_file_remove(path);
-    free(path);
-    return err == FC_E_MISSING ? FC_OK : err;
+    return fc_home_remove(home, file_name);
 }

@@ -72,10 +72,8 @@ enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const ch
 static bool had_keys(const struct fc_home *home, const char *name)
 {
     struct fc_config *config = NULL;
-    char fault[200], *path = fc_home_path(home, "fedcat.yaml");
-    bool configured = path && access(path, F_OK) == 0;
-    free(path);
-    if (!configured)
+    char fault[200];
+    if (!fc_home_has(home, "fedcat.yaml"))
         return false;
     if (fc_identity_has_key(home, "feed", name) || fc_identity_has_key(home, "recovery", name))
         return true;

@@ -7,10 +7,7 @@
 
 bool fc_next_is_member(const struct fc_cli *cli)
 {
-    char *path = fc_home_path(&cli->home, "bootstrap.json");
-    bool there = path && access(path, F_OK) == 0;
-    free(path);
-    return there;
+    return fc_home_has(&cli->home, "bootstrap.json");
 }
 
 void fc_next_line(const char *command, const char *what)

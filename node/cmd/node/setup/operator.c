@@ -50,14 +50,6 @@ static enum fc_exit check_listen(struct fc_cli *cli, const char *text)
     return FC_EXIT_USAGE;
 }
 
-static bool is_configured(const struct fc_cli *cli)
-{
-    char *path = fc_home_path(&cli->home, "fedcat.yaml");
-    bool there = path && access(path, F_OK) == 0;
-    free(path);
-    return there;
-}
-
 void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reachable)
 {
     static const struct fc_question name = {"--name", "Legal name of your company or authority",
@@ -77,7 +69,7 @@ void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reac
     fc_ask_text(ask, &name, &operator->name);
     fc_ask_text(ask, &country, &operator->country);
     fc_ask_text(ask, &url, &operator->url);
-    if (operator->address || !is_configured(ask->cli))
+    if (operator->address || !fc_home_has(&ask->cli->home, "fedcat.yaml"))
         fc_ask_text(ask, &address, &operator->address);
 }
 
@@ -108,7 +100,7 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *oper
         return status;
     bool reached = operator->address && fc_operator_endpoint(operator->address, announced);
     const char *configured = config->announce_count > 0 ? config->announce[0] : "";
-    if (operator->address && is_configured(cli) &&
+    if (operator->address && fc_home_has(&cli->home, "fedcat.yaml") &&
         strcmp(configured, reached ? announced : "") != 0)
         fc_cli_warn(
             cli, "--address is ignored because the node exists: change announce in %s/fedcat.yaml",

@@ -90,10 +90,8 @@ static void print_preview(struct fc_client *client, const struct fc_takedown *ta
 static struct fc_client *open_client(struct fc_cli *own)
 {
     struct fc_client *client = NULL;
-    char *store = fc_home_path(&own->home, "store/data.mdb");
-    if (store && access(store, F_OK) == 0 && fc_client_open(own, &client) != FC_OK)
+    if (fc_home_has(&own->home, "store/data.mdb") && fc_client_open(own, &client) != FC_OK)
         client = NULL;
-    free(store);
     return client;
 }
 

@@ -255,10 +255,8 @@ void fc_governance_try(struct fc_cli *cli, const char *records, struct fc_ledger
 {
     *ledger = NULL;
     if (!records) {
-        char *store = fc_home_path(&cli->home, "store/data.mdb");
-        if (store && access(store, F_OK) == 0 && from_node(cli, true, ledger) != FC_EXIT_OK)
+        if (fc_home_has(&cli->home, "store/data.mdb") && from_node(cli, true, ledger) != FC_EXIT_OK)
             fc_cli_note(cli, "continuing without this node's records");
-        free(store);
         return;
     }
     if (open_file(cli, records, ledger) != FC_OK) {

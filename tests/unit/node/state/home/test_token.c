@@ -361,7 +361,6 @@ static void applications_are_dropped(void **state)
     struct fc_buf again = {0};
     char digits[4][65];
     size_t bad = 9;
-    unsigned dropped = 9;
     waiting_init(&waiting);
     for (unsigned i = 0; i < 4; i++) {
         assert_int_equal(hand_in(home, &waiting, i), FC_OK);
@@ -379,14 +378,6 @@ static void applications_are_dropped(void **state)
     assert_int_equal(fc_applications_drop(home, twice, 3, &bad), FC_OK);
     assert_int_equal(how_many(home), 2);
     assert_int_equal(drop(home, digits[0]), FC_E_MISSING);
-    uint64_t before_ms = waiting.now_ms - 3 * 3600 * 1000;
-    assert_int_equal(fc_applications_drop_before(home, before_ms - 1000, &dropped), FC_OK);
-    assert_int_equal(dropped, 0);
-    assert_int_equal(fc_applications_drop_before(home, before_ms + 1000, &dropped), FC_OK);
-    assert_int_equal(dropped, 1);
-    assert_int_equal(fc_applications_drop_before(home, UINT64_MAX, &dropped), FC_OK);
-    assert_int_equal(dropped, 1);
-    assert_int_equal(how_many(home), 0);
     fc_buf_finish(&again);
     waiting_finish(&waiting);
 }

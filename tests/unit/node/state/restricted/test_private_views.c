@@ -12,11 +12,11 @@
 
 #include "node/formats/restricted/group.h"
 #include "node/formats/restricted/offer.h"
-#include "node/os/directory.h"
 #include "node/state/restricted/links.h"
 #include "node/state/restricted/update.h"
 #include "store/index/postings/rebuild.h"
 #include "store/search/run/query.h"
+#include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 #include "tests/support/replica.h"
 #include "tests/support/tempdir.h"
