@@ -5,22 +5,11 @@
 #include <stdint.h>
 #include <string.h>
 
-struct range {
-    uint8_t prefix[16];
-    unsigned bits;
-};
-
-static bool is_in(const uint8_t *address, const struct range *range)
-{
-    unsigned whole = range->bits / 8, rest = range->bits % 8;
-    uint8_t mask = (uint8_t)(0xff00u >> rest);
-    return memcmp(address, range->prefix, whole) == 0 &&
-           (rest == 0 || ((address[whole] ^ range->prefix[whole]) & mask) == 0);
-}
+#include "store/util/bytes.h"
 
 static bool is_public_4(const uint8_t address[4])
 {
-    static const struct range others[] = {
+    static const struct fc_ip_network others[] = {
         {{0}, 8},             /* this network */
         {{10}, 8},            /* private, RFC 1918 */
         {{100, 64}, 10},      /* shared by carriers, RFC 6598 */
@@ -36,7 +25,7 @@ static bool is_public_4(const uint8_t address[4])
         {{224}, 3},           /* multicast, reserved, broadcast */
     };
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
-        if (is_in(address, &others[i])) {
+        if (fc_network_has(&others[i], address, false)) {
             return false;
         }
     }
@@ -45,24 +34,25 @@ static bool is_public_4(const uint8_t address[4])
 
 static bool is_public_6(const uint8_t address[16])
 {
-    static const struct range global = {{0x20}, 3}, teredo = {{0x20, 0x01}, 23},
-                              documentation = {{0x20, 0x01, 0x0d, 0xb8}, 32},
-                              documentation_2 = {{0x3f, 0xff}, 20};
+    static const struct fc_ip_network global = {{0x20}, 3, true}, teredo = {{0x20, 0x01}, 23, true},
+                                      documentation = {{0x20, 0x01, 0x0d, 0xb8}, 32, true},
+                                      documentation_2 = {{0x3f, 0xff}, 20, true};
     static const struct {
-        struct range range;
+        struct fc_ip_network range;
         size_t at;
     } holding_ipv4[] = {
-        {{{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff}, 96}, 12}, /* mapped */
-        {{{0x00, 0x64, 0xff, 0x9b}, 96}, 12},                   /* translated, RFC 6052 */
-        {{{0x20, 0x02}, 16}, 2},                                /* 6to4 */
+        {{{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff}, 96, true}, 12}, /* mapped */
+        {{{0x00, 0x64, 0xff, 0x9b}, 96, true}, 12},                   /* translated, RFC 6052 */
+        {{{0x20, 0x02}, 16, true}, 2},                                /* 6to4 */
     };
     for (size_t i = 0; i < sizeof holding_ipv4 / sizeof holding_ipv4[0]; i++) {
-        if (is_in(address, &holding_ipv4[i].range)) {
+        if (fc_network_has(&holding_ipv4[i].range, address, true)) {
             return is_public_4(address + holding_ipv4[i].at);
         }
     }
-    return is_in(address, &global) && !is_in(address, &teredo) && !is_in(address, &documentation) &&
-           !is_in(address, &documentation_2);
+    return fc_network_has(&global, address, true) && !fc_network_has(&teredo, address, true) &&
+           !fc_network_has(&documentation, address, true) &&
+           !fc_network_has(&documentation_2, address, true);
 }
 
 bool fc_address_is_public(const struct sockaddr *address)
@@ -82,34 +72,19 @@ bool fc_address_is_public(const struct sockaddr *address)
 
 /* -- network ----------------------------------------------------------------------------------- */
 
-/* Parses the prefix length after the slash. */
-static bool read_bits(const char *text, unsigned max, unsigned *bits)
-{
-    unsigned value = 0;
-    if (text[0] == 0 || strlen(text) > 3)
-        return false;
-    for (; *text; text++) {
-        if (*text < '0' || *text > '9')
-            return false;
-        value = value * 10 + (unsigned)(*text - '0');
-    }
-    *bits = value;
-    return value <= max;
-}
-
 bool fc_network_read(const char *text, struct fc_ip_network *out)
 {
     char host[INET6_ADDRSTRLEN];
     size_t len = strcspn(text, "/");
     *out = (struct fc_ip_network){.six = strchr(text, ':') != NULL};
-    unsigned whole = out->six ? 128 : 32;
-    out->bits = whole;
-    if (len >= sizeof host)
+    uint64_t bits = out->six ? 128 : 32;
+    struct fc_span prefix = fc_span_from(fc_span_str(text), len + 1);
+    if (len >= sizeof host || (text[len] && (prefix.len > 3 || !fc_span_uint(prefix, bits, &bits))))
         return false;
+    out->bits = (unsigned)bits;
     memcpy(host, text, len);
     host[len] = 0;
-    return inet_pton(out->six ? AF_INET6 : AF_INET, host, out->bytes) == 1 &&
-           (text[len] == 0 || read_bits(text + len + 1, whole, &out->bits));
+    return inet_pton(out->six ? AF_INET6 : AF_INET, host, out->bytes) == 1;
 }
 
 bool fc_network_has(const struct fc_ip_network *network, const uint8_t *address, bool six)

@@ -44,19 +44,18 @@ static bool is_in_domain(const char *host, const char *domain)
            (len == tail || host[len - tail - 1] == '.');
 }
 
-/* `prefix` is the network's length in bits; NULL: a single address. */
-static bool is_in_network(int family, const uint8_t *address, const char *network,
-                          const char *prefix)
+/* `prefix` is the network's length in bits; NULL: a single address. Unlike in the configuration,
+ * whatever follows its digits is ignored. */
+static bool is_in_network(int family, const uint8_t *address, const char *first, const char *prefix)
 {
-    uint8_t first[16];
-    unsigned long width = family == AF_INET ? 32 : 128;
-    if (prefix && !isdigit((unsigned char)prefix[0]))
+    struct fc_ip_network network;
+    if (!fc_network_read(first, &network) || (prefix && !isdigit((unsigned char)prefix[0])))
         return false;
-    unsigned long bits = prefix ? strtoul(prefix, NULL, 10) : width;
-    if (bits > width || inet_pton(family, network, first) != 1)
+    unsigned long bits = prefix ? strtoul(prefix, NULL, 10) : network.bits;
+    if (bits > network.bits)
         return false;
-    return memcmp(address, first, bits / 8) == 0 &&
-           (bits % 8 == 0 || (address[bits / 8] ^ first[bits / 8]) >> (8 - bits % 8) == 0);
+    network.bits = (unsigned)bits;
+    return fc_network_has(&network, address, family == AF_INET6);
 }
 
 static bool item_matches(char *item, const char *host, const char *port)
