@@ -2,6 +2,8 @@
 
 #include <strings.h>
 
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
 #include "store/util/json/base64.h"
 #include "store/util/json/view_load.h"
 
@@ -52,23 +54,18 @@ void fc_jwks_finish(struct fc_jwks *set)
 
 static enum fc_err decode_parts(struct fc_span text, struct fc_jws *jws)
 {
-    size_t start = 0;
-    if (text.len == 0 || text.len > FC_JWS_BYTES_MAX)
+    struct fc_jwt jwt;
+    if (text.len > FC_JWS_BYTES_MAX || !fc_jwt_split(text, &jwt))
         return FC_E_FORMAT;
-    for (size_t i = 0; i < 3; i++) {
-        const uint8_t *dot = memchr(text.data + start, '.', text.len - start);
-        size_t end = dot ? (size_t)(dot - text.data) : text.len;
-        if ((i < 2) != (dot != NULL) || end == start)
-            return FC_E_FORMAT;
-        enum fc_err err =
-            fc_base64url_decode(fc_span(text.data + start, end - start), &jws->parts[i]);
-        if (err != FC_OK)
-            return err;
-        if (i == 1)
-            jws->signed_bytes = fc_span(text.data, end);
-        start = end + 1;
-    }
-    return FC_OK;
+    /* Unlike a credential, a token is signed, and has no white space around it or disclosures. */
+    jws->signed_bytes = fc_span(text.data, jwt.header.len + 1 + jwt.payload.len);
+    if (jwt.signature.len == 0 || jws->signed_bytes.len + 1 + jwt.signature.len != text.len)
+        return FC_E_FORMAT;
+    const struct fc_span parts[] = {jwt.header, jwt.payload, jwt.signature};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < 3 && err == FC_OK; i++)
+        err = fc_base64url_decode(parts[i], &jws->parts[i]);
+    return err;
 }
 
 static enum fc_err read_object(struct fc_jws *jws, size_t part, const struct fc_json_view **out)
