@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "store/util/text.h"
+
 /* Length in bytes of the UTF-8 character at `at`; 0 if it is invalid or a control character. */
 static size_t printable(const uint8_t *at, size_t left)
 {
@@ -18,22 +20,13 @@ static size_t printable(const uint8_t *at, size_t left)
     return len;
 }
 
-/* Bidirectional controls (U+202A to U+202E, U+2066 to U+2069), which reorder the text after them.
- */
-static bool turns(const uint8_t *at, size_t len)
-{
-    return len == 3 && at[0] == 0xe2 &&
-           ((at[1] == 0x80 && at[2] >= 0xaa && at[2] <= 0xae) ||
-            (at[1] == 0x81 && at[2] >= 0xa6 && at[2] <= 0xa9));
-}
-
 /* Whether the text has more than `columns` characters to show. */
 static bool is_longer(struct fc_span text, unsigned columns)
 {
     unsigned count = 0;
     for (size_t at = 0, len; at < text.len && count <= columns; at += len ? len : 1) {
         len = printable(text.data + at, text.len - at);
-        count += !turns(text.data + at, len);
+        count += !fc_utf8_begins_bidi_control(fc_span(text.data + at, len));
     }
     return count > columns;
 }
@@ -46,7 +39,7 @@ void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
     bool cut = columns >= CUT_VISIBLY && is_longer(text, columns);
     while (at < text.len && shown + cut < columns) {
         size_t len = printable(text.data + at, text.len - at);
-        if (turns(text.data + at, len)) {
+        if (fc_utf8_begins_bidi_control(fc_span(text.data + at, len))) {
             at += len;
             continue;
         }

@@ -1,7 +1,6 @@
 #include "sim/figure/plot.h"
 
 #include <math.h>
-#include <stdarg.h>
 #include <stdio.h>
 
 #include "store/util/append.h"
@@ -27,21 +26,11 @@ struct canvas {
     double width, height;
 };
 
-__attribute__((format(printf, 2, 3))) static void put(struct fc_buf *out, const char *format, ...)
-{
-    char text[512];
-    va_list args;
-    va_start(args, format);
-    vsnprintf(text, sizeof text, format, args);
-    va_end(args);
-    fc_buf_text(out, text);
-}
-
 static void put_escaped(struct fc_buf *out, const char *text)
 {
     for (; *text; text++)
         if (*text == '&' || *text == '<' || *text == '>')
-            put(out, "&#%d;", *text);
+            fc_buf_format(out, "&#%d;", *text);
         else
             fc_buf_append(out, (unsigned char)*text < ' ' ? " " : text, 1);
 }
@@ -59,9 +48,9 @@ static double text_width(const char *text)
 static void put_text(struct fc_buf *out, double x, double y, const char *anchor, int angle,
                      const char *text)
 {
-    put(out, "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\"", x, y, anchor);
+    fc_buf_format(out, "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\"", x, y, anchor);
     if (angle != 0)
-        put(out, " transform=\"rotate(%d %.1f %.1f)\"", angle, x, y);
+        fc_buf_format(out, " transform=\"rotate(%d %.1f %.1f)\"", angle, x, y);
     fc_buf_text(out, ">");
     put_escaped(out, text);
     fc_buf_text(out, "</text>\n");
@@ -69,8 +58,8 @@ static void put_text(struct fc_buf *out, double x, double y, const char *anchor,
 
 static void put_rule(struct fc_buf *out, double x, double y, double dx, double dy, bool faint)
 {
-    put(out, "<path d=\"M%.1f %.1fl%.1f %.1f\" stroke=\"%s\" stroke-width=\"0.8\"/>\n", x, y, dx,
-        dy, faint ? "#dddddd" : "#000000");
+    fc_buf_format(out, "<path d=\"M%.1f %.1fl%.1f %.1f\" stroke=\"%s\" stroke-width=\"0.8\"/>\n", x,
+                  y, dx, dy, faint ? "#dddddd" : "#000000");
 }
 
 static double x_of(const struct canvas *canvas, double value)
@@ -133,15 +122,16 @@ static void tick_at_values(struct canvas *canvas)
 
 static void put_marker(struct fc_buf *out, uint32_t line, double x, double y)
 {
-    put(out, "<path d=\"M%.1f %.1f%s\" fill=\"%s\"/>\n", x, y, STYLE(markers, line),
-        STYLE(colours, line));
+    fc_buf_format(out, "<path d=\"M%.1f %.1f%s\" fill=\"%s\"/>\n", x, y, STYLE(markers, line),
+                  STYLE(colours, line));
 }
 
 /* Ends a path's `d` attribute. */
 static void end_line(struct fc_buf *out, uint32_t line)
 {
-    put(out, "\" fill=\"none\" stroke=\"%s\" stroke-width=\"1.6\" stroke-dasharray=\"%s\"/>\n",
-        STYLE(colours, line), STYLE(dashes, line));
+    fc_buf_format(out,
+                  "\" fill=\"none\" stroke=\"%s\" stroke-width=\"1.6\" stroke-dasharray=\"%s\"/>\n",
+                  STYLE(colours, line), STYLE(dashes, line));
 }
 
 /* Draws the title and the legend in rows above the plot area, and moves that area below them. */
@@ -170,7 +160,7 @@ static void draw_heading(struct canvas *canvas)
             y += ROW;
         }
         if (!plot->categories) {
-            put(canvas->out, "<path d=\"M%.1f %.1fh%d", x, y - 4, SAMPLE);
+            fc_buf_format(canvas->out, "<path d=\"M%.1f %.1fh%d", x, y - 4, SAMPLE);
             end_line(canvas->out, i);
         }
         put_marker(canvas->out, i, x + SAMPLE / 2.0, y - 4);
@@ -240,15 +230,16 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
     } else {
         fc_buf_text(canvas->out, "<path d=\"");
         for (uint32_t i = 0; i < count; i++)
-            put(canvas->out, "%c%.1f %.1f", i > 0 ? 'L' : 'M', x_of(canvas, points[i].x),
-                y_of(canvas, points[i].y));
+            fc_buf_format(canvas->out, "%c%.1f %.1f", i > 0 ? 'L' : 'M', x_of(canvas, points[i].x),
+                          y_of(canvas, points[i].y));
         end_line(canvas->out, line);
     }
     for (uint32_t i = 0; i < count; i++) {
         double x = x_of(canvas, points[i].x + shift);
         if (!isnan(points[i].low)) {
             double high = y_of(canvas, points[i].high), low = y_of(canvas, points[i].low);
-            put(canvas->out,
+            fc_buf_format(
+                canvas->out,
                 "<path class=\"ci95\" d=\"M%.1f %.1fh7m-3.5 0V%.1fm-3.5 0h7\" fill=\"none\" "
                 "stroke=\"%s\"/>\n",
                 x - 3.5, high, low, STYLE(colours, line));
@@ -260,7 +251,7 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
 void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot)
 {
     struct canvas canvas = {.plot = plot, .out = &sheet->body, .width = WIDTH};
-    put(&sheet->body, "<g transform=\"translate(%.0f)\">\n", sheet->width);
+    fc_buf_format(&sheet->body, "<g transform=\"translate(%.0f)\">\n", sheet->width);
     choose_axes(&canvas);
     draw_heading(&canvas);
     canvas.right = canvas.width - 2 * MARGIN;
@@ -280,7 +271,8 @@ void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot)
 
 void fc_plot_write_svg(const struct fc_plot_sheet *sheet, struct fc_buf *out)
 {
-    put(out,
+    fc_buf_format(
+        out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%.0f\" height=\"%.0f\" viewBox=\"0 0 "
         "%.0f %.0f\" role=\"img\" font-family=\"Helvetica, Arial, sans-serif\" "
         "font-size=\"%d\">\n<title>",

@@ -72,15 +72,6 @@ static void copy_string(struct fc_span value, char *out, size_t size)
     out[plain ? len : 0] = 0;
 }
 
-static bool is_uuid(const char *text)
-{
-    static const char form[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
-    size_t i = 0;
-    while (form[i] && (form[i] == '-' ? text[i] == '-' : fc_ascii_hex((uint8_t)text[i]) >= 0))
-        i++;
-    return !form[i] && !text[i];
-}
-
 /* An identifier that is not globally unique is qualified by the catalogue's host. */
 static const char *key_of(struct converting *all, const char *id)
 {
@@ -89,7 +80,7 @@ static const char *key_of(struct converting *all, const char *id)
         (strstr(id, "://") || fc_ascii_begins(span, "urn:"))) {
         return id;
     }
-    if (is_uuid(id))
+    if (fc_ascii_is_uuid(id))
         return fc_json_map_format(&all->map, "urn:uuid:%s", id);
     return fc_json_map_format(&all->map, "urn:fedcat:data-json:%.*s:%s", (int)all->host.len,
                               (const char *)all->host.data, fc_json_map_escape(&all->map, id));

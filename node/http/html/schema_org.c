@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/util/append.h"
 #include "store/util/json/json.h"
 
 static bool is_link(const char *text)
@@ -292,20 +293,12 @@ static void put_entry(struct fc_json *json, const struct fc_schema_org *linked, 
     fc_json_end(json);
 }
 
-/* Appends JSON with the characters that are special in HTML escaped; they can occur only inside
- * strings. */
-static void put_safely(struct fc_span json, struct fc_buf *out)
+/* Escapes the characters that are special in HTML; in JSON they can occur only inside strings. */
+static const char *escape_markup(struct fc_span json, size_t *len)
 {
-    for (size_t i = 0; i < json.len; i++) {
-        char escape[8];
-        uint8_t c = json.data[i];
-        if (c == '<' || c == '>' || c == '&') {
-            snprintf(escape, sizeof escape, "\\u%04x", c);
-            fc_buf_append(out, escape, 6);
-        } else {
-            fc_buf_append(out, &json.data[i], 1);
-        }
-    }
+    const uint8_t c = json.data[0];
+    *len = 1;
+    return c == '<' ? "\\u003c" : c == '>' ? "\\u003e" : c == '&' ? "\\u0026" : NULL;
 }
 
 void fc_schema_org_put(const struct fc_schema_org *linked, struct fc_buf *out)
@@ -323,7 +316,7 @@ void fc_schema_org_put(const struct fc_schema_org *linked, struct fc_buf *out)
     put_entry(json, linked, i);
     if (fc_json_write(json, &text) == FC_OK) {
         fc_buf_append(out, begin, sizeof begin - 1);
-        put_safely(fc_buf_span(&text), out);
+        fc_buf_escape(out, fc_buf_span(&text), escape_markup);
         fc_buf_append(out, end, sizeof end - 1);
     }
     fc_json_destroy(json);

@@ -4,57 +4,27 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "store/util/append.h"
 #include "store/util/text.h"
 
-/* The length of the next character if it must be dropped (controls, U+202A to U+202E, U+2066 to
- * U+2069, U+FFFE and U+FFFF), else 0. */
-static size_t left_out(struct fc_span rest)
+/* Controls, including the bidirectional ones, U+FFFE and U+FFFF are dropped. */
+static inline const char *escape(struct fc_span rest, size_t *len)
 {
+    static const char *const entities['>' + 1] = {
+        ['&'] = "&amp;", ['<'] = "&lt;", ['>'] = "&gt;", ['"'] = "&quot;", ['\''] = "&#39;"};
     const uint8_t *at = rest.data;
     if (at[0] < ' ')
-        return at[0] == '\n' || at[0] == '\t' ? 0 : 1;
-    if (rest.len < 3)
-        return 0;
-    bool turns = at[0] == 0xe2 && ((at[1] == 0x80 && at[2] >= 0xaa && at[2] <= 0xae) ||
-                                   (at[1] == 0x81 && at[2] >= 0xa6 && at[2] <= 0xa9));
-    return turns || (at[0] == 0xef && at[1] == 0xbf && at[2] >= 0xbe) ? 3 : 0;
-}
-
-static const char *escape_of(uint8_t byte)
-{
-    switch (byte) {
-    case '&':
-        return "&amp;";
-    case '<':
-        return "&lt;";
-    case '>':
-        return "&gt;";
-    case '"':
-        return "&quot;";
-    case '\'':
-        return "&#39;";
-    }
-    return NULL;
+        return at[0] == '\n' || at[0] == '\t' ? NULL : "";
+    if (at[0] <= '>')
+        return entities[at[0]];
+    *len = 3;
+    bool non_character = at[0] == 0xef && rest.len >= 3 && at[1] == 0xbf && at[2] >= 0xbe;
+    return non_character || fc_utf8_begins_bidi_control(rest) ? "" : NULL;
 }
 
 void fc_markup_text(struct fc_buf *out, struct fc_span text)
 {
-    size_t from = 0;
-    for (size_t i = 0; i < text.len;) {
-        const char *escape = escape_of(text.data[i]);
-        size_t skip = escape ? 1 : left_out(fc_span(text.data + i, text.len - i));
-        if (skip == 0) {
-            i++;
-            continue;
-        }
-        fc_buf_append(out, text.data + from, i - from);
-        if (escape)
-            fc_buf_append(out, escape, strlen(escape));
-        i += skip;
-        from = i;
-    }
-    if (text.len > from)
-        fc_buf_append(out, text.data + from, text.len - from);
+    fc_buf_escape(out, text, escape);
 }
 
 /* Expands the "{key}" at `at` and returns the position after it. */

@@ -107,6 +107,7 @@ static const char *choose_key(struct chooser *c, const struct fc_envelope_part *
     return key ? key : iri_of(c, NULL, envelope->root);
 }
 
+/* Looser than fc_ascii_is_uuid. It decides entry keys, so it must stay as it is. */
 static bool is_uuid(const char *text)
 {
     return strlen(text) == 36 && text[strspn(text, "0123456789abcdefABCDEF-")] == '\0' &&

@@ -26,42 +26,27 @@ static void put_str(struct fc_xml_literal *literal, const char *text)
     put(literal, fc_span_str(text));
 }
 
+/* As canonical XML prescribes. Not fc_buf_escape, because `put` stops at the limit. */
 static void put_escaped(struct fc_xml_literal *literal, struct fc_span text, bool attribute)
 {
-    for (size_t start = 0, i = 0; i <= text.len; i++) {
-        const char *escape = NULL;
-        switch (i < text.len ? text.data[i] : 0) {
-        case '&':
-            escape = "&amp;";
-            break;
-        case '<':
-            escape = "&lt;";
-            break;
-        case '>':
-            escape = attribute ? NULL : "&gt;";
-            break;
-        case '"':
-            escape = attribute ? "&quot;" : NULL;
-            break;
-        case '\t':
-            escape = attribute ? "&#x9;" : NULL;
-            break;
-        case '\n':
-            escape = attribute ? "&#xA;" : NULL;
-            break;
-        case '\r':
-            escape = "&#xD;";
-            break;
-        default:
-            break;
-        }
-        if (!escape && i < text.len)
-            continue;
-        put(literal, fc_span(text.data + start, i - start));
-        if (escape)
+    static const char *const escapes[2]['>' + 1] = {
+        {['&'] = "&amp;", ['<'] = "&lt;", ['\r'] = "&#xD;", ['>'] = "&gt;"},
+        {['&'] = "&amp;",
+         ['<'] = "&lt;",
+         ['\r'] = "&#xD;",
+         ['"'] = "&quot;",
+         ['\t'] = "&#x9;",
+         ['\n'] = "&#xA;"}};
+    size_t start = 0;
+    for (size_t i = 0; i < text.len; i++) {
+        const char *escape = text.data[i] <= '>' ? escapes[attribute][text.data[i]] : NULL;
+        if (escape) {
+            put(literal, fc_span(text.data + start, i - start));
             put_str(literal, escape);
-        start = i + 1;
+            start = i + 1;
+        }
     }
+    put(literal, fc_span_from(text, start));
 }
 
 /* Sort key of an attribute: namespace, then name; namespace declarations come first, by prefix. */

@@ -7,6 +7,7 @@
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
+#include "store/util/append.h"
 
 struct writing {
     const struct fc_rdf *rdf;
@@ -32,28 +33,20 @@ static size_t forbidden_at(struct fc_span text, size_t at)
     return non_character ? 3 : 0;
 }
 
+static inline const char *escape(struct fc_span rest, size_t *len)
+{
+    static const char *const references['>' + 1] = {
+        ['&'] = "&amp;", ['\r'] = "&#13;", ['<'] = "&#60;", ['>'] = "&#62;", ['"'] = "&#34;"};
+    size_t forbidden = forbidden_at(rest, 0);
+    if (forbidden == 0)
+        return rest.data[0] <= '>' ? references[rest.data[0]] : NULL;
+    *len = forbidden;
+    return "\xef\xbf\xbd";
+}
+
 static void put_escaped(struct writing *w, struct fc_span text)
 {
-    size_t from = 0;
-    for (size_t i = 0; i < text.len; i++) {
-        uint8_t c = text.data[i];
-        size_t forbidden = forbidden_at(text, i);
-        const char *instead = forbidden   ? "\xef\xbf\xbd"
-                              : c == '&'  ? "&amp;"
-                              : c == '\r' ? "&#13;"
-                              : c == '<'  ? "&#60;"
-                              : c == '>'  ? "&#62;"
-                              : c == '"'  ? "&#34;"
-                                          : NULL;
-        if (!instead)
-            continue;
-        fc_buf_append(w->text, text.data + from, i - from);
-        put(w, instead);
-        i += forbidden ? forbidden - 1 : 0;
-        from = i + 1;
-    }
-    if (from < text.len)
-        fc_buf_append(w->text, text.data + from, text.len - from);
+    fc_buf_escape(w->text, text, escape);
 }
 
 /* The suffix of an IRI that can be a local name; empty if there is none. */

@@ -3,6 +3,7 @@
 
 #include "store/search/read/parts.h"
 #include "store/util/simd.h"
+#include "store/util/text.h"
 
 /* -- reading from the store -------------------------------------------------------------------- */
 
@@ -127,17 +128,6 @@ static enum fc_err hit_at(struct fc_search_run *run, uint32_t doc, struct fc_buf
 
 /* -- its name ---------------------------------------------------------------------------------- */
 
-/* Bidirectional controls, which also affect the following text: U+202A to U+202E and U+2066 to
- * U+2069 (Unicode Standard Annex 9). */
-static bool turns(struct fc_span text, size_t at)
-{
-    const uint8_t *c = text.data + at;
-    if (text.len - at < 3 || c[0] != 0xe2)
-        return false;
-    return (c[1] == 0x80 && c[2] >= 0xaa && c[2] <= 0xae) ||
-           (c[1] == 0x81 && c[2] >= 0xa6 && c[2] <= 0xa9);
-}
-
 /* The length of the prefix that is already single-line ASCII, up to the end of a word. */
 static size_t plain_line(struct fc_span text, size_t max)
 {
@@ -174,7 +164,7 @@ static struct fc_span one_line(struct fc_search_run *run, struct fc_span text, s
             break;
         if (control) {
             gap = len > 0;
-        } else if (!turns(text, i)) {
+        } else if (!fc_utf8_begins_bidi_control(fc_span_from(text, i))) {
             if (gap)
                 words = len;
             if (len + gap + size > max)

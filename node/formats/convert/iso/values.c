@@ -85,22 +85,13 @@ const char *fc_iso_parameter(struct fc_xml_map *map, const char *url, const char
     return "";
 }
 
-static bool is_uuid(const char *text)
-{
-    static const char shape[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
-    size_t i = 0;
-    while (shape[i] && (shape[i] == '-' ? text[i] == '-' : fc_ascii_hex((uint8_t)text[i]) >= 0))
-        i++;
-    return !shape[i] && !text[i];
-}
-
 const char *fc_iso_key(struct fc_xml_map *map, const char *id)
 {
     const char *service = ((const struct fc_iso_record *)map->ctx)->origin->service;
     struct fc_span text = fc_span_str(id);
     if (!id[0])
         return NULL;
-    if (is_uuid(id))
+    if (fc_ascii_is_uuid(id))
         return fc_xml_format(map, "urn:uuid:%s", id);
     bool urn = fc_ascii_begins(text, "urn:") && !fc_ascii_begins(text, "urn:fedcat:");
     if ((urn || fc_xml_is_url(id)) && fc_iri_ok(id))
