@@ -60,8 +60,8 @@ static bool has_relationships(struct fc_span text, const char *separator)
 enum fc_format fc_edge_list_format(struct fc_span text, const char *separator)
 {
     struct fc_span comments = preamble(text);
-    if (fc_contains(comments, "FromNodeId") ||
-        (fc_contains(comments, "Nodes: ") && fc_contains(comments, "Edges: ")))
+    if (fc_span_contains(comments, "FromNodeId") ||
+        (fc_span_contains(comments, "Nodes: ") && fc_span_contains(comments, "Edges: ")))
         return FC_FORMAT_SNAP;
     return has_relationships(text, separator) ? FC_FORMAT_CAIDA : FC_FORMAT_EDGES;
 }
@@ -260,7 +260,8 @@ static void read_row(struct fc_builder *builder, const struct fc_rows *row, stru
         count--;
     if (count == 1 && columns->from == 0) {
         /* Otherwise a line with another separator would silently become a node. */
-        if (strcmp(row->separator, " ") != 0 && !columns->named && fc_contains(row->fields[0], " "))
+        if (strcmp(row->separator, " ") != 0 && !columns->named &&
+            fc_span_contains(row->fields[0], " "))
             fc_builder_fail(builder, FC_E_FORMAT, "the line lacks the separator '%s'",
                             row->separator);
         fc_builder_node(builder, row->fields[0]);
@@ -290,7 +291,7 @@ void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const ch
 {
     struct fc_rows table = {text, separator};
     struct columns columns = {.from = 0, .to = 1};
-    if (fc_contains(preamble(text), "# Directed graph"))
+    if (fc_span_contains(preamble(text), "# Directed graph"))
         builder->directed = FC_YES;
     for (bool first = true; builder->err == FC_OK && fc_rows_next(&table); first = false) {
         builder->line = table.line;

@@ -8,6 +8,8 @@
 #include "sim/topology/priv.h"
 #include "store/util/ascii.h"
 
+enum { HEAD_BYTES = 4096 }; /* that format detection looks at */
+
 /* The text after white space and # comments. */
 static struct fc_span content_of(struct fc_span text)
 {
@@ -19,11 +21,6 @@ static struct fc_span content_of(struct fc_span text)
             break;
     }
     return text;
-}
-
-static struct fc_span head_of(struct fc_span text)
-{
-    return fc_span(text.data, text.len < 4096 ? text.len : 4096);
 }
 
 /* Whether the text starts with this word and then, after any white space, this character. */
@@ -40,18 +37,19 @@ static bool is_gml(struct fc_span content)
     static const char *const starts[] = {"Creator ", "Creator\t", "Version ", "comment "};
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
         if (fc_ascii_begins(content, starts[i]))
-            return fc_contains(head_of(content), "graph") && fc_contains(head_of(content), "[");
+            return fc_span_contains(fc_span_head(content, HEAD_BYTES), "graph") &&
+                   fc_span_contains(fc_span_head(content, HEAD_BYTES), "[");
     return opens(content, "graph", '[');
 }
 
 /* Formats that would otherwise be misread as an edge list. */
 static void refuse_others(struct fc_builder *builder, struct fc_span text)
 {
-    struct fc_span content = content_of(text), head = head_of(content);
+    struct fc_span content = content_of(text), head = fc_span_head(content, HEAD_BYTES);
     bool dot = fc_ascii_begins(content, "graph ") || fc_ascii_begins(content, "digraph") ||
                fc_ascii_begins(content, "strict ");
     const char *name = NULL;
-    if (dot && !is_gml(content) && fc_contains(head, "{"))
+    if (dot && !is_gml(content) && fc_span_contains(head, "{"))
         name = "Graphviz DOT";
     else if (fc_ascii_begins(content, "*Vertices") || fc_ascii_begins(content, "*Network"))
         name = "Pajek";
@@ -59,7 +57,7 @@ static void refuse_others(struct fc_builder *builder, struct fc_span text)
         name = "Matrix Market";
     else if (fc_ascii_begins(content, "Topology: ("))
         name = "BRITE";
-    else if (fc_ascii_begins(content, "<") && fc_contains(head, "<gexf"))
+    else if (fc_ascii_begins(content, "<") && fc_span_contains(head, "<gexf"))
         name = "GEXF";
     if (name)
         fc_builder_fail(builder, FC_E_FORMAT,
@@ -71,10 +69,11 @@ static void refuse_others(struct fc_builder *builder, struct fc_span text)
 /* FC_FORMAT_AUTO: delimited text. */
 static enum fc_format detect(struct fc_span text)
 {
-    struct fc_span content = content_of(text), head = head_of(content);
+    struct fc_span content = content_of(text), head = fc_span_head(content, HEAD_BYTES);
     if (fc_ascii_begins(content, "<"))
-        return !fc_contains(head, "<graphml") && fc_contains(head, "<network") ? FC_FORMAT_SNDLIB
-                                                                               : FC_FORMAT_GRAPHML;
+        return !fc_span_contains(head, "<graphml") && fc_span_contains(head, "<network")
+                   ? FC_FORMAT_SNDLIB
+                   : FC_FORMAT_GRAPHML;
     if (fc_ascii_begins(content, "{") || fc_ascii_begins(content, "[["))
         return FC_FORMAT_JSON;
     if (opens(content, "[", '{'))
@@ -118,7 +117,7 @@ static void read_text(struct fc_builder *builder, struct fc_span text)
     if (text.len == 0)
         fc_builder_fail(builder, FC_E_FORMAT, "the file is empty");
     /* Entities are how a small document becomes a large one, or reads another file. */
-    if (fc_contains(text, "<!DOCTYPE") &&
+    if (fc_span_contains(text, "<!DOCTYPE") &&
         (format == FC_FORMAT_GRAPHML || format == FC_FORMAT_SNDLIB))
         fc_builder_fail(builder, FC_E_FORMAT,
                         "XML must be without a document type; remove the <!DOCTYPE> declaration");

@@ -32,17 +32,11 @@ static enum fc_err read_all(int fd, struct archive *archive, struct fc_buf *out)
     return FC_E_BOUND;
 }
 
-static bool has_magic(struct fc_span bytes, size_t offset, const char *magic)
-{
-    size_t len = strlen(magic);
-    return bytes.len >= offset + len && memcmp(bytes.data + offset, magic, len) == 0;
-}
-
 static bool is_compressed(struct fc_span bytes)
 {
-    return has_magic(bytes, 0, "\x1f\x8b") ||
-           (has_magic(bytes, 0, "BZh") && has_magic(bytes, 4, "1AY&SY")) ||
-           has_magic(bytes, 0, "\3757zXZ") || has_magic(bytes, 0, "\x28\xb5\x2f\xfd");
+    return fc_span_has_at(bytes, 0, "\x1f\x8b") ||
+           (fc_span_has_at(bytes, 0, "BZh") && fc_span_has_at(bytes, 4, "1AY&SY")) ||
+           fc_span_has_at(bytes, 0, "\3757zXZ") || fc_span_has_at(bytes, 0, "\x28\xb5\x2f\xfd");
 }
 
 /* Replaces the bytes with what they decompress to. */
@@ -94,10 +88,10 @@ enum fc_err fc_input_read(const char *path, struct fc_buf *out, struct fc_topolo
 
 static void refuse_archives(struct fc_builder *builder, struct fc_span bytes)
 {
-    if (has_magic(bytes, 0, "PK\3\4"))
+    if (fc_span_has_at(bytes, 0, "PK\3\4"))
         fc_builder_fail(builder, FC_E_FORMAT,
                         "this is a ZIP archive or a workbook; unzip it, or save it as CSV");
-    else if (has_magic(bytes, 257, "ustar") && memchr(bytes.data, 0, 257))
+    else if (fc_span_has_at(bytes, 257, "ustar") && memchr(bytes.data, 0, 257))
         fc_builder_fail(builder, FC_E_FORMAT, "this is a tar archive; unpack it with 'tar xf'");
 }
 
@@ -153,8 +147,8 @@ struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
     if (end) {
         struct fc_span declaration = fc_span(text.data, (size_t)(end + 1 - text.data));
         if (fc_encoding_of(bytes, &mark) == FC_ENCODING_UTF8 && mark == 0 &&
-            fc_contains(declaration, "encoding") && !fc_contains(declaration, "UTF") &&
-            !fc_contains(declaration, "utf"))
+            fc_span_contains(declaration, "encoding") && !fc_span_contains(declaration, "UTF") &&
+            !fc_span_contains(declaration, "utf"))
             return text;
         text = fc_span(end + 1, text.len - declaration.len); /* it may no longer be true */
     }

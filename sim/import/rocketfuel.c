@@ -18,15 +18,16 @@ static bool is_router(const struct fc_rows *row)
     if (row->count < 3 || !fc_parse_number(row->fields[0], &uid))
         return false;
     return uid < 0 ? fc_ascii_begins(row->fields[1], "=")
-                   : fc_ascii_begins(row->fields[1], "@") && fc_contains(row->raw, "->");
+                   : fc_ascii_begins(row->fields[1], "@") && fc_span_contains(row->raw, "->");
 }
 
 bool fc_is_rocketfuel(struct fc_span text)
 {
     struct fc_rows table = {text, " "};
-    bool found = fc_rows_next(&table) &&
-                 (is_router(&table) || (table.count == 3 && fc_contains(table.fields[0], ",+") &&
-                                        fc_contains(table.fields[1], ",+")));
+    bool found =
+        fc_rows_next(&table) &&
+        (is_router(&table) || (table.count == 3 && fc_span_contains(table.fields[0], ",+") &&
+                               fc_span_contains(table.fields[1], ",+")));
     fc_rows_finish(&table);
     return found;
 }
@@ -55,7 +56,7 @@ static void read_router(struct fc_builder *builder, const struct fc_rows *row)
 {
     struct fc_span uid = row->fields[0], location = row->fields[1];
     uint32_t node = fc_builder_node(builder, uid);
-    if (location.data[0] == '@' && fc_contains(location, ",")) {
+    if (location.data[0] == '@' && fc_span_contains(location, ",")) {
         char name[2 * FC_TOPOLOGY_NAME_MAX]; /* as the .intra files name routers */
         snprintf(name, sizeof name, "%.*s%.*s", (int)location.len - 1,
                  (const char *)location.data + 1, (int)uid.len, (const char *)uid.data);

@@ -10,16 +10,6 @@ void fc_rows_finish(struct fc_rows *table)
     fc_buf_finish(&table->unquoted);
 }
 
-bool fc_contains(struct fc_span text, const char *part)
-{
-    return text.len > 0 && memmem(text.data, text.len, part, strlen(part));
-}
-
-static struct fc_span after(struct fc_span text, size_t skip)
-{
-    return fc_span(text.data + skip, text.len - skip);
-}
-
 static bool is_blank(uint8_t c)
 {
     return c == ' ' || c == '\t';
@@ -48,7 +38,7 @@ static size_t quoted_len(const struct fc_rows *table, struct fc_span text)
             at++;
             continue;
         }
-        struct fc_span rest = after(text, at + 1);
+        struct fc_span rest = fc_span_from(text, at + 1);
         return rest.len == 0 || is_blank(rest.data[0]) || separator_at(table, rest) ? at + 1 : 0;
     }
     return 0;
@@ -69,10 +59,10 @@ static struct fc_span take_field(struct fc_rows *table, struct fc_span *line)
     size_t quoted = quoted_len(table, *line), len = quoted;
     if (table->count >= 2 && (fc_ascii_begins(*line, "{'") || fc_ascii_begins(*line, "{\"")))
         len = line->len; /* NetworkX's dictionary of attributes */
-    while (len < line->len && !separator_at(table, after(*line, len)))
+    while (len < line->len && !separator_at(table, fc_span_from(*line, len)))
         len++;
     struct fc_span field = fc_span(line->data, len);
-    *line = after(*line, len);
+    *line = fc_span_from(*line, len);
     if (quoted > 0)
         return fc_ascii_trim(unquote(table, fc_span(field.data, quoted)));
     const uint8_t *comment = len > 3 ? memmem(field.data, len, " # ", 3) : NULL;
@@ -92,7 +82,7 @@ static bool split(struct fc_rows *table, struct fc_span line)
     table->unquoted.len = 0;
     while (!table->failed) {
         while (line.len > 0 && is_blank(line.data[0]) && (blanks || !separator_at(table, line)))
-            line = after(line, 1);
+            line = fc_span_from(line, 1);
         if (line.len == 0 ? blanks : line.data[0] == '#' && !fc_ascii_begins(line, "#N/A"))
             break;
         table->failed = !fc_list_room(table->fields, table->count, table->cap);
@@ -103,7 +93,7 @@ static bool split(struct fc_rows *table, struct fc_span line)
         content |= field.len > 0;
         if (line.len == 0)
             break;
-        line = after(line, separator_at(table, line));
+        line = fc_span_from(line, separator_at(table, line));
     }
     return content && !table->failed;
 }
@@ -115,8 +105,8 @@ static struct fc_span take_line(struct fc_span *rest)
     while (len < rest->len && rest->data[len] != '\n' && rest->data[len] != '\r')
         len++;
     struct fc_span line = fc_span(rest->data, len);
-    *rest = after(*rest, len);
-    *rest = after(*rest, fc_ascii_begins(*rest, "\r\n") ? 2 : rest->len > 0);
+    *rest = fc_span_from(*rest, len);
+    *rest = fc_span_from(*rest, fc_ascii_begins(*rest, "\r\n") ? 2 : rest->len > 0);
     return line;
 }
 
@@ -129,7 +119,7 @@ bool fc_rows_next(struct fc_rows *table)
         if (trimmed.len == 0 || (table->line == 1 && fc_ascii_begins(trimmed, "sep=")))
             continue; /* the second is a hint for spreadsheets */
         if (trimmed.data[0] == '#' || trimmed.data[0] == '%')
-            table->comment = after(trimmed, 1);
+            table->comment = fc_span_from(trimmed, 1);
         else if (split(table, table->raw))
             return true;
     }
@@ -139,7 +129,7 @@ bool fc_rows_next(struct fc_rows *table)
 struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char hold[64])
 {
     struct fc_span field = table->fields[column];
-    if (strcmp(table->separator, ";") != 0 || field.len > 64 || !fc_contains(field, ","))
+    if (strcmp(table->separator, ";") != 0 || field.len > 64 || !fc_span_contains(field, ","))
         return field;
     memcpy(hold, field.data, field.len);
     hold[(const uint8_t *)memchr(field.data, ',', field.len) - field.data] = '.';
@@ -160,7 +150,7 @@ static bool is_plain_edge(const struct fc_rows *words, const char *separator)
     for (size_t i = 0; i < 2; i++) {
         struct fc_span word = words->fields[i];
         if (word.len >= len && (fc_ascii_begins(word, separator) ||
-                                fc_ascii_begins(after(word, word.len - len), separator)))
+                                fc_ascii_begins(fc_span_from(word, word.len - len), separator)))
             return false;
     }
     return true;
@@ -196,7 +186,7 @@ const char *fc_rows_separator(struct fc_span text)
     static const char *const usual[] = {"|", "\t", ";", ",", "<->", "->", " -- "};
     static const char *const rare[] = {"::", ":", "--", "=", ">", "/", "~", "^", "&", "!", "-"};
     for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++)
-        if (fc_contains(text, usual[i]) && separates(text, usual[i], false))
+        if (fc_span_contains(text, usual[i]) && separates(text, usual[i], false))
             return usual[i];
     for (size_t i = 0; i < sizeof rare / sizeof rare[0]; i++)
         if (separates(text, rare[i], true))

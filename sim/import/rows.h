@@ -25,8 +25,6 @@ void fc_rows_finish(struct fc_rows *table);
 bool fc_rows_next(struct fc_rows *table);
 /* The separator that the text uses; a static string. */
 const char *fc_rows_separator(struct fc_span text);
-/* Whether the text contains `part`. */
-bool fc_contains(struct fc_span text, const char *part);
 /* With the separator ";", "1,5" is 1.5: returns the field with a point, in `hold` if needed. */
 struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char hold[64]);
 

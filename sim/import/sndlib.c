@@ -81,7 +81,7 @@ void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text)
             section = OUTSIDE;
         else if (section != OUTSIDE)
             read_entry(builder, section, words, count);
-        else if (!fc_contains(table.raw, ")"))
+        else if (!fc_span_contains(table.raw, ")"))
             section = fc_ascii_eq(words[0], "META")    ? META
                       : fc_ascii_eq(words[0], "NODES") ? NODES
                       : fc_ascii_eq(words[0], "LINKS") ? LINKS

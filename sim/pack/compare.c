@@ -17,7 +17,8 @@ static const char *const ignored[] = {"name",
                                       "measures.rss_bytes",
                                       "measures.rss_bytes_per_node",
                                       "expect.memory",
-                                      "expect.speed"};
+                                      "expect.speed",
+                                      NULL};
 enum { PATH_SIZE = 256, SHOWN_LEN = 200 };
 
 /* Text from an archive must not control the terminal. */
@@ -60,9 +61,8 @@ static void compare(const char *path, const struct fc_json_value *archived, /* N
 {
     enum fc_json_kind kind = fc_json_kind(archived);
     char inner[PATH_SIZE];
-    for (size_t i = 0; i < sizeof ignored / sizeof ignored[0]; i++)
-        if (strcmp(path, ignored[i]) == 0)
-            return;
+    if (fc_is_one_of(path, ignored))
+        return;
     if (kind == FC_JSON_OBJECT && fc_json_kind(rerun) == kind) {
         const struct fc_json_value *value;
         const char *key;
@@ -92,17 +92,6 @@ void fc_compare_summaries(const struct fc_json_value *archived, const struct fc_
     compare("", archived, rerun, out);
 }
 
-static struct fc_span next_line(struct fc_span *text)
-{
-    if (text->len == 0)
-        return fc_span_str("");
-    const uint8_t *end = memchr(text->data, '\n', text->len);
-    struct fc_span line = fc_span(text->data, end ? (size_t)(end - text->data) : text->len);
-    size_t used = line.len + (end != NULL);
-    *text = fc_span(text->data + used, text->len - used);
-    return line;
-}
-
 void fc_compare_tables(const char *name, struct fc_span archived, struct fc_span rerun,
                        struct fc_buf *out)
 {
@@ -110,7 +99,7 @@ void fc_compare_tables(const char *name, struct fc_span archived, struct fc_span
     size_t differing = 0, first_line = 0;
     bool wider = false;
     for (size_t line = 1; archived.len > 0 || rerun.len > 0; line++) {
-        struct fc_span old = next_line(&archived), new = next_line(&rerun);
+        struct fc_span old = fc_span_take(&archived, '\n'), new = fc_span_take(&rerun, '\n');
         bool extended = new.len > old.len &&fc_span_begins(new, old) && new.data[old.len] == ',';
         wider = line == 1 ? extended : wider;
         if (fc_span_eq(old, new) || (wider && extended) || differing++ > 0)

@@ -91,14 +91,6 @@ struct fc_figure fc_figure_of(const double *values, uint32_t count)
 
 /* -- runs ------------------------------------------------------------------------------------- */
 
-static bool is_blank(struct fc_span line)
-{
-    for (size_t i = 0; i < line.len; i++)
-        if (line.data[i] != ' ' && line.data[i] != '\t' && line.data[i] != '\r')
-            return false;
-    return true;
-}
-
 enum fc_err fc_join_add(struct fc_join *join, struct fc_span text, uint32_t *line)
 {
     *line = 0;
@@ -109,7 +101,7 @@ enum fc_err fc_join_add(struct fc_join *join, struct fc_span text, uint32_t *lin
         size_t past = newline ? len + 1 : len;
         text = fc_span(text.data + past, text.len - past);
         ++*line;
-        if (is_blank(row))
+        if (fc_span_is_made_of(row, " \t\r"))
             continue;
         if (join->run_count == FC_JOIN_RUNS_MAX)
             return FC_E_BOUND;

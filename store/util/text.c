@@ -43,40 +43,20 @@ bool fc_text_valid(struct fc_span text, size_t len_min, size_t len_max)
 
 static bool name_valid(struct fc_span host)
 {
-    if (host.len == 0 || host.len > 253)
-        return false;
-    for (size_t i = 0; i < host.len; i++) {
-        uint8_t c = host.data[i];
-        if (!fc_ascii_digit(c) && !fc_ascii_letter(c) && c != '.' && c != '-')
-            return false;
-    }
-    return true;
+    return host.len > 0 && host.len <= 253 && fc_span_is_made_of(host, FC_ASCII_ALNUM ".-");
 }
 
 static bool address_valid(struct fc_span host)
 {
-    if (host.len < 4 || host.len > 47 || host.data[0] != '[' || host.data[host.len - 1] != ']')
-        return false;
-    for (size_t i = 1; i + 1 < host.len; i++) {
-        uint8_t c = host.data[i];
-        bool hex = fc_ascii_digit(c) || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
-        if (!hex && c != ':' && c != '.')
-            return false;
-    }
-    return true;
+    return host.len >= 4 && host.len <= 47 && host.data[0] == '[' &&
+           host.data[host.len - 1] == ']' &&
+           fc_span_is_made_of(fc_span(host.data + 1, host.len - 2), "0123456789abcdefABCDEF:.");
 }
 
 static bool port_valid(struct fc_span port)
 {
-    unsigned number = 0;
-    if (port.len == 0 || port.len > 5 || port.data[0] == '0')
-        return false;
-    for (size_t i = 0; i < port.len; i++) {
-        if (!fc_ascii_digit(port.data[i]))
-            return false;
-        number = number * 10 + (port.data[i] - '0');
-    }
-    return number <= UINT16_MAX;
+    uint64_t number;
+    return fc_span_uint(port, UINT16_MAX, &number) && port.data[0] != '0';
 }
 
 bool fc_endpoint_valid(struct fc_span endpoint)

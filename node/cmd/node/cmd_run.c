@@ -26,16 +26,8 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    if (input->format && !fc_cli_is_one_of(input->format, fc_config_formats))
+    if (input->format && !fc_is_one_of(input->format, fc_config_formats))
         argp_error(state, "unknown log format \"%s\": expected text or json", input->format);
-}
-
-static int place_of(const char *word, const char *const *words)
-{
-    for (int i = 0; words[i]; i++)
-        if (strcmp(words[i], word) == 0)
-            return i;
-    return -1;
 }
 
 static enum fc_err check_thesauri(struct fc_cli *cli, const struct fc_config *config, char *fault,
@@ -114,8 +106,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     }
     fc_outbound_proxy_set(config->outbound_proxy, config->no_proxy);
     if (input.format)
-        config->log.format = (enum fc_log_format)place_of(input.format, fc_config_formats);
-    int level = input.level ? place_of(input.level, fc_config_levels) : (int)config->log.level;
+        config->log.format =
+            (enum fc_log_format)fc_span_index(fc_span_str(input.format), fc_config_formats);
+    int level = input.level ? fc_span_index(fc_span_str(input.level), fc_config_levels)
+                            : (int)config->log.level;
     if (level < 0) {
         fc_cli_warn(cli, "unknown log level \"%s\": expected error, warning, info or debug",
                     input.level);

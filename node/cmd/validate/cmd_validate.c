@@ -57,7 +57,7 @@ static void check(struct argp_state *state)
                                           NULL};
     struct input *input = state->input;
     char names[256];
-    if (input->report && !fc_cli_is_one_of(input->report, reports))
+    if (input->report && !fc_is_one_of(input->report, reports))
         argp_error(state, "unknown report format \"%s\": expected text, turtle or json",
                    input->report);
     for (enum fc_validate_format i = 0; input->report && i <= FC_VALIDATE_JSON; i++)

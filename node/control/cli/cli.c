@@ -38,21 +38,11 @@ const char *fc_cli_exit_text(void)
     return exit_text;
 }
 
-bool fc_cli_is_one_of(const char *word, const char *const *words)
-{
-    for (size_t i = 0; word && words[i]; i++) {
-        if (strcmp(word, words[i]) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void fc_cli_check_subcommand(struct argp_state *state, const char *word, const char *const *words)
 {
     char list[128] = "";
     size_t len = 0;
-    if (fc_cli_is_one_of(word, words)) {
+    if (fc_is_one_of(word, words)) {
         return;
     }
     for (size_t i = 0; words[i] && len < sizeof list; i++) {
@@ -75,7 +65,7 @@ static enum fc_exit check_outputs(const struct fc_cli *cli, const void *input)
     for (; option && option->kind != FC_OPTION_NONE; option++) {
         const char *path = NULL;
         if (option->kind == FC_OPTION_TEXT &&
-            fc_cli_is_one_of(option->name, (const char *const[]){"out", "content", NULL}))
+            fc_is_one_of(option->name, (const char *const[]){"out", "content", NULL}))
             memcpy(&path, (const char *)input + option->place, sizeof path);
         const char *what = path ? fc_protected_file(path, cli->passphrase_file) : NULL;
         if (what) {
@@ -240,7 +230,7 @@ int fc_cli_main(int argc, char **argv, const struct fc_command *const *commands)
         print_help(stderr, commands);
         return FC_EXIT_USAGE;
     }
-    if (fc_cli_is_one_of(argv[1], (const char *const[]){"--help", "-h", "help", NULL})) {
+    if (fc_is_one_of(argv[1], (const char *const[]){"--help", "-h", "help", NULL})) {
         print_help(stdout, commands);
         return FC_EXIT_OK;
     }

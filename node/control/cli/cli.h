@@ -60,9 +60,6 @@ int fc_cli_main(int argc, char **argv, const struct fc_command *const *commands)
  * Usage faults and --help end the process, as argp does. FC_EXIT_OK, else the status to return. */
 FC_MUST_USE enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input);
 
-/* Whether a word is one of a list that ends with NULL; no word is none of them. */
-bool fc_cli_is_one_of(const char *word, const char *const *words);
-
 /* For a command's `check`: exits with a usage error that lists `words` (NULL-terminated) unless
  * `word` is one of them. `word` is NULL if the subcommand is missing. */
 void fc_cli_check_subcommand(struct argp_state *state, const char *word, const char *const *words);

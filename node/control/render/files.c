@@ -18,13 +18,10 @@ char *fc_files_cursor(struct fc_files_position position, char out[FC_FILES_CURSO
 
 static bool read_number(struct fc_span digits, uint32_t *out)
 {
-    *out = 0;
-    for (size_t i = 0; i < digits.len; i++) {
-        if (i == 9 || digits.data[i] < '0' || digits.data[i] > '9')
-            return false;
-        *out = *out * 10 + (uint32_t)(digits.data[i] - '0');
-    }
-    return digits.len > 0;
+    uint64_t value = 0;
+    bool valid = digits.len <= 9 && fc_span_uint(digits, UINT32_MAX, &value);
+    *out = (uint32_t)value;
+    return valid;
 }
 
 bool fc_files_cursor_parse(struct fc_span text, struct fc_files_position *out)

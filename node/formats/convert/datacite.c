@@ -265,18 +265,14 @@ enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key, str
     return err;
 }
 
-static bool contains(struct fc_span text, const char *part)
-{
-    return text.len > 0 && memmem(text.data, text.len, part, strlen(part));
-}
-
 /* RDF may mention the namespace too, but has no such element. */
 static bool is(struct fc_span text)
 {
     text.len = text.len < 8192 ? text.len : 8192;
-    return contains(text, "datacite.org/schema/kernel-") && !contains(text, ":RDF") &&
-           (contains(text, "<resource") || contains(text, ":resource ") ||
-            contains(text, ":resource>"));
+    return fc_span_contains(text, "datacite.org/schema/kernel-") &&
+           !fc_span_contains(text, ":RDF") &&
+           (fc_span_contains(text, "<resource") || fc_span_contains(text, ":resource ") ||
+            fc_span_contains(text, ":resource>"));
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,

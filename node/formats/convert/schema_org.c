@@ -334,13 +334,10 @@ static void describe(struct converting *c, fc_rdf_id node, const struct fc_schem
 
 static bool is_listing(const struct fc_rdf *rdf, fc_rdf_id property)
 {
-    static const char *const names[] = {"dataset",    "itemListElement", "item",
-                                        "mainEntity", "hasPart",         "dataFeedElement"};
-    const char *name = fc_schema_org_name(rdf, property);
-    for (size_t i = 0; name && i < sizeof names / sizeof names[0]; i++)
-        if (strcmp(name, names[i]) == 0)
-            return true;
-    return fc_rdf_is(rdf, property, FC_DCAT "dataset");
+    static const char *const names[] = {"dataset", "itemListElement", "item", "mainEntity",
+                                        "hasPart", "dataFeedElement", NULL};
+    return fc_is_one_of(fc_schema_org_name(rdf, property), names) ||
+           fc_rdf_is(rdf, property, FC_DCAT "dataset");
 }
 
 static void read_statements(struct converting *c)

@@ -20,11 +20,6 @@ static struct fc_span until_word(struct fc_span text, const char *word)
     return fc_span(text.data, text.len - from_word(text, word).len);
 }
 
-static bool contains(struct fc_span text, const char *word)
-{
-    return text.len > 0 && memmem(text.data, text.len, word, strlen(word));
-}
-
 /* Finds the next JSON-LD script, and moves `rest` behind it. */
 static bool next_script(struct fc_span *rest, struct fc_span *script)
 {
@@ -47,8 +42,8 @@ static bool next_script(struct fc_span *rest, struct fc_span *script)
 
 static bool has_datasets(struct fc_span script)
 {
-    return contains(script, "Dataset\"") ||
-           (contains(script, "DataCatalog\"") && contains(script, "\"dataset\""));
+    return fc_span_contains(script, "Dataset\"") ||
+           (fc_span_contains(script, "DataCatalog\"") && fc_span_contains(script, "\"dataset\""));
 }
 
 static bool is(struct fc_span text)
@@ -60,7 +55,7 @@ static bool is(struct fc_span text)
     bool html = fc_ascii_begins(head, "<!doctype html") || fc_ascii_begins(head, "<html") ||
                 fc_ascii_begins(head, "<head>") || fc_ascii_begins(head, "<script") ||
                 ((fc_ascii_begins(head, "<!--") || fc_ascii_begins(head, "<?xml")) &&
-                 from_word(head, "<html").len > 0 && !contains(head, ":RDF"));
+                 from_word(head, "<html").len > 0 && !fc_span_contains(head, ":RDF"));
     while (html && next_script(&text, &script))
         if (has_datasets(script))
             return true;
@@ -140,7 +135,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     for (unsigned number = 1; next_script(&rest, &script); number++) {
         /* Other scripts may describe a dataset's publisher. */
         bool wanted = has_datasets(script);
-        enum fc_err err = wanted || contains(script, "schema.org")
+        enum fc_err err = wanted || fc_span_contains(script, "schema.org")
                               ? add_script(catalogue, file, script, &found)
                               : FC_OK;
         if (err != FC_OK && err != FC_E_FORMAT)

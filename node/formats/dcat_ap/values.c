@@ -14,10 +14,7 @@ static const char digits[] = "0123456789";
 
 static bool all_of(struct fc_span text, const char *set)
 {
-    for (size_t i = 0; i < text.len; i++)
-        if (!strchr(set, text.data[i]) || !text.data[i])
-            return false;
-    return text.len > 0;
+    return text.len > 0 && fc_span_is_made_of(text, set);
 }
 
 /* Dates. */

@@ -10,20 +10,12 @@
 #define ADMS "http://www.w3.org/ns/adms#"
 #define SPDX "http://spdx.org/rdf/terms#"
 
-static bool is_one(struct fc_span iri, const char *const names[], size_t count)
-{
-    for (size_t i = 0; i < count; i++)
-        if (fc_span_eq(iri, fc_span_str(names[i])))
-            return true;
-    return false;
-}
-
 /* Classes that are preferred as a document's subject. */
 static bool is_offer(struct fc_span class)
 {
     static const char *const names[] = {FC_DCAT "Dataset", FC_DCAT "DatasetSeries",
-                                        FC_DCAT "DataService"};
-    return is_one(class, names, sizeof names / sizeof names[0]);
+                                        FC_DCAT "DataService", NULL};
+    return fc_span_is_one_of(class, names);
 }
 
 /* Classes that are never the subject. */
@@ -51,8 +43,9 @@ static bool is_detail(struct fc_span class)
         SPDX "Checksum",
         ADMS "Identifier",
         FC_PROV "Attribution",
+        NULL,
     };
-    return is_one(class, names, sizeof names / sizeof names[0]);
+    return fc_span_is_one_of(class, names);
 }
 
 bool fc_dcat_is_subject(const struct fc_rdf *rdf, fc_rdf_id entry)

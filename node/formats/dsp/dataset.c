@@ -22,11 +22,8 @@ void fc_dsp_context(struct fc_json *json)
 
 static bool is_offered(const char *kind)
 {
-    static const char *const kinds[] = {"service", "dataset", "data service", "resource"};
-    for (size_t i = 0; kind && i < sizeof kinds / sizeof kinds[0]; i++)
-        if (strcmp(kind, kinds[i]) == 0)
-            return true;
-    return false;
+    static const char *const kinds[] = {"service", "dataset", "data service", "resource", NULL};
+    return fc_is_one_of(kind, kinds);
 }
 
 enum fc_err fc_dsp_offer_read(struct fc_span key, const struct fc_hash *participant,

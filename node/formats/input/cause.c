@@ -42,25 +42,10 @@ static const struct {
     {"GetRecordsResponse", "a CSW response without ISO or DCAT records"},
 };
 
-static bool has(struct fc_span text, const char *word)
-{
-    return text.len > 0 && memmem(text.data, text.len, word, strlen(word));
-}
-
-static struct fc_span from(struct fc_span text, size_t at)
-{
-    return at < text.len ? fc_span(text.data + at, text.len - at) : fc_span("", 0);
-}
-
-static struct fc_span head_of(struct fc_span text, size_t bytes)
-{
-    return fc_span(text.data, text.len < bytes ? text.len : bytes);
-}
-
 static struct fc_span after(struct fc_span text, const char *word)
 {
     const uint8_t *at = text.len > 0 ? memmem(text.data, text.len, word, strlen(word)) : NULL;
-    return at ? from(text, (size_t)(at - text.data) + strlen(word)) : fc_span("", 0);
+    return at ? fc_span_from(text, (size_t)(at - text.data) + strlen(word)) : fc_span("", 0);
 }
 
 static struct fc_span until(struct fc_span text, const char *ends)
@@ -74,7 +59,7 @@ static struct fc_span until(struct fc_span text, const char *ends)
 static struct fc_span skip_space(struct fc_span text)
 {
     while (text.len > 0 && fc_ascii_space(text.data[0]))
-        text = from(text, 1);
+        text = fc_span_from(text, 1);
     return text;
 }
 
@@ -113,10 +98,10 @@ static struct fc_span root_of(struct fc_span text)
 {
     while (fc_ascii_begins(text, "<?") || fc_ascii_begins(text, "<!"))
         text = skip_space(after(text, fc_ascii_begins(text, "<!--") ? "-->" : ">"));
-    struct fc_span name = until(from(text, 1), " \t\r\n>");
-    if (!fc_ascii_begins(text, "<") || has(name, "/") || has(name, "#"))
+    struct fc_span name = until(fc_span_from(text, 1), " \t\r\n>");
+    if (!fc_ascii_begins(text, "<") || fc_span_contains(name, "/") || fc_span_contains(name, "#"))
         return fc_span("", 0);
-    return has(name, ":") ? after(name, ":") : name;
+    return fc_span_contains(name, ":") ? after(name, ":") : name;
 }
 
 static bool is_web_page(struct fc_span head)
@@ -127,16 +112,16 @@ static bool is_web_page(struct fc_span head)
 static bool is_xml_error(struct fc_span head)
 {
     struct fc_span root = root_of(head);
-    return has(root, "Exception") || has(root, "rror") ||
-           (fc_ascii_eq(root, "OAI-PMH") && has(head, "<error "));
+    return fc_span_contains(root, "Exception") || fc_span_contains(root, "rror") ||
+           (fc_ascii_eq(root, "OAI-PMH") && fc_span_contains(head, "<error "));
 }
 
 static bool is_json_error(struct fc_span text)
 {
     static const char *const keys[] = {"\"error", "\"message\"", "\"detail\""};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
-        if (text.len < ERROR_BYTES && fc_ascii_begins(text, "{") && has(text, keys[i]) &&
-            !has(text, "\"description\""))
+        if (text.len < ERROR_BYTES && fc_ascii_begins(text, "{") &&
+            fc_span_contains(text, keys[i]) && !fc_span_contains(text, "\"description\""))
             return true;
     return false;
 }
@@ -151,9 +136,10 @@ static bool is_other_xml(struct fc_span head, struct fc_rdf_fault *fault)
                    words[0] ? " (\"" : "", words, words[0] ? "\")" : "");
         return true;
     }
-    bool xml = fc_ascii_begins(head, "<?xml") || (has(head, "</") && !has(head, "> ."));
-    if (!xml || root.len == 0 || has(head, "rdf-syntax-ns") || has(head, "rdf:") ||
-        has(head, "ns/dcat"))
+    bool xml = fc_ascii_begins(head, "<?xml") ||
+               (fc_span_contains(head, "</") && !fc_span_contains(head, "> ."));
+    if (!xml || root.len == 0 || fc_span_contains(head, "rdf-syntax-ns") ||
+        fc_span_contains(head, "rdf:") || fc_span_contains(head, "ns/dcat"))
         return false;
     if (is_xml_error(head))
         return say_error_response(head, true, fault);
@@ -171,9 +157,11 @@ static bool is_other_xml(struct fc_span head, struct fc_rdf_fault *fault)
 /* JSON-LD has keywords or IRIs as keys. An empty list is a valid page. */
 static bool is_other_json(struct fc_span text, struct fc_rdf_fault *fault)
 {
-    struct fc_span first = fc_ascii_begins(text, "[") ? skip_space(from(text, 1)) : text;
-    if (!fc_ascii_begins(first, "{") || !fc_ascii_begins(skip_space(from(first, 1)), "\"") ||
-        has(text, "\"@") || has(text, "\\u0040") || has(text, "ns/dcat#"))
+    struct fc_span first = fc_ascii_begins(text, "[") ? skip_space(fc_span_from(text, 1)) : text;
+    if (!fc_ascii_begins(first, "{") ||
+        !fc_ascii_begins(skip_space(fc_span_from(first, 1)), "\"") ||
+        fc_span_contains(text, "\"@") || fc_span_contains(text, "\\u0040") ||
+        fc_span_contains(text, "ns/dcat#"))
         return false;
     if (is_json_error(text))
         return say_error_response(text, false, fault);
@@ -190,7 +178,7 @@ bool fc_cause_not_rdf(struct fc_span text, struct fc_rdf_fault *fault)
         if (fc_span_begins(text, signatures[i].start))
             fc_rdf_say(&found, 0, 0, "%s", signatures[i].text);
     text = skip_space(text);
-    if (!found.text[0] && !is_other_xml(head_of(text, HEAD_BYTES), &found) &&
+    if (!found.text[0] && !is_other_xml(fc_span_head(text, HEAD_BYTES), &found) &&
         !is_other_json(text, &found))
         return false;
     *fault = found;
@@ -200,7 +188,7 @@ bool fc_cause_not_rdf(struct fc_span text, struct fc_rdf_fault *fault)
 bool fc_cause_is_failed_download(struct fc_span text)
 {
     text = skip_space(text);
-    struct fc_span head = head_of(text, HEAD_BYTES);
+    struct fc_span head = fc_span_head(text, HEAD_BYTES);
     return is_web_page(head) || is_xml_error(head) || is_json_error(text);
 }
 
@@ -214,10 +202,10 @@ static size_t count_of(struct fc_span line, char separator)
 
 bool fc_cause_unparsed(struct fc_span text, struct fc_rdf_fault *fault)
 {
-    struct fc_span head = head_of(skip_space(text), HEAD_BYTES);
-    struct fc_span line = until(head, "\r\n"), rest = skip_space(from(head, line.len));
-    if (line.len == 0 || strchr("<@#{[", line.data[0]) || has(line, "<") ||
-        has(until(line, " \t,;"), ":") || memchr(head.data, 0, head.len))
+    struct fc_span head = fc_span_head(skip_space(text), HEAD_BYTES);
+    struct fc_span line = until(head, "\r\n"), rest = skip_space(fc_span_from(head, line.len));
+    if (line.len == 0 || strchr("<@#{[", line.data[0]) || fc_span_contains(line, "<") ||
+        fc_span_contains(until(line, " \t,;"), ":") || memchr(head.data, 0, head.len))
         return false;
     for (const char *separator = ",;\t|"; *separator; separator++) {
         if (count_of(line, *separator) > 0 && count_of(rest, *separator) > 0) {
@@ -262,8 +250,9 @@ static const char *misspelt_class(const struct fc_rdf *rdf)
     fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
     for (size_t i = 0; i < count; i++) {
         struct fc_span name = fc_rdf_term(rdf, all[i].o).text;
-        if (all[i].p == type && has(name, "dcat") && !fc_rdf_is(rdf, all[i].o, FC_DCAT "Dataset") &&
-            fc_ascii_eq(from(name, name.len - strlen("dataset")), "dataset"))
+        if (all[i].p == type && fc_span_contains(name, "dcat") &&
+            !fc_rdf_is(rdf, all[i].o, FC_DCAT "Dataset") &&
+            fc_ascii_eq(fc_span_from(name, name.len - strlen("dataset")), "dataset"))
             return (const char *)name.data;
     }
     return NULL;

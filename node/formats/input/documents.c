@@ -173,14 +173,6 @@ static bool is_end(uint8_t c)
     return c == '\n' || c == '\r' || c == '\0' || c == FC_CTRL_Z;
 }
 
-static bool is_blank(struct fc_span text)
-{
-    size_t i = 0;
-    while (i < text.len && (text.data[i] == ' ' || text.data[i] == '\t'))
-        i++;
-    return i == text.len;
-}
-
 static enum fc_err give_line(const struct fc_documents *documents, const char *path,
                              unsigned long number, struct lines *lines)
 {
@@ -195,7 +187,7 @@ static enum fc_err give_line(const struct fc_documents *documents, const char *p
         text = fc_span(text.data + mark, text.len - mark);
     while (text.len > 0 && is_end(text.data[text.len - 1]))
         text.len--;
-    if (lines->text.failed || is_blank(text))
+    if (lines->text.failed || fc_span_is_made_of(text, " \t"))
         return fc_buf_check(&lines->text);
     return give_text(documents, path, number, text);
 }

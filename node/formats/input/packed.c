@@ -24,30 +24,25 @@ struct filling {
     struct fc_spill_text text;
 };
 
-static bool has_at(struct fc_span bytes, size_t at, const char *magic)
-{
-    return bytes.len >= at + strlen(magic) && memcmp(bytes.data + at, magic, strlen(magic)) == 0;
-}
-
 static bool is_gzip(struct fc_span bytes)
 {
-    return has_at(bytes, 0, "\x1f\x8b");
+    return fc_span_has_at(bytes, 0, "\x1f\x8b");
 }
 
 /* Office documents are zip files too, which their first member shows. */
 static bool is_zip(struct fc_span bytes)
 {
     enum { FIRST_NAME = 30 };
-    return (has_at(bytes, 0, "PK\x03\x04") || has_at(bytes, 0, "PK\x05\x06")) &&
-           !has_at(bytes, FIRST_NAME, "[Content_Types].xml") &&
-           !has_at(bytes, FIRST_NAME, "mimetypeapplication/vnd.oasis");
+    return (fc_span_has_at(bytes, 0, "PK\x03\x04") || fc_span_has_at(bytes, 0, "PK\x05\x06")) &&
+           !fc_span_has_at(bytes, FIRST_NAME, "[Content_Types].xml") &&
+           !fc_span_has_at(bytes, FIRST_NAME, "mimetypeapplication/vnd.oasis");
 }
 
 static bool is_tar(struct fc_span bytes)
 {
     enum { MAGIC = 257 };
-    return has_at(bytes, MAGIC, "ustar") && memchr(bytes.data, 0, MAGIC) &&
-           !fc_span_begins(bytes, fc_span("\xff\xfe", 2));
+    return bytes.len > MAGIC && fc_span_has_at(bytes, MAGIC, "ustar") &&
+           memchr(bytes.data, 0, MAGIC) && !fc_span_begins(bytes, fc_span("\xff\xfe", 2));
 }
 
 bool fc_packed_is(struct fc_span bytes)

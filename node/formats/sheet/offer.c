@@ -5,6 +5,7 @@
 #include "store/model/description/document.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
 #include "store/util/text/value_name.h"
 #include "store/util/text/words.h"
 
@@ -70,12 +71,11 @@ static bool gather(struct fc_sheet_reading *reading, const struct fc_sheet_group
 /* -1: unknown. */
 static int kind_named(const char *text)
 {
-    static const char *const apis[] = {"API", "APIs", "REST API", "Web API", "DataService"};
+    static const char *const apis[] = {"API", "APIs", "REST API", "Web API", "DataService", NULL};
     text = fc_iri_ok(text) ? fc_iri_local(text) : text;
     const char *kind = fc_kind_named(fc_span_str(text));
-    for (size_t i = 0; i < sizeof apis / sizeof apis[0]; i++)
-        if (strcasecmp(text, apis[i]) == 0)
-            return FC_SHEET_API;
+    if (fc_ascii_is_one_of(fc_span_str(text), apis))
+        return FC_SHEET_API;
     return !kind                               ? -1
            : strcmp(kind, "dataset") == 0      ? FC_SHEET_DATASET
            : strcmp(kind, "data service") == 0 ? FC_SHEET_API

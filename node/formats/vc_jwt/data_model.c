@@ -6,6 +6,7 @@
 #include "node/formats/vc_jwt/token.h"
 #include "store/rdf/contexts/published.h"
 #include "store/rdf/jsonld/jsonld.h"
+#include "store/util/append.h"
 #include "store/util/date.h"
 #include "store/util/json/view_load.h"
 
@@ -139,28 +140,23 @@ static bool has_inline_context(const struct fc_json_view *contexts)
     return false;
 }
 
-static void put(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 /* Writes a document with only the contexts and the types that are strings. */
 static void write_outline(const struct fc_json_view *contexts, const struct fc_json_view *types,
                           struct fc_buf *out)
 {
     const char *separator = "";
-    put(out, "{\"@context\":");
+    fc_buf_text(out, "{\"@context\":");
     fc_json_view_write(contexts, out);
-    put(out, ",\"@type\":[");
+    fc_buf_text(out, ",\"@type\":[");
     for (const struct fc_json_view *type = fc_json_view_first(types); type;
          type = fc_json_view_after(types, type)) {
         if (!fc_json_view_text(type))
             continue;
-        put(out, separator);
+        fc_buf_text(out, separator);
         fc_json_view_write(type, out);
         separator = ",";
     }
-    put(out, "]}");
+    fc_buf_text(out, "]}");
 }
 
 static bool has_unmapped_type(const struct fc_ld_item *node)

@@ -80,13 +80,8 @@ static enum fc_err read_object(struct fc_jws *jws, size_t part, const struct fc_
  */
 static bool has_known_type(const struct fc_json_view *header)
 {
-    static const char *const types[] = {"", "jwt", "at+jwt", "application/at+jwt"};
-    struct fc_span type = fc_jws_text(header, "typ");
-    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
-        if (type.len == strlen(types[i]) &&
-            strncasecmp((const char *)type.data, types[i], type.len) == 0)
-            return true;
-    return false;
+    static const char *const types[] = {"", "jwt", "at+jwt", "application/at+jwt", NULL};
+    return fc_ascii_is_one_of(fc_jws_text(header, "typ"), types);
 }
 
 enum fc_err fc_jws_open(struct fc_span text, struct fc_jws *jws)

@@ -170,10 +170,7 @@ enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
     enum fc_err err = read_form(request, fc_http_query_string(request->call));
     if (fc_ascii_begins(body, "\xef\xbb\xbf"))
         body = fc_span(body.data + 3, body.len - 3);
-    while (body.len > 0 && fc_ascii_space(body.data[0]))
-        body = fc_span(body.data + 1, body.len - 1);
-    while (body.len > 0 && fc_ascii_space(body.data[body.len - 1]))
-        body.len--;
+    body = fc_ascii_strip(body);
     if (err != FC_OK || body.len == 0)
         return err;
     if (body.data[0] == '[' || fc_is_form(fc_http_header(request->call, "Content-Type"))) {

@@ -80,13 +80,10 @@ static void hand_on(struct reading *r, struct fc_span id)
 
 static bool is_name(struct fc_span key)
 {
-    static const char *const names[] = {"@id", "id", "uid"};
+    static const char *const names[] = {"@id", "id", "uid", NULL};
     const uint8_t *colon = memrchr(key.data, ':', key.len);
     size_t start = colon ? (size_t)(colon + 1 - key.data) : 0;
-    bool is = false;
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-        is = is || fc_span_eq(fc_span(key.data + start, key.len - start), fc_span_str(names[i]));
-    return is;
+    return fc_span_is_one_of(fc_span_from(key, start), names);
 }
 
 /* Scans the whole value of a "hasPolicy" member. */
@@ -116,25 +113,20 @@ static void read_policies(struct reading *r)
 
 /* -- documents --------------------------------------------------------------------------------- */
 
-static bool has(struct fc_span text, const char *part)
-{
-    return memmem(text.data, text.len, part, strlen(part)) != NULL;
-}
-
 /* Whether the document is a JWT, or contains one that is more than a signature. */
 static bool is_wrapped(struct fc_span document)
 {
     static const char start[] = "\"eyJ";
     struct reading r = {.text = document};
     uint8_t first = next_byte(&r);
-    bool wrapped = (first != '{' && first != '[') || has(document, "+jwt");
+    bool wrapped = (first != '{' && first != '[') || fc_span_contains(document, "+jwt");
     while (!wrapped) {
         const uint8_t *found =
             memmem(document.data + r.at, document.len - r.at, start, sizeof start - 1);
         if (!found)
             break;
         r.at = (size_t)(found - document.data);
-        wrapped = !has(read_text(&r), "..");
+        wrapped = !fc_span_contains(read_text(&r), "..");
     }
     return wrapped;
 }
@@ -162,7 +154,7 @@ static bool is_familiar(struct fc_span url)
         "://w3id.org/edc/",      "://w3id.org/gaia-x/",  "://w3id.org/security/",
         "://w3id.org/tractusx/", ".gaia-x.eu/",          "://schema.org"};
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
-        if (has(url, parts[i]))
+        if (fc_span_contains(url, parts[i]))
             return true;
     return false;
 }
@@ -192,7 +184,7 @@ bool fc_dsp_has_foreign_context(struct fc_span document)
     bool foreign = false;
     while (!foreign && find_member(&r, "\"@context\""))
         foreign = names_foreign_context(&r);
-    return foreign || has(document, "\"@import\"");
+    return foreign || fc_span_contains(document, "\"@import\"");
 }
 
 /* Whether a string that ends like this occurs as a value, as it does where a term is defined. */
@@ -210,16 +202,11 @@ static bool has_value(struct fc_span document, const char *end, bool (*excused)(
     return false;
 }
 
-static bool ends_with(struct fc_span text, const char *end)
-{
-    size_t len = strlen(end);
-    return text.len >= len && memcmp(text.data + text.len - len, end, len) == 0;
-}
-
 /* `before` precedes "olicy": only the names of properties count, not classes or ids. */
 static bool is_no_property(struct fc_span before)
 {
-    return !ends_with(before, "hasP") && !ends_with(before, "serviceP") && !ends_with(before, ":p");
+    return !fc_span_ends(before, "hasP") && !fc_span_ends(before, "serviceP") &&
+           !fc_span_ends(before, ":p");
 }
 
 /* `before` precedes the value "@id": type coercion and the usual aliases are harmless. */
@@ -227,8 +214,8 @@ static bool is_usual_id(struct fc_span before)
 {
     while (before.len > 0 && memchr(": \t\r\n", before.data[before.len - 1], 5))
         before.len--;
-    return ends_with(before, "\"@type\"") || ends_with(before, "\"id\"") ||
-           ends_with(before, "\"uid\"");
+    return fc_span_ends(before, "\"@type\"") || fc_span_ends(before, "\"id\"") ||
+           fc_span_ends(before, "\"uid\"");
 }
 
 /* Whether a context may give other names to policies or to "@id", or make ids into keys. */

@@ -69,13 +69,6 @@ static const char *scalar_text(const struct fc_json_value *value, char number[NU
     return number;
 }
 
-static bool is_choice(const char *const *choices, const char *text)
-{
-    while (*choices && strcmp(*choices, text) != 0)
-        choices++;
-    return *choices != NULL;
-}
-
 static bool fits(const struct fc_mcp_argument *argument, const struct fc_json_value *value)
 {
     char number[NUMBER_BYTES];
@@ -85,7 +78,7 @@ static bool fits(const struct fc_mcp_argument *argument, const struct fc_json_va
     switch (argument->type) {
     case FC_MCP_ARG_TEXT:
         if (argument->choices)
-            return text && is_choice(argument->choices, text);
+            return text && fc_is_one_of(text, argument->choices);
         return argument->parameter ? text != NULL : fc_json_kind(value) == FC_JSON_TEXT;
     case FC_MCP_ARG_TEXTS:
         for (size_t i = 0; i < fc_json_count(value); i++)

@@ -6,6 +6,7 @@
 #include "node/control/rpc/snapshot.h"
 #include "node/http/server/inside.h"
 #include "node/os/clock.h"
+#include "store/util/ascii.h"
 
 enum { STILL_US = 20 * 1000 * 1000 }; /* query the daemon if its snapshot is older */
 
@@ -56,24 +57,6 @@ struct fc_span fc_http_body(const struct fc_http_call *call)
     return fc_buf_span(&call->body);
 }
 
-/* Parses an unsigned integer; false if it is invalid or above `max`. */
-static bool read_uint(struct fc_span text, uint64_t max, uint64_t *out)
-{
-    uint64_t value = 0;
-    if (text.len == 0)
-        return false;
-    for (size_t i = 0; i < text.len; i++) {
-        if (text.data[i] < '0' || text.data[i] > '9')
-            return false;
-        unsigned digit = text.data[i] - '0';
-        if (value > (max - digit) / 10 || digit > max)
-            return false;
-        value = value * 10 + digit;
-    }
-    *out = value;
-    return true;
-}
-
 static bool query_number(struct fc_http_call *call, const char *name, uint64_t min, uint64_t max,
                          uint64_t *out)
 {
@@ -81,7 +64,7 @@ static bool query_number(struct fc_http_call *call, const char *name, uint64_t m
     uint64_t value;
     if (!fc_http_query(call, name, &text))
         return true;
-    if (read_uint(text, max, &value) && value >= min) {
+    if (fc_span_uint(text, max, &value) && value >= min) {
         *out = value;
         return true;
     }
@@ -102,15 +85,11 @@ bool fc_http_query_count(struct fc_http_call *call, const char *name, uint64_t m
 
 bool fc_http_parse_bool(struct fc_span text, bool *out)
 {
-    static const char *const words[] = {"false", "true", "0", "1"};
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        if (text.len == strlen(words[i]) &&
-            strncasecmp((const char *)text.data, words[i], text.len) == 0) {
-            *out = i % 2 == 1;
-            return true;
-        }
-    }
-    return false;
+    bool yes = fc_ascii_eq(text, "true") || fc_ascii_eq(text, "1");
+    if (!yes && !fc_ascii_eq(text, "false") && !fc_ascii_eq(text, "0"))
+        return false;
+    *out = yes;
+    return true;
 }
 
 bool fc_http_query_bool(struct fc_http_call *call, const char *name, bool *out)

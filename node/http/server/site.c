@@ -7,19 +7,13 @@
 #include "node/http/server/inside.h"
 #include "store/util/os/file.h"
 
-static bool has_at(struct fc_span bytes, size_t at, const char *magic)
-{
-    size_t len = strlen(magic);
-    return bytes.len >= at + len && memcmp(bytes.data + at, magic, len) == 0;
-}
-
 static const char *image_type(struct fc_span bytes)
 {
-    if (has_at(bytes, 0, "\x89PNG"))
+    if (fc_span_has_at(bytes, 0, "\x89PNG"))
         return "image/png";
-    if (has_at(bytes, 0, "\xff\xd8\xff"))
+    if (fc_span_has_at(bytes, 0, "\xff\xd8\xff"))
         return "image/jpeg";
-    if (has_at(bytes, 0, "RIFF") && has_at(bytes, 8, "WEBP"))
+    if (fc_span_has_at(bytes, 0, "RIFF") && fc_span_has_at(bytes, 8, "WEBP"))
         return "image/webp";
     return bytes.len > 0 && memmem(bytes.data, bytes.len, "<svg", 4) ? "image/svg+xml" : NULL;
 }

@@ -7,22 +7,12 @@
 
 /* -- queries and paths ------------------------------------------------------------------------- */
 
-/* What comes before the first `end`; `*rest` begins after it. */
-static struct fc_span take(struct fc_span *rest, char end)
-{
-    const uint8_t *found = rest->len ? memchr(rest->data, end, rest->len) : NULL;
-    struct fc_span taken = fc_span(rest->data, found ? (size_t)(found - rest->data) : rest->len);
-    size_t used = taken.len + (found ? 1 : 0);
-    *rest = fc_span(rest->data ? rest->data + used : NULL, rest->len - used);
-    return taken;
-}
-
 bool fc_query_next(struct fc_span *rest, struct fc_span *name, struct fc_span *value)
 {
     while (rest->len > 0) {
-        struct fc_span field = take(rest, '&');
+        struct fc_span field = fc_span_take(rest, '&');
         if (field.len > 0) {
-            *name = take(&field, '=');
+            *name = fc_span_take(&field, '=');
             *value = field;
             return true;
         }
@@ -48,11 +38,11 @@ bool fc_pattern_match(const char *pattern, struct fc_span path,
         return false;
     }
     struct fc_span left = fc_span_str(pattern);
-    take(&left, '/');
-    take(&path, '/');
+    fc_span_take(&left, '/');
+    fc_span_take(&path, '/');
     for (bool more = true; more;) {
         bool pattern_more = memchr(left.data, '/', left.len) != NULL;
-        struct fc_span wanted = take(&left, '/');
+        struct fc_span wanted = fc_span_take(&left, '/');
         if (wanted.len > 3 && wanted.data[wanted.len - 2] == '*') {
             if (*count == FC_PATTERN_PARAMS_MAX) {
                 return false;
@@ -62,7 +52,7 @@ bool fc_pattern_match(const char *pattern, struct fc_span path,
             return true;
         }
         bool path_more = path.len > 0 && memchr(path.data, '/', path.len) != NULL;
-        struct fc_span got = take(&path, '/');
+        struct fc_span got = fc_span_take(&path, '/');
         if (wanted.len > 1 && wanted.data[0] == '{') {
             if (got.len == 0 || *count == FC_PATTERN_PARAMS_MAX) {
                 return false;
@@ -90,8 +80,8 @@ enum { WEIGHT_MOST = 1000 };
 static unsigned quality_of(struct fc_span parameters)
 {
     while (parameters.len > 0) {
-        struct fc_span value = fc_ascii_trim(take(&parameters, ';'));
-        struct fc_span name = fc_ascii_trim(take(&value, '='));
+        struct fc_span value = fc_ascii_trim(fc_span_take(&parameters, ';'));
+        struct fc_span name = fc_ascii_trim(fc_span_take(&value, '='));
         if (!fc_ascii_eq(name, "q")) {
             continue;
         }
@@ -130,8 +120,8 @@ enum fc_coding fc_coding_choose(const char *accept_encoding)
     struct fc_span rest = accept_encoding ? fc_span_str(accept_encoding) : fc_span(NULL, 0);
     int gzip = -1, zstd = -1, any = 0;
     while (rest.len > 0) {
-        struct fc_span element = take(&rest, ',');
-        struct fc_span name = fc_ascii_trim(take(&element, ';'));
+        struct fc_span element = fc_span_take(&rest, ',');
+        struct fc_span name = fc_ascii_trim(fc_span_take(&element, ';'));
         int quality = (int)quality_of(element);
         if (fc_ascii_eq(name, "gzip") || fc_ascii_eq(name, "x-gzip")) {
             gzip = quality;
@@ -155,7 +145,7 @@ static bool is_listed(const char *list, const char *tag, bool weak_too, bool cod
     struct fc_span rest = list ? fc_span_str(list) : fc_span(NULL, 0);
     size_t tag_len = strlen(tag);
     while (rest.len > 0) {
-        struct fc_span element = fc_ascii_trim(take(&rest, ','));
+        struct fc_span element = fc_ascii_trim(fc_span_take(&rest, ','));
         if (fc_ascii_eq(element, "*")) {
             return true;
         }
@@ -210,8 +200,8 @@ unsigned fc_accept_weight(const char *accept, const char *media_type)
     unsigned best = 0, quality = 0; /* how closely what fits names it */
     struct fc_span rest = fc_span_str(accept);
     while (rest.len > 0) {
-        struct fc_span element = take(&rest, ',');
-        struct fc_span name = fc_ascii_trim(take(&element, ';'));
+        struct fc_span element = fc_span_take(&rest, ',');
+        struct fc_span name = fc_ascii_trim(fc_span_take(&element, ';'));
         bool type_wide = name.len == type_len + 2 && name.data[name.len - 1] == '*' &&
                          strncasecmp((const char *)name.data, media_type, type_len + 1) == 0;
         unsigned close = fc_ascii_eq(name, media_type) ? 3
@@ -296,13 +286,8 @@ enum fc_syntax fc_syntax_of(struct fc_span type)
         const char *suffix;
         enum fc_syntax syntax;
     } rows[] = {{"json", FC_SYNTAX_JSON}, {"jwt", FC_SYNTAX_JWT}, {"sd-jwt", FC_SYNTAX_JWT}};
-    static const char *const credentials[] = {"application/vc",
-                                              "application/vp"}; /* as FC_SYNTAX_JSON-LD */
-    for (size_t i = 0; i < sizeof credentials / sizeof credentials[0]; i++) {
-        if (type.len == strlen(credentials[i]) &&
-            strncasecmp((const char *)type.data, credentials[i], type.len) == 0) {
-            return FC_SYNTAX_JSON;
-        }
+    if (fc_ascii_eq(type, "application/vc") || fc_ascii_eq(type, "application/vp")) {
+        return FC_SYNTAX_JSON; /* they are JSON-LD */
     }
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         size_t len = strlen(rows[i].suffix);

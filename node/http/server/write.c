@@ -14,17 +14,15 @@ static bool has_access(const struct fc_http_call *call, enum fc_http_access acce
 /* Letters alone count, so that "for[]" and an "&amp;for" from HTML are recognised too. */
 static bool resembles_for(struct fc_span name)
 {
-    static const char *const words[] = {"audience", "group",      "groups",
-                                        "private",  "restricted", "ampfor"};
+    static const char *const words[] = {"audience",   "group",  "groups", "private",
+                                        "restricted", "ampfor", NULL};
     char letters[FC_HTTP_QUOTED_NAME_BYTES] = "";
     size_t len = 0;
     for (size_t i = 0; i < name.len && len + 1 < sizeof letters; i++)
         if (fc_ascii_letter(name.data[i]))
             letters[len++] = (char)(name.data[i] | ('a' - 'A'));
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
-        if (strcmp(letters, words[i]) == 0)
-            return true;
-    return fc_word_edits(fc_span(letters, len), fc_span_str("for"), 1) <= 1;
+    return fc_is_one_of(letters, words) ||
+           fc_word_edits(fc_span(letters, len), fc_span_str("for"), 1) <= 1;
 }
 
 bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span name)

@@ -108,16 +108,14 @@ static enum fc_query_field field_of(struct reading *r, const struct fc_json_valu
 static enum fc_query_match match_of(struct reading *r, const struct fc_json_value *term,
                                     enum fc_query_field field, struct fc_span text)
 {
-    static const char *const names[] = {"word", "exact", "prefix", "typo", "phrase", "equal"};
+    static const char *const names[] = {"word", "exact", "prefix", "typo", "phrase", "equal", NULL};
     const struct fc_json_value *value = fc_json_get(term, "match");
     if (!value) {
         return field <= FC_QUERY_DESCRIPTION ? FC_QUERY_WORD : fc_query_match_of(field, text);
     }
-    struct fc_span name = text_of(r, value, "\"match\"");
-    for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (fc_span_eq(name, fc_span_str(names[i]))) {
-            return (enum fc_query_match)i;
-        }
+    int match = fc_span_index(text_of(r, value, "\"match\""), names);
+    if (match >= 0) {
+        return (enum fc_query_match)match;
     }
     fail(r, FC_E_FORMAT, "\"match\" must be word, exact, prefix, typo, phrase or equal.");
     return FC_QUERY_WORD;

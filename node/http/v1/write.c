@@ -14,6 +14,7 @@
 #include "node/http/server/text.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
+#include "store/util/ascii.h"
 #include "store/util/pack.h"
 
 /* -- one operation in a participant's feed ----------------------------------------------------- */
@@ -152,14 +153,8 @@ static void author(struct fc_http_call *call, const struct target *target, const
 static bool says_nothing(struct fc_span type)
 {
     static const char *const rows[] = {"application/json", "application/octet-stream",
-                                       "application/x-www-form-urlencoded", "text/plain"};
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        if (type.len == strlen(rows[i]) &&
-            strncasecmp((const char *)type.data, rows[i], type.len) == 0) {
-            return true;
-        }
-    }
-    return type.len == 0;
+                                       "application/x-www-form-urlencoded", "text/plain", NULL};
+    return type.len == 0 || fc_ascii_is_one_of(type, rows);
 }
 
 /* The type that was given, or that of what was found. False: answered. */

@@ -41,10 +41,9 @@ static bool is_network(const char *text)
 static bool is_origin(const char *text)
 {
     static const char scheme[] = "abcdefghijklmnopqrstuvwxyz0123456789+-.";
-    static const char *const words[] = {"*", "none", "null"};
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
-        if (strcmp(text, words[i]) == 0)
-            return true;
+    static const char *const words[] = {"*", "none", "null", NULL};
+    if (fc_is_one_of(text, words))
+        return true;
     size_t len = strspn(text, scheme);
     if (len == 0 || strncmp(text + len, "://", 3) != 0)
         return false;

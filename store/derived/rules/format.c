@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/core/rules/section.h"
+#include "store/util/ascii.h"
 #include "store/util/pack.h"
 
 enum { FORMAT = 1, FILE_FIELDS = 6, WORD_BYTES = 64 };
@@ -36,13 +37,8 @@ int fc_ruleset_kind_index(struct fc_span name)
 
 bool fc_ruleset_name_ok(struct fc_span name)
 {
-    static const char allowed[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
-    for (size_t i = 0; i < name.len; i++)
-        if (!memchr(allowed, name.data[i], sizeof allowed - 1))
-            return false;
     return name.len > 0 && name.len <= FC_RULESET_NAME_BYTES_MAX && name.data[0] != '.' &&
-           name.data[0] != '-';
+           name.data[0] != '-' && fc_span_is_made_of(name, FC_ASCII_ALNUM "._-");
 }
 
 static unsigned decode_kinds(struct fc_unpack *in)

@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "store/derived/rules/sets.h"
+#include "store/util/ascii.h"
 
 const char *fc_verdict_name(enum fc_verdict verdict)
 {
@@ -12,21 +13,16 @@ const char *fc_verdict_name(enum fc_verdict verdict)
     return names[verdict];
 }
 
-static bool is_named(struct fc_span text, const char *name)
-{
-    return text.len == strlen(name) && strncasecmp((const char *)text.data, name, text.len) == 0;
-}
-
 enum fc_verdict fc_verdict_find(struct fc_span name)
 {
     for (enum fc_verdict verdict = FC_VERDICT_YES; verdict <= FC_VERDICT_PENDING; verdict++)
-        if (is_named(name, fc_verdict_name(verdict)))
+        if (fc_ascii_eq(name, fc_verdict_name(verdict)))
             return verdict;
-    if (is_named(name, "true") || is_named(name, "1"))
+    if (fc_ascii_eq(name, "true") || fc_ascii_eq(name, "1"))
         return FC_VERDICT_YES;
-    if (is_named(name, "false") || is_named(name, "0"))
+    if (fc_ascii_eq(name, "false") || fc_ascii_eq(name, "0"))
         return FC_VERDICT_NO;
-    return is_named(name, "no-rule") ? FC_VERDICT_NO_RULE : FC_VERDICT_NONE;
+    return fc_ascii_eq(name, "no-rule") ? FC_VERDICT_NO_RULE : FC_VERDICT_NONE;
 }
 
 static enum fc_err look_up(struct fc_verdict_sets *sets, const struct fc_hash *participant,

@@ -84,9 +84,6 @@ void fc_describe_subject(struct fc_describer *d)
 
 bool fc_document_is_offer(struct fc_span kind)
 {
-    static const char *const offers[] = {"service", "data service", "dataset", "resource"};
-    for (size_t i = 0; i < sizeof offers / sizeof offers[0]; i++)
-        if (fc_span_eq(kind, fc_span_str(offers[i])))
-            return true;
-    return false;
+    static const char *const offers[] = {"service", "data service", "dataset", "resource", NULL};
+    return fc_span_is_one_of(kind, offers);
 }

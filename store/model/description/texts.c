@@ -8,15 +8,6 @@
 
 enum { INSIDE_LEVELS = 3 }; /* of objects that are searched for a value or an address */
 
-static struct fc_span trim(struct fc_span text)
-{
-    while (text.len > 0 && fc_ascii_space(text.data[0]))
-        text = fc_span(text.data + 1, text.len - 1);
-    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1]))
-        text.len--;
-    return text;
-}
-
 static bool is_blank_label(const char *text)
 {
     return text[0] == '_' && text[1] == ':';
@@ -34,7 +25,7 @@ static const char *plain_text(struct fc_describer *d, const char *text, size_t l
         span = fc_span(copy, escaped ? fc_html_read(copy, len) : len);
         copy[span.len] = '\0';
     }
-    span = trim(span);
+    span = fc_ascii_strip(span);
     text = (const char *)span.data;
     text = text[span.len] == '\0' ? text : fc_desc_copy(d, text, span.len);
     return text && !is_blank_label(text) ? text : "";

@@ -274,21 +274,13 @@ static void take_root(struct opener *o, const struct fc_json_view *root)
     }
 }
 
-static bool is_blank(struct fc_span text)
-{
-    size_t i = 0;
-    while (i < text.len && memchr(" \t\r\n", text.data[i], 4))
-        i++;
-    return i == text.len;
-}
-
 enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_arena *arena,
                              struct fc_envelope *envelope, struct fc_document_fault *fault)
 {
     struct opener o = {.envelope = envelope, .arena = arena, .fault = fault, .strict = strict};
     struct fc_jwt jwt;
     *envelope = (struct fc_envelope){0};
-    if (is_blank(document)) {
+    if (fc_span_is_made_of(document, " \t\r\n")) {
         fail(&o, FC_E_JSON, "the document is empty");
     } else if (document.len > FC_CONTENT_BYTES_MAX) {
         fail(&o, FC_E_BOUND, "the document has %zu bytes; the limit is %d", document.len,

@@ -8,18 +8,14 @@
 
 static bool is_base64url(uint8_t c)
 {
-    return ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || (c >= '0' && c <= '9') || c == '-' ||
-           c == '_';
+    return fc_ascii_alnum(c) || c == '-' || c == '_';
 }
 
 bool fc_jwt_split(struct fc_span text, struct fc_jwt *out)
 {
     struct fc_span parts[3] = {{0}};
     unsigned part = 0;
-    while (text.len > 0 && fc_ascii_space(text.data[0]))
-        text = fc_span(text.data + 1, text.len - 1);
-    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1]))
-        text.len--;
+    text = fc_ascii_strip(text);
     const uint8_t *tilde = text.len ? memchr(text.data, '~', text.len) : NULL;
     struct fc_span behind = {0};
     if (tilde) {

@@ -42,16 +42,6 @@ static size_t depth_of(struct fc_span line)
     return depth;
 }
 
-/* The next word of a row; empty at its end. */
-static struct fc_span next_word(struct fc_span *line)
-{
-    const uint8_t *end = line->len ? memchr(line->data, ' ', line->len) : NULL;
-    size_t len = end ? (size_t)(end - line->data) : line->len;
-    struct fc_span word = fc_span(line->data, len);
-    *line = end ? fc_span(end + 1, line->len - len - 1) : fc_span("", 0);
-    return word;
-}
-
 /* -- JSON -------------------------------------------------------------------------------------- */
 
 static bool is(struct fc_span word, const char *text)
@@ -119,7 +109,7 @@ static void put_term(struct rows *rows, size_t depth)
 {
     struct fc_span line = line_of(rows->left);
     line = fc_span(line.data + depth, line.len - depth);
-    struct fc_span name = next_word(&line), value = next_word(&line), part;
+    struct fc_span name = fc_span_take(&line, ' '), value = fc_span_take(&line, ' '), part;
     step(&rows->left);
     bool inner = depth_of(line_of(rows->left)) > depth, comma = !is(value, "-");
     put_text(rows->out, name);
@@ -131,7 +121,7 @@ static void put_term(struct rows *rows, size_t depth)
     fc_buf_text(rows->out, comma ? "{\"@id\":" : "{");
     if (comma)
         put_value(rows->out, value, name);
-    while ((part = next_word(&line)).len > 0) {
+    while ((part = fc_span_take(&line, ' ')).len > 0) {
         if (is(part, "{}"))
             continue;
         fc_buf_text(rows->out, comma ? "," : "");
@@ -205,7 +195,7 @@ static struct fc_span find(struct fc_span address, bool exact)
         fc_span(fc_contexts_first, (size_t)(fc_contexts_last - fc_contexts_first));
     const uint8_t *body = memmem(table.data, table.len, "\n\n", 2);
     for (; line_of(table).len > 0; step(&table)) {
-        struct fc_span name = line_of(table), place = next_word(&name);
+        struct fc_span name = line_of(table), place = fc_span_take(&name, ' ');
         bool near = name.len > 0 && name.data[0] == '~';
         name = near ? fc_span(name.data + 1, name.len - 1) : name;
         if (place.data[0] == '#' || (near && exact) || !fits(name, address))

@@ -6,6 +6,7 @@
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
 #include "store/util/date.h"
 #include "store/util/pack.h"
 
@@ -161,13 +162,7 @@ enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri, f
 /* "CSV" is a file type, not a relative reference to a file. */
 static bool is_word(struct fc_span text)
 {
-    for (size_t i = 0; i < text.len; i++) {
-        uint8_t c = text.data[i];
-        bool letter = (c | 0x20) >= 'a' && (c | 0x20) <= 'z', digit = c >= '0' && c <= '9';
-        if (!letter && !digit && c != '-' && c != '_' && c != '+')
-            return false;
-    }
-    return text.len > 0;
+    return text.len > 0 && fc_span_is_made_of(text, FC_ASCII_ALNUM "-_+");
 }
 
 static bool wants_type(const struct fc_rdf_reader *reader, fc_rdf_id property)

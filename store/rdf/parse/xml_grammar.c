@@ -54,14 +54,6 @@ static struct fc_span nothing(void)
     return fc_span("", 0);
 }
 
-static bool is_white(struct fc_span text)
-{
-    for (size_t i = 0; i < text.len; i++)
-        if (!text.data[i] || !strchr(" \t\r\n", text.data[i]))
-            return false;
-    return true;
-}
-
 static enum fc_err odd(struct fc_xml_grammar *r, const char *name, const char *what)
 {
     return fc_xml_odd(r->reader, name, what);
@@ -388,7 +380,7 @@ static bool is_markup(struct fc_xml_grammar *r, const char *name)
     struct fc_span prefix;
     (void)fc_xml_local(name, &prefix);
     const char *ns = fc_xml_names_find(&r->names, prefix);
-    return !is_white(fc_buf_span(&r->text)) || (!ns && prefix.len == 0) ||
+    return !fc_span_is_made_of(fc_buf_span(&r->text), " \t\r\n") || (!ns && prefix.len == 0) ||
            (ns && strcmp(ns, "http://www.w3.org/1999/xhtml") == 0);
 }
 
@@ -429,11 +421,10 @@ static enum fc_err open_envelope(struct fc_xml_grammar *r, const char **given)
 /* Keep the words of adjacent paragraphs apart. */
 static void part_words(struct fc_xml_grammar *r, const char *name)
 {
-    static const char *const blocks[] = {"p", "br", "div", "li", "td"};
+    static const char *const blocks[] = {"p", "br", "div", "li", "td", NULL};
     struct fc_span prefix, local = fc_xml_local(name, &prefix);
-    for (size_t i = 0; i < sizeof blocks / sizeof blocks[0]; i++)
-        if (fc_span_eq(local, fc_span_str(blocks[i])))
-            fc_buf_append(&r->text, " ", 1);
+    if (fc_span_is_one_of(local, blocks))
+        fc_buf_append(&r->text, " ", 1);
 }
 
 static enum fc_err start_element(struct fc_xml_grammar *r, struct element *outer,
@@ -610,7 +601,7 @@ enum fc_err fc_xml_grammar_text(struct fc_xml_grammar *r, unsigned line, struct 
     } else if (element->place == MARKUP || (element->place == PROPERTY && !element->has_node)) {
         if (r->text.len <= FC_RDF_TERM_BYTES_MAX) /* anything longer is rejected anyway */
             fc_buf_append(&r->text, text.data, text.len);
-    } else if (!is_white(text)) {
+    } else if (!fc_span_is_made_of(text, " \t\r\n")) {
         r->line = line;
         return fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_PLACE, text,
                                  fc_span_str("text is not allowed here: skipped"));

@@ -64,16 +64,11 @@ static struct fc_span local_of(struct fc_span iri)
 /* rdf: names that have a syntactic meaning as element names. */
 static bool is_grammar(struct fc_span iri)
 {
-    static const char *const words[] = {"RDF",       "ID",     "about",    "parseType",
-                                        "resource",  "nodeID", "datatype", "Description",
-                                        "aboutEach", "li",     "bagID",    "aboutEachPrefix"};
+    static const char *const words[] = {
+        "RDF",         "ID",        "about", "parseType", "resource",        "nodeID", "datatype",
+        "Description", "aboutEach", "li",    "bagID",     "aboutEachPrefix", NULL};
     struct fc_span ns = fc_span_str(FC_RDF_NS);
-    if (!fc_span_begins(iri, ns))
-        return false;
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
-        if (fc_span_eq(fc_span(iri.data + ns.len, iri.len - ns.len), fc_span_str(words[i])))
-            return true;
-    return false;
+    return fc_span_begins(iri, ns) && fc_span_is_one_of(fc_span_from(iri, ns.len), words);
 }
 
 static bool is_text(struct fc_span text)

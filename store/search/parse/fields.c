@@ -201,14 +201,12 @@ const char *fc_query_advice(enum fc_query_field field)
 
 bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort)
 {
-    static const char *const sorts[] = {"best",  "newest",   "oldest",   "name",
-                                        "-name", "modified", "-modified"};
-    for (unsigned i = 0; i < sizeof sorts / sizeof sorts[0]; i++)
-        if (fc_span_eq(name, fc_span_str(sorts[i]))) {
-            *sort = (enum fc_query_sort)i;
-            return true;
-        }
-    return false;
+    static const char *const sorts[] = {"best",  "newest",   "oldest",    "name",
+                                        "-name", "modified", "-modified", NULL};
+    int found = fc_span_index(name, sorts);
+    if (found >= 0)
+        *sort = (enum fc_query_sort)found;
+    return found >= 0;
 }
 
 uint32_t fc_query_character(struct fc_span text, uint16_t at)

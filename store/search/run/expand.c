@@ -86,7 +86,7 @@ static void mark(struct fc_search_run *run, const struct fc_concept_word *word,
     run->origin = (struct fc_origin){
         .expansion = word->text, .via = via, .group = before.group, .language = word->language};
     while (terms.len > 0)
-        fc_run_mark(run, fc_take_term(&terms), false);
+        fc_run_mark(run, fc_span_take(&terms, ' '), false);
     if (run->form_count > first)
         run->origins[first].following = (uint8_t)(run->form_count - first - 1);
     run->origin = before;

@@ -51,8 +51,6 @@ FC_MUST_USE enum fc_err fc_run_synonym_docs(struct fc_search_run *run,
                                             const struct fc_concept_word *word,
                                             struct fc_phrase_stems *terms,
                                             struct fc_docs *tiers[FC_TIERS]);
-/* Splits off the first of some space-separated terms. */
-struct fc_span fc_take_term(struct fc_span *terms);
 /* Adds the documents with compounds that contain a folded word to the unit's synonyms. */
 FC_MUST_USE enum fc_err fc_run_compounds(struct fc_search_run *run, struct fc_span word,
                                          struct fc_unit *unit);

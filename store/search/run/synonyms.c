@@ -4,6 +4,7 @@
 
 #include "store/index/analyser/word_terms.h"
 #include "store/search/run/priv.h"
+#include "store/util/ascii.h"
 
 void fc_tiers_finish(struct fc_docs *tiers[FC_TIERS])
 {
@@ -127,10 +128,7 @@ static size_t derived_prefix(int language, struct fc_span word, struct fc_span s
 /* Written in capitals, like "TARI". */
 static bool is_abbreviation(struct fc_span text)
 {
-    for (size_t i = 0; i < text.len; i++)
-        if (text.data[i] < 'A' || text.data[i] > 'Z')
-            return false;
-    return text.len > 1;
+    return text.len > 1 && fc_span_is_made_of(text, FC_ASCII_UPPER);
 }
 
 /* An abbreviation has no stem, but may have a plural: "APIs". */
@@ -178,15 +176,6 @@ static enum fc_err word_docs(struct fc_search_run *run, const struct fc_concept_
     return err;
 }
 
-struct fc_span fc_take_term(struct fc_span *terms)
-{
-    const uint8_t *blank = memchr(terms->data, ' ', terms->len);
-    struct fc_span term = fc_span(terms->data, blank ? (size_t)(blank - terms->data) : terms->len);
-    size_t len = term.len + (blank != NULL);
-    *terms = fc_span(terms->data + len, terms->len - len);
-    return term;
-}
-
 static void intersect(struct fc_docs *tiers[FC_TIERS], struct fc_docs *const other[FC_TIERS])
 {
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {
@@ -228,7 +217,7 @@ static enum fc_err phrase_docs(struct fc_search_run *run, int language,
     bool telling = true;
     for (size_t i = 0; terms.len > 0 && err == FC_OK && (i == 0 || !fc_tiers_empty(tiers)); i++) {
         struct fc_docs *having[FC_TIERS] = {0};
-        struct fc_span term = fc_take_term(&terms);
+        struct fc_span term = fc_span_take(&terms, ' ');
         telling = telling && term.len > 2 && !(fc_small_word(term) & 1u << language);
         err = term_docs(run, term, FC_TIER_DETAIL, i == 0 ? tiers : having);
         if (err == FC_OK && fc_language_compounds(language))

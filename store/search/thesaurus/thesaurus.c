@@ -2,6 +2,7 @@
 
 #include "store/index/thesaurus/table.h"
 #include "store/search/thesaurus/internal.h"
+#include "store/util/ascii.h"
 #include "store/util/list.h"
 #include "store/util/text.h"
 
@@ -133,10 +134,7 @@ static bool analyse(struct fc_stemmer *stemmer, int language, struct fc_span tex
 
 static bool is_acronym(struct fc_span text)
 {
-    for (size_t i = 0; i < text.len; i++)
-        if (text.data[i] < 'A' || text.data[i] > 'Z')
-            return false;
-    return text.len <= ACRONYM_LETTERS;
+    return text.len <= ACRONYM_LETTERS && fc_span_is_made_of(text, FC_ASCII_UPPER);
 }
 
 static bool is_repeated(const struct fc_thesaurus *thesaurus, const struct analysis *analysis,

@@ -223,11 +223,8 @@ static enum fc_err read_node(struct reader *reader, const yaml_event_t *event, u
 
 static bool is_null(const char *text)
 {
-    static const char *const nulls[] = {"", "~", "null", "Null", "NULL"};
-    for (size_t i = 0; i < sizeof nulls / sizeof nulls[0]; i++)
-        if (strcmp(text, nulls[i]) == 0)
-            return true;
-    return false;
+    static const char *const nulls[] = {"", "~", "null", "Null", "NULL", NULL};
+    return fc_is_one_of(text, nulls);
 }
 
 /* Whether an event may follow the first document. */

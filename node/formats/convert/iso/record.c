@@ -162,21 +162,16 @@ enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key, st
     return err == FC_E_FORMAT ? FC_OK : err;
 }
 
-static bool contains(struct fc_span text, const char *part)
-{
-    return text.len > 0 && memmem(text.data, text.len, part, strlen(part));
-}
-
 /* The first element that is a record or RDF decides. OAI-PMH has a harvester of its own. */
 static bool is_iso(struct fc_span text)
 {
     enum { HEAD_BYTES = 64 * 1024 };
     char name[FC_XML_NAME_BYTES];
     text.len = text.len < HEAD_BYTES ? text.len : HEAD_BYTES;
-    bool csw = contains(text, "opengis.net/cat/csw");
+    bool csw = fc_span_contains(text, "opengis.net/cat/csw");
     struct fc_span rest = text;
-    if (!fc_xml_begins(text) ||
-        !(csw || contains(text, "isotc211.org") || contains(text, "standards.iso.org"))) {
+    if (!fc_xml_begins(text) || !(csw || fc_span_contains(text, "isotc211.org") ||
+                                  fc_span_contains(text, "standards.iso.org"))) {
         return false;
     }
     while (fc_xml_next_name(&rest, name)) {

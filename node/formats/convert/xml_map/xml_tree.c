@@ -28,10 +28,7 @@ static const char *local_name(const char *name)
 
 static const char *copy_trimmed(struct reading *r, struct fc_span text)
 {
-    while (text.len > 0 && fc_ascii_space(text.data[0]))
-        text = fc_span(text.data + 1, text.len - 1);
-    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1]))
-        text.len--;
+    text = fc_ascii_strip(text);
     if (text.len == 0)
         return "";
     char *copy = fc_arena_take(&r->arena, text.len + 1);

@@ -103,9 +103,9 @@ static void each_value_takes_its_place(void **state)
     assert_int_equal(given.rest_count, 2);
     assert_string_equal(given.rest[0], "x");
     assert_string_equal(given.rest[1], "y");
-    assert_true(fc_cli_is_one_of(given.verb, words));
-    assert_false(fc_cli_is_one_of("ne", words));
-    assert_false(fc_cli_is_one_of(NULL, words));
+    assert_true(fc_is_one_of(given.verb, words));
+    assert_false(fc_is_one_of("ne", words));
+    assert_false(fc_is_one_of(NULL, words));
 }
 
 static void faults_are_kept_in_order(void **state)
