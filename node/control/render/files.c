@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "store/core/record/part.h"
+#include "store/util/sorted.h"
 
 enum { PARTS_PER_PAGE = 4 }; /* limits the work of one request */
 
@@ -124,25 +125,6 @@ static enum fc_err add_key(void *ctx, struct fc_span key)
     return fc_buf_check(ctx);
 }
 
-static int by_bytes(const void *a, const void *b)
-{
-    const struct fc_span *left = a, *right = b;
-    int order = memcmp(left->data, right->data, left->len < right->len ? left->len : right->len);
-    return order != 0 ? order : (left->len > right->len) - (left->len < right->len);
-}
-
-/* Sorts the keys and drops repeated ones. Returns how many remain. */
-static size_t sort_keys(struct fc_span *keys, size_t count)
-{
-    size_t kept = 0;
-    if (count > 1)
-        qsort(keys, count, sizeof *keys, by_bytes);
-    for (size_t i = 0; i < count; i++)
-        if (kept == 0 || !fc_span_eq(keys[kept - 1], keys[i]))
-            keys[kept++] = keys[i];
-    return kept;
-}
-
 enum fc_err fc_files_list(struct fc_files *files,
                           void (*each)(void *ctx, const struct fc_desc_distribution *file),
                           void *ctx)
@@ -155,7 +137,8 @@ enum fc_err fc_files_list(struct fc_files *files,
         list_from(&listing, files->about);
     enum fc_err err = fc_part_named(files->key, files->content, add_key, &named);
     struct fc_span *keys = (struct fc_span *)(void *)named.data;
-    size_t count = sort_keys(keys, named.len / sizeof *keys);
+    size_t count =
+        fc_sort_unique(keys, named.len / sizeof *keys, sizeof(struct fc_span), fc_compare_spans);
     for (unsigned parts = 0; err == FC_OK && !files->more && files->at.part <= count; parts++) {
         files->more = !files->read || (files->limit > 0 && parts == PARTS_PER_PAGE);
         if (!files->more)

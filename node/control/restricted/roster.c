@@ -4,6 +4,7 @@
 
 #include "node/control/restricted/audience.h"
 #include "node/formats/restricted/reading_key.h"
+#include "store/util/sorted.h"
 
 struct fc_roster_row {
     struct fc_hash participant; /* first, for by_id */
@@ -84,11 +85,6 @@ void fc_roster_finish(struct fc_roster *roster)
     roster->count = 0;
 }
 
-static int by_id(const void *a, const void *b)
-{
-    return fc_hash_cmp(a, b);
-}
-
 static enum fc_err list_rows(struct fc_roster *roster)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(roster->replica);
@@ -126,8 +122,9 @@ enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *parti
     *state = FC_READER_UNKNOWN;
     *key = (struct fc_key){0};
     enum fc_err err = list_rows(roster);
-    struct fc_roster_row *row =
-        err == FC_OK ? bsearch(participant, roster->rows, roster->count, sizeof *row, by_id) : NULL;
+    struct fc_roster_row *row = err == FC_OK ? bsearch(participant, roster->rows, roster->count,
+                                                       sizeof *row, fc_compare_hashes)
+                                             : NULL;
     if (row && (err = load_row(roster, row)) == FC_OK) {
         *state = row->state;
         *key = row->key;
@@ -140,13 +137,13 @@ struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *
 {
     return group->member_count == 0 ? NULL
                                     : bsearch(participant, group->members, group->member_count,
-                                              sizeof *group->members, by_id);
+                                              sizeof *group->members, fc_compare_hashes);
 }
 
 void fc_roster_sort(struct fc_restricted_group *group)
 {
     if (group->member_count > 1)
-        qsort(group->members, group->member_count, sizeof *group->members, by_id);
+        qsort(group->members, group->member_count, sizeof *group->members, fc_compare_hashes);
 }
 
 /* The built-in group lists only those who can read. */

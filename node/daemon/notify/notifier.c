@@ -12,6 +12,7 @@
 #include "node/daemon/notify/pub_socket.h"
 #include "node/daemon/notify/stream.h"
 #include "node/os/clock.h"
+#include "store/util/sorted.h"
 #include "store/util/thread.h"
 
 enum {
@@ -75,15 +76,11 @@ static int compare_keys(const void *a, const void *b)
 static size_t distinct_keys(const struct fc_curve_subscriber *list, size_t count,
                             struct fc_curve_key *keys)
 {
-    size_t readable = 0, distinct = 0;
+    size_t readable = 0;
     for (size_t i = 0; i < count; i++)
         if (list[i].err == FC_OK)
             keys[readable++] = list[i].key;
-    qsort(keys, readable, sizeof *keys, compare_keys);
-    for (size_t i = 0; i < readable; i++)
-        if (distinct == 0 || compare_keys(&keys[i], &keys[distinct - 1]) != 0)
-            keys[distinct++] = keys[i];
-    return distinct;
+    return fc_sort_unique(keys, readable, sizeof *keys, compare_keys);
 }
 
 static void report_unreadable(struct fc_pub_listener *listener,

@@ -9,6 +9,7 @@
 #include "node/state/home/lapsed.h"
 #include "node/state/home/revocation.h"
 #include "store/util/os/file.h"
+#include "store/util/sorted.h"
 
 enum { RUN_US = 1000 * 1000, BEHIND_AGAIN_US = 60 * RUN_US, ROOM_BYTES = 1024 * 1024 };
 
@@ -132,15 +133,11 @@ static void check_lapsed(struct fc_alerts *alerts)
     alerts->lapsed = lapsed;
 }
 
-static int by_key(const void *a, const void *b)
-{
-    return fc_key_cmp(a, b);
-}
-
 static bool was_member(const struct fc_alerts *alerts, const struct fc_key *key)
 {
     return alerts->nodes.len > 0 &&
-           bsearch(key, alerts->nodes.data, alerts->nodes.len / sizeof *key, sizeof *key, by_key);
+           bsearch(key, alerts->nodes.data, alerts->nodes.len / sizeof *key, sizeof *key,
+                   fc_compare_keys);
 }
 
 static void report_node(struct fc_alerts *alerts, const struct fc_node *node,

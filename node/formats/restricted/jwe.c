@@ -7,6 +7,7 @@
 #include "store/util/append.h"
 #include "store/util/json/base64.h"
 #include "store/util/limits.h"
+#include "store/util/sorted.h"
 
 static const char *const alg_names[] = {
     [FC_JWE_A256KW] = "A256KW",
@@ -139,11 +140,7 @@ static void hide_readers(const struct fc_hash *filler, struct fc_jwa_wrapped *re
                          size_t count, size_t slots)
 {
     enum { HALF = sizeof recipients->b / 2 };
-    size_t distinct = 0;
-    qsort(recipients, count, sizeof *recipients, compare_wrapped);
-    for (size_t i = 0; i < count; i++)
-        if (distinct == 0 || compare_wrapped(&recipients[distinct - 1], &recipients[i]) != 0)
-            recipients[distinct++] = recipients[i];
+    size_t distinct = fc_sort_unique(recipients, count, sizeof *recipients, compare_wrapped);
     for (size_t i = distinct; i < slots; i++) {
         expand(filler, (uint32_t)(2 * i), recipients[i].b, HALF);
         expand(filler, (uint32_t)(2 * i + 1), recipients[i].b + HALF, HALF);

@@ -6,6 +6,7 @@
 #include "node/http/server/inside.h"
 #include "node/http/server/privacy.h"
 #include "node/state/home/keyfile.h"
+#include "store/util/sorted.h"
 
 static void put_participant(struct fc_json *json, const struct fc_ledger *ledger,
                             const struct fc_hash *id)
@@ -18,11 +19,6 @@ static void put_participant(struct fc_json *json, const struct fc_ledger *ledger
     else
         fc_json_null(json, "name"); /* not admitted yet */
     fc_json_end(json);
-}
-
-static int by_key(const void *a, const void *b)
-{
-    return fc_key_cmp(a, b);
 }
 
 /* The participants whose feed key is in the node's home. */
@@ -45,12 +41,12 @@ static enum fc_err put_hosted(struct fc_json *json, const struct fc_home *home,
     fc_home_names_free(names, count);
     if (!keys)
         return FC_E_NOMEM;
-    qsort(keys, found, sizeof *keys, by_key);
+    qsort(keys, found, sizeof *keys, fc_compare_keys);
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant participant;
         fc_ledger_participant_at(ledger, i, &participant);
         if (bsearch(&participant.certificate->certificate.feed_key, keys, found, sizeof *keys,
-                    by_key))
+                    fc_compare_keys))
             put_participant(json, ledger, &participant.id);
     }
     free(keys);

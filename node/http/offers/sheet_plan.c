@@ -4,6 +4,7 @@
 
 #include "store/util/append.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 
 /* All are counted, but only the first are described. */
 enum { PROBLEMS_LISTED = 200, JUDGEMENTS_LISTED = 50 };
@@ -182,15 +183,11 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
 /* A reading asks for a key several times, but it is fetched once. */
 static void drop_repeated_keys(struct fc_sheet_plan *plan)
 {
-    size_t count = plan->entry_count - plan->sorted, kept = 1;
+    size_t count = plan->entry_count - plan->sorted;
     if (count < 2)
         return;
     struct fc_plan_entry *wanted = plan->entries + plan->sorted;
-    qsort(wanted, count, sizeof *wanted, by_key_hash);
-    for (size_t i = 1; i < count; i++)
-        if (by_key_hash(&wanted[i], &wanted[kept - 1]) != 0)
-            wanted[kept++] = wanted[i];
-    plan->entry_count = plan->sorted + kept;
+    plan->entry_count = plan->sorted + fc_sort_unique(wanted, count, sizeof *wanted, by_key_hash);
 }
 
 enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)

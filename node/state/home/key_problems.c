@@ -5,6 +5,7 @@
 
 #include "node/state/home/counter.h"
 #include "node/state/home/keyfile.h"
+#include "store/util/sorted.h"
 
 static const struct {
     const char *name, *text;
@@ -47,11 +48,6 @@ struct local_key {
     bool current, successor_here;
 };
 
-static int compare_keys(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct fc_key));
-}
-
 static int compare_indexes(const void *a, const void *b)
 {
     const struct local_key *x = a, *y = b;
@@ -66,7 +62,7 @@ static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, 
         if (held->record.type != FC_RECORD_CERTIFICATE)
             continue;
         struct local_key *local =
-            bsearch(&held->certificate.feed_key, keys, count, sizeof *keys, compare_keys);
+            bsearch(&held->certificate.feed_key, keys, count, sizeof *keys, fc_compare_keys);
         struct fc_participant owner;
         if (!local || local->current ||
             fc_ledger_participant(ledger, &held->certificate.participant, &owner) != FC_OK ||
@@ -75,7 +71,8 @@ static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, 
         const struct fc_key *current = &owner.certificate->certificate.feed_key;
         local->owner = owner;
         local->current = fc_key_eq(current, &local->key);
-        local->successor_here = bsearch(current, keys, count, sizeof *keys, compare_keys) != NULL;
+        local->successor_here =
+            bsearch(current, keys, count, sizeof *keys, fc_compare_keys) != NULL;
     }
 }
 
@@ -146,7 +143,7 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
     struct local_key *keys = calloc(count + 1, sizeof *keys);
     err = keys ? read_keys(home, names, keys, count) : FC_E_NOMEM;
     if (err == FC_OK) {
-        qsort(keys, count, sizeof *keys, compare_keys);
+        qsort(keys, count, sizeof *keys, fc_compare_keys);
         find_owners(fc_replica_ledger(replica), keys, count);
         qsort(keys, count, sizeof *keys, compare_indexes);
     }

@@ -5,16 +5,12 @@
 
 #include "node/state/home/record_file.h"
 #include "store/util/os/file.h"
+#include "store/util/sorted.h"
 
 static enum fc_err read_text(const char *path, struct fc_buf *text)
 {
     enum fc_err err = path ? fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, text) : FC_E_NOMEM;
     return err == FC_E_MISSING ? FC_OK : err;
-}
-
-static int compare_hashes(const void *a, const void *b)
-{
-    return memcmp(a, b, 32);
 }
 
 enum fc_err fc_dismissed_read(const struct fc_home *home, struct fc_buf *hashes)
@@ -34,7 +30,7 @@ enum fc_err fc_dismissed_read(const struct fc_home *home, struct fc_buf *hashes)
     if (err == FC_OK)
         err = fc_buf_check(hashes);
     if (err == FC_OK && hashes->len > 0)
-        qsort(hashes->data, hashes->len / 32, 32, compare_hashes);
+        qsort(hashes->data, hashes->len / 32, 32, fc_compare_hashes);
     fc_buf_finish(&text);
     free(path);
     return err;

@@ -6,6 +6,7 @@
 #include "node/state/config/config.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/sources/published.h"
+#include "store/util/sorted.h"
 
 static enum fc_err find_key_name(const struct fc_home *home, const struct fc_key *feed_key,
                                  char name[FC_HOME_NAME_BYTES_MAX + 1])
@@ -46,11 +47,6 @@ static enum fc_err keep_own(const struct fc_home *home, struct fc_feed_sources *
     return err;
 }
 
-static int by_hash(const void *a, const void *b)
-{
-    return fc_hash_cmp(a, b);
-}
-
 static enum fc_err read_keys(const struct fc_home *home, struct fc_feed_sources *sources)
 {
     sources->keys = calloc(sources->count + 1, sizeof *sources->keys);
@@ -61,7 +57,8 @@ static enum fc_err read_keys(const struct fc_home *home, struct fc_feed_sources 
         if (err == FC_OK)
             err = fc_source_restricted_keys(home, sources->list[i].name, keys);
         if (err == FC_OK && keys->len > 0)
-            qsort(keys->data, keys->len / sizeof(struct fc_hash), sizeof(struct fc_hash), by_hash);
+            qsort(keys->data, keys->len / sizeof(struct fc_hash), sizeof(struct fc_hash),
+                  fc_compare_hashes);
     }
     return err;
 }
@@ -97,7 +94,7 @@ const struct fc_source *fc_feed_sources_owner(const struct fc_feed_sources *sour
     for (size_t i = 0; sources->keys && i < sources->count; i++) {
         const struct fc_buf *keys = &sources->keys[i];
         if (keys->len > 0 && bsearch(key_hash, keys->data, keys->len / sizeof *key_hash,
-                                     sizeof *key_hash, by_hash)) {
+                                     sizeof *key_hash, fc_compare_hashes)) {
             return &sources->list[i];
         }
     }

@@ -2,6 +2,7 @@
 
 #include "store/derived/rules/source.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 
 static enum fc_err merge(const struct fc_ruleset_files *files, enum fc_ruleset_role role,
                          unsigned kind, struct fc_rdf **graph, struct fc_ruleset_fault *fault)
@@ -23,11 +24,6 @@ static struct fc_span namespace_of(struct fc_span iri)
     return iri;
 }
 
-static int compare_spans(const void *a, const void *b)
-{
-    return fc_span_cmp(*(const struct fc_span *)a, *(const struct fc_span *)b);
-}
-
 static enum fc_err list_namespaces(struct fc_ruleset_profile *profile)
 {
     size_t count;
@@ -43,7 +39,7 @@ static enum fc_err list_namespaces(struct fc_ruleset_profile *profile)
         profile->namespaces[profile->namespace_count++] = last = name;
     }
     if (profile->namespace_count > 0)
-        qsort(profile->namespaces, profile->namespace_count, sizeof last, compare_spans);
+        qsort(profile->namespaces, profile->namespace_count, sizeof last, fc_compare_spans);
     return FC_OK;
 }
 
@@ -91,7 +87,7 @@ static bool is_external_resource(const struct fc_ruleset_profile *profile,
     const struct fc_span name = namespace_of(term->text);
     return profile->namespace_count == 0 ||
            !bsearch(&name, profile->namespaces, profile->namespace_count, sizeof name,
-                    compare_spans);
+                    fc_compare_spans);
 }
 
 /* Whether all details are external: of every member, or with `any` of at least one. */

@@ -5,6 +5,7 @@
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
+#include "store/util/sorted.h"
 
 /* "water, rivers" as two keywords. */
 static void split_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
@@ -231,11 +232,6 @@ static const char *own_language(struct fc_describer *d)
     return best || !text ? best : text->language;
 }
 
-static int compare_warnings(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static bool ends_with_any(const char *key, struct fc_desc_strings texts)
 {
     size_t len = strlen(key);
@@ -303,7 +299,7 @@ static void finish_warnings(struct fc_describer *d)
                            statements->unknown_contexts[i]));
     }
     if (warnings->count > 1)
-        qsort(warnings->items, warnings->count, sizeof(const char *), compare_warnings);
+        qsort(warnings->items, warnings->count, sizeof(const char *), fc_compare_strings);
     d->about->warnings = fc_desc_strings_of(d, warnings);
 }
 

@@ -6,6 +6,7 @@
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/formats/restricted/restricted.h"
 #include "node/state/home/marks.h"
+#include "store/util/sorted.h"
 
 enum verb { NEW, ADD, REMOVE, DELETE, REFRESH, CONFIRM, LIST, SHOW };
 static const char *const verbs[] = {"new",     "add",  "remove", "delete", "refresh",
@@ -58,11 +59,6 @@ static void check(struct argp_state *state)
     }
 }
 
-static int by_id(const void *a, const void *b)
-{
-    return fc_hash_cmp(a, b);
-}
-
 /* Sets the audience's members, without repeats. */
 static enum fc_exit find_members(struct fc_cli *cli, struct fc_publisher *publisher,
                                  const struct input *input, struct fc_hash *ids,
@@ -77,11 +73,8 @@ static enum fc_exit find_members(struct fc_cli *cli, struct fc_publisher *publis
             return cli->status;
         }
     }
-    qsort(ids, count, sizeof *ids, by_id);
     audience->members = ids;
-    for (size_t i = 0; i < count; i++)
-        if (i == 0 || !fc_hash_eq(&ids[i], &ids[i - 1]))
-            ids[audience->member_count++] = ids[i];
+    audience->member_count = fc_sort_unique(ids, count, sizeof *ids, fc_compare_hashes);
     return FC_EXIT_OK;
 }
 

@@ -6,6 +6,7 @@
 #include "store/rdf/shacl/compiled.h"
 #include "store/util/append.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 
 enum { NAMED_ANCESTORS = 4 }; /* searched for one with an IRI */
 
@@ -248,11 +249,6 @@ static int by_target(const void *a, const void *b)
     return (x->shape > y->shape) - (x->shape < y->shape);
 }
 
-static int by_text(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static void index_targets(struct fc_shacl_reader *reader)
 {
     struct fc_shacl_shapes *shapes = reader->shapes;
@@ -270,7 +266,8 @@ static void index_targets(struct fc_shacl_reader *reader)
                 (const char *)fc_rdf_term(shapes->graph, last).text.data;
         }
     }
-    qsort((void *)shapes->classes, shapes->class_count, sizeof *shapes->classes, by_text);
+    qsort((void *)shapes->classes, shapes->class_count, sizeof *shapes->classes,
+          fc_compare_strings);
 }
 
 /* Finds recursive shapes: the strongly connected components of the references between shapes. */

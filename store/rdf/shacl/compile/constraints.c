@@ -174,12 +174,7 @@ static bool read_closed(const struct draft *d)
     }
     reader->failed |= allowed.failed;
     fc_rdf_id *ids = (fc_rdf_id *)(void *)allowed.data;
-    size_t count = allowed.len / sizeof *ids, distinct = 0;
-    if (count > 0)
-        qsort(ids, count, sizeof *ids, fc_compare_u32);
-    for (size_t i = 0; i < count; i++)
-        if (distinct == 0 || ids[distinct - 1] != ids[i])
-            ids[distinct++] = ids[i];
+    size_t distinct = fc_sort_unique(ids, allowed.len / sizeof *ids, sizeof *ids, fc_compare_u32);
     bool read = set_members(d, (struct fc_shacl_list){ids, distinct});
     fc_buf_finish(&allowed);
     return read;

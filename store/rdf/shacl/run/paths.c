@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "store/util/quick_hash.h"
+#include "store/util/sorted.h"
 
 /* One step of a walk: a path, or else a predicate. */
 struct step {
@@ -26,14 +27,10 @@ static int by_node(const void *a, const void *b)
 
 struct fc_shacl_set fc_shacl_sort_top(struct fc_shacl_run *run, size_t first)
 {
-    size_t count = run->stack.count - first, kept = 1;
+    size_t count = run->stack.count - first;
     if (count > 1 && fc_shacl_run_spend(run, 4 * count)) {
         fc_shacl_node *nodes = run->stack.at + first;
-        qsort(nodes, count, sizeof *nodes, by_node);
-        for (size_t i = 1; i < count; i++)
-            if (nodes[i] != nodes[kept - 1])
-                nodes[kept++] = nodes[i];
-        run->stack.count = first + kept;
+        run->stack.count = first + fc_sort_unique(nodes, count, sizeof *nodes, by_node);
     }
     return top_from(run, first);
 }

@@ -5,6 +5,7 @@
 #include "store/rdf/shacl/run/internal.h"
 #include "store/rdf/shacl/run/run.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 
 enum {
     DETAIL_STEPS = 100 * 1000, /* details may take this many steps, plus a multiple of the rest */
@@ -98,14 +99,7 @@ static int by_task(const void *a, const void *b)
 
 static void sort_tasks(struct fc_shacl_tasks *tasks)
 {
-    size_t kept = 1;
-    if (tasks->count < 2)
-        return;
-    qsort(tasks->at, tasks->count, sizeof *tasks->at, by_task);
-    for (size_t i = 1; i < tasks->count; i++)
-        if (by_task(&tasks->at[kept - 1], &tasks->at[i]) != 0)
-            tasks->at[kept++] = tasks->at[i];
-    tasks->count = kept;
+    tasks->count = fc_sort_unique(tasks->at, tasks->count, sizeof *tasks->at, by_task);
 }
 
 /* Replaces `tasks` with each pair of a focus node and a shape that targets it, sorted. */
