@@ -369,9 +369,8 @@ static bool add_readme(struct pack *pack)
 {
     struct fc_buf text = {0};
     char line[256];
-    snprintf(line, sizeof line, "# Simulation results\n\nRuns: %u. Settings: %u.\n",
-             pack->row_count, pack->scenario_count);
-    fc_buf_text(&text, line);
+    fc_buf_format(&text, "# Simulation results\n\nRuns: %u. Settings: %u.\n", pack->row_count,
+                  pack->scenario_count);
     if (fc_coverage_missing(&pack->coverage, line, sizeof line)) {
         fc_buf_text(&text, "This archive is partial: ");
         fc_buf_text(&text, line);

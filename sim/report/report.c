@@ -201,7 +201,7 @@ static enum fc_err add_lines(FILE *file, const char *path, const struct part *pa
 static enum fc_err add_part(const char *dir, const struct part *part, struct fc_buf *out,
                             struct fc_report_error *error)
 {
-    char *path, number[32];
+    char *path;
     struct stat about;
     if (asprintf(&path, "%s/%s", dir, part->name) < 0)
         return fail(FC_E_NOMEM, error, "out of memory");
@@ -215,8 +215,7 @@ static enum fc_err add_part(const char *dir, const struct part *part, struct fc_
     bool whole = step == 1, shown = whole || part->thins;
     fc_buf_text(out, ",");
     add_string(out, part->name);
-    snprintf(number, sizeof number, ":{\"step\":%lu,", shown ? (unsigned long)step : 0ul);
-    fc_buf_text(out, number);
+    fc_buf_format(out, ":{\"step\":%lu,", shown ? (unsigned long)step : 0ul);
     fc_buf_text(out, "\"text\":\"");
     if (shown)
         err = add_lines(file, path, part, step, out, error);

@@ -55,12 +55,10 @@ void fc_csv_real(struct fc_buf *out, double value, unsigned decimals)
 
 void fc_csv_micro(struct fc_buf *out, int64_t millionths)
 {
-    char text[32];
     int64_t whole = millionths / 1000000, part = millionths % 1000000;
     begin(out);
-    int len = snprintf(text, sizeof text, "%s%" PRId64 ".%06" PRId64, millionths < 0 ? "-" : "",
-                       whole < 0 ? -whole : whole, part < 0 ? -part : part);
-    fc_buf_append(out, text, (size_t)len);
+    fc_buf_format(out, "%s%" PRId64 ".%06" PRId64, millionths < 0 ? "-" : "",
+                  whole < 0 ? -whole : whole, part < 0 ? -part : part);
 }
 
 void fc_csv_end(struct fc_buf *out)

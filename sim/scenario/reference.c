@@ -54,12 +54,10 @@ static void put_value(const struct fc_field *field, struct fc_buf *out)
         fc_buf_text(out, "yes or no");
         return;
     case FC_FIELD_TEXT:
-        snprintf(text, sizeof text, "text, up to %u bytes", (unsigned)field->max);
-        fc_buf_text(out, text);
+        fc_buf_format(out, "text, up to %u bytes", (unsigned)field->max);
         return;
     case FC_FIELD_TEXTS:
-        snprintf(text, sizeof text, "list of up to %u strings", (unsigned)field->max);
-        fc_buf_text(out, text);
+        fc_buf_format(out, "list of up to %u strings", (unsigned)field->max);
         return;
     case FC_FIELD_SHARE_OF:
         put_range(field, "share", FC_QUANTITY_SHARE, out);

@@ -235,9 +235,7 @@ static void write_latency(const struct fc_latency *latency, struct fc_buf *out)
 
 static void write_uint(uint64_t value, struct fc_buf *out)
 {
-    char text[24];
-    snprintf(text, sizeof text, "%" PRIu64, value);
-    fc_buf_text(out, text);
+    fc_buf_format(out, "%" PRIu64, value);
 }
 
 static void write_factor(uint32_t permille, struct fc_buf *out)

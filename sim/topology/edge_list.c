@@ -36,16 +36,13 @@ enum fc_err fc_edge_list_write(const struct fc_topology *topology, struct fc_buf
     }
     for (uint64_t i = 0; i < topology->edge_count; i++) {
         const struct fc_edge *edge = &topology->edges[i];
-        char numbers[48];
         put_name(out, topology->sites[edge->a].name);
         fc_buf_text(out, " ");
         put_name(out, topology->sites[edge->b].name);
+        fc_buf_format(out, " %u", edge->latency_us);
         if (edge->bandwidth_bps > 0)
-            snprintf(numbers, sizeof numbers, " %u %" PRIu64 "\n", edge->latency_us,
-                     edge->bandwidth_bps);
-        else
-            snprintf(numbers, sizeof numbers, " %u\n", edge->latency_us);
-        fc_buf_text(out, numbers);
+            fc_buf_format(out, " %" PRIu64, edge->bandwidth_bps);
+        fc_buf_text(out, "\n");
     }
     return fc_buf_check(out);
 }

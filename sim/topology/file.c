@@ -46,10 +46,8 @@ static void print_field(struct fc_buf *out, const char *text)
 
 static void print_degrees(struct fc_buf *out, int32_t udeg)
 {
-    char text[24];
     uint32_t size = (uint32_t)(udeg < 0 ? -udeg : udeg);
-    snprintf(text, sizeof text, "%s%u.%06u", udeg < 0 ? "-" : "", size / FC_UDEG, size % FC_UDEG);
-    fc_buf_text(out, text);
+    fc_buf_format(out, "%s%u.%06u", udeg < 0 ? "-" : "", size / FC_UDEG, size % FC_UDEG);
 }
 
 static enum fc_err write_sites(const struct fc_topology *topology, struct fc_buf *out)
@@ -57,9 +55,7 @@ static enum fc_err write_sites(const struct fc_topology *topology, struct fc_buf
     fc_buf_text(out, "node,name,country,latitude,longitude,hub\n");
     for (uint32_t i = 0; i < topology->node_count; i++) {
         const struct fc_site *site = &topology->sites[i];
-        char number[16];
-        snprintf(number, sizeof number, "%u,", i);
-        fc_buf_text(out, number);
+        fc_buf_format(out, "%u,", i);
         print_field(out, site->name);
         fc_buf_text(out, ",");
         fc_buf_text(out, site->country);

@@ -57,8 +57,8 @@ void fc_trace_log(struct fc_world *world, uint32_t node, struct fc_span text)
     struct fc_buf out = {0};
     if (!world->config.line)
         return;
-    fc_trace_print(&out, "%12.6f %s: %.*s", (double)fc_world_now_us(world) / 1e6,
-                   world->nodes[node]->name, (int)text.len, (const char *)text.data);
+    fc_buf_format(&out, "%12.6f %s: %.*s", (double)fc_world_now_us(world) / 1e6,
+                  world->nodes[node]->name, (int)text.len, (const char *)text.data);
     fc_buf_append(&out, "", 1);
     if (!out.failed)
         line(world, (const char *)out.data);
@@ -73,8 +73,8 @@ struct fc_hash fc_world_trace_hash(const struct fc_world *world)
 
 static void print_version(struct fc_buf *out, fc_version version)
 {
-    fc_trace_print(out, "%u.%llu", fc_version_incarnation(version),
-                   (unsigned long long)fc_version_seq(version));
+    fc_buf_format(out, "%u.%llu", fc_version_incarnation(version),
+                  (unsigned long long)fc_version_seq(version));
 }
 
 static void print_head(const struct fc_world *world, const struct fc_record *record,
@@ -83,7 +83,7 @@ static void print_head(const struct fc_world *world, const struct fc_record *rec
     struct fc_head head;
     if (fc_head_parse(record, &head) != FC_OK)
         return;
-    fc_trace_print(out, "head of %s ", fc_world_owner_name(world, &head.participant));
+    fc_buf_format(out, "head of %s ", fc_world_owner_name(world, &head.participant));
     print_version(out, head.version);
 }
 
@@ -92,9 +92,9 @@ static void print_certificate(const struct fc_world *world, const struct fc_reco
 {
     struct fc_certificate certificate;
     if (fc_certificate_parse(record, &certificate) == FC_OK)
-        fc_trace_print(out, "certificate of %s g %llu r %llu",
-                       fc_world_owner_name(world, &certificate.participant),
-                       (unsigned long long)certificate.g, (unsigned long long)certificate.r);
+        fc_buf_format(out, "certificate of %s g %llu r %llu",
+                      fc_world_owner_name(world, &certificate.participant),
+                      (unsigned long long)certificate.g, (unsigned long long)certificate.r);
 }
 
 static void print_record(const struct fc_world *world, struct fc_span bytes, struct fc_buf *out)
@@ -107,7 +107,7 @@ static void print_record(const struct fc_world *world, struct fc_span bytes, str
         struct fc_descriptor descriptor;
     } body;
     if (fc_record_parse(bytes, &record) != FC_OK) {
-        fc_trace_print(out, "not a record");
+        fc_buf_format(out, "not a record");
         return;
     }
     if (record.type == FC_RECORD_HEAD)
@@ -115,19 +115,19 @@ static void print_record(const struct fc_world *world, struct fc_span bytes, str
     else if (record.type == FC_RECORD_CERTIFICATE)
         print_certificate(world, &record, out);
     else if (record.type == FC_RECORD_CHARTER && fc_charter_parse(&record, &body.charter) == FC_OK)
-        fc_trace_print(out, "charter %llu", (unsigned long long)body.charter.version);
+        fc_buf_format(out, "charter %llu", (unsigned long long)body.charter.version);
     else if (record.type == FC_RECORD_CARRY && fc_carry_parse(&record, &body.carry) == FC_OK)
-        fc_trace_print(out, "carry list of %u", body.carry.count);
+        fc_buf_format(out, "carry list of %u", body.carry.count);
     else if (record.type == FC_RECORD_REVOCATION &&
              fc_revocation_parse(&record, &body.revocation) == FC_OK)
-        fc_trace_print(out, "revocation of %s",
-                       fc_world_owner_name(world, &body.revocation.participant));
+        fc_buf_format(out, "revocation of %s",
+                      fc_world_owner_name(world, &body.revocation.participant));
     else if (record.type == FC_RECORD_DESCRIPTOR &&
              fc_descriptor_parse(&record, &body.descriptor) == FC_OK)
-        fc_trace_print(out, "descriptor of %s",
-                       fc_world_owner_name(world, &body.descriptor.participant));
+        fc_buf_format(out, "descriptor of %s",
+                      fc_world_owner_name(world, &body.descriptor.participant));
     else
-        fc_trace_print(out, "%s", fc_record_type_name(record.type));
+        fc_buf_format(out, "%s", fc_record_type_name(record.type));
 }
 
 static void print_records(const struct fc_world *world, const struct fc_wire_list *list,
@@ -137,7 +137,7 @@ static void print_records(const struct fc_world *world, const struct fc_wire_lis
     const char *before = "";
     fc_wire_items(&at, list);
     while (fc_wire_more_items(&at)) {
-        fc_trace_print(out, "%s", before);
+        fc_buf_format(out, "%s", before);
         print_record(world, fc_wire_get_record(&at), out);
         before = ", ";
     }
@@ -151,15 +151,15 @@ static void print_rows(const struct fc_world *world, const struct fc_wire_list *
     while (fc_wire_more_items(&at)) {
         struct fc_wire_row row;
         fc_wire_get_row(&at, &row);
-        fc_trace_print(out, "; %llu ", (unsigned long long)row.index);
+        fc_buf_format(out, "; %llu ", (unsigned long long)row.index);
         print_record(world, row.record, out);
     }
 }
 
 static void print_mark(const struct fc_wire_mark *mark, struct fc_buf *out)
 {
-    fc_trace_print(out, "%llu..%llu", (unsigned long long)mark->prev,
-                   (unsigned long long)mark->index);
+    fc_buf_format(out, "%llu..%llu", (unsigned long long)mark->prev,
+                  (unsigned long long)mark->index);
 }
 
 static void print_delta(const struct fc_world *world, const struct fc_wire_delta *pushed,
@@ -169,22 +169,22 @@ static void print_delta(const struct fc_world *world, const struct fc_wire_delta
     struct fc_ops ops;
     print_mark(&pushed->mark, out);
     if (fc_delta_parse(pushed->delta, &delta) != FC_OK || fc_ops_init(&ops, delta.ops) != FC_OK) {
-        fc_trace_print(out, " not a delta");
+        fc_buf_format(out, " not a delta");
         return;
     }
-    fc_trace_print(out, " ");
+    fc_buf_format(out, " ");
     print_head(world, &delta.record, out);
-    fc_trace_print(out, ", %u operations, %u contents", ops.count, pushed->contents.count);
+    fc_buf_format(out, ", %u operations, %u contents", ops.count, pushed->contents.count);
 }
 
 static void print_block(const struct fc_world *world, const struct fc_wire_block *block,
                         struct fc_buf *out)
 {
     static const char *const modes[] = {"", "whole", "changes", "walk instead", "nothing newer"};
-    fc_trace_print(out, "%s%s%s", modes[block->mode], block->items.len ? ", items" : "",
-                   block->done ? ", done" : "");
+    fc_buf_format(out, "%s%s%s", modes[block->mode], block->items.len ? ", items" : "",
+                  block->done ? ", done" : "");
     if (block->head.len != 0) {
-        fc_trace_print(out, ", ");
+        fc_buf_format(out, ", ");
         print_record(world, block->head, out);
     }
 }
@@ -192,38 +192,38 @@ static void print_block(const struct fc_world *world, const struct fc_wire_block
 static void print_feed(const struct fc_world *world, const struct fc_wire_feed *feed,
                        struct fc_buf *out)
 {
-    fc_trace_print(out, "%s since ", fc_world_owner_name(world, &feed->participant));
+    fc_buf_format(out, "%s since ", fc_world_owner_name(world, &feed->participant));
     print_version(out, feed->since);
-    fc_trace_print(out, "%s", feed->whole ? ", whole" : "");
+    fc_buf_format(out, "%s", feed->whole ? ", whole" : "");
 }
 
 static void print_hello(const struct fc_wire_hello *hello, struct fc_buf *out)
 {
-    fc_trace_print(out, "charter %llu, arrival %llu%s", (unsigned long long)hello->charter_version,
-                   (unsigned long long)hello->index,
-                   hello->certificate.len == 0  ? ", no certificate yet"
-                   : hello->descriptor.len == 0 ? ", certificate"
-                                                : ", certificate, descriptor");
+    fc_buf_format(out, "charter %llu, arrival %llu%s", (unsigned long long)hello->charter_version,
+                  (unsigned long long)hello->index,
+                  hello->certificate.len == 0  ? ", no certificate yet"
+                  : hello->descriptor.len == 0 ? ", certificate"
+                                               : ", certificate, descriptor");
 }
 
 static void print_compare(const struct fc_wire_compare *compare, struct fc_buf *out)
 {
-    fc_trace_print(out, "%u held", compare->tally.count);
+    fc_buf_format(out, "%u held", compare->tally.count);
     if (compare->after.len != 0)
-        fc_trace_print(out, ", items");
+        fc_buf_format(out, ", items");
     else if (compare->from != 0)
-        fc_trace_print(out, ", symbols from %llu", (unsigned long long)compare->from);
+        fc_buf_format(out, ", symbols from %llu", (unsigned long long)compare->from);
 }
 
 static void print_sketch(const struct fc_wire_sketch *sketch, struct fc_buf *out)
 {
     if (sketch->symbols.len != 0)
-        fc_trace_print(out, "%zu symbols from %llu", sketch->symbols.len / FC_RIBLT_SYMBOL_BYTES,
-                       (unsigned long long)sketch->from);
+        fc_buf_format(out, "%zu symbols from %llu", sketch->symbols.len / FC_RIBLT_SYMBOL_BYTES,
+                      (unsigned long long)sketch->from);
     else
-        fc_trace_print(out, "%zu items%s", sketch->items.len / FC_RIBLT_ITEM_BYTES,
-                       sketch->more ? ", more" : "");
-    fc_trace_print(out, ", arrival %llu", (unsigned long long)sketch->index);
+        fc_buf_format(out, "%zu items%s", sketch->items.len / FC_RIBLT_ITEM_BYTES,
+                      sketch->more ? ", more" : "");
+    fc_buf_format(out, ", arrival %llu", (unsigned long long)sketch->index);
 }
 
 /* Whose id begins so. */
@@ -253,33 +253,33 @@ static void print_fields(const struct fc_world *world, const struct fc_wire *m, 
         print_hello(&m->hello, out);
         break;
     case FC_WIRE_GOODBYE:
-        fc_trace_print(out, "%.*s", (int)m->goodbye.text.len, (const char *)m->goodbye.text.data);
+        fc_buf_format(out, "%.*s", (int)m->goodbye.text.len, (const char *)m->goodbye.text.data);
         break;
     case FC_WIRE_CHARTERS:
         print_records(world, &m->charters.records, out);
-        fc_trace_print(out, "%s", m->charters.last ? ", last" : "");
+        fc_buf_format(out, "%s", m->charters.last ? ", last" : "");
         break;
     case FC_WIRE_PING:
     case FC_WIRE_PONG:
         print_mark(&m->ping.mark, out);
         break;
     case FC_WIRE_SYNC:
-        fc_trace_print(out, "after %llu", (unsigned long long)m->sync.after);
+        fc_buf_format(out, "after %llu", (unsigned long long)m->sync.after);
         break;
     case FC_WIRE_PAGE:
-        fc_trace_print(out, "to %llu of %llu", (unsigned long long)m->page.next,
-                       (unsigned long long)m->page.index);
+        fc_buf_format(out, "to %llu of %llu", (unsigned long long)m->page.next,
+                      (unsigned long long)m->page.index);
         print_rows(world, &m->page.rows, out);
         break;
     case FC_WIRE_FETCH:
-        fc_trace_print(out, "%zu items", m->fetch.items.len / FC_RIBLT_ITEM_BYTES);
+        fc_buf_format(out, "%zu items", m->fetch.items.len / FC_RIBLT_ITEM_BYTES);
         break;
     case FC_WIRE_RECORDS:
         print_records(world, &m->records.records, out);
         break;
     case FC_WIRE_RECORD:
         print_mark(&m->record.mark, out);
-        fc_trace_print(out, " ");
+        fc_buf_format(out, " ");
         print_record(world, m->record.record, out);
         break;
     case FC_WIRE_DELTA:
@@ -289,27 +289,27 @@ static void print_fields(const struct fc_world *world, const struct fc_wire *m, 
         print_feed(world, &m->feed, out);
         break;
     case FC_WIRE_REST:
-        fc_trace_print(out, "%s", fc_world_owner_name(world, &m->rest.participant));
+        fc_buf_format(out, "%s", fc_world_owner_name(world, &m->rest.participant));
         break;
     case FC_WIRE_MORE:
-        fc_trace_print(out, "%llu", (unsigned long long)m->more.credit);
+        fc_buf_format(out, "%llu", (unsigned long long)m->more.credit);
         break;
     case FC_WIRE_BLOCK:
         print_block(world, &m->block, out);
         break;
     case FC_WIRE_WALK:
-        fc_trace_print(out, "%s, %u places", fc_world_owner_name(world, &m->walk.participant),
-                       m->walk.prefixes.count);
+        fc_buf_format(out, "%s, %u places", fc_world_owner_name(world, &m->walk.participant),
+                      m->walk.prefixes.count);
         break;
     case FC_WIRE_NODES:
-        fc_trace_print(out, "%u places", m->nodes.places.count);
+        fc_buf_format(out, "%u places", m->nodes.places.count);
         break;
     case FC_WIRE_WANT:
-        fc_trace_print(out, "%u", m->want.wants.count);
+        fc_buf_format(out, "%u", m->want.wants.count);
         break;
     case FC_WIRE_CONTENTS:
-        fc_trace_print(out, "%u of %llu", m->contents.contents.count,
-                       (unsigned long long)m->contents.looked);
+        fc_buf_format(out, "%u of %llu", m->contents.contents.count,
+                      (unsigned long long)m->contents.looked);
         break;
     case FC_WIRE_VIEW:
         fc_trace_view(&names, m->opaque.bytes, out);
@@ -334,10 +334,10 @@ static void print_message(const struct fc_world *world, struct fc_span bytes, st
 {
     struct fc_wire message;
     if (fc_wire_decode(bytes, &message) != FC_OK) {
-        fc_trace_print(out, "%zu bytes that are no message", bytes.len);
+        fc_buf_format(out, "%zu bytes that are no message", bytes.len);
         return;
     }
-    fc_trace_print(out, "%s ", fc_wire_kind_name(message.kind));
+    fc_buf_format(out, "%s ", fc_wire_kind_name(message.kind));
     print_fields(world, &message, out);
 }
 
@@ -347,8 +347,8 @@ void fc_trace_arrival(struct fc_world *world, uint32_t from, uint32_t to, struct
     if (!world->config.line)
         return;
     struct fc_buf text = {0};
-    fc_trace_print(&text, "%12.6f %s -> %s ", (double)fc_world_now_us(world) / 1e6,
-                   world->nodes[from]->name, world->nodes[to]->name);
+    fc_buf_format(&text, "%12.6f %s -> %s ", (double)fc_world_now_us(world) / 1e6,
+                  world->nodes[from]->name, world->nodes[to]->name);
     print_message(world, bytes, &text);
     fc_buf_append(&text, "", 1);
     if (!text.failed)

@@ -14,8 +14,6 @@ struct fc_trace_names {
     void (*node)(const void *ctx, const struct fc_key *key, char name[FC_TRACE_NAME_MAX]);
 };
 
-void fc_trace_print(struct fc_buf *out, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
 void fc_trace_view(const struct fc_trace_names *names, struct fc_span bytes, struct fc_buf *out);
 void fc_trace_spread(const struct fc_trace_names *names, struct fc_span bytes, struct fc_buf *out);
 void fc_trace_news(const struct fc_trace_names *names, struct fc_span bytes, struct fc_buf *out);

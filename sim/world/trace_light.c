@@ -26,31 +26,31 @@ void fc_light_print(const struct fc_light *light, const struct fc_light_message 
                     struct fc_buf *out)
 {
     const struct fc_trace_names names = {.ctx = light, .owner = owner_of, .node = node_of};
-    fc_trace_print(out, "n%u -> n%u ", message->from, message->to);
+    fc_buf_format(out, "n%u -> n%u ", message->from, message->to);
     if (message->packet && message->class == FC_LIGHT_PAYLOAD) {
-        fc_trace_print(out, "PART %u of message %u, %u bytes", message->packet->part,
-                       message->packet->message, message->size);
+        fc_buf_format(out, "PART %u of message %u, %u bytes", message->packet->part,
+                      message->packet->message, message->size);
     } else if (message->packet) {
-        fc_trace_print(out, "CONTROL type %u, %u bytes", message->packet->type, message->size);
+        fc_buf_format(out, "CONTROL type %u, %u bytes", message->packet->type, message->size);
     } else if (message->class == FC_LIGHT_PAYLOAD) {
         const struct fc_light_delta *delta = &light->deltas[message->delta];
-        fc_trace_print(out, "DELTA of n%u %llu, %u hops, %u bytes", delta->feed,
-                       (unsigned long long)delta->version, message->hops, message->size);
+        fc_buf_format(out, "DELTA of n%u %llu, %u hops, %u bytes", delta->feed,
+                      (unsigned long long)delta->version, message->hops, message->size);
     } else if (message->tells) {
         unsigned news = message->bytes.data[0];
-        fc_trace_print(out, "SYNC%s%s",
-                       news & FC_KNOWS_REGISTRY    ? " registry"
-                       : news & FC_KNOWS_COLLUDERS ? " registry of colluders"
-                                                   : "",
-                       news & FC_KNOWS_HEAD ? " heads" : "");
+        fc_buf_format(out, "SYNC%s%s",
+                      news & FC_KNOWS_REGISTRY    ? " registry"
+                      : news & FC_KNOWS_COLLUDERS ? " registry of colluders"
+                                                  : "",
+                      news & FC_KNOWS_HEAD ? " heads" : "");
     } else if (message->class == FC_LIGHT_VIEW) {
-        fc_trace_print(out, "VIEW ");
+        fc_buf_format(out, "VIEW ");
         fc_trace_view(&names, message->bytes, out);
     } else if (message->announces) {
-        fc_trace_print(out, "ANNOUNCE");
+        fc_buf_format(out, "ANNOUNCE");
         fc_trace_news(&names, message->bytes, out);
     } else {
-        fc_trace_print(out, "SPREAD ");
+        fc_buf_format(out, "SPREAD ");
         fc_trace_spread(&names, message->bytes, out);
     }
 }

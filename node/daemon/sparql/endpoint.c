@@ -121,15 +121,11 @@ static enum fc_err send_request(struct fc_sparql_endpoint *endpoint,
 
 static void percent_encode(struct fc_buf *out, const char *text)
 {
-    for (const uint8_t *at = (const uint8_t *)text; *at; at++) {
-        char escape[4];
-        if (fc_ascii_letter(*at) || fc_ascii_digit(*at)) {
+    for (const uint8_t *at = (const uint8_t *)text; *at; at++)
+        if (fc_ascii_letter(*at) || fc_ascii_digit(*at))
             fc_buf_append(out, at, 1);
-        } else {
-            snprintf(escape, sizeof escape, "%%%02X", *at);
-            fc_buf_text(out, escape);
-        }
-    }
+        else
+            fc_buf_format(out, "%%%02X", *at);
 }
 
 static const char *graph_url(struct fc_sparql_endpoint *endpoint, const char *name)

@@ -195,16 +195,12 @@ static void asking_destroy(void *kept)
 static void add_link(struct fc_buf *links, const char *base, const struct fc_dsp_token *token,
                      const char *rel)
 {
-    char text[FC_HTTP_BASE_BYTES + 128];
     struct fc_buf made = {0};
     fc_dsp_token_write(token, &made);
-    int len = snprintf(text, sizeof text,
-                       "%s<%s%s/catalog/request?continuationToken=", links->len > 0 ? ", " : "",
-                       base, base_path);
-    fc_buf_append(links, text, (size_t)len);
+    fc_buf_format(links, "%s<%s%s/catalog/request?continuationToken=", links->len > 0 ? ", " : "",
+                  base, base_path);
     fc_buf_append(links, made.data, made.len);
-    len = snprintf(text, sizeof text, ">; rel=\"%s\"", rel);
-    fc_buf_append(links, text, (size_t)len);
+    fc_buf_format(links, ">; rel=\"%s\"", rel);
     links->failed = links->failed || made.failed;
     fc_buf_finish(&made);
 }

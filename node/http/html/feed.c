@@ -69,7 +69,6 @@ static void name_feed(struct feed *feed)
 
 static void put_address(struct feed *feed, struct fc_buf *out, struct fc_span cursor)
 {
-    char limit[32];
     fc_buf_append(out, feed->base, strlen(feed->base));
     fc_buf_append(out, feed->path, strlen(feed->path));
     const char *mark = "?";
@@ -79,8 +78,7 @@ static void put_address(struct feed *feed, struct fc_buf *out, struct fc_span cu
         mark = "&";
     }
     if (feed->limit != ITEMS_DEFAULT) {
-        snprintf(limit, sizeof limit, "%slimit=%u", mark, (unsigned)feed->limit);
-        fc_buf_append(out, limit, strlen(limit));
+        fc_buf_format(out, "%slimit=%u", mark, (unsigned)feed->limit);
         mark = "&";
     }
     if (cursor.len > 0) {

@@ -101,7 +101,6 @@ static void refuse_value(const struct fc_mcp_argument *argument, bool absent, st
     static const char *const wanted[] = {
         "a string", "a list of strings", "an integer from 1 to ", "true or false",
         "the 64 hexadecimal digits of a search hit's \"participant\""};
-    char number[NUMBER_BYTES];
     fc_buf_text(error, "\"");
     fc_buf_text(error, argument->name);
     fc_buf_text(error, absent ? "\" is required. It must be " : "\" must be ");
@@ -110,10 +109,8 @@ static void refuse_value(const struct fc_mcp_argument *argument, bool absent, st
         fc_buf_text(error, *choice);
         fc_buf_text(error, choice[1] ? ", " : "");
     }
-    if (argument->type == FC_MCP_ARG_COUNT) {
-        (void)snprintf(number, sizeof number, "%u", argument->maximum);
-        fc_buf_text(error, number);
-    }
+    if (argument->type == FC_MCP_ARG_COUNT)
+        fc_buf_format(error, "%u", argument->maximum);
     fc_buf_text(error, ". ");
     fc_buf_text(error, argument->description ? argument->description : "See the search tool.");
 }

@@ -265,10 +265,8 @@ static void produce(struct fc_http_call *call, struct fc_buf *out)
         return;
     }
     if (following->names_now) { /* an event without data: the id is kept, and nothing happens */
-        char cursor[FC_ARRIVAL_CURSOR_BYTES], line[FC_ARRIVAL_CURSOR_BYTES + 8];
-        int len = snprintf(line, sizeof line, "id: %s\n\n",
-                           fc_arrival_cursor_text(following->at, cursor));
-        fc_buf_append(out, line, (size_t)len);
+        char cursor[FC_ARRIVAL_CURSOR_BYTES];
+        fc_buf_format(out, "id: %s\n\n", fc_arrival_cursor_text(following->at, cursor));
         following->names_now = false;
     }
     struct page page = {.replica = replica,

@@ -1,6 +1,5 @@
 /* What this node is, whether it can serve, and what it counts. */
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -11,6 +10,7 @@
 #include "node/http/v1/sources.h"
 #include "node/http/v1/v1.h"
 #include "node/os/clock.h"
+#include "node/os/metrics.h"
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/pending/summary.h"
@@ -124,128 +124,111 @@ static void get_peers(struct fc_http_call *call)
 
 /* -- counts (Prometheus text exposition format 0.0.4) ------------------------------------------ */
 
-static void say(struct fc_buf *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
-static void say(struct fc_buf *out, const char *format, ...)
-{
-    char line[400];
-    va_list args;
-    va_start(args, format);
-    int len = vsnprintf(line, sizeof line, format, args);
-    va_end(args);
-    fc_buf_append(out, line, len > 0 ? (size_t)len : 0);
-}
-
-static void metric(struct fc_buf *out, const char *name, const char *type, const char *help,
-                   uint64_t value)
-{
-    say(out, "# HELP %s %s\n# TYPE %s %s\n%s %" PRIu64 "\n", name, help, name, type, name, value);
-}
-
-static void family(struct fc_buf *out, const char *name, const char *type, const char *help)
-{
-    say(out, "# HELP %s %s\n# TYPE %s %s\n", name, help, name, type);
-}
-
 static void time_metric(struct fc_buf *out, const char *name, const char *help, uint64_t wall_ms)
 {
-    family(out, name, "gauge", help);
-    say(out, "%s %" PRIu64 ".%03u\n", name, wall_ms / 1000, (unsigned)(wall_ms % 1000));
+    fc_metric_family(out, name, "gauge", help);
+    fc_buf_format(out, "%s %" PRIu64 ".%03u\n", name, wall_ms / 1000, (unsigned)(wall_ms % 1000));
 }
 
 static void catalogue_metrics(struct fc_buf *out, const struct fc_message_status *status)
 {
-    family(out, "fedcat_build_info", "gauge", "Always 1; the label is the fedcat version.");
-    say(out, "fedcat_build_info{version=\"%.*s\"} 1\n", (int)status->version.len,
-        (const char *)status->version.data);
-    metric(out, "fedcat_participants", "gauge", "Participants that hold a certificate.",
-           status->participants);
+    fc_metric_family(out, "fedcat_build_info", "gauge",
+                     "Always 1; the label is the fedcat version.");
+    fc_buf_format(out, "fedcat_build_info{version=\"%.*s\"} 1\n", (int)status->version.len,
+                  (const char *)status->version.data);
+    fc_metric(out, "fedcat_participants", "gauge", "Participants that hold a certificate.",
+              status->participants);
     time_metric(
         out, "fedcat_certificate_end_timestamp_seconds",
         "Expiry time of the node operator's certificate; 0 if the operator is not admitted.",
         status->certificate_ms);
-    metric(out, "fedcat_ending_certificates", "gauge",
-           "Participants hosted on this node whose certificates have expired or expire within 30 "
-           "days.",
-           status->ending_total);
-    metric(out, "fedcat_contested_feeds", "gauge", "Feeds whose owner signed conflicting heads.",
-           status->contested);
-    metric(out, "fedcat_disputed", "gauge", "1 while two rival charters halt governance.",
-           status->disputed);
-    metric(
+    fc_metric(
+        out, "fedcat_ending_certificates", "gauge",
+        "Participants hosted on this node whose certificates have expired or expire within 30 "
+        "days.",
+        status->ending_total);
+    fc_metric(out, "fedcat_contested_feeds", "gauge", "Feeds whose owner signed conflicting heads.",
+              status->contested);
+    fc_metric(out, "fedcat_disputed", "gauge", "1 while two rival charters halt governance.",
+              status->disputed);
+    fc_metric(
         out, "fedcat_lapsed_decisions", "gauge",
         "Decisions that a charter rotation left out, and that were not signed again or dismissed.",
         status->health.lapsed);
-    metric(out, "fedcat_feeds", "gauge", "Feeds for which a head is stored.", status->digest.feeds);
-    metric(out, "fedcat_entries", "gauge", "Entries in all feeds.", status->digest.entries);
-    metric(out, "fedcat_content_bytes", "gauge", "Total size of all documents, as published.",
-           status->digest.bytes);
-    metric(out, "fedcat_missing_contents", "gauge",
-           "Entries whose content has not been received yet.", status->missing);
-    metric(out, "fedcat_records", "gauge", "Governance records stored.", status->records);
-    metric(out, "fedcat_arrivals_total", "counter", "Total records and heads accepted.",
-           status->arrivals);
+    fc_metric(out, "fedcat_feeds", "gauge", "Feeds for which a head is stored.",
+              status->digest.feeds);
+    fc_metric(out, "fedcat_entries", "gauge", "Entries in all feeds.", status->digest.entries);
+    fc_metric(out, "fedcat_content_bytes", "gauge", "Total size of all documents, as published.",
+              status->digest.bytes);
+    fc_metric(out, "fedcat_missing_contents", "gauge",
+              "Entries whose content has not been received yet.", status->missing);
+    fc_metric(out, "fedcat_records", "gauge", "Governance records stored.", status->records);
+    fc_metric(out, "fedcat_arrivals_total", "counter", "Total records and heads accepted.",
+              status->arrivals);
     time_metric(out, "fedcat_newest_signed_timestamp_seconds",
                 "Latest signing time among all stored heads.", status->newest_ms);
-    metric(out, "fedcat_store_used_bytes", "gauge", "Bytes of the store in use.",
-           status->used_bytes);
-    metric(out, "fedcat_store_map_bytes", "gauge", "Size of the store's memory map in bytes.",
-           status->map_bytes);
-    metric(out, "fedcat_store_failing", "gauge",
-           "1 while the store cannot be written, for example because the disk is full.",
-           status->store_fault.len > 0);
+    fc_metric(out, "fedcat_store_used_bytes", "gauge", "Bytes of the store in use.",
+              status->used_bytes);
+    fc_metric(out, "fedcat_store_map_bytes", "gauge", "Size of the store's memory map in bytes.",
+              status->map_bytes);
+    fc_metric(out, "fedcat_store_failing", "gauge",
+              "1 while the store cannot be written, for example because the disk is full.",
+              status->store_fault.len > 0);
 }
 
 static void network_metrics(struct fc_buf *out, const struct fc_message_status *status)
 {
     const struct fc_core_status *core = &status->core;
-    metric(out, "fedcat_ready", "gauge", "1 while /readyz responds with 200.",
-           fc_show_ready(status));
-    metric(out, "fedcat_restored_catching_up", "gauge",
-           "1 while a restored node has not caught up and serves no entries.",
-           status->health.restored);
-    metric(out, "fedcat_operator_revoked", "gauge", "1 while this node's operator is revoked.",
-           status->health.membership == FC_MEMBERSHIP_REVOKED);
-    metric(out, "fedcat_refused_by_peers", "gauge",
-           "1 while peers refuse this node's certificate, usually because it was revoked.",
-           fc_show_refused(status));
-    metric(out, "fedcat_open_peers", "gauge", "Peers with an open session.", core->open);
-    metric(out, "fedcat_dialling_peers", "gauge", "Peers being dialled.", core->dialling);
-    metric(out, "fedcat_in_sync_peers", "gauge",
-           "Connected peers that have nothing this node lacks.", core->in_sync_with);
-    metric(out, "fedcat_loading_feeds", "gauge", "Feeds that are catching up.", core->loading);
+    fc_metric(out, "fedcat_ready", "gauge", "1 while /readyz responds with 200.",
+              fc_show_ready(status));
+    fc_metric(out, "fedcat_restored_catching_up", "gauge",
+              "1 while a restored node has not caught up and serves no entries.",
+              status->health.restored);
+    fc_metric(out, "fedcat_operator_revoked", "gauge", "1 while this node's operator is revoked.",
+              status->health.membership == FC_MEMBERSHIP_REVOKED);
+    fc_metric(out, "fedcat_refused_by_peers", "gauge",
+              "1 while peers refuse this node's certificate, usually because it was revoked.",
+              fc_show_refused(status));
+    fc_metric(out, "fedcat_open_peers", "gauge", "Peers with an open session.", core->open);
+    fc_metric(out, "fedcat_dialling_peers", "gauge", "Peers being dialled.", core->dialling);
+    fc_metric(out, "fedcat_in_sync_peers", "gauge",
+              "Connected peers that have nothing this node lacks.", core->in_sync_with);
+    fc_metric(out, "fedcat_loading_feeds", "gauge", "Feeds that are catching up.", core->loading);
     time_metric(out, "fedcat_synced_timestamp_seconds",
                 "When this node was last in sync with a peer.", core->synced_ms);
-    family(out, "fedcat_deltas_total", "counter", "Deltas received, by result.");
-    say(out, "fedcat_deltas_total{result=\"taken\"} %" PRIu64 "\n", core->deltas_in);
-    say(out, "fedcat_deltas_total{result=\"duplicate\"} %" PRIu64 "\n", core->deltas_duplicate);
-    say(out, "fedcat_deltas_total{result=\"refused\"} %" PRIu64 "\n", core->deltas_refused);
-    metric(out, "fedcat_links", "gauge", "Open transport connections.", status->links);
-    metric(out, "fedcat_handshakes_total", "counter", "Handshakes that succeeded.",
-           status->handshakes);
-    metric(out, "fedcat_refused_handshakes_total", "counter",
-           "Handshakes refused because the peer is not trusted.", status->refused);
-    metric(out, "fedcat_received_bytes_total", "counter", "Bytes received from peers.",
-           status->bytes_in);
-    metric(out, "fedcat_sent_bytes_total", "counter", "Bytes sent to peers.", status->bytes_out);
-    metric(out, "fedcat_unanswered_hosts", "gauge",
-           "Peer host names for which no name server responds.", status->unanswered);
-    metric(out, "fedcat_clock_doubtful", "gauge",
-           "1 while peers' signatures contradict this node's clock.",
-           status->clock.view != FC_CLOCK_GOOD);
-    metric(out, "fedcat_held_back_feeds", "gauge",
-           "Feeds that other nodes hold back because their latest head is dated in the future.",
-           status->held_back.feeds);
-    metric(out, "fedcat_differing_checkpoints", "gauge",
-           "Nodes whose checkpoints differ from this node's state.", status->witness_count);
+    fc_metric_family(out, "fedcat_deltas_total", "counter", "Deltas received, by result.");
+    fc_buf_format(out, "fedcat_deltas_total{result=\"taken\"} %" PRIu64 "\n", core->deltas_in);
+    fc_buf_format(out, "fedcat_deltas_total{result=\"duplicate\"} %" PRIu64 "\n",
+                  core->deltas_duplicate);
+    fc_buf_format(out, "fedcat_deltas_total{result=\"refused\"} %" PRIu64 "\n",
+                  core->deltas_refused);
+    fc_metric(out, "fedcat_links", "gauge", "Open transport connections.", status->links);
+    fc_metric(out, "fedcat_handshakes_total", "counter", "Handshakes that succeeded.",
+              status->handshakes);
+    fc_metric(out, "fedcat_refused_handshakes_total", "counter",
+              "Handshakes refused because the peer is not trusted.", status->refused);
+    fc_metric(out, "fedcat_received_bytes_total", "counter", "Bytes received from peers.",
+              status->bytes_in);
+    fc_metric(out, "fedcat_sent_bytes_total", "counter", "Bytes sent to peers.", status->bytes_out);
+    fc_metric(out, "fedcat_unanswered_hosts", "gauge",
+              "Peer host names for which no name server responds.", status->unanswered);
+    fc_metric(out, "fedcat_clock_doubtful", "gauge",
+              "1 while peers' signatures contradict this node's clock.",
+              status->clock.view != FC_CLOCK_GOOD);
+    fc_metric(out, "fedcat_held_back_feeds", "gauge",
+              "Feeds that other nodes hold back because their latest head is dated in the future.",
+              status->held_back.feeds);
+    fc_metric(out, "fedcat_differing_checkpoints", "gauge",
+              "Nodes whose checkpoints differ from this node's state.", status->witness_count);
 }
 
 static void verdict_metrics(struct fc_buf *out, const struct fc_verdict_counts *counts)
 {
-    family(out, "fedcat_verdict_entries", "gauge",
-           "Entries by their verdict under the federation's rules; all 0 without rules.");
+    fc_metric_family(out, "fedcat_verdict_entries", "gauge",
+                     "Entries by their verdict under the federation's rules; all 0 without rules.");
     for (enum fc_verdict verdict = FC_VERDICT_YES; verdict <= FC_VERDICT_PENDING; verdict++)
-        say(out, "fedcat_verdict_entries{conforms=\"%s\"} %" PRIu64 "\n", fc_verdict_name(verdict),
-            counts->entries[verdict]);
+        fc_buf_format(out, "fedcat_verdict_entries{conforms=\"%s\"} %" PRIu64 "\n",
+                      fc_verdict_name(verdict), counts->entries[verdict]);
 }
 
 static void count_problem(void *ctx, const struct fc_key_problem *problem)
@@ -258,26 +241,30 @@ static void key_metrics(struct fc_buf *out, const struct fc_home *home, struct f
     uint64_t counts[FC_KEY_REASON_COUNT] = {0};
     if (fc_key_problems_each(home, replica, count_problem, counts) != FC_OK)
         return;
-    family(out, "fedcat_unusable_keys", "gauge", "Feed keys that the node cannot sign with.");
+    fc_metric_family(out, "fedcat_unusable_keys", "gauge",
+                     "Feed keys that the node cannot sign with.");
     for (int i = FC_KEY_REASON_NONE + 1; i < FC_KEY_REASON_COUNT; i++)
-        say(out, "fedcat_unusable_keys{reason=\"%s\"} %" PRIu64 "\n",
-            fc_key_reason_name((enum fc_key_reason)i), counts[i]);
+        fc_buf_format(out, "fedcat_unusable_keys{reason=\"%s\"} %" PRIu64 "\n",
+                      fc_key_reason_name((enum fc_key_reason)i), counts[i]);
 }
 
 static void http_metrics(struct fc_buf *out, const struct fc_http_stats *stats)
 {
-    family(out, "fedcat_http_responses_total", "counter", "HTTP responses, by status class.");
+    fc_metric_family(out, "fedcat_http_responses_total", "counter",
+                     "HTTP responses, by status class.");
     for (int i = 2; i < 6; i++)
-        say(out, "fedcat_http_responses_total{class=\"%dxx\"} %" PRIu64 "\n", i, stats->answers[i]);
-    metric(out, "fedcat_http_aborted_requests_total", "counter",
-           "HTTP requests whose connection closed before the response.", stats->answers[0]);
-    metric(out, "fedcat_http_connections", "gauge", "Open HTTP connections.", stats->connections);
-    metric(out, "fedcat_http_waiting_requests", "gauge", "HTTP requests waiting for changes.",
-           stats->waiting);
-    metric(out, "fedcat_http_throttled_requests_total", "counter",
-           "HTTP requests rejected by the rate limit per IP address.", stats->throttled);
-    metric(out, "fedcat_http_sent_bytes_total", "counter", "Bytes sent in HTTP response bodies.",
-           stats->bytes_out);
+        fc_buf_format(out, "fedcat_http_responses_total{class=\"%dxx\"} %" PRIu64 "\n", i,
+                      stats->answers[i]);
+    fc_metric(out, "fedcat_http_aborted_requests_total", "counter",
+              "HTTP requests whose connection closed before the response.", stats->answers[0]);
+    fc_metric(out, "fedcat_http_connections", "gauge", "Open HTTP connections.",
+              stats->connections);
+    fc_metric(out, "fedcat_http_waiting_requests", "gauge", "HTTP requests waiting for changes.",
+              stats->waiting);
+    fc_metric(out, "fedcat_http_throttled_requests_total", "counter",
+              "HTTP requests rejected by the rate limit per IP address.", stats->throttled);
+    fc_metric(out, "fedcat_http_sent_bytes_total", "counter", "Bytes sent in HTTP response bodies.",
+              stats->bytes_out);
     time_metric(out, "fedcat_tls_certificate_end_timestamp_seconds",
                 "Expiry time of the TLS certificate in use; 0 without TLS.", stats->tls_end_ms);
 }
@@ -289,8 +276,9 @@ static void process_metrics(struct fc_buf *out, uint64_t started_ms)
     time_metric(out, "process_start_time_seconds", "When this process started.", started_ms);
     FILE *file = fopen("/proc/self/statm", "re");
     if (file && fscanf(file, "%llu %llu", &size, &resident) == 2) {
-        metric(out, "process_resident_memory_bytes", "gauge",
-               "Resident memory in bytes, including mapped pages of the store.", resident * 4096);
+        fc_metric(out, "process_resident_memory_bytes", "gauge",
+                  "Resident memory in bytes, including mapped pages of the store.",
+                  resident * 4096);
     }
     if (file)
         fclose(file);
@@ -314,22 +302,22 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     }
     fc_http_stats_of(call, &stats);
     catalogue_metrics(&out, &status);
-    metric(&out, "fedcat_feed_rollbacks_total", "counter",
-           "Times that a key replacement or a freeze made this node give up versions of a feed.",
-           rollbacks);
-    metric(&out, "fedcat_new_own_nodes_total", "counter",
-           "Nodes that appeared in the name of the operator or of a hosted participant.",
-           new_nodes);
-    metric(&out, "fedcat_index_ready", "gauge",
-           "1 if the search index is usable, 0 while it is built and searches are refused.",
-           status.index_ready);
-    metric(&out, "fedcat_indexed_entries", "gauge", "Entries indexed so far.", status.indexed);
-    metric(&out, "fedcat_index_waiting_entries", "gauge",
-           "Entries not yet merged into the index, which searches scan one by one.",
-           fc_replica_index_waiting(replica));
-    metric(&out, "fedcat_blocked_entries", "gauge",
-           "Entries of participants hosted on this node whose keys the governors have blocked.",
-           fc_blocked_entries(replica, fc_http_home(call)));
+    fc_metric(&out, "fedcat_feed_rollbacks_total", "counter",
+              "Times that a key replacement or a freeze made this node give up versions of a feed.",
+              rollbacks);
+    fc_metric(&out, "fedcat_new_own_nodes_total", "counter",
+              "Nodes that appeared in the name of the operator or of a hosted participant.",
+              new_nodes);
+    fc_metric(&out, "fedcat_index_ready", "gauge",
+              "1 if the search index is usable, 0 while it is built and searches are refused.",
+              status.index_ready);
+    fc_metric(&out, "fedcat_indexed_entries", "gauge", "Entries indexed so far.", status.indexed);
+    fc_metric(&out, "fedcat_index_waiting_entries", "gauge",
+              "Entries not yet merged into the index, which searches scan one by one.",
+              fc_replica_index_waiting(replica));
+    fc_metric(&out, "fedcat_blocked_entries", "gauge",
+              "Entries of participants hosted on this node whose keys the governors have blocked.",
+              fc_blocked_entries(replica, fc_http_home(call)));
     verdict_metrics(&out, &status.health.verdicts);
     network_metrics(&out, &status);
     key_metrics(&out, fc_http_home(call), replica);

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "node/http/v1/v1.h"
+#include "node/os/metrics.h"
 #include "node/state/sources/source.h"
 
 enum fc_err fc_api_sources(struct fc_http_call *call, struct fc_source **list, size_t *count)
@@ -89,14 +90,9 @@ static void put_family(struct fc_buf *out, const char *name, const char *help,
                        const struct fc_source *list, size_t count,
                        uint64_t (*value)(const struct fc_source *source))
 {
-    char line[300];
-    int len = snprintf(line, sizeof line, "# HELP %s %s\n# TYPE %s gauge\n", name, help, name);
-    fc_buf_append(out, line, (size_t)len);
-    for (size_t i = 0; i < count; i++) {
-        len = snprintf(line, sizeof line, "%s{source=\"%s\"} %" PRIu64 "\n", name, list[i].name,
-                       value(&list[i]));
-        fc_buf_append(out, line, (size_t)len);
-    }
+    fc_metric_family(out, name, "gauge", help);
+    for (size_t i = 0; i < count; i++)
+        fc_buf_format(out, "%s{source=\"%s\"} %" PRIu64 "\n", name, list[i].name, value(&list[i]));
 }
 
 static uint64_t entries_of(const struct fc_source *source)

@@ -163,11 +163,9 @@ static void append_escaped(struct fc_buf *out, const char *text)
 {
     fc_buf_text(out, "\"");
     while (*text) {
-        char escape[16];
         uint32_t c = next_character(&text);
         bool as_is = c >= ' ' && c < 0x7f && c != '"' && c != '\\';
-        snprintf(escape, sizeof escape, as_is ? "%c" : "\\U%08x", (unsigned)c);
-        fc_buf_text(out, escape);
+        fc_buf_format(out, as_is ? "%c" : "\\U%08x", (unsigned)c);
     }
     fc_buf_text(out, "\"");
 }
@@ -227,7 +225,6 @@ static void append_http(struct fc_buf *out, const struct fc_config_http *http)
         {"  tls_key: ", http->tls_key, http->tls_certificate[0]},
         {"  dsp_default_policy: ", http->dsp_default_policy, http->dsp_default_policy[0]},
     };
-    char numbers[256];
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         if (texts[i].given) {
             fc_buf_text(out, texts[i].name);
@@ -237,12 +234,11 @@ static void append_http(struct fc_buf *out, const struct fc_config_http *http)
     }
     append_list(out, "  proxies", http->proxies, http->proxies_count);
     append_list(out, "  cors", http->cors, http->cors_count);
-    snprintf(numbers, sizeof numbers,
-             "  threads: %u\n  connections_max: %u\n  connections_per_address_max: %u # 0: no "
-             "limit\n  request_seconds: %u\n  rate_per_second: %u # 0: the default\n",
-             http->threads, http->connections_max, http->connections_per_address_max,
-             http->request_seconds, http->rate_per_second);
-    fc_buf_text(out, numbers);
+    fc_buf_format(out,
+                  "  threads: %u\n  connections_max: %u\n  connections_per_address_max: %u # 0: no "
+                  "limit\n  request_seconds: %u\n  rate_per_second: %u # 0: the default\n",
+                  http->threads, http->connections_max, http->connections_per_address_max,
+                  http->request_seconds, http->rate_per_second);
 }
 
 static void append_governance(struct fc_buf *out, const struct fc_config_governance *governance)

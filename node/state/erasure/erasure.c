@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/os/metrics.h"
 #include "node/os/terminal.h"
 #include "node/state/config/config.h"
 #include "node/state/home/state_file.h"
@@ -105,27 +106,18 @@ void fc_erasure_json(struct fc_json *json, const struct fc_home *home, uint64_t 
     fc_json_end(json);
 }
 
-static void put_metric(struct fc_buf *out, const char *name, const char *type, const char *help,
-                       uint64_t value)
-{
-    char text[400];
-    snprintf(text, sizeof text, "# HELP %s %s\n# TYPE %s %s\n%s %" PRIu64 "\n", name, help, name,
-             type, name, value);
-    fc_buf_text(out, text);
-}
-
 void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_buf *out)
 {
     struct fc_erasure erasure;
     fc_erasure_read(home, &erasure);
-    put_metric(out, "fedcat_erasure_last_success_timestamp_seconds", "gauge",
-               "When the last complete erasure pass began; 0 if never.",
-               erasure.last_pass_ms / 1000);
-    put_metric(out, "fedcat_erasure_overdue", "gauge",
-               "1 if no erasure pass was completed within erase_within.",
-               fc_erasure_is_overdue(&erasure, fc_erasure_within_ms(home), now_ms));
-    put_metric(out, "fedcat_erasure_failures_total", "counter",
-               "Erasure passes that left something unerased.", erasure.failures);
+    fc_metric(out, "fedcat_erasure_last_success_timestamp_seconds", "gauge",
+              "When the last complete erasure pass began; 0 if never.",
+              erasure.last_pass_ms / 1000);
+    fc_metric(out, "fedcat_erasure_overdue", "gauge",
+              "1 if no erasure pass was completed within erase_within.",
+              fc_erasure_is_overdue(&erasure, fc_erasure_within_ms(home), now_ms));
+    fc_metric(out, "fedcat_erasure_failures_total", "counter",
+              "Erasure passes that left something unerased.", erasure.failures);
 }
 
 /* -- set aside --------------------------------------------------------------------------------- */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/os/metrics.h"
 #include "node/state/pending/hash_folder.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
@@ -77,25 +78,17 @@ uint32_t fc_pending_summary_failing(const struct fc_pending_summary *summary)
     return failing;
 }
 
-static void gauge(struct fc_buf *out, const char *name, const char *help, uint64_t value)
-{
-    char text[400];
-    snprintf(text, sizeof text, "# HELP %s %s\n# TYPE %s gauge\n%s %" PRIu64 "\n", name, help, name,
-             name, value);
-    fc_buf_text(out, text);
-}
-
 void fc_pending_summary_metrics(const struct fc_home *home, struct fc_buf *out)
 {
     struct fc_pending_summary summary;
     fc_pending_summary_read(home, &summary);
-    gauge(out, "fedcat_pending_decisions",
-          "Applications and partly signed records that wait for governors on this node.",
-          summary.decisions);
-    gauge(out, "fedcat_pending_oldest_timestamp_seconds",
-          "Since when the oldest pending decision has waited; 0 if there is none.",
-          summary.oldest_ms / 1000);
-    gauge(out, "fedcat_forwarding_failing",
-          "Destinations of pending work, including the webhook, that fail or refuse something.",
-          fc_pending_summary_failing(&summary));
+    fc_metric(out, "fedcat_pending_decisions", "gauge",
+              "Applications and partly signed records that wait for governors on this node.",
+              summary.decisions);
+    fc_metric(out, "fedcat_pending_oldest_timestamp_seconds", "gauge",
+              "Since when the oldest pending decision has waited; 0 if there is none.",
+              summary.oldest_ms / 1000);
+    fc_metric(out, "fedcat_forwarding_failing", "gauge",
+              "Destinations of pending work, including the webhook, that fail or refuse something.",
+              fc_pending_summary_failing(&summary));
 }

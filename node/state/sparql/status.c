@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "node/os/metrics.h"
 #include "node/state/home/state_file.h"
 #include "store/util/append.h"
 
@@ -112,32 +113,25 @@ void fc_sparql_status_json(struct fc_json *json, const struct fc_home *home)
     fc_json_free(value);
 }
 
-static void put_metric(struct fc_buf *out, const char *name, const char *help, uint64_t value)
-{
-    char lines[400];
-    snprintf(lines, sizeof lines, "# HELP %s %s\n# TYPE %s %s\n%s %" PRIu64 "\n", name, help, name,
-             strstr(name, "_total") ? "counter" : "gauge", name, value);
-    fc_buf_text(out, lines);
-}
-
 void fc_sparql_status_metrics(const struct fc_home *home, struct fc_buf *out)
 {
     struct fc_json_value *value = load(home);
     if (!value)
         return;
-    put_metric(out, "fedcat_sparql_in_step", "1 if the triple store has caught up.",
-               strcmp(text(value, "state"), "in step") == 0);
-    put_metric(out, "fedcat_sparql_failing", "1 if the last attempt to use the store failed.",
-               text(value, "error")[0] != 0);
-    put_metric(out, "fedcat_sparql_withheld", "1 if entries are withheld for lack of consent.",
-               text(value, "withheld")[0] != 0);
-    put_metric(out, "fedcat_sparql_graphs", "Entries that are up to date in the triple store.",
-               fc_state_file_number(value, "graphs"));
-    put_metric(out, "fedcat_sparql_refused_entries", "Entries that the triple store refuses.",
-               fc_state_file_number(value, "refused"));
-    put_metric(out, "fedcat_sparql_graphs_written_total", "Entries' graphs replaced or dropped.",
-               fc_state_file_number(value, "written"));
-    put_metric(out, "fedcat_sparql_failures_total", "Failed attempts to use the triple store.",
-               fc_state_file_number(value, "failures"));
+    fc_metric(out, "fedcat_sparql_in_step", "gauge", "1 if the triple store has caught up.",
+              strcmp(text(value, "state"), "in step") == 0);
+    fc_metric(out, "fedcat_sparql_failing", "gauge",
+              "1 if the last attempt to use the store failed.", text(value, "error")[0] != 0);
+    fc_metric(out, "fedcat_sparql_withheld", "gauge",
+              "1 if entries are withheld for lack of consent.", text(value, "withheld")[0] != 0);
+    fc_metric(out, "fedcat_sparql_graphs", "gauge",
+              "Entries that are up to date in the triple store.",
+              fc_state_file_number(value, "graphs"));
+    fc_metric(out, "fedcat_sparql_refused_entries", "gauge",
+              "Entries that the triple store refuses.", fc_state_file_number(value, "refused"));
+    fc_metric(out, "fedcat_sparql_graphs_written_total", "counter",
+              "Entries' graphs replaced or dropped.", fc_state_file_number(value, "written"));
+    fc_metric(out, "fedcat_sparql_failures_total", "counter",
+              "Failed attempts to use the triple store.", fc_state_file_number(value, "failures"));
     fc_json_free(value);
 }

@@ -94,9 +94,7 @@ void fc_ruleset_status_json(struct fc_json *json, const struct fc_ruleset_status
 
 static void put_count(struct fc_buf *out, uint64_t count, const char *noun)
 {
-    char text[64];
-    (void)snprintf(text, sizeof text, "%" PRIu64 " %s%s", count, noun, count == 1 ? "" : "s");
-    fc_buf_text(out, text);
+    fc_buf_format(out, "%" PRIu64 " %s%s", count, noun, count == 1 ? "" : "s");
 }
 
 static void put_kinds(struct fc_buf *out, unsigned kinds)

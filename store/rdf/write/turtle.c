@@ -128,7 +128,6 @@ static bool reads_bare(const char *text, struct fc_span datatype)
 /* Appends a character as an escape; a multi-line string keeps line breaks and tabs as they are. */
 static void put_escaped(struct fc_buf *out, uint8_t character, bool lines)
 {
-    char code[8];
     if (lines && character && strchr("\n\r\t\f", character))
         fc_buf_append(out, &character, 1);
     else if (character == '\\')
@@ -139,10 +138,8 @@ static void put_escaped(struct fc_buf *out, uint8_t character, bool lines)
         fc_buf_text(out, "\\t");
     else if (character == '\f')
         fc_buf_text(out, "\\f");
-    else {
-        snprintf(code, sizeof code, "\\u%04X", character);
-        fc_buf_text(out, code);
-    }
+    else
+        fc_buf_format(out, "\\u%04X", character);
 }
 
 /* A triple-quoted string may contain two quotes in a row, but not at its end. */
