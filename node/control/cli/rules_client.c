@@ -8,14 +8,6 @@ static bool is_unknown_verb(enum fc_err err)
     return err == FC_E_FORMAT || err == FC_E_VERSION || err == FC_E_BOUND || err == FC_E_ARG;
 }
 
-static void put_hash_or_nil(struct fc_buf *out, const struct fc_hash *hash)
-{
-    if (hash)
-        fc_message_put_hash(out, hash);
-    else
-        fc_pack_nil(out);
-}
-
 static void get_block(struct fc_unpack *in, struct fc_block *block)
 {
     fc_unpack_array(in, 8, 8);
@@ -45,7 +37,7 @@ enum fc_err fc_client_blocks(struct fc_client *client, const struct fc_hash *par
         struct fc_buf arguments = {0};
         struct fc_unpack in;
         fc_pack_array(&arguments, 3);
-        put_hash_or_nil(&arguments, participant);
+        fc_message_put_hash_or_nil(&arguments, participant);
         fc_pack_uint(&arguments, hosted);
         fc_pack_uint(&arguments, seen);
         err = fc_client_call(client, FC_VERB_BLOCKS, &arguments, &in);
@@ -74,9 +66,9 @@ enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *pa
         struct fc_unpack in;
         fc_pack_array(&arguments, 4);
         fc_message_put_hash(&arguments, participant);
-        put_hash_or_nil(&arguments, which == FC_COVERED_BLOCKED ? NULL : key_hash);
+        fc_message_put_hash_or_nil(&arguments, which == FC_COVERED_BLOCKED ? NULL : key_hash);
         fc_pack_uint(&arguments, which != FC_COVERED_ENTRY);
-        put_hash_or_nil(&arguments, first ? NULL : &entry.entry.key_hash);
+        fc_message_put_hash_or_nil(&arguments, first ? NULL : &entry.entry.key_hash);
         err = fc_client_call(client, FC_VERB_COVERED, &arguments, &in);
         if (err != FC_OK)
             return is_unknown_verb(err) ? FC_E_VERSION : err;

@@ -35,12 +35,12 @@ enum fc_exit fc_cli_print_json(struct fc_cli *cli, struct fc_json *json)
 
 enum fc_err fc_cli_hash(const char *text, struct fc_hash *hash)
 {
-    return strlen(text) == 64 ? fc_unhex(text, hash->b, 32) : FC_E_FORMAT;
+    return fc_unhex(text, hash->b, 32);
 }
 
 enum fc_err fc_cli_key(const char *text, struct fc_key *key)
 {
-    return strlen(text) == 64 ? fc_unhex(text, key->b, 32) : FC_E_FORMAT;
+    return fc_unhex(text, key->b, 32);
 }
 
 void fc_progress_start(struct fc_progress *progress, const struct fc_cli *cli, const char *what)

@@ -86,10 +86,8 @@ static struct counter *counter_of(struct fc_change_stream *stream, const struct 
 enum fc_err fc_change_stream_subscribe(struct fc_change_stream *stream, const char *prefix,
                                        bool active)
 {
-    char hex[ID_CHARS + 1];
     struct fc_hash id;
-    snprintf(hex, sizeof hex, "%s", prefix);
-    if (strspn(hex, "0123456789abcdef") != ID_CHARS || fc_unhex(hex, id.b, sizeof id.b) != FC_OK)
+    if (!fc_span_unhex(fc_span_head(fc_span_str(prefix), ID_CHARS), id.b, sizeof id.b))
         return FC_OK;
     const size_t rest = strlen(prefix + ID_CHARS);
     if (strncmp(prefix + ID_CHARS, "/heartbeat", rest) != 0)

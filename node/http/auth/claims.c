@@ -153,12 +153,9 @@ static enum fc_err add_listed(const struct fc_json_view *claim, struct fc_caller
     enum fc_err err = FC_OK;
     for (const struct fc_json_view *at = first_value(claim); at && err == FC_OK;
          at = next_value(claim, at)) {
-        char digits[65] = "";
         struct fc_hash participant;
-        if (at->kind != FC_JSON_TEXT || at->text.len != 64)
-            continue;
-        memcpy(digits, at->text.data, 64);
-        if (fc_unhex(digits, participant.b, sizeof participant.b) == FC_OK)
+        if (at->kind == FC_JSON_TEXT &&
+            fc_span_unhex(at->text, participant.b, sizeof participant.b))
             err = fc_caller_add_participant(caller, &participant);
     }
     return err;

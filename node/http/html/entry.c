@@ -42,11 +42,7 @@ static void finish(struct shown *shown)
 
 static bool read_hash(struct fc_http_call *call, const char *name, struct fc_hash *hash)
 {
-    struct fc_span text = fc_http_param(call, name);
-    char digits[65] = "";
-    if (text.len == 64)
-        memcpy(digits, text.data, 64);
-    return fc_unhex(digits, hash->b, 32) == FC_OK;
+    return fc_span_unhex(fc_http_param(call, name), hash->b, 32);
 }
 
 /* False: there is no such entry. */

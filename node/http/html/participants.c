@@ -16,11 +16,7 @@ enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
 static bool read_after(const struct fc_http_call *call, struct fc_hash *after)
 {
     struct fc_span text;
-    char digits[65] = "";
-    if (!fc_http_query(call, "after", &text) || text.len != 64)
-        return false;
-    memcpy(digits, text.data, 64);
-    return fc_unhex(digits, after->b, 32) == FC_OK;
+    return fc_http_query(call, "after", &text) && fc_span_unhex(text, after->b, 32);
 }
 
 static void put_next(struct fc_html_page *page, const struct fc_hash *last)
@@ -116,10 +112,7 @@ static bool find(const struct fc_http_call *call, const struct fc_ledger *ledger
 {
     struct fc_span id = fc_http_param(call, "participant");
     struct fc_hash hash;
-    char digits[65] = "";
-    memcpy(digits, id.data, id.len < 64 ? id.len : 64);
-    return id.len == 64 && fc_unhex(digits, hash.b, 32) == FC_OK &&
-           fc_ledger_participant(ledger, &hash, out) == FC_OK;
+    return fc_span_unhex(id, hash.b, 32) && fc_ledger_participant(ledger, &hash, out) == FC_OK;
 }
 
 void fc_page_participant(struct fc_http_call *call)

@@ -351,13 +351,6 @@ static enum fc_err write_page(const struct page *page, const struct fc_dcat_cata
     return err;
 }
 
-static enum fc_err find_context(void *ctx, const struct fc_hash *publisher, struct fc_span key,
-                                struct fc_buf *content)
-{
-    struct fc_hash key_hash = fc_key_hash(key);
-    return fc_replica_content(ctx, publisher, &key_hash, content);
-}
-
 /* The catalogue is the federation's. */
 static enum fc_err describe(struct page *page, const char *base, const struct fc_dcat_page *frame,
                             FILE *out)
@@ -388,7 +381,7 @@ static enum fc_err describe(struct page *page, const char *base, const struct fc
         .record_suffix = "/meta",
         .proof_suffix = "/proof",
         .federation = fc_dcat_origin(&id, federation),
-        .contexts = {page->contexts, find_context, page->replica, {{0}}},
+        .contexts = {page->contexts, fc_dcat_http_context, page->replica, {{0}}},
         .others = fc_dcat_http_others(&others),
         .strict = page->request.profile,
     };

@@ -99,3 +99,10 @@ struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others)
 {
     return (struct fc_dcat_others){&others->members, find_holder, others, find_about};
 }
+
+enum fc_err fc_dcat_http_context(void *ctx, const struct fc_hash *publisher, struct fc_span key,
+                                 struct fc_buf *content)
+{
+    struct fc_hash key_hash = fc_key_hash(key);
+    return fc_replica_content(ctx, publisher, &key_hash, content);
+}

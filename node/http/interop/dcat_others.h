@@ -18,6 +18,10 @@ void fc_dcat_http_others_finish(struct fc_dcat_http_others *others);
 /* For node/formats/dcat_export/export.h; `others` is borrowed. */
 struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others);
 
+/* Finds a published JSON-LD context. `ctx` is the replica. */
+FC_MUST_USE enum fc_err fc_dcat_http_context(void *ctx, const struct fc_hash *publisher,
+                                             struct fc_span key, struct fc_buf *content);
+
 /* Whether an export includes the entry. */
 bool fc_dcat_http_shows(const struct fc_replica *replica, const struct fc_hash *participant,
                         const struct fc_entry *entry);

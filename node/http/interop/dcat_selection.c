@@ -44,14 +44,10 @@ void fc_dcat_position_write(const struct fc_dcat_position *position,
 bool fc_dcat_position_read(struct fc_span text, const struct fc_dcat_selection *selection,
                            struct fc_dcat_position *position)
 {
-    char digits[FC_DCAT_POSITION_BYTES] = "";
     uint8_t bytes[KEY_BYTES];
     size_t len = text.len / 2;
     *position = (struct fc_dcat_position){.order = FC_DCAT_AT_START};
-    if (len == 0 || text.len >= sizeof digits || text.len % 2 != 0)
-        return false;
-    memcpy(digits, text.data, text.len);
-    if (fc_unhex(digits, bytes, len) != FC_OK)
+    if (len == 0 || len > sizeof bytes || !fc_span_unhex(text, bytes, len))
         return false;
     if (len == KEY_BYTES && !selection->by_time && !selection->query) {
         position->order = FC_DCAT_BY_KEY;

@@ -13,10 +13,7 @@ static enum fc_err read_named(struct fc_http_call *call, const struct fc_caller 
     *named = false;
     for (size_t i = 0; fc_http_query_at(call, "participant", i, &text); i++) {
         struct fc_hash id;
-        char digits[65] = "";
-        if (text.len == 64)
-            memcpy(digits, text.data, 64);
-        if (text.len != 64 || fc_unhex(digits, id.b, 32) != FC_OK)
+        if (!fc_span_unhex(text, id.b, 32))
             return FC_E_ARG;
         if (!fc_caller_publishes(caller, &id))
             return FC_E_PERMISSION;

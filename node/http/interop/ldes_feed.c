@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/http/interop/dcat_others.h"
 #include "node/http/interop/interop.h"
 #include "node/http/interop/ldes_stream.h"
 #include "node/http/server/http.h"
@@ -109,13 +110,6 @@ static enum fc_err say_member(void *ctx, const struct fc_activity *activity)
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT ? FC_OK : err;
 }
 
-static enum fc_err find_context(void *ctx, const struct fc_hash *publisher, struct fc_span key,
-                                struct fc_buf *content)
-{
-    struct fc_hash key_hash = fc_key_hash(key);
-    return fc_replica_content(ctx, publisher, &key_hash, content);
-}
-
 /* Writes members in batches, yielding to other requests in between. */
 static void go_on(struct fc_http_call *call)
 {
@@ -124,7 +118,7 @@ static void go_on(struct fc_http_call *call)
     if (!page->replica)
         return;
     page->contexts = (struct fc_contexts){
-        fc_interop_contexts(fc_http_interop(call)), find_context, page->replica, {{0}}};
+        fc_interop_contexts(fc_http_interop(call)), fc_dcat_http_context, page->replica, {{0}}};
     page->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
     enum fc_err err = fc_activities(page->replica, &page->range, say_member, page);
     if (err == FC_E_AGAIN && !fc_http_stopping(call))

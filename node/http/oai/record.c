@@ -4,6 +4,7 @@
 
 #include "node/formats/dcat_import/origins.h"
 #include "node/http/i18n/markup.h"
+#include "node/http/interop/dcat_others.h"
 #include "node/http/oai/metadata.h"
 #include "node/http/server/http.h"
 #include "store/core/record/part.h"
@@ -89,13 +90,6 @@ static enum fc_err find_about(void *ctx, const char *iri, fc_dcat_other_entry *e
     return lookup->others.about(lookup->others.ctx, iri, each, each_ctx);
 }
 
-static enum fc_err find_content(void *ctx, const struct fc_hash *publisher, struct fc_span key,
-                                struct fc_buf *content)
-{
-    struct fc_hash key_hash = fc_key_hash(key);
-    return fc_replica_content(ctx, publisher, &key_hash, content);
-}
-
 /* dcat_ap: RDF/XML with the entry, its agents and its catalogue record, as /dcat has them. `base`
  * is the node's URL and `contexts` the operator's folder. */
 static enum fc_err pmh_write_dcat(struct fc_dcat_http_others *others, const char *base,
@@ -112,7 +106,7 @@ static enum fc_err pmh_write_dcat(struct fc_dcat_http_others *others, const char
         .record_suffix = "/meta",
         .proof_suffix = "/proof",
         .federation = fc_dcat_origin(&id, federation),
-        .contexts = {contexts, find_content, others->replica, {{0}}},
+        .contexts = {contexts, fc_dcat_http_context, others->replica, {{0}}},
         .others = {lookup.others.members, find_holder, &lookup, find_about},
     };
     struct fc_dcat_piece piece = {0};

@@ -103,7 +103,7 @@ void fc_pmh_identifier_write(struct fc_span key, struct fc_buf *out)
 
 static bool read_hash(const char *text, struct fc_hash *hash)
 {
-    return strlen(text) == 2 * sizeof hash->b && fc_unhex(text, hash->b, sizeof hash->b) == FC_OK;
+    return fc_unhex(text, hash->b, sizeof hash->b) == FC_OK;
 }
 
 struct fc_hash fc_pmh_identifier_hash(const char *identifier)

@@ -8,12 +8,8 @@
 
 static bool read_hash(struct fc_span text, struct fc_hash *out)
 {
-    char digits[65] = "";
     struct fc_hash hash;
-    if (text.len != 64)
-        return false;
-    memcpy(digits, text.data, 64);
-    if (fc_unhex(digits, hash.b, sizeof hash.b) != FC_OK)
+    if (!fc_span_unhex(text, hash.b, sizeof hash.b))
         return false;
     *out = hash;
     return true;

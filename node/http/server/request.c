@@ -129,13 +129,8 @@ bool fc_http_query_only(struct fc_http_call *call, const char *const names[])
 
 bool fc_http_param_hash(struct fc_http_call *call, const char *name, struct fc_hash *out)
 {
-    struct fc_span text = fc_http_param(call, name);
-    char digits[65] = "";
-    if (text.len == 64) {
-        memcpy(digits, text.data, 64);
-        if (fc_unhex(digits, out->b, 32) == FC_OK)
-            return true;
-    }
+    if (fc_span_unhex(fc_http_param(call, name), out->b, 32))
+        return true;
     fc_http_fail(call, 400, "PATH", "\"%s\" must be 64 hexadecimal digits, as %s.", name,
                  strcmp(name, "participant") == 0 ? "listed by /v1/participants"
                  : strcmp(name, "key") == 0       ? "in an entry's \"key_hash\""

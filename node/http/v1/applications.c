@@ -61,12 +61,8 @@ static void answer(struct fc_http_call *call, enum fc_err err, const struct fc_h
 static void query_hex(const struct fc_http_call *call, const char *name, uint8_t *out, size_t len)
 {
     struct fc_span text;
-    char digits[2 * sizeof(struct fc_sig) + 1] = "";
     uint8_t bytes[sizeof(struct fc_sig)];
-    if (!fc_http_query(call, name, &text) || text.len != 2 * len)
-        return;
-    memcpy(digits, text.data, text.len);
-    if (fc_unhex(digits, bytes, len) == FC_OK)
+    if (fc_http_query(call, name, &text) && fc_span_unhex(text, bytes, len))
         memcpy(out, bytes, len);
 }
 

@@ -51,11 +51,8 @@ static bool read_query(struct fc_http_call *call, struct request *request)
 static bool choose_feed(struct fc_http_call *call, struct request *request)
 {
     struct fc_span id;
-    char digits[65] = "";
     if (fc_http_query(call, "participant", &id)) {
-        if (id.len == 64)
-            memcpy(digits, id.data, 64);
-        if (fc_unhex(digits, request->participant.b, 32) == FC_OK)
+        if (fc_span_unhex(id, request->participant.b, 32))
             return true;
         fc_http_fail(call, 400, "QUERY", "\"participant\" must be 64 hexadecimal digits.");
         return false;

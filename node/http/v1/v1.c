@@ -235,14 +235,11 @@ void fc_api_entry_json(struct fc_json *json, const char *root, const struct fc_r
 bool fc_api_page(struct fc_http_call *call, uint64_t *limit, struct fc_hash *after, bool *resumed)
 {
     struct fc_span text;
-    char digits[65] = "";
     *limit = FC_API_PAGE_DEFAULT;
     *resumed = fc_http_query(call, "after", &text);
     if (!fc_http_query_count(call, "limit", FC_API_PAGE_MAX, limit))
         return false;
-    if (*resumed && text.len == 64)
-        memcpy(digits, text.data, 64);
-    if (*resumed && fc_unhex(digits, after->b, 32) != FC_OK) {
+    if (*resumed && !fc_span_unhex(text, after->b, 32)) {
         fc_http_fail(call, 400, "QUERY",
                      "\"after\" must be the \"next\" value of the previous page.");
         return false;

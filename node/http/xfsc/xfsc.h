@@ -75,8 +75,6 @@ bool fc_xfsc_caller(struct fc_http_call *call, struct fc_replica *replica, struc
 bool fc_xfsc_authorize(struct fc_http_call *call, struct fc_replica *replica, struct fc_hash *out);
 /* true or false of the query; an absent one leaves `*out` as it is. False: answered 400. */
 bool fc_xfsc_query_bool(struct fc_http_call *call, const char *name, bool *out);
-/* 64 hexadecimal digits. */
-bool fc_xfsc_hash_read(struct fc_span text, struct fc_hash *out);
 
 /* Handlers, by file. */
 fc_http_handler fc_xfsc_list;                                /* node/http/xfsc/xfsc_list.c */

@@ -120,7 +120,7 @@ static bool read_hashes(struct fc_http_call *call, struct listing *listing)
         return false;
     rest = listing->hashes;
     while (fc_xfsc_next(&rest, &value)) {
-        if (!fc_xfsc_hash_read(value, &hash)) {
+        if (!fc_span_unhex(value, hash.b, 32)) {
             fc_xfsc_refuse(call, 400, "client_error",
                            "hashes must be SHA-256 hashes of 64 lower-case hexadecimal digits.");
             return false;
@@ -214,7 +214,7 @@ static enum fc_err add_by_id(void *ctx, const struct fc_hash *participant,
         fc_replica_content(listing->replica, participant, &entry->key_hash, &content) == FC_OK) {
         sha = fc_sha256(fc_buf_span(&content));
         while (!found && fc_xfsc_next(&rest, &value))
-            found = fc_xfsc_hash_read(value, &wanted) && fc_hash_eq(&wanted, &sha);
+            found = fc_span_unhex(value, wanted.b, 32) && fc_hash_eq(&wanted, &sha);
     }
     fc_buf_finish(&content);
     return found ? add(listing, participant, entry) : FC_OK;
@@ -441,7 +441,7 @@ static enum fc_err list_by_hash(struct listing *listing)
     struct fc_span rest = listing->hashes, value;
     size_t count = 0;
     while (count < LIST_VALUES_MAX && fc_xfsc_next(&rest, &value))
-        count += fc_xfsc_hash_read(value, &hashes[count]);
+        count += fc_span_unhex(value, hashes[count].b, 32);
     enum fc_err err =
         fc_asset_index_hashes(listing->replica, hashes, count, NULL, add_by_hash, listing);
     listing->truncated = err == FC_E_BOUND;

@@ -217,13 +217,3 @@ bool fc_xfsc_authorize(struct fc_http_call *call, struct fc_replica *replica, st
     }
     return err == FC_OK;
 }
-
-bool fc_xfsc_hash_read(struct fc_span text, struct fc_hash *out)
-{
-    char digits[65];
-    if (text.len != 64)
-        return false;
-    memcpy(digits, text.data, 64);
-    digits[64] = 0;
-    return fc_unhex(digits, out->b, 32) == FC_OK;
-}

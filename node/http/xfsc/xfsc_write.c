@@ -461,7 +461,7 @@ static void by_hash(struct fc_http_call *call, enum what what)
     struct writing *writing = begin(call, what, &replica);
     if (!writing)
         return;
-    if (!fc_xfsc_hash_read(fc_http_param(call, "hash"), &writing->sha)) {
+    if (!fc_span_unhex(fc_http_param(call, "hash"), writing->sha.b, 32)) {
         fc_xfsc_refuse(call, 400, "client_error",
                        "An asset hash must be a SHA-256 hash of 64 hexadecimal digits.");
         return;

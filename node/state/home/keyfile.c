@@ -127,15 +127,7 @@ static bool take_line(struct fc_span *text, const char *word, struct fc_span *re
 
 static enum fc_err unhex_span(struct fc_span digits, uint8_t *out, size_t len)
 {
-    char text[FILE_BYTES_MAX + 1];
-    if (digits.len != 2 * len || digits.len > FILE_BYTES_MAX) {
-        return FC_E_FORMAT;
-    }
-    memcpy(text, digits.data, digits.len);
-    text[digits.len] = 0;
-    enum fc_err err = fc_unhex(text, out, len);
-    fc_wipe(text, sizeof text);
-    return err;
+    return fc_span_unhex(digits, out, len) ? FC_OK : FC_E_FORMAT;
 }
 
 static bool parse_kind(struct fc_span name, enum fc_key_kind *kind)

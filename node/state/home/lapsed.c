@@ -20,9 +20,7 @@ enum fc_err fc_dismissed_read(const struct fc_home *home, struct fc_buf *hashes)
     enum fc_err err = read_text(path, &text);
     for (size_t at = 0; err == FC_OK && at + 64 <= text.len;) {
         struct fc_hash hash;
-        char digits[65] = "";
-        memcpy(digits, text.data + at, 64);
-        bool found = fc_unhex(digits, hash.b, sizeof hash.b) == FC_OK;
+        bool found = fc_span_unhex(fc_span(text.data + at, 64), hash.b, sizeof hash.b);
         if (found)
             fc_buf_append(hashes, hash.b, sizeof hash.b);
         at += found ? 64 : 1;

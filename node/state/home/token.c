@@ -54,7 +54,7 @@ static enum fc_err read_scope(char format, const char *scope, struct fc_token *t
         token->any = strcmp(scope, "any") == 0;
         if (token->any)
             return FC_OK;
-        return strlen(scope) == 64 ? fc_unhex(scope, token->participant.b, 32) : FC_E_FORMAT;
+        return fc_unhex(scope, token->participant.b, 32);
     }
     const char *mark = strstr(scope, reads_mark), *id = mark ? mark + strlen(reads_mark) : "";
     const struct fc_span name = fc_span(scope, mark ? (size_t)(mark - scope) : strlen(scope));
@@ -98,7 +98,7 @@ static enum fc_err read_file(const char *path, struct fc_token *token, struct fc
     token->created_ms = created;
     uint64_t touched_ms = (uint64_t)status.st_mtim.tv_sec * 1000;
     token->used_ms = touched_ms > created + UNUSED_MS ? touched_ms : 0;
-    err = strlen(digits) == 64 ? fc_unhex(digits, hash->b, 32) : FC_E_FORMAT;
+    err = fc_unhex(digits, hash->b, 32);
     if (err == FC_OK) {
         token->hash = *hash;
         err = read_scope(format, scope, token);

@@ -131,10 +131,7 @@ bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span st
 
 static uint64_t add_stem(uint64_t hash, struct fc_span stem, bool first)
 {
-    hash = first ? FC_FNV_BASIS : fc_fnv_byte(hash, ' ');
-    for (size_t i = 0; i < stem.len; i++)
-        hash = fc_fnv_byte(hash, stem.data[i]);
-    return hash;
+    return fc_fnv(first ? FC_FNV_BASIS : fc_fnv_byte(hash, ' '), stem);
 }
 
 void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem, bool small)

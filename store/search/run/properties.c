@@ -141,14 +141,6 @@ struct fc_docs *fc_run_subject_docs(const struct fc_search_run *run)
     return docs;
 }
 
-static bool is_filtered(const struct fc_query *query, enum fc_query_field field)
-{
-    for (uint16_t i = 0; i < query->term_count; i++)
-        if (query->terms[i].field == field)
-            return true;
-    return false;
-}
-
 static void suggest(struct fc_query_result *result, struct fc_query_filter filter)
 {
     for (uint32_t i = 0; i < result->filter_count; i++) {
@@ -195,7 +187,7 @@ static enum fc_err suggest_properties(struct fc_search_run *run)
     for (uint32_t i = 0; i < run->property_count && err == FC_OK; i++) {
         const struct fc_run_property *property = &run->properties[i];
         uint64_t count = fc_docs_count_and(property->docs, run->found);
-        if (count == 0 || is_filtered(run->query, property->field))
+        if (count == 0 || fc_query_has_field(run->query, property->field))
             continue;
         if (property->value[0]) {
             struct fc_span value = fc_run_keep(run, fc_span_str(property->value));
@@ -220,7 +212,7 @@ enum fc_err fc_run_suggest(struct fc_search_run *run)
         most--;
     if (err == FC_OK && most > 0) {
         run->found = levels[most > 2 ? most - 1 : most];
-        if (!is_filtered(run->query, FC_QUERY_KIND))
+        if (!fc_query_has_field(run->query, FC_QUERY_KIND))
             err = suggest_values(run, run->units[0].typed, FC_FACET_KIND, 2);
         err = err == FC_OK ? suggest_properties(run) : err;
         run->found = found;

@@ -104,15 +104,8 @@ static bool is_meant(const struct members *members, const struct fc_hash *partic
 /* A key, or its hash in 64 digits, which is no key: those are IRIs. */
 static struct fc_hash meant_key(struct fc_span value)
 {
-    char digits[2 * sizeof(struct fc_hash) + 1];
     struct fc_hash terms;
-    if (value.len == sizeof digits - 1) {
-        memcpy(digits, value.data, value.len);
-        digits[value.len] = '\0';
-        if (fc_unhex(digits, terms.b, sizeof terms.b) == FC_OK)
-            return terms;
-    }
-    return fc_key_hash(value);
+    return fc_span_unhex(value, terms.b, sizeof terms.b) ? terms : fc_key_hash(value);
 }
 
 static enum fc_err each_feed(void *ctx, const struct fc_replica_row *row)
