@@ -50,9 +50,7 @@ static enum fc_err keep(void *ctx, const struct fc_message_entry *entry)
 static enum fc_err name_feed(void *ctx, const struct fc_message_entry *entry)
 {
     const struct found *found = ctx;
-    char id[65];
-    fc_hex(entry->participant.b, 32, id);
-    fc_cli_warn(found->cli, "  --participant %s", id);
+    fc_cli_warn(found->cli, "  --participant %s", fc_hex_of(&entry->participant));
     return FC_OK;
 }
 

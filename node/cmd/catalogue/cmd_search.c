@@ -579,10 +579,9 @@ static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
     struct input one = {.limit = 1};
     struct fc_buf arguments = {0};
     struct fc_unpack in;
-    char text[192], id[65], key[65];
-    fc_hex(participant->b, 32, id);
-    fc_hex(key_hash->b, 32, key);
-    snprintf(text, sizeof text, "key:%s participant:%s", key, id);
+    char text[192];
+    snprintf(text, sizeof text, "key:%s participant:%s", fc_hex_of(key_hash),
+             fc_hex_of(participant));
     put_question(&arguments, &one, fc_span_str(text), false, true);
     enum fc_err err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
     if (err == FC_E_BOUND) { /* an older node sends no verdicts */

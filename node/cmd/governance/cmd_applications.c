@@ -49,10 +49,10 @@ static void check(struct argp_state *state)
 static enum fc_err show(void *ctx, const struct fc_record *record, uint64_t came_ms)
 {
     struct fc_cli *cli = ctx;
-    char id[65], came[FC_DATE_TEXT_BYTES], line[FC_RECORD_LINE_BYTES];
+    char came[FC_DATE_TEXT_BYTES], line[FC_RECORD_LINE_BYTES];
     if (!cli->json) {
-        fc_hex(record->hash.b, 32, id);
-        printf("%.12s  %s  %s\n", id, fc_date_text(came_ms, came), fc_record_line(record, line));
+        printf("%.12s  %s  %s\n", fc_hex_of(&record->hash), fc_date_text(came_ms, came),
+               fc_record_line(record, line));
         return FC_OK;
     }
     struct fc_json *json = fc_json_create();

@@ -121,7 +121,6 @@ static enum fc_exit write_application(struct fc_cli *cli, const char *path,
                                       const struct fc_buf *record,
                                       const struct fc_hash *participant)
 {
-    char hex[65];
     enum fc_err err = fc_output_write(cli, NULL, path, fc_buf_span(record), 0644);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", path);
@@ -133,9 +132,8 @@ static enum fc_exit write_application(struct fc_cli *cli, const char *path,
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
-    fc_hex(participant->b, 32, hex);
     printf("participant %s\nWrote %s: send it to a governor, who signs with\n  fedcat review %s\n",
-           hex, path, path);
+           fc_hex_of(participant), path, path);
     return FC_EXIT_OK;
 }
 

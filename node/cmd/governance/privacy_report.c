@@ -59,10 +59,8 @@ static const char *conduct_of(const struct fc_node *node)
 void fc_privacy_node_print(const struct fc_ledger *ledger, const struct fc_node *node, FILE *out)
 {
     struct fc_participant owner;
-    char key[65];
     const bool known = fc_ledger_participant(ledger, &node->participant, &owner) == FC_OK;
-    fc_hex(node->key.b, sizeof node->key.b, key);
-    (void)fprintf(out, "%.12s  ", key);
+    (void)fprintf(out, "%.12s  ", fc_hex_of(&node->key));
     fc_terminal_put(out, known ? owner.certificate->certificate.name : fc_span_str("-"),
                     NAME_COLUMNS, true);
     (void)fputs("  ", out);

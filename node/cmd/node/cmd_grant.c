@@ -121,9 +121,8 @@ static enum fc_exit revoke_grants(struct fc_cli *cli, const struct input *input,
 {
     size_t revoked = 0, len = strlen(input->user);
     for (size_t i = 0; len >= SHORT_ID_DIGITS && i < count; i++) {
-        char digits[65];
-        fc_hex(grants[i].user.b, 32, digits);
-        if (strncmp(digits, input->user, len) != 0 || !selects(input, grants[i].role) ||
+        if (strncmp(fc_hex_of(&grants[i].user), input->user, len) != 0 ||
+            !selects(input, grants[i].role) ||
             (participant && !fc_hash_eq(participant, &grants[i].participant)))
             continue;
         enum fc_err err = fc_grant_revoke(&cli->home, &grants[i]);

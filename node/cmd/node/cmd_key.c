@@ -45,9 +45,7 @@ static enum fc_exit print_key(struct fc_cli *cli, const char *path, const struct
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
-    char hex[65];
-    fc_hex(key->public_key.b, 32, hex);
-    printf("%s  %-8s %s%s\n", hex, fc_key_kind_name(key->kind), path,
+    printf("%s  %-8s %s%s\n", fc_hex_of(&key->public_key), fc_key_kind_name(key->kind), path,
            key->sealed ? "  sealed" : "");
     return FC_EXIT_OK;
 }

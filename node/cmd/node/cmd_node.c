@@ -113,11 +113,9 @@ static enum fc_exit show_json(struct fc_cli *cli, const struct fc_ledger *ledger
     fc_json_array(json, "nodes");
     for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, &owner->id); i++) {
         struct fc_node node;
-        char hex[65];
         fc_ledger_participant_node_at(ledger, &owner->id, i, &node);
-        fc_hex(node.key.b, 32, hex);
         fc_json_object(json, NULL);
-        fc_json_text(json, "key", hex);
+        fc_json_text(json, "key", fc_hex_of(&node.key));
         fc_json_array(json, "endpoints");
         for (uint32_t j = 0; j < node.endpoint_count; j++)
             fc_json_span(json, NULL, node.endpoints[j]);
@@ -137,11 +135,9 @@ static enum fc_exit show(struct fc_cli *cli, const struct fc_ledger *ledger,
         return show_json(cli, ledger, owner);
     for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, &owner->id); i++) {
         struct fc_node node;
-        char hex[65];
         fc_ledger_participant_node_at(ledger, &owner->id, i, &node);
-        fc_hex(node.key.b, 32, hex);
-        printf("%s%s%.*s", hex, node.region.len > 0 ? "  " : "", (int)node.region.len,
-               (const char *)node.region.data);
+        printf("%s%s%.*s", fc_hex_of(&node.key), node.region.len > 0 ? "  " : "",
+               (int)node.region.len, (const char *)node.region.data);
         for (uint32_t j = 0; j < node.endpoint_count; j++)
             printf("  %.*s", (int)node.endpoints[j].len, (const char *)node.endpoints[j].data);
         puts(node.endpoint_count > 0 ? "" : "  outgoing only");

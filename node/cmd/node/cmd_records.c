@@ -144,7 +144,6 @@ static enum fc_exit report(struct fc_cli *cli, const char *path, const struct fc
 {
     const struct fc_hash *federation = &fc_ledger_charter_version(ledger, 1)->record.hash;
     uint64_t version = fc_ledger_charter(ledger, NULL)->charter.version;
-    char hex[65];
     if (strcmp(path, "-") == 0)
         return FC_EXIT_OK;
     if (cli->json) {
@@ -158,10 +157,10 @@ static enum fc_exit report(struct fc_cli *cli, const char *path, const struct fc
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
-    fc_hex(federation->b, 32, hex);
     printf("Wrote %s, for --records\n  federation    %s\n  charter       %llu\n"
            "  participants  %zu\n",
-           path, hex, (unsigned long long)version, fc_ledger_participant_count(ledger));
+           path, fc_hex_of(federation), (unsigned long long)version,
+           fc_ledger_participant_count(ledger));
     return FC_EXIT_OK;
 }
 

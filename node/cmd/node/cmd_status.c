@@ -34,13 +34,10 @@ static uint64_t age(uint64_t now_ms, uint64_t then_ms)
 /* Whom a line is about: the operator's name, else the begin of the node's key. */
 static void put_node(struct fc_span name, const struct fc_key *key)
 {
-    char hex[65];
-    if (name.len) {
+    if (name.len)
         fc_terminal_put(stdout, name, 40, false);
-    } else {
-        fc_hex(key->b, 32, hex);
-        printf("node %.12s", hex);
-    }
+    else
+        printf("node %.12s", fc_hex_of(key));
 }
 
 static void audit_text(const struct fc_message_status *status)
@@ -125,7 +122,7 @@ static void endings_text(const struct fc_cli *cli, const struct fc_message_statu
 static void clock_text(const struct fc_message_status *status)
 {
     const struct fc_held_back *held = &status->held_back;
-    char text[FC_DATE_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
+    char text[FC_DATE_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES];
     if (status->clock.view != FC_CLOCK_GOOD) {
         printf("clock       %s: the latest signature from peers is dated %s%s\n",
                status->clock.view == FC_CLOCK_AHEAD ? "seems to be ahead" : "is behind",
@@ -135,10 +132,9 @@ static void clock_text(const struct fc_message_status *status)
                    : "");
     }
     if (held->feeds > 0) {
-        fc_hex(held->participant.b, sizeof held->participant.b, participant);
         printf("held back   by other nodes until %s: feed %.8s, whose version %s is dated in the "
                "future",
-               fc_date_text(held->until_ms, text), participant,
+               fc_date_text(held->until_ms, text), fc_hex_of(&held->participant),
                fc_version_text(held->version, version));
         printf(held->feeds > 1 ? ", and %u more\n" : "\n", held->feeds - 1);
     }
@@ -321,11 +317,8 @@ static void status_hubs_print(const struct fc_status_hubs *hubs)
         const struct fc_status_hub *hub = &hubs->list[i];
         printf("%-12s", i == 0 ? "hubs" : "");
         fc_terminal_put(stdout, fc_span_str(hub->name), 64, false);
-        if (has_key(hub)) {
-            char key[65];
-            fc_hex(hub->key.b, sizeof hub->key.b, key);
-            printf(" (node %.12s)", key);
-        }
+        if (has_key(hub))
+            printf(" (node %.12s)", fc_hex_of(&hub->key));
         printf(": %s\n", hub->revoked
                              ? "revoked by the governors; remove it from hubs in fedcat.yaml"
                              : fc_named_hub_text(hub->state));
@@ -484,9 +477,7 @@ const struct fc_command fc_command_status = {
 static void peer_text(const struct fc_message_peer *peer, bool named)
 {
     const struct fc_peer_info *info = &peer->info;
-    char key[65];
-    fc_hex(info->key.b, 32, key);
-    printf("%.12s  ", key);
+    printf("%.12s  ", fc_hex_of(&info->key));
     fc_terminal_put(stdout, peer->name.len ? peer->name : fc_span_str("-"), 28, true);
     printf("  %-8s  %-3s  %-8s  %6.1f  %8" PRIu64 "  %8" PRIu64 "  ",
            fc_show_peer_state(info->state), info->inbound ? "in" : "out",
@@ -561,7 +552,6 @@ const struct fc_command fc_command_peers = {
 static enum fc_exit digest(struct fc_cli *cli, struct fc_client *client, void *input)
 {
     struct fc_unpack in;
-    char hex[65];
     (void)input;
     enum fc_err err = fc_client_call(client, FC_VERB_DIGEST, NULL, &in);
     fc_unpack_array(&in, 4, 4);
@@ -573,9 +563,8 @@ static enum fc_exit digest(struct fc_cli *cli, struct fc_client *client, void *i
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "digest");
     if (!cli->json) {
-        fc_hex(hash.b, 32, hex);
-        printf("%s  %" PRIu64 " feeds  %" PRIu64 " entries  %" PRIu64 " bytes\n", hex, feeds,
-               entries, bytes);
+        printf("%s  %" PRIu64 " feeds  %" PRIu64 " entries  %" PRIu64 " bytes\n", fc_hex_of(&hash),
+               feeds, entries, bytes);
         return FC_EXIT_OK;
     }
     struct fc_json *json = fc_json_create();

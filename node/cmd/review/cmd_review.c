@@ -116,12 +116,10 @@ static void show_signers(const struct fc_review_item *item, const struct fc_ledg
 static void show(const struct fc_cli *cli, const struct fc_review *review,
                  const struct fc_ledger *ledger)
 {
-    char hex[65];
     printf("%zu to review\n", review->count);
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
-        fc_hex(item->stable_id.b, 32, hex);
-        printf("\n%zu  %.*s  ", i + 1, ID_DIGITS, hex);
+        printf("\n%zu  %.*s  ", i + 1, ID_DIGITS, fc_hex_of(&item->stable_id));
         fc_summary_print(&item->parsed, ledger, stdout);
         fc_entry_preview_record(cli, &item->parsed, stdout);
         if (strcmp(item->what, "takedown") == 0)

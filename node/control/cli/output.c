@@ -39,10 +39,9 @@ static bool is_lost(const struct fc_record *old, size_t place, const struct fc_l
 
 static enum fc_err save_copy(const struct fc_cli *cli, const char *path, struct fc_span bytes)
 {
-    char hex[65], *copy = NULL;
+    char *copy = NULL;
     struct fc_hash hash = fc_sha256(bytes);
-    fc_hex(hash.b, 32, hex);
-    if (asprintf(&copy, "%s.%.8s.bak", path, hex) < 0)
+    if (asprintf(&copy, "%s.%.8s.bak", path, fc_hex_of(&hash)) < 0)
         return FC_E_NOMEM;
     enum fc_err err = fc_file_write(copy, bytes, 0644, false);
     if (err == FC_OK)

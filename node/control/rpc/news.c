@@ -82,10 +82,9 @@ static bool will_be_judged(const struct news *news, const struct fc_news *one)
     struct fc_query query;
     struct fc_query_fault fault;
     struct fc_query_result *result = NULL;
-    char text[192], participant[65], key[65];
-    fc_hex(one->participant.b, 32, participant);
-    fc_hex(one->entry.key_hash.b, 32, key);
-    (void)snprintf(text, sizeof text, "conforms:pending key:%s participant:%s", key, participant);
+    char text[192];
+    (void)snprintf(text, sizeof text, "conforms:pending key:%s participant:%s",
+                   fc_hex_of(&one->entry.key_hash), fc_hex_of(&one->participant));
     fc_query_init(&query);
     query.limit = 1;
     query.snippets = false;

@@ -44,7 +44,7 @@ static void sign_receipt(const struct fc_forward_source *source, const struct fc
                          char query[QUERY_BYTES])
 {
     struct fc_keyfile key;
-    char *path = NULL, by[65], signature[129];
+    char *path = NULL, signature[129];
     if (!fc_hash_is_zero(&source->operator_id) &&
         fc_home_key_path(source->home, "feed", source->operator_name, &path) == FC_OK &&
         fc_keyfile_open(path, fc_span(NULL, 0), &key) == FC_OK) {
@@ -52,9 +52,9 @@ static void sign_receipt(const struct fc_forward_source *source, const struct fc
         struct fc_sig sig = fc_sign(&key.sign, &hash);
         size_t len = strlen(query);
         fc_keyfile_wipe(&key);
-        fc_hex(source->operator_id.b, sizeof source->operator_id.b, by);
         fc_hex(sig.b, sizeof sig.b, signature);
-        snprintf(query + len, QUERY_BYTES - len, "&by=%s&signature=%s", by, signature);
+        snprintf(query + len, QUERY_BYTES - len, "&by=%s&signature=%s",
+                 fc_hex_of(&source->operator_id), signature);
     }
     free(path);
 }

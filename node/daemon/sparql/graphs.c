@@ -133,10 +133,8 @@ enum fc_err fc_sparql_list(struct fc_replica *replica, struct fc_span takedowns,
 void fc_sparql_name(const char *prefix, const struct fc_sparql_item *item,
                     char name[FC_SPARQL_NAME_BYTES])
 {
-    char participant[65], key_hash[65];
-    fc_hex(item->participant.b, 32, participant);
-    fc_hex(item->key_hash.b, 32, key_hash);
-    snprintf(name, FC_SPARQL_NAME_BYTES, "%s%s:%s", prefix, participant, key_hash);
+    snprintf(name, FC_SPARQL_NAME_BYTES, "%s%s:%s", prefix, fc_hex_of(&item->participant),
+             fc_hex_of(&item->key_hash));
 }
 
 struct rendering {
@@ -175,10 +173,9 @@ static bool is_allowed(void *ctx, const struct fc_rdf_triple *triple)
 
 static enum fc_err add_origin(const struct rendering *rendering, const struct fc_dcat_entry *entry)
 {
-    char id[65], agent[sizeof PARTICIPANT + 64];
+    char agent[sizeof PARTICIPANT + 64];
     struct fc_rdf *rdf = rendering->rdf;
-    fc_hex(entry->participant.b, 32, id);
-    snprintf(agent, sizeof agent, PARTICIPANT "%s", id);
+    snprintf(agent, sizeof agent, PARTICIPANT "%s", fc_hex_of(&entry->participant));
     enum fc_err err = fc_dcat_say_iri(rdf, rendering->name, FC_FOAF "primaryTopic",
                                       (const char *)rendering->out->key.data);
     if (err == FC_OK)

@@ -57,14 +57,13 @@ static void look_at_names(struct fc_alerts *alerts)
 static void warn_behind(void *ctx, const struct fc_feed_behind *feed)
 {
     struct fc_alerts *alerts = ctx;
-    char id[2 * sizeof feed->participant.b + 1];
     char stored[FC_VERSION_TEXT_BYTES], last_signed[FC_VERSION_TEXT_BYTES];
-    fc_hex(feed->participant.b, sizeof feed->participant.b, id);
     fc_log_say(
         alerts->log, FC_LOG_WARNING,
         "cannot sign for %.8s: its feed is at version %s here, but its key has signed %s; "
         "waiting for peers to send the rest. If none has it, replace the key: fedcat recover",
-        id, fc_version_text(feed->stored, stored), fc_version_text(feed->last_signed, last_signed));
+        fc_hex_of(&feed->participant), fc_version_text(feed->stored, stored),
+        fc_version_text(feed->last_signed, last_signed));
     alerts->behind = true;
 }
 
@@ -145,7 +144,6 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
 {
     struct fc_service *service = alerts->service;
     struct fc_participant owner;
-    char hex[65];
     if ((!feed_keys->list && fc_key_set_load(service->home, FC_KEY_FEED, feed_keys) != FC_OK) ||
         fc_ledger_participant(fc_replica_ledger(service->replica), &node->participant, &owner) !=
             FC_OK)
@@ -154,11 +152,11 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
     if (!fc_hash_eq(&owner.id, &service->operator_id) &&
         !fc_key_set_find(feed_keys, &certificate->feed_key))
         return;
-    fc_hex(node->key.b, sizeof node->key.b, hex);
     service->new_nodes++;
     fc_log_say(alerts->log, FC_LOG_WARNING,
                "%.*s has a new node, %s: if you did not add it, the feed key was stolen",
-               (int)certificate->name.len, (const char *)certificate->name.data, hex);
+               (int)certificate->name.len, (const char *)certificate->name.data,
+               fc_hex_of(&node->key));
 }
 
 /* Until this node is a member itself, it is only learning who else is. */

@@ -44,12 +44,11 @@ static void say_clock(const struct fc_timekeeping *keeping)
 
 static void say_held(const struct fc_timekeeping *keeping, const struct fc_held_back *held)
 {
-    char until[FC_DATE_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
-    fc_hex(held->participant.b, sizeof held->participant.b, participant);
+    char until[FC_DATE_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES];
     fc_log_say(keeping->log, FC_LOG_WARNING,
                "other nodes hold back the feed of participant %.8s until %s: version %s was signed "
                "while the clock was ahead; governors can restart the feed",
-               participant, fc_date_text(held->until_ms, until),
+               fc_hex_of(&held->participant), fc_date_text(held->until_ms, until),
                fc_version_text(held->version, version));
 }
 

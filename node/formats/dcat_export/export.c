@@ -267,10 +267,9 @@ static enum fc_err name_agent(const struct fc_dcat_entry *entry, struct agent *a
 static char *record_of(const struct fc_dcat_catalog *catalog, const char *participant,
                        const struct fc_dcat_entry *entry, const char *suffix)
 {
-    char key_hash[65], *record = NULL;
-    fc_hex(entry->key_hash.b, 32, key_hash);
+    char *record = NULL;
     int made = asprintf(&record, "%s%s%s%s%s", catalog->record_base, participant,
-                        catalog->separator, key_hash, suffix ? suffix : "");
+                        catalog->separator, fc_hex_of(&entry->key_hash), suffix ? suffix : "");
     return made < 0 ? NULL : record;
 }
 

@@ -261,7 +261,7 @@ static bool read_body(struct fc_http_call *call, bool declining, struct job *job
 static void decide(struct fc_http_call *call, bool declining)
 {
     struct fc_hash hash;
-    char hex[65], seconds[24];
+    char seconds[24];
     if (!fc_http_is_confidential(call)) {
         fc_http_fail(call, 403, "INSECURE",
                      "A passphrase is accepted only over HTTPS or from this machine.");
@@ -279,8 +279,7 @@ static void decide(struct fc_http_call *call, bool declining)
         return;
     }
     job->guessed = true;
-    fc_hex(hash.b, sizeof hash.b, hex);
-    (void)snprintf(job->hash_option, sizeof job->hash_option, "--hash=%s", hex);
+    (void)snprintf(job->hash_option, sizeof job->hash_option, "--hash=%s", fc_hex_of(&hash));
     add_argument(job, job->hash_option);
     add_argument(job, "--key");
     add_argument(job, job->key_path);

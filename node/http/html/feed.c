@@ -56,15 +56,14 @@ static void name_feed(struct feed *feed)
     struct fc_span name = charter ? charter->charter.name : fc_span_str("fedcat");
     struct fc_hash federation = fc_replica_federation(feed->replica);
     struct fc_hash query = fc_hash("fedcat.search.1", fc_buf_span(&feed->query));
-    char digits[65], search[33];
+    char search[33];
     fc_buf_append(&feed->title, name.data, name.len);
     if (fc_http_query(feed->call, "q", &text) && text.len > 0) {
         fc_buf_append(&feed->title, ": ", 2);
         fc_buf_append(&feed->title, text.data, text.len);
     }
-    fc_hex(federation.b, 32, digits);
     fc_hex(query.b, 16, search);
-    snprintf(feed->id, sizeof feed->id, "urn:fedcat:search:%s:%s", digits, search);
+    snprintf(feed->id, sizeof feed->id, "urn:fedcat:search:%s:%s", fc_hex_of(&federation), search);
 }
 
 static void put_address(struct feed *feed, struct fc_buf *out, struct fc_span cursor)
@@ -104,10 +103,8 @@ static uint64_t changed_ms(struct feed *feed, struct fc_entry_times *times,
 
 static void entry_id(const struct fc_query_hit *hit, char out[192])
 {
-    char participant[65], key[65];
-    fc_hex(hit->participant.b, 32, participant);
-    fc_hex(hit->key_hash.b, 32, key);
-    snprintf(out, 192, "urn:fedcat:entry:%s:%s", participant, key);
+    snprintf(out, 192, "urn:fedcat:entry:%s:%s", fc_hex_of(&hit->participant),
+             fc_hex_of(&hit->key_hash));
 }
 
 static char *entry_url(const struct feed *feed, const struct fc_query_hit *hit,

@@ -21,11 +21,9 @@ static bool read_after(const struct fc_http_call *call, struct fc_hash *after)
 
 static void put_next(struct fc_html_page *page, const struct fc_hash *last)
 {
-    char digits[65];
-    fc_hex(last->b, 32, digits);
     fc_markup(&page->main, page->words,
               "<p><a class=\"button\" rel=\"next\" href=\"%s%.*s?after=%s\">{plain.next}</a></p>\n",
-              page->root, TEXT(page->path), digits);
+              page->root, TEXT(page->path), fc_hex_of(last));
 }
 
 void fc_page_participants(struct fc_http_call *call)
@@ -49,7 +47,6 @@ void fc_page_participants(struct fc_http_call *call)
               "<h1>{participants.title}</h1>\n<p class=\"lead\">{participants.lead}</p>\n"
               "<ul class=\"lines\">\n");
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        char id[65];
         fc_ledger_participant_at(ledger, i, &it);
         if (resumed && fc_hash_cmp(&it.id, &after) <= 0)
             continue;
@@ -60,10 +57,9 @@ void fc_page_participants(struct fc_http_call *call)
             return;
         }
         after = it.id;
-        fc_hex(it.id.b, 32, id);
         fc_markup(&page.main, NULL,
                   "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s</li>\n", page.root,
-                  id, TEXT(it.certificate->certificate.name),
+                  fc_hex_of(&it.id), TEXT(it.certificate->certificate.name),
                   TEXT(fc_name_of_country(page.words, it.certificate->certificate.country)));
     }
     fc_markup(&page.main, NULL, "</ul>\n");

@@ -115,13 +115,12 @@ static void put_hosted(struct fc_html_page *page, const struct fc_config_sign_in
 
 static void put_own_node(struct fc_html_page *page, const struct fc_hash *federation)
 {
-    char id[65], base[FC_HTTP_BASE_BYTES];
-    fc_hex(federation->b, sizeof federation->b, id);
+    char base[FC_HTTP_BASE_BYTES];
     fc_markup(&page->main, page->words,
               "<section class=\"card stack\">\n<h2>{part.own}</h2>\n<p>{part.own.text}</p>\n"
               "<div class=\"command\"><pre class=\"code\">fedcat join %s</pre></div>\n"
               "<p>{part.own.compare}</p>\n<p class=\"hash\">%s</p>\n</section>\n",
-              fc_http_base(page->call, base), id);
+              fc_http_base(page->call, base), fc_hex_of(federation));
 }
 
 static void put_publishing(struct fc_html_page *page, const struct fc_config_sign_in *config)

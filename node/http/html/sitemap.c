@@ -151,7 +151,7 @@ static bool read_name(struct fc_span name, struct list *list)
 
 static void get_entries(struct fc_http_call *call)
 {
-    char base[FC_HTTP_BASE_BYTES], id[65];
+    char base[FC_HTTP_BASE_BYTES];
     struct list list = {.call = call, .catalogue = fc_page_catalogue(call, base), .count = 1};
     struct fc_hash after;
     if (!read_name(fc_http_param(call, "name"), &list)) {
@@ -164,9 +164,8 @@ static void get_entries(struct fc_http_call *call)
     memset(after.b, 0xff, sizeof after.b);
     if (list.part > 0)
         fc_put_be32(after.b, (list.part << (32 - list.bits)) - 1);
-    fc_hex(list.participant.b, 32, id);
     fc_markup(&list.body, NULL, BEGIN("urlset") "<url><loc>%s/participants/%s</loc></url>\n",
-              list.catalogue, id);
+              list.catalogue, fc_hex_of(&list.participant));
     enum fc_err err = fc_replica_entries(list.replica, &list.participant,
                                          list.part > 0 ? &after : NULL, put_entry, &list);
     fc_markup(&list.body, NULL, "</urlset>\n");

@@ -93,10 +93,8 @@ void fc_pmh_identifier_write(struct fc_span key, struct fc_buf *out)
         !fc_span_begins(key, fc_span_str(HASH_PREFIX))) {
         fc_markup_text(out, key);
     } else {
-        char digits[65];
         struct fc_hash hash = fc_key_hash(key);
-        fc_hex(hash.b, sizeof hash.b, digits);
-        fc_markup(out, NULL, HASH_PREFIX "%s", digits);
+        fc_markup(out, NULL, HASH_PREFIX "%s", fc_hex_of(&hash));
     }
     free(text);
 }

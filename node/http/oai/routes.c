@@ -102,7 +102,6 @@ static void list_sets(struct response *r)
     list->size = fc_ledger_participant_count(ledger);
     for (size_t i = 0; i < list->size && !r->more; i++) {
         struct fc_participant who;
-        char id[65];
         fc_ledger_participant_at(ledger, i, &who);
         const struct fc_certificate *certificate = &who.certificate->certificate;
         if (list->has_set && fc_hash_cmp(&certificate->participant, &list->set) <= 0)
@@ -113,9 +112,9 @@ static void list_sets(struct response *r)
         r->items++;
         list->has_set = true;
         list->set = certificate->participant;
-        fc_hex(list->set.b, sizeof list->set.b, id);
-        fc_markup(&r->body, NULL, "<set><setSpec>%s</setSpec><setName>%.*s</setName></set>\n", id,
-                  (int)certificate->name.len, (const char *)certificate->name.data);
+        fc_markup(&r->body, NULL, "<set><setSpec>%s</setSpec><setName>%.*s</setName></set>\n",
+                  fc_hex_of(&list->set), (int)certificate->name.len,
+                  (const char *)certificate->name.data);
     }
     if (r->items == 0 && list->has_set)
         fc_pmh_request_fail(&r->request, "badResumptionToken",

@@ -157,9 +157,7 @@ static void after_batch(struct fc_http_call *call, enum fc_err code, struct fc_s
 
 static void publish(struct fc_http_call *call, const struct upload *upload)
 {
-    char hash[65];
-    fc_hex(upload->plan.hash.b, sizeof upload->plan.hash.b, hash);
-    if (upload->plan.refused || strcmp(hash, upload->confirmed) != 0) {
+    if (upload->plan.refused || strcmp(fc_hex_of(&upload->plan.hash), upload->confirmed) != 0) {
         fc_http_fail(call, 412, "CONDITION",
                      "\"plan\" is not that of a preview of this file, or its offers have changed "
                      "since. Nothing was published; preview it again.");

@@ -15,9 +15,7 @@ enum { FOLDER_BYTES = sizeof "grants/" + 64 };
 static struct fc_hash_folder folder_of(const struct fc_hash *user, enum fc_grant_role role,
                                        char path[FOLDER_BYTES])
 {
-    char digits[65];
-    fc_hex(user->b, sizeof user->b, digits);
-    (void)snprintf(path, FOLDER_BYTES, "grants/%s", digits);
+    (void)snprintf(path, FOLDER_BYTES, "grants/%s", fc_hex_of(user));
     return (struct fc_hash_folder){.path = path,
                                    .suffix = role == FC_GRANT_READER ? ".read" : ".grant"};
 }

@@ -236,11 +236,11 @@ static enum fc_err sign_application(const struct fc_hash *federation, const uint
 /* The id in the name keeps a stranger from taking the name that `fedcat host` would choose. */
 static void name_keys(struct fc_hosting *it)
 {
-    char base[FC_HOME_NAME_BYTES_MAX + 1], id[65];
+    char base[FC_HOME_NAME_BYTES_MAX + 1];
     fc_hosted_key(it->url, base);
-    fc_hex(it->participant.b, sizeof it->participant.b, id);
     (void)snprintf(it->key_name, sizeof it->key_name, "%.*s-%.*s",
-                   FC_HOME_NAME_BYTES_MAX - ID_DIGITS - 1, base, ID_DIGITS, id);
+                   FC_HOME_NAME_BYTES_MAX - ID_DIGITS - 1, base, ID_DIGITS,
+                   fc_hex_of(&it->participant));
 }
 
 static enum fc_err write_keys(const struct fc_home *home, const struct fc_hosting *it,

@@ -36,15 +36,14 @@ static enum fc_err path_of(const struct fc_home *home, const char *name, char **
 static enum fc_err write_file(const char *path, const struct fc_token *token,
                               const struct fc_hash *hash)
 {
-    char scope[65], digits[65], text[FILE_BYTES_MAX];
+    char scope[65], text[FILE_BYTES_MAX];
     fc_hex(token->participant.b, 32, scope);
-    fc_hex(hash->b, 32, digits);
     bool plain = token->role == FC_TOKEN_PUBLISHER && !token->reads;
     const char *feeds = token->any ? "any" : scope;
     int len = snprintf(text, sizeof text, "fedcat-token %d\nscope %s%s%s\ncreated %llu\nhash %s\n",
                        plain ? 1 : 2, plain ? feeds : fc_token_role_names[token->role],
                        token->reads ? reads_mark : "", token->reads ? scope : "",
-                       (unsigned long long)token->created_ms, digits);
+                       (unsigned long long)token->created_ms, fc_hex_of(hash));
     return fc_file_write(path, fc_span(text, (size_t)len), 0600, true);
 }
 

@@ -51,9 +51,9 @@ enum fc_err fc_hash_folder_list(const struct fc_home *home, const struct fc_hash
 char *fc_hash_folder_path(const struct fc_home *home, const struct fc_hash_folder *folder,
                           const struct fc_hash *name)
 {
-    char digits[65], *path = NULL;
-    fc_hex(name->b, sizeof name->b, digits);
-    int len = asprintf(&path, "%s/%s/%s%s", home->path, folder->path, digits, folder->suffix);
+    char *path = NULL;
+    int len =
+        asprintf(&path, "%s/%s/%s%s", home->path, folder->path, fc_hex_of(name), folder->suffix);
     return len < 0 ? NULL : path;
 }
 

@@ -131,12 +131,11 @@ static enum fc_err note_result(struct fc_opener *opener, struct item *item, enum
         item->link.state = result == FC_OK ? FC_OPENED_READ : FC_OPENED_LOCKED;
         return FC_OK;
     }
-    char id[65];
     item->link.state = FC_OPENED_DAMAGED;
-    fc_hex(opener->participant.b, sizeof opener->participant.b, id);
     if (opener->log && opener->totals.damaged < DAMAGED_LOGGED)
         fc_log_say(opener->log, FC_LOG_WARNING, "cannot open %.*s of feed %.8s: %s",
-                   (int)item->outer.key.len, (const char *)item->outer.key.data, id,
+                   (int)item->outer.key.len, (const char *)item->outer.key.data,
+                   fc_hex_of(&opener->participant),
                    fault->text[0] ? fault->text : fc_err_text(result));
     return FC_OK;
 }

@@ -48,9 +48,8 @@ static bool read_key(const struct fc_home *home, const char *name, struct fc_key
 
 static bool is_named(const struct fc_participant *who, const char *name)
 {
-    char id[2 * sizeof who->id.b + 1];
-    fc_hex(who->id.b, sizeof who->id.b, id);
-    return (strlen(name) >= ID_PREFIX_DIGITS && strncasecmp(id, name, strlen(name)) == 0) ||
+    return (strlen(name) >= ID_PREFIX_DIGITS &&
+            strncasecmp(fc_hex_of(&who->id), name, strlen(name)) == 0) ||
            fc_span_eq(who->certificate->certificate.name, fc_span_str(name));
 }
 

@@ -92,11 +92,9 @@ static bool is_meant(const struct members *members, const struct fc_hash *partic
 {
     struct fc_span value = fc_run_value(members->run, members->term);
     struct fc_participant who;
-    char id[65];
-    fc_hex(participant->b, sizeof participant->b, id);
     if (members->term->match == FC_QUERY_EQUAL)
         return value.len >= 8 && value.len <= 64 &&
-               strncasecmp((const char *)value.data, id, value.len) == 0;
+               strncasecmp((const char *)value.data, fc_hex_of(participant), value.len) == 0;
     return fc_ledger_participant(members->run->replica->ledger, participant, &who) == FC_OK &&
            words_in(value, who.certificate->certificate.name);
 }

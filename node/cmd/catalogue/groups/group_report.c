@@ -55,7 +55,6 @@ static void show_member(const struct member *member, struct fc_json *json)
         [FC_READER_UNKNOWN] = "cannot read new offers: not a member of the federation",
         [FC_READER_PENDING] = "can read after the next publish, or fedcat group refresh",
     };
-    char id[2 * sizeof member->id.b + 1];
     if (json) {
         fc_json_object(json, NULL);
         fc_json_hash(json, "participant", &member->id);
@@ -64,8 +63,7 @@ static void show_member(const struct member *member, struct fc_json *json)
         fc_json_end(json);
         return;
     }
-    fc_hex(member->id.b, sizeof member->id.b, id);
-    printf("member  %.12s  ", id);
+    printf("member  %.12s  ", fc_hex_of(&member->id));
     fc_terminal_put(stdout, member->name, FC_TEXT_BYTES_MAX, false);
     printf(": %s\n", texts[member->state]);
 }

@@ -193,10 +193,8 @@ static enum fc_exit add_records(struct plan *plan)
     status = sign_records(plan, standing, &records);
     if (status == FC_EXIT_OK)
         status = fc_governance_submit(plan->cli, fc_buf_span(&records), NULL);
-    char hex[65];
-    fc_hex(plan->dead.b, 32, hex);
     if (status == FC_EXIT_OK && plan->retires)
-        fc_cli_note(plan->cli, "retired the old node %.16s...", hex);
+        fc_cli_note(plan->cli, "retired the old node %.16s...", fc_hex_of(&plan->dead));
     fc_buf_finish(&records);
     return status;
 }

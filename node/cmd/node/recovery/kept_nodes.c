@@ -104,7 +104,6 @@ static void list_node(void *ctx, const struct fc_node *node)
     const struct fc_kept_nodes *kept = signing->kept;
     const struct fc_span name = signing->certificate->name;
     const char *as = kept->self ? NULL : kept->key_name;
-    char hex[65];
     if (kept->self && fc_key_eq(&node->key, kept->self))
         return;
     if (signing->listed++ == 0)
@@ -113,8 +112,7 @@ static void list_node(void *ctx, const struct fc_node *node)
                     "is dead, stolen or not yours: fedcat node drop NODE-KEY%s%s",
                     (int)name.len, (const char *)name.data, kept->self ? "other " : "",
                     as ? " --as " : "", as ? as : "");
-    fc_hex(node->key.b, sizeof node->key.b, hex);
-    (void)fprintf(stderr, "  %s  ", hex);
+    (void)fprintf(stderr, "  %s  ", fc_hex_of(&node->key));
     fc_terminal_put(stderr,
                     node->endpoint_count ? node->endpoints[0] : fc_span_str("outgoing only"),
                     FC_TEXT_BYTES_MAX, false);

@@ -37,9 +37,7 @@ enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id)
 
 static struct fc_span format_line(const struct fc_hash *id, bool guided, char line[LINE_BYTES])
 {
-    char hex[65];
-    fc_hex(id->b, sizeof id->b, hex);
-    (void)snprintf(line, LINE_BYTES, "%s%s\n", hex, guided ? " guided" : "");
+    (void)snprintf(line, LINE_BYTES, "%s%s\n", fc_hex_of(id), guided ? " guided" : "");
     return fc_span_str(line);
 }
 

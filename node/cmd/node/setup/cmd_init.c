@@ -79,7 +79,6 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
         const struct fc_key *key;
     } shown[] = {
         {"node_key", &keys->node}, {"feed_key", &keys->feed}, {"recovery_key", &keys->recovery}};
-    char hex[65];
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
@@ -95,9 +94,9 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
     }
     printf("Node initialised in %s\n", cli->home.path);
     for (int i = 0; i < 3; i++) {
-        fc_hex(shown[i].key->b, 32, hex);
         printf("  %-13s %s\n", shown[i].name,
-               is_absent(shown[i].key) ? "not on this machine; no new key was created" : hex);
+               is_absent(shown[i].key) ? "not on this machine; no new key was created"
+                                       : fc_hex_of(shown[i].key));
     }
     fc_cli_note(cli, "\nNext:\n  fedcat join FILE            the federation's bootstrap or charter "
                      "file\n  fedcat apply --help         ask its governors for admission\n  "

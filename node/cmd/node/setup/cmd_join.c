@@ -25,7 +25,6 @@ struct input {
 static enum fc_exit report(struct fc_cli *cli, const struct fc_join_request *join)
 {
     const struct fc_bootfile *boot = &join->boot;
-    char hex[65];
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
@@ -33,8 +32,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_join_request *joi
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
-    fc_hex(boot->federation.b, 32, hex);
-    printf("federation %s\n", hex);
+    printf("federation %s\n", fc_hex_of(&boot->federation));
     if (boot->node_count + boot->seed_count == 0)
         fc_cli_note(cli,
                     "0 nodes to dial: this is the first node, or its peers must connect to it");

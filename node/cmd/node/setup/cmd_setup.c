@@ -90,12 +90,11 @@ static enum fc_exit ask_all(struct fc_ask *ask, struct input *input)
 static enum fc_exit write_charter(struct fc_cli *cli, const struct input *input, const char *key,
                                   struct fc_buf *body)
 {
-    char *governors[FC_GOVERNORS_MAX] = {NULL}, hex[65];
+    char *governors[FC_GOVERNORS_MAX] = {NULL};
     struct fc_keyfile own;
     enum fc_err err = fc_keyfile_read(key, &own);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", key);
-    fc_hex(own.public_key.b, 32, hex);
     const struct fc_founding terms = {.name = input->federation,
                                       .governors = governors,
                                       .governor_count = input->other_count + 1,
@@ -106,7 +105,8 @@ static enum fc_exit write_charter(struct fc_cli *cli, const struct input *input,
                                       .bytes = FC_FOUNDING_BYTES,
                                       .ops = FC_OPS_MAX,
                                       .nodes = FC_FOUNDING_NODES};
-    if (asprintf(&governors[0], "%s,%s,%s", input->governor, input->operator.country, hex) < 0)
+    if (asprintf(&governors[0], "%s,%s,%s", input->governor, input->operator.country,
+                 fc_hex_of(&own.public_key)) < 0)
         return fc_cli_fail(cli, FC_E_NOMEM, "cannot create the charter");
     for (uint32_t i = 0; i < input->other_count; i++)
         governors[i + 1] = input->others[i];
@@ -348,13 +348,12 @@ static void report_waiting(const char *path, const struct fc_draft *draft)
 
 static void report_founded(struct fc_cli *cli, const struct fc_draft *draft, bool runs)
 {
-    char hex[65];
     const struct fc_certificate *operator= draft->operator;
-    fc_hex(draft->charter->hash.b, 32, hex);
     printf("%.*s is founded, and this is its first node.\n  federation  %s\n"
            "  operator    %.*s (%.*s)\n  keys        %s/keys\n",
-           (int)draft->terms->name.len, (const char *)draft->terms->name.data, hex,
-           (int)operator->name.len, (const char *)operator->name.data, (int)operator->country.len,
+           (int)draft->terms->name.len, (const char *)draft->terms->name.data,
+           fc_hex_of(&draft->charter->hash), (int)operator->name.len,
+           (const char *)operator->name.data, (int)operator->country.len,
            (const char *)operator->country.data, cli->home.path);
     fc_next_start(cli, runs);
     fc_next_line("publish offers/", "publish entries");

@@ -100,18 +100,15 @@ static enum fc_exit read_address(struct fc_cli *cli, struct fc_join_address *add
 static enum fc_exit agree(struct fc_join_request *join, const char *text,
                           const struct fc_hash *federation)
 {
-    char first[65], other[65];
     if (!join->source) {
         join->source = text;
         join->boot.federation = *federation;
     }
     if (fc_hash_eq(&join->boot.federation, federation))
         return FC_EXIT_OK;
-    fc_hex(join->boot.federation.b, 32, first);
-    fc_hex(federation->b, 32, other);
     fc_cli_warn(join->cli,
                 "refused: the addresses belong to different federations: %s to %s, and %s to %s",
-                join->source, first, text, other);
+                join->source, fc_hex_of(&join->boot.federation), text, fc_hex_of(federation));
     return FC_EXIT_REFUSED;
 }
 

@@ -212,7 +212,6 @@ static void describe_holder(const struct holder *others[TRAITS], int first, stru
                             struct fc_json *json)
 {
     const struct holder *holder = others[first];
-    char hex[65];
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", &holder->participant);
     fc_json_text(json, "name", holder->name);
@@ -228,8 +227,8 @@ static void describe_holder(const struct holder *others[TRAITS], int first, stru
     }
     fc_json_end(json);
     fc_json_end(json);
-    fc_hex(holder->participant.b, 32, hex);
-    fc_buf_format(out, " as the %s \"%s\" (%.*s)\n", holder->role, holder->name, ID_DIGITS, hex);
+    fc_buf_format(out, " as the %s \"%s\" (%.*s)\n", holder->role, holder->name, ID_DIGITS,
+                  fc_hex_of(&holder->participant));
 }
 
 void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_record *record,

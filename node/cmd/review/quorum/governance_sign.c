@@ -117,11 +117,11 @@ static void put_counts(const struct fc_signature_tally *tally)
 
 static void report_records(const struct batch *batch, const struct fc_signature_tally *tallies)
 {
-    char line[FC_RECORD_LINE_BYTES], hex[65];
+    char line[FC_RECORD_LINE_BYTES];
     const struct fc_record *last = &batch->file.records[batch->last];
     if (batch->chosen_count == 1) {
-        fc_hex(last->hash.b, 32, hex);
-        printf("%s\n  hash          %s\n  signatures    ", fc_record_line(last, line), hex);
+        printf("%s\n  hash          %s\n  signatures    ", fc_record_line(last, line),
+               fc_hex_of(&last->hash));
         put_counts(&tallies[batch->last]);
         putchar('\n');
         return;
@@ -403,15 +403,15 @@ static bool check_effects(const struct fc_cli *cli, const char *path, struct bat
     bool skip = readmissions > 0 && readmissions < batch->chosen_count;
     for (size_t i = 0; i < batch->file.count && readmissions > 0; i++) {
         const struct fc_record *record = &batch->file.records[i];
-        char line[FC_RECORD_LINE_BYTES], hex[65];
+        char line[FC_RECORD_LINE_BYTES];
         if (!batch->chosen[i] || fc_ledger_effect(ledger, record) != FC_DECISION_READMITS)
             continue;
         fc_cli_warn(cli, "%s is a readmission: it lifts the participant's revocation",
                     fc_record_line(record, line));
         if (!skip)
             continue;
-        fc_hex(record->hash.b, 32, hex);
-        fc_cli_warn(cli, "it was skipped; to sign it, run fedcat review %s --only %.8s", path, hex);
+        fc_cli_warn(cli, "it was skipped; to sign it, run fedcat review %s --only %.8s", path,
+                    fc_hex_of(&record->hash));
         batch->chosen[i] = false;
         batch->chosen_count--;
         batch->last = other;

@@ -59,11 +59,9 @@ void fc_review_assign_ids(struct fc_review *review)
 
 bool fc_review_has_id(const struct fc_review_item *item, const char *prefix)
 {
-    char id[65], stable_id[65];
     size_t len = strlen(prefix);
-    fc_hex(item->id.b, 32, id);
-    fc_hex(item->stable_id.b, 32, stable_id);
-    return len >= 4 && (strncmp(id, prefix, len) == 0 || strncmp(stable_id, prefix, len) == 0);
+    return len >= 4 && (strncmp(fc_hex_of(&item->id), prefix, len) == 0 ||
+                        strncmp(fc_hex_of(&item->stable_id), prefix, len) == 0);
 }
 
 /* The participant that the record certifies; returns false if it is not a certificate. */
@@ -120,12 +118,11 @@ static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *
                                     const struct fc_record *record, struct fc_review *review)
 {
     struct fc_review_item item = {.id = record->hash, .what = "application"};
-    char name[80], hex[65];
+    char name[80];
     for (size_t i = 0; i < review->count; i++)
         if (fc_hash_eq(&review->items[i].id, &record->hash))
             return FC_EXIT_OK;
-    fc_hex(record->hash.b, 32, hex);
-    snprintf(name, sizeof name, "application %.12s", hex);
+    snprintf(name, sizeof name, "application %.12s", fc_hex_of(&record->hash));
     /* Skip an application that fails and continue with the others. */
     if (fc_admission_certificate(cli, name, record, ledger, &terms, &item.record) != FC_EXIT_OK ||
         fc_record_parse(fc_buf_span(&item.record), &item.parsed) != FC_OK ||
@@ -175,15 +172,14 @@ static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struc
 static bool is_open(const struct fc_cli *cli, const struct fc_ledger *ledger,
                     const struct fc_record *record, struct fc_review *review)
 {
-    char hex[65];
     if (fc_ledger_find(ledger, &record->hash))
         return false;
     bool outranked = fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED;
     if ((review->naming || outranked) && fc_no_effect_pending(cli, ledger, record))
         review->named_void = review->named_void || review->naming;
-    fc_hex(record->hash.b, 32, hex);
     if (outranked && !review->naming)
-        fc_cli_note(cli, "Discard the old one with fedcat applications drop %.8s", hex);
+        fc_cli_note(cli, "Discard the old one with fedcat applications drop %.8s",
+                    fc_hex_of(&record->hash));
     return !outranked && !fc_cosigned_over(ledger, record);
 }
 

@@ -66,15 +66,13 @@ static enum fc_exit check_rival(struct fc_cli *cli, const struct fc_rotation_gua
 {
     const struct fc_held *other =
         guard->ledger ? fc_ledger_successor(guard->ledger, &draft->charter.previous) : NULL;
-    char hex[65];
     if (!other || guard->allow_rival || fc_ledger_find(guard->ledger, &draft->record->hash))
         return FC_EXIT_OK;
-    fc_hex(other->record.hash.b, 32, hex);
     fc_cli_warn(cli,
                 "the federation already has another charter %" PRIu64 " (%.*s), and a rival would "
                 "halt governance: delete every copy of this one. For further changes, start again "
                 "with fedcat charter rotate",
-                draft->charter.version, DIGITS, hex);
+                draft->charter.version, DIGITS, fc_hex_of(&other->record.hash));
     return FC_EXIT_REFUSED;
 }
 

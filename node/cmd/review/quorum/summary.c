@@ -18,9 +18,7 @@ static void put(FILE *out, struct fc_span text)
 
 static void put_key(FILE *out, const char *what, const struct fc_key *key)
 {
-    char hex[65];
-    fc_hex(key->b, 32, hex);
-    fprintf(out, "%s %.*s", what, KEY_DIGITS, hex);
+    fprintf(out, "%s %.*s", what, KEY_DIGITS, fc_hex_of(key));
 }
 
 /* Prints the applicant's identity and the keys to compare. */
@@ -57,13 +55,10 @@ static void put_charter(FILE *out, const struct fc_charter *charter)
 static void put_participant(FILE *out, const struct fc_ledger *ledger, const struct fc_hash *id)
 {
     struct fc_participant known;
-    char hex[65];
-    if (ledger && fc_ledger_participant(ledger, id, &known) == FC_OK) {
+    if (ledger && fc_ledger_participant(ledger, id, &known) == FC_OK)
         put(out, known.certificate->certificate.name);
-    } else {
-        fc_hex(id->b, 32, hex);
-        fprintf(out, "participant %.*s", KEY_DIGITS, hex);
-    }
+    else
+        fprintf(out, "participant %.*s", KEY_DIGITS, fc_hex_of(id));
 }
 
 static void put_reason(FILE *out, struct fc_span reason)
