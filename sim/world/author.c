@@ -121,13 +121,6 @@ enum fc_err fc_world_publish(struct fc_world *world, uint32_t at, uint32_t owner
     return fc_world_local(world, at, write, &work);
 }
 
-enum fc_err fc_world_put(struct fc_world *world, uint32_t node, const char *key,
-                         const char *content)
-{
-    struct fc_world_op op = {.key = key, .content = content};
-    return fc_world_publish(world, node, node, &op, 1);
-}
-
 void fc_world_false_head(struct fc_world *world, uint32_t owner, uint32_t at, struct fc_buf *out)
 {
     const struct fc_world_node *node = world->nodes[owner];

@@ -26,14 +26,11 @@ static void verify(void *ctx, struct fc_verify_job *jobs, size_t count)
 {
     struct fc_memo *memo = ctx;
     for (size_t i = 0; i < count; i++) {
-        memo->asked++;
         struct fc_hash id = digest(&jobs[i]);
         const bool *known = recall(memo, &id);
         jobs[i].valid = known ? *known : fc_verify(&jobs[i].key, &jobs[i].hash, &jobs[i].sig);
-        if (!known) {
-            memo->computed++;
+        if (!known)
             remember(memo, &id, jobs[i].valid);
-        }
     }
 }
 

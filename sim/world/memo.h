@@ -8,7 +8,6 @@
 
 struct fc_memo {
     struct fc_hash_map verdicts; /* digest of key, hash and signature -> bool */
-    uint64_t asked, computed;
 };
 /* A signature just made verifies. */
 void fc_memo_note(struct fc_memo *memo, const struct fc_key *key, const struct fc_hash *hash,

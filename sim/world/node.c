@@ -228,13 +228,6 @@ uint32_t fc_world_prepare(struct fc_world *world, const char *name, uint32_t boo
     return node->index;
 }
 
-uint32_t fc_world_add(struct fc_world *world, const char *name, uint32_t bootstrap, bool dials_only)
-{
-    uint32_t node = fc_world_prepare(world, name, bootstrap, dials_only);
-    fc_world_start(world, node);
-    return node;
-}
-
 /* -- stores on the disk ----------------------------------------------------------------------- */
 
 static enum fc_err copy_table(struct fc_txn *from, struct fc_txn *to, enum fc_table table)

@@ -241,17 +241,6 @@ bool fc_world_is_converged(const struct fc_world *world)
     return true;
 }
 
-bool fc_world_converge(struct fc_world *world, uint64_t within_us)
-{
-    const uint64_t stride_us = 100000;
-    for (uint64_t spent_us = 0; spent_us < within_us; spent_us += stride_us) {
-        if (fc_world_is_converged(world))
-            return true;
-        fc_world_run(world, stride_us);
-    }
-    return fc_world_is_converged(world);
-}
-
 void fc_world_get_stats(const struct fc_world *world, struct fc_world_stats *out)
 {
     struct fc_network_stats network;
@@ -259,7 +248,5 @@ void fc_world_get_stats(const struct fc_world *world, struct fc_world_stats *out
     *out = (struct fc_world_stats){.events = network.events,
                                    .messages = network.messages,
                                    .bytes = network.bytes,
-                                   .blocked = network.blocked,
-                                   .signatures = world->memo.asked,
-                                   .signatures_checked = world->memo.computed};
+                                   .blocked = network.blocked};
 }

@@ -71,10 +71,8 @@ FC_MUST_USE enum fc_err fc_world_create(const struct fc_world_config *config,
 void fc_world_destroy(struct fc_world *world); /* NULL is fine */
 
 /* A node and the participant that operates it, not admitted yet. `bootstrap`: whom it dials first,
- * or FC_WORLD_NONE: it begins with the charter in its store. `dials_only`: has no endpoint. */
-uint32_t fc_world_add(struct fc_world *world, const char *name, uint32_t bootstrap,
-                      bool dials_only);
-/* The same, and down: fc_world_start starts it. */
+ * or FC_WORLD_NONE: it begins with the charter in its store. `dials_only`: has no endpoint.
+ * It is down until fc_world_start. */
 uint32_t fc_world_prepare(struct fc_world *world, const char *name, uint32_t bootstrap,
                           bool dials_only);
 /* Replaces the protocol of the world's config for one node, from its next start. */
@@ -130,8 +128,6 @@ struct fc_world_op {
 /* Publishes operations of `owner`'s feed at node `at` (usually the same). */
 enum fc_err fc_world_publish(struct fc_world *world, uint32_t at, uint32_t owner,
                              const struct fc_world_op *ops, uint32_t count);
-enum fc_err fc_world_put(struct fc_world *world, uint32_t node, const char *key,
-                         const char *content);
 /* The next head of a feed, in a replica that is nobody's, with its write transaction open. */
 enum fc_err fc_world_author(struct fc_world *world, uint32_t owner, struct fc_replica *replica,
                             const struct fc_world_op *ops, uint32_t count, uint64_t now_ms);
@@ -190,14 +186,11 @@ uint64_t fc_world_now_us(const struct fc_world *world);
 void fc_world_run(struct fc_world *world, uint64_t for_us);
 /* Calls the observer's alarm at that time. */
 void fc_world_alarm(struct fc_world *world, uint64_t at_us, uint64_t tag);
-/* Runs until all nodes that are up hold the same heads and records and miss no contents, or the
- * time is over. True when they do. */
-bool fc_world_converge(struct fc_world *world, uint64_t within_us);
+/* Whether all nodes that are up hold the same heads and records and miss no contents. */
 bool fc_world_is_converged(const struct fc_world *world);
 
 struct fc_world_stats {
     uint64_t events, messages, bytes, blocked; /* messages and bytes that arrived */
-    uint64_t signatures, signatures_checked;   /* asked for; really computed */
 };
 void fc_world_get_stats(const struct fc_world *world, struct fc_world_stats *out);
 /* Over every line of the trace so far, whether or not it was shown. */

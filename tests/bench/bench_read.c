@@ -17,6 +17,7 @@
 #include "store/util/json/base64.h"
 #include "tests/bench/bench.h"
 #include "tests/support/memory.h"
+#include "tests/support/rdf.h"
 
 enum { DATASETS = 20000, ROUNDS = 9, CREDENTIALS = 2000 };
 

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/world/world.h"
+#include "tests/support/world.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

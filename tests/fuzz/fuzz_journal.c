@@ -33,7 +33,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         abort();
     fc_journal_left_finish(&left);
     /* No hash is guessed: a whole record, with the bytes in it and behind it. */
-    fc_journal_record_write(UINT64_MAX, &base, fc_span(data, size), &file);
+    fc_journal_part_write(UINT64_MAX, 0, &base, fc_span(data, size), &file);
     fc_buf_append(&file, data, size);
     if (fc_journal_records_read(fc_buf_span(&file), &left) != FC_OK || left.count != 1 ||
         !fc_span_eq(fc_buf_span(&left.changes[0]), fc_span(data, size)))

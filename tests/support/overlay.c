@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/support/world.h"
+
 static uint32_t index_of(const struct fc_world *world, const struct fc_key *key)
 {
     for (uint32_t i = 0; i < fc_world_count(world); i++) {

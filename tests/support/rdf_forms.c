@@ -9,6 +9,7 @@
 #include "store/rdf/graph/nquads.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
+#include "tests/support/rdf.h"
 
 static enum fc_err write_trig(FILE *out, const struct fc_rdf *rdf)
 {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "tests/support/golden.h"
+#include "tests/support/world.h"
 
 static void keep_line(void *ctx, const char *text)
 {

@@ -26,12 +26,6 @@ static size_t least(size_t a, size_t b)
     return a < b ? a : b;
 }
 
-void fc_journal_record_write(uint64_t number, const struct fc_journal_state *base,
-                             struct fc_span changes, struct fc_buf *blocks)
-{
-    fc_journal_part_write(number, 0, base, changes, blocks);
-}
-
 void fc_journal_part_write(uint64_t number, uint16_t part_number,
                            const struct fc_journal_state *base, struct fc_span changes,
                            struct fc_buf *blocks)

@@ -30,10 +30,8 @@ struct fc_journal_state {
     uint8_t head[FC_JOURNAL_HEAD_BYTES]; /* the header at the start of the store's file */
 };
 
-/* Appends the blocks for commit `number`. `base` is an earlier commit that is complete on disk. */
-void fc_journal_record_write(uint64_t number, const struct fc_journal_state *base,
-                             struct fc_span changes, struct fc_buf *blocks);
-/* The same for a part of a batch; part 0 is a whole commit. */
+/* Appends the blocks for commit `number`. `base` is an earlier commit that is complete on disk.
+ * `part` numbers the parts of a batch; 0 is a whole commit. */
 void fc_journal_part_write(uint64_t number, uint16_t part, const struct fc_journal_state *base,
                            struct fc_span changes, struct fc_buf *blocks);
 

@@ -152,13 +152,6 @@ static void explain(const struct fc_canon_state *c, struct fc_rdf_fault *fault)
                    c->work_max);
 }
 
-enum fc_err fc_canon(const struct fc_rdf *rdf, enum fc_canon_hash hash, uint64_t work_max,
-                     struct fc_buf *out, uint32_t **labels)
-{
-    struct fc_rdf_fault fault = {0};
-    return fc_canon_explained(rdf, hash, work_max, out, labels, &fault);
-}
-
 enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash, uint64_t work_max,
                                struct fc_buf *out, uint32_t **labels, struct fc_rdf_fault *fault)
 {

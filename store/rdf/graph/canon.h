@@ -8,19 +8,16 @@
 
 enum fc_canon_hash { FC_CANON_SHA256, FC_CANON_SHA384 };
 
-/* Work is counted in steps: one for each statement or neighbouring node examined. Blank nodes that
- * differ in their own statements need none; a crafted graph can need any number. */
 enum {
-    FC_CANON_WORK = 200 * 1000, /* enough for W3C's tests, and a few hundredths of a second */
-    FC_CANON_DEPTH_MAX = 2048,  /* of a chain of indistinguishable nodes; each uses stack space */
-};
+    FC_CANON_DEPTH_MAX = 2048
+}; /* of a chain of indistinguishable nodes; each uses stack space */
 
-/* Appends the canonical N-Quads of a sorted graph, including named graphs. `labels`, unless NULL,
+/* Work is counted in steps: one for each statement or neighbouring node examined. Blank nodes that
+ * differ in their own statements need none; a crafted graph can need any number.
+ *
+ * Appends the canonical N-Quads of a sorted graph, including named graphs. `labels`, unless NULL,
  * receives for each term the number in "_:c14n0" if it is a blank node in a statement, else
- * UINT32_MAX; free() it. FC_E_BOUND: the work limit was reached; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_canon(const struct fc_rdf *rdf, enum fc_canon_hash hash,
-                                 uint64_t work_max, struct fc_buf *out, uint32_t **labels);
-/* The same; with FC_E_BOUND, `fault` names the limit that was reached. */
+ * UINT32_MAX; free() it. FC_E_BOUND, and `fault` names the limit that was reached; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash,
                                            uint64_t work_max, struct fc_buf *out, uint32_t **labels,
                                            struct fc_rdf_fault *fault);

@@ -81,7 +81,6 @@ enum fc_ld_code {
     FC_LD_CODE_TABLE(FC_LD_CODE_ENUM)
 #undef FC_LD_CODE_ENUM
 };
-const char *fc_ld_code_text(enum fc_ld_code code); /* as the specification writes it */
 
 /* A warning about a malformed key or value. */
 struct fc_ld_odd {

@@ -7,16 +7,6 @@
 #include "store/util/os/spill.h"
 #include "store/util/text.h"
 
-const char *fc_ld_code_text(enum fc_ld_code code)
-{
-    static const char *const texts[] = {[FC_LD_NO_FAULT] = "",
-#define FC_LD_CODE_ROW(name, text) [FC_LD_##name] = (text),
-                                        FC_LD_CODE_TABLE(FC_LD_CODE_ROW)
-#undef FC_LD_CODE_ROW
-    };
-    return texts[code];
-}
-
 enum fc_err fc_ld_create(const struct fc_ld_options *options, struct fc_ld **out)
 {
     struct fc_ld *ld = calloc(1, sizeof *ld);

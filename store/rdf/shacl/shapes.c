@@ -20,14 +20,6 @@ const char *fc_shacl_component_iri(enum fc_shacl_component component)
     return iris[component];
 }
 
-const char *fc_shacl_component_parameter(enum fc_shacl_component component)
-{
-#define ROW(name, label, parameter) parameter,
-    static const char *const parameters[] = {FC_SHACL_COMPONENT_TABLE(ROW)};
-#undef ROW
-    return parameters[component];
-}
-
 static struct fc_span primary_subtag(struct fc_span tag)
 {
     const uint8_t *dash = tag.len > 0 ? memchr(tag.data, '-', tag.len) : NULL;

@@ -46,8 +46,6 @@ enum fc_shacl_component {
 };
 /* "http://www.w3.org/ns/shacl#MinCountConstraintComponent" */
 const char *fc_shacl_component_iri(enum fc_shacl_component component);
-/* "minCount" */
-const char *fc_shacl_component_parameter(enum fc_shacl_component component);
 
 /* A severity that SHACL does not define counts as a violation; the shape has its IRI. */
 enum fc_shacl_severity { FC_SHACL_VIOLATION, FC_SHACL_WARNING, FC_SHACL_INFO };

@@ -37,10 +37,9 @@ struct fc_shacl_report {
     uint64_t focus_count; /* nodes that a target selected; 0: no shape applies to this data */
     uint64_t unchecked;   /* not 0: a shape with a notice applied, or may have */
     uint64_t work;        /* steps taken */
-    /* If incomplete: which limit was reached, and for which target. The shape may be NULL. */
+    /* If incomplete: which limit was reached, and in which shape, which may be NULL. */
     const char *limit;
     const struct fc_shacl_shape *limit_shape;
-    struct fc_rdf_term limit_focus;
 };
 
 struct fc_shacl_options { /* all zero is the default */

@@ -224,10 +224,8 @@ static void run_tasks(struct fc_shacl_validator *validator, uint32_t part, uint3
             fc_shacl_evaluate(&validator->evaluator, &run->shapes->list[task->shape], task->focus,
                               &validator->results);
         }
-        if (run->stopped && !report->limit_shape) {
+        if (run->stopped && !report->limit_shape)
             report->limit_shape = &run->shapes->list[task->shape];
-            report->limit_focus = fc_shacl_node_term(run, task->focus);
-        }
     }
 }
 

@@ -8,8 +8,8 @@
 #include <cmocka.h>
 
 #include "net/core/contacts.h"
-#include "sim/world/world.h"
 #include "tests/support/ledger.h"
+#include "tests/support/world.h"
 
 static const uint64_t second_us = 1000000;
 

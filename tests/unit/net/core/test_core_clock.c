@@ -10,6 +10,7 @@
 #include "sim/world/priv.h"
 #include "store/core/ledger/restart.h"
 #include "tests/support/inside.h"
+#include "tests/support/world.h"
 
 enum { PARIS, BERLIN, OSLO, NODES };
 static const uint64_t second_us = 1000000, minute_us = 60000000;

@@ -9,6 +9,7 @@
 
 #include "sim/world/priv.h"
 #include "tests/support/story.h"
+#include "tests/support/world.h"
 
 enum { SECOND_US = 1000000, PARIS = 0, BERLIN = 1, ROME = 2, MADRID = 3, NODES = 4 };
 static const char *const names[NODES] = {"paris", "berlin", "rome", "madrid"};

@@ -11,6 +11,7 @@
 #include "net/spread/plumtree.h"
 #include "tests/support/inside.h"
 #include "tests/support/rng.h"
+#include "tests/support/world.h"
 
 enum { NODES = 6, ROUNDS = 40 };
 static const uint64_t second_us = 1000000;

@@ -11,6 +11,7 @@
 
 #include "tests/support/inside.h"
 #include "tests/support/rng.h"
+#include "tests/support/world.h"
 
 enum { PARIS, BERLIN, SECOND_US = 1000000 };
 

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "sim/world/world.h"
+#include "tests/support/world.h"
 
 static const uint64_t second_us = 1000000;
 enum { PARIS, LYON, BERLIN, BONN, NODES, OWNER = BONN };

@@ -14,6 +14,7 @@
 #include "tests/support/inside.h"
 #include "tests/support/messages.h"
 #include "tests/support/rng.h"
+#include "tests/support/world.h"
 
 enum { PARIS, BERLIN, MALLORY };
 static const uint64_t second_us = 1000000;

@@ -12,10 +12,10 @@
 
 #include "net/spread/plumtree.h"
 #include "net/view/registry.h"
-#include "sim/world/world.h"
 #include "tests/support/inside.h"
 #include "tests/support/messages.h"
 #include "tests/support/rng.h"
+#include "tests/support/world.h"
 
 enum { NODES = 7, ROUNDS = 30, SECOND_US = 1000000 };
 

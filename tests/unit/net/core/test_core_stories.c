@@ -12,6 +12,7 @@
 #include "net/view/registry.h"
 #include "net/wire/wire.h"
 #include "tests/support/story.h"
+#include "tests/support/world.h"
 
 enum { SECOND_US = 1000000, PARIS = 0, BERLIN = 1, ROME = 2, MADRID = 3 };
 static const char *const names[] = {"paris", "berlin", "rome", "madrid"};

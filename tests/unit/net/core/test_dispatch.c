@@ -7,6 +7,7 @@
 
 #include "sim/world/priv.h"
 #include "tests/support/inside.h"
+#include "tests/support/world.h"
 
 enum { PARIS, BERLIN };
 static const uint64_t second_us = 1000000;

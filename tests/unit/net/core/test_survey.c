@@ -9,7 +9,7 @@
 
 #include "net/core/survey.h"
 #include "net/view/registry.h"
-#include "sim/world/world.h"
+#include "tests/support/world.h"
 
 static const uint64_t second_us = 1000000;
 enum { SELF, PARIS, LYON };

@@ -13,6 +13,7 @@
 #include "store/kv/core/scan.h"
 #include "tests/support/inside.h"
 #include "tests/support/rng.h"
+#include "tests/support/world.h"
 
 enum { PARIS, ROME, BERLIN };
 enum { BATCH = 200, ENTRIES = 8 * BATCH, LEN = 6000 };

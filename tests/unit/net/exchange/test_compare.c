@@ -13,6 +13,7 @@
 #include "store/core/replica/priv.h"
 #include "tests/support/inside.h"
 #include "tests/support/rng.h"
+#include "tests/support/world.h"
 
 static const uint64_t second_us = 1000000;
 enum { PARIS, BERLIN, FEEDS = 30 };

@@ -18,6 +18,7 @@
 #include "net/wire/wire.h"
 #include "sim/network/spread_eager.h"
 #include "tests/support/overlay.h"
+#include "tests/support/world.h"
 
 enum { SECOND_US = 1000000, NODES = 50 };
 

@@ -13,6 +13,7 @@
 #include "net/wire/rng.h"
 #include "net/wire/wire.h"
 #include "tests/support/overlay.h"
+#include "tests/support/world.h"
 
 enum { SECOND_US = 1000000, NODES = 80, ACTIVE = FC_REGISTRY_ACTIVE };
 

@@ -11,6 +11,7 @@
 #include "net/view/registry.h"
 #include "sim/network/view_hyparview.h"
 #include "tests/support/overlay.h"
+#include "tests/support/world.h"
 
 enum { SECOND_US = 1000000, NODES = 80, ACTIVE = FC_HYPARVIEW_ACTIVE };
 

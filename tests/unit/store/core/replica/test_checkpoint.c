@@ -12,6 +12,7 @@
 #include "sim/world/priv.h"
 #include "store/core/replica/checkpoint.h"
 #include "tests/support/keys.h"
+#include "tests/support/world.h"
 
 static const uint64_t second_us = 1000000;
 enum { NODES = 4, MALLORY = 3, LEAST_MS = FC_CHECKPOINT_LEAST_MS };

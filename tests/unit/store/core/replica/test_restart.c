@@ -12,7 +12,7 @@
 
 #include "net/view/registry.h"
 #include "net/wire/wire.h"
-#include "sim/world/world.h"
+#include "tests/support/world.h"
 
 static const uint64_t second_us = 1000000;
 enum { NODES = 40 };

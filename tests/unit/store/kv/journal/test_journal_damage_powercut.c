@@ -58,8 +58,8 @@ static void copy_record(struct crash *crash, uint64_t number, const struct fc_jo
     struct fc_journal_left left;
     assert_int_equal(fc_journal_read(crash->store, &left), 0);
     crash->starts[number - SYNCED - 1] = crash->records.len;
-    fc_journal_record_write(left.last, base, fc_buf_span(&left.changes[left.count - 1]),
-                            &crash->records);
+    fc_journal_part_write(left.last, 0, base, fc_buf_span(&left.changes[left.count - 1]),
+                          &crash->records);
     fc_journal_left_finish(&left);
 }
 

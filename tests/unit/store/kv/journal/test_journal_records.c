@@ -14,7 +14,7 @@ static uint8_t text[3 * FC_JOURNAL_BLOCK_BYTES];
 static void add(struct fc_buf *file, uint64_t number, uint64_t base, struct fc_span changes)
 {
     struct fc_journal_state state = {.number = base, .head = {(uint8_t)base}};
-    fc_journal_record_write(number, &state, changes, file);
+    fc_journal_part_write(number, 0, &state, changes, file);
     assert_false(file->failed);
 }
 

@@ -13,6 +13,7 @@
 #include "store/util/json/json.h"
 #include "store/util/os/file.h"
 #include "tests/support/data.h"
+#include "tests/support/rdf.h"
 
 enum { TEXT_MAX = 4 * 1024 * 1024 };
 

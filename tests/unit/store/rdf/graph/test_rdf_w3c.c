@@ -15,6 +15,7 @@
 #include "store/rdf/parse/read.h"
 #include "store/util/os/file.h"
 #include "tests/support/data.h"
+#include "tests/support/rdf.h"
 
 #define MF   "http://www.w3.org/2001/sw/DataAccess/tests/test-manifest#"
 #define RDFT "http://www.w3.org/ns/rdftest#"

@@ -13,6 +13,7 @@
 
 #include "store/rdf/jsonld/jsonld.h"
 #include "store/util/append.h"
+#include "tests/support/rdf.h"
 
 #define V         "https://v.example/"
 #define CONTEXT   "{\"@context\":{\"@vocab\":\"" V "\"},\"@id\":\"u:1\","

@@ -16,6 +16,7 @@
 #include "store/util/json/json.h"
 #include "store/util/os/file.h"
 #include "tests/support/data.h"
+#include "tests/support/rdf.h"
 
 enum { TEXT_MAX = 1024 * 1024, SAID_BYTES = 8192 };
 

@@ -15,6 +15,7 @@
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 #include "tests/support/nomem.h"
+#include "tests/support/rdf.h"
 
 static const struct {
     enum fc_rdf_syntax syntax;

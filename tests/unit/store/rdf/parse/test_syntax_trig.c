@@ -10,6 +10,7 @@
 #include "store/rdf/graph/canon.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
+#include "tests/support/rdf.h"
 
 /* The canonical N-Quads, without "https://e/"; "line: fault" when it is not read. Free it. */
 static char *read_as(enum fc_rdf_syntax syntax, const char *text, bool written)

@@ -16,6 +16,14 @@
 
 #define EX "http://example.org/"
 
+static inline const char *component_parameter(enum fc_shacl_component component)
+{
+#define ROW(name, label, parameter) parameter,
+    static const char *const parameters[] = {FC_SHACL_COMPONENT_TABLE(ROW)};
+#undef ROW
+    return parameters[component];
+}
+
 __attribute__((unused)) static struct fc_rdf *read_turtle(struct fc_span text, const char *base)
 {
     struct fc_rdf *rdf;
@@ -93,7 +101,7 @@ __attribute__((unused)) static void put_results(struct fc_buf *out,
     for (const struct fc_shacl_result *r = results; count > 0; r++, count--) {
         put_short(out, r->focus);
         fc_buf_text(out, " ");
-        fc_buf_text(out, fc_shacl_component_parameter(r->constraint->component));
+        fc_buf_text(out, component_parameter(r->constraint->component));
         if (r->value.kind) {
             fc_buf_text(out, " ");
             put_short(out, r->value);
