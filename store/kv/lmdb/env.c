@@ -1,0 +1,537 @@
+/* The LMDB environment: its memory map, opening and recovering it, and flushing deferred commits.
+ */
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "store/kv/journal/records.h"
+#include "store/kv/lmdb/files.h"
+#include "store/kv/lmdb/internal.h"
+#include "store/kv/lmdb/pages.h"
+#include "store/kv/lmdb/spare.h"
+#include "store/util/os/path.h"
+static const char format_name[] = "fedcat.format"; /* beside the tables, not in one of them */
+static const uint64_t map_bytes_least = (uint64_t)256 << 10;
+static const uint64_t map_bytes_most = (uint64_t)1 << 45;
+static const uint64_t redo_room_bytes = (uint64_t)2 << 30; /* a journal's changes, a page each */
+static const uint64_t margin_bytes_max = (uint64_t)64 << 20;
+
+enum fc_err fc_lmdb_translate(int rc)
+{
+    switch (rc) {
+    case MDB_SUCCESS:
+        return FC_OK;
+    case MDB_NOTFOUND:
+        return FC_E_MISSING;
+    case MDB_MAP_FULL:
+        return FC_E_MAP_FULL;
+    case MDB_PAGE_NOTFOUND:
+    case MDB_CORRUPTED:
+    case MDB_INVALID:
+    case MDB_CURSOR_FULL:
+    case MDB_PAGE_FULL:
+    case MDB_INCOMPATIBLE:
+        return FC_E_CORRUPT;
+    case MDB_VERSION_MISMATCH:
+        return FC_E_VERSION;
+    case MDB_TXN_FULL:
+    case MDB_READERS_FULL:
+    case MDB_DBS_FULL:
+        return FC_E_NOMEM;
+    case MDB_BAD_TXN:
+    case MDB_PANIC:
+        return FC_E_IO;
+    default:
+        return fc_lmdb_errno(rc);
+    }
+}
+
+/* the map */
+
+uint64_t fc_lmdb_used_bytes(const struct lmdb *lmdb)
+{
+    MDB_envinfo info;
+    MDB_stat stat;
+    int rc = mdb_env_info(lmdb->env, &info);
+    if (!rc)
+        rc = mdb_env_stat(lmdb->env, &stat);
+    assert(!rc);
+    return (info.me_last_pgno + 1) * (uint64_t)stat.ms_psize;
+}
+
+static uint64_t margin_bytes(const struct lmdb *lmdb)
+{
+    uint64_t quarter = lmdb->map_bytes / 4;
+    return quarter < margin_bytes_max ? quarter : margin_bytes_max;
+}
+
+uint64_t fc_lmdb_map_limit(const struct lmdb *lmdb)
+{
+    return lmdb->map_bytes_max ? lmdb->map_bytes_max : map_bytes_most;
+}
+
+void fc_lmdb_advise(struct lmdb *lmdb)
+{
+    MDB_txn *txn;
+    MDB_dbi dbi;
+    MDB_stat stat;
+    MDB_val value, key = val(fc_span_str(format_name));
+    size_t page_bytes = (size_t)sysconf(_SC_PAGESIZE), number;
+    if (lmdb->advised || fc_lmdb_used_bytes(lmdb) < lmdb->large_bytes ||
+        mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn))
+        return;
+    if (!mdb_env_stat(lmdb->env, &stat) && stat.ms_psize == page_bytes &&
+        !mdb_dbi_open(txn, NULL, 0, &dbi) && !mdb_get(txn, dbi, &key, &value)) {
+        uint8_t *page = (uint8_t *)value.mv_data - (uintptr_t)value.mv_data % page_bytes;
+        memcpy(&number, page, sizeof number);
+        if (number < fc_lmdb_used_bytes(lmdb) / page_bytes)
+            fc_lmdb_advice_map(&lmdb->advice, page - number * page_bytes, lmdb->map_bytes);
+    }
+    mdb_txn_abort(txn);
+    lmdb->advised = true;
+}
+
+/* Waits until nobody reads, for the map to be moved. */
+static void shut(struct lmdb *lmdb)
+{
+    fc_lmdb_gate_shut(&lmdb->gate);
+    fc_lmdb_advice_map(&lmdb->advice, NULL, 0);
+    lmdb->advised = false;
+    pthread_mutex_lock(&lmdb->readers_mutex);
+}
+
+static void open_again(struct lmdb *lmdb)
+{
+    pthread_mutex_unlock(&lmdb->readers_mutex);
+    fc_lmdb_gate_open(&lmdb->gate);
+}
+
+bool fc_lmdb_has_room(const struct lmdb *lmdb, uint64_t bytes)
+{
+    return !lmdb->must_grow &&
+           lmdb->map_bytes - fc_lmdb_used_bytes(lmdb) >= bytes + margin_bytes(lmdb);
+}
+
+static enum fc_err set_map(struct lmdb *lmdb, uint64_t bytes)
+{
+    uint64_t limit = fc_lmdb_map_limit(lmdb);
+    bytes = bytes < limit ? bytes : limit;
+    if (bytes <= lmdb->map_bytes)
+        return FC_OK;
+    assert(!lmdb->open);
+    int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0; /* it holds transactions */
+    if (rc)
+        return fc_lmdb_translate(rc);
+    shut(lmdb);
+    rc = mdb_env_set_mapsize(lmdb->env, bytes);
+    if (rc) /* the old map may be gone */
+        lmdb->must_reopen = true;
+    else
+        lmdb->map_bytes = bytes;
+    if (!rc)
+        fc_lmdb_advise(lmdb);
+    open_again(lmdb);
+    return fc_lmdb_translate(rc);
+}
+
+enum fc_err fc_lmdb_grow_for(struct lmdb *lmdb, uint64_t bytes)
+{
+    uint64_t used = fc_lmdb_used_bytes(lmdb), want = lmdb->map_bytes;
+    while (want < fc_lmdb_map_limit(lmdb) && want - used < bytes + margin_bytes(lmdb))
+        want *= 2;
+    return set_map(lmdb, want);
+}
+
+/* The map's end was met: what to say, and what to do about it later. */
+static enum fc_err note_map_full(struct lmdb *lmdb)
+{
+    if (lmdb->map_bytes >= fc_lmdb_map_limit(lmdb))
+        return FC_E_FULL;
+    lmdb->must_grow = true;
+    return FC_E_MAP_FULL;
+}
+
+enum fc_err fc_lmdb_grow_when_idle(struct lmdb *lmdb)
+{
+    if (lmdb->open || !lmdb->must_grow)
+        return FC_OK;
+    enum fc_err err = set_map(lmdb, lmdb->map_bytes * 2);
+    if (!err)
+        lmdb->must_grow = false;
+    return err;
+}
+
+/* opening the environment */
+
+static enum fc_err open_env(struct lmdb *lmdb, const char *path, unsigned flags)
+{
+    int rc = mdb_env_create(&lmdb->env);
+    if (!rc)
+        rc = mdb_env_set_maxdbs(lmdb->env, FC_TABLE_COUNT);
+    if (!rc)
+        rc = mdb_env_set_maxreaders(lmdb->env, READERS_MAX);
+    if (!rc)
+        rc = mdb_env_set_mapsize(lmdb->env, lmdb->map_bytes);
+    if (!rc)
+        rc = mdb_env_open(lmdb->env, path, flags | lmdb->flags, 0600);
+    if (!rc)
+        return FC_OK;
+    mdb_env_close(lmdb->env);
+    lmdb->env = NULL;
+    return fc_lmdb_translate(rc);
+}
+
+static enum fc_err open_tables(struct lmdb *lmdb, MDB_txn *txn, unsigned flags)
+{
+    int rc = mdb_dbi_open(txn, NULL, 0, &lmdb->names);
+    for (unsigned i = 0; i < FC_TABLE_COUNT && !rc; i++)
+        rc = mdb_dbi_open(txn, table_names[i], flags, &lmdb->tables[i]);
+    return rc == MDB_NOTFOUND ? FC_E_CORRUPT : fc_lmdb_translate(rc);
+}
+
+static enum fc_err check_format(MDB_txn *txn)
+{
+    MDB_dbi dbi;
+    MDB_val value, key = val(fc_span_str(format_name));
+    int rc = mdb_dbi_open(txn, NULL, 0, &dbi);
+    if (!rc)
+        rc = mdb_get(txn, dbi, &key, &value);
+    if (rc)
+        return rc == MDB_NOTFOUND ? FC_E_VERSION : fc_lmdb_translate(rc);
+    return value.mv_size == 4 && fc_get_be32(value.mv_data) == FORMAT ? FC_OK : FC_E_VERSION;
+}
+
+static int put_format(MDB_txn *txn)
+{
+    MDB_dbi dbi;
+    uint8_t bytes[4];
+    fc_put_be32(bytes, FORMAT);
+    MDB_val key = val(fc_span_str(format_name)), value = val(fc_span(bytes, sizeof bytes));
+    int rc = mdb_dbi_open(txn, NULL, 0, &dbi);
+    return rc ? rc : mdb_put(txn, dbi, &key, &value, 0);
+}
+
+/* Opens the tables of an environment that was just opened, making them if asked. */
+static enum fc_err enter(struct lmdb *lmdb, bool create)
+{
+    MDB_txn *txn;
+    int rc = mdb_txn_begin(lmdb->env, NULL, create ? 0 : MDB_RDONLY, &txn);
+    if (rc)
+        return fc_lmdb_translate(rc);
+    enum fc_err err = create ? fc_lmdb_translate(put_format(txn)) : check_format(txn);
+    if (!err)
+        err = open_tables(lmdb, txn, create ? MDB_CREATE : 0);
+    if (!err)
+        return fc_lmdb_translate(mdb_txn_commit(txn));
+    mdb_txn_abort(txn);
+    return err;
+}
+
+/* The data file appears under its name with its tables in it, or not at all. */
+static enum fc_err create_data(struct lmdb *lmdb)
+{
+    char *draft = fc_path_join(lmdb->dir, FC_LMDB_DRAFT);
+    enum fc_err err = draft ? FC_OK : FC_E_NOMEM;
+    if (!err && unlink(draft) && errno != ENOENT)
+        err = fc_lmdb_errno(errno);
+    if (!err)
+        err = open_env(lmdb, draft, MDB_NOLOCK);
+    if (err)
+        goto out;
+    err = enter(lmdb, true);
+    mdb_env_close(lmdb->env);
+    lmdb->env = NULL;
+    if (!err)
+        err = fc_lmdb_publish(lmdb->dir);
+    if (err == FC_E_IO && fc_lmdb_is_full(lmdb->dir))
+        err = FC_E_FULL;
+    if (err)
+        unlink(draft);
+out:
+    free(draft);
+    return err;
+}
+
+/* the journal */
+
+_Static_assert((int)FC_JOURNAL_HEAD_BYTES == (int)FC_LMDB_HEAD_BYTES, "it keeps one");
+
+/* The library uses no page again that a reader might still come to. */
+static int hold(void *ctx, struct fc_journal_state *state, void **held)
+{
+    const struct lmdb *lmdb = ctx;
+    MDB_txn *txn = NULL;
+    int fd, rc = mdb_env_get_fd(lmdb->env, &fd);
+    if (!rc && fc_lmdb_pages_head(fd, &state->number, state->head))
+        rc = EIO;
+    if (!rc)
+        rc = mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn);
+    *held = txn;
+    return rc;
+}
+
+static void release(void *held)
+{
+    mdb_txn_abort(held);
+}
+
+static enum fc_err start_journal(struct lmdb *lmdb)
+{
+    struct fc_journal_store store = {.dir = lmdb->dir,
+                                     .ctx = lmdb,
+                                     .hold = hold,
+                                     .release = release,
+                                     .mark = fc_lmdb_pages_mark};
+    int rc = mdb_env_get_fd(lmdb->env, &store.fd);
+    assert(!rc);
+    lmdb->journal = fc_journal_create(&store);
+    return lmdb->journal ? FC_OK : FC_E_NOMEM;
+}
+
+int fc_lmdb_apply(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span changes)
+{
+    struct fc_journal_change change;
+    int rc = 0;
+    while (!rc && changes.len > 0) {
+        if (!fc_journal_change_take(&changes, &change) || change.table >= FC_TABLE_COUNT) {
+            rc = MDB_CORRUPTED;
+            break;
+        }
+        MDB_dbi table = lmdb->tables[change.table];
+        MDB_val key = val(change.key), value = val(change.value);
+        rc =
+            change.deletes ? mdb_del(txn, table, &key, NULL) : mdb_put(txn, table, &key, &value, 0);
+    }
+    return rc == MDB_NOTFOUND ? MDB_CORRUPTED : rc;
+}
+
+static int redo(const struct lmdb *lmdb, struct fc_span changes)
+{
+    MDB_txn *txn;
+    int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
+    if (rc)
+        return rc;
+    rc = fc_lmdb_apply(lmdb, txn, changes);
+    if (!rc)
+        return mdb_txn_commit(txn);
+    mdb_txn_abort(txn);
+    return rc;
+}
+
+/* Each commit gets its number again, and the base stays whole: this can be cut off at any time. */
+static enum fc_err redo_all(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
+{
+    MDB_txn *base = NULL;
+    enum fc_err err = fc_lmdb_recovery_unmark(recovery);
+    if (!err)
+        err = open_env(lmdb, lmdb->data, MDB_NOSYNC);
+    enum fc_err marked = fc_lmdb_recovery_mark(recovery);
+    if (err)
+        return err;
+    err = marked ? marked : enter(lmdb, false);
+    if (!err) /* the library takes no less than what is used */
+        err = fc_lmdb_translate(
+            mdb_env_set_mapsize(lmdb->env, fc_lmdb_used_bytes(lmdb) + redo_room_bytes));
+    if (!err)
+        err = fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &base));
+    for (uint32_t i = 0; i < recovery->redo && !err; i++)
+        err = fc_lmdb_translate(redo(lmdb, fc_buf_span(&recovery->left.changes[i])));
+    mdb_txn_abort(base);
+    mdb_env_close(lmdb->env);
+    lmdb->env = NULL;
+    return err == FC_E_IO && fc_lmdb_is_full(lmdb->dir) ? FC_E_FULL : err;
+}
+
+/* Of a store that was not closed. */
+static enum fc_err recover(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
+{
+    struct fc_lmdb_recovery recovery;
+    enum fc_err err = fc_lmdb_recovery_begin(&recovery, lmdb->dir, damage);
+    if (!err && recovery.redo > 0)
+        err = redo_all(lmdb, &recovery);
+    if (!err)
+        err = fc_lmdb_recovery_end(&recovery);
+    fc_lmdb_recovery_finish(&recovery);
+    return err;
+}
+
+void fc_lmdb_close_env(struct lmdb *lmdb)
+{
+    fc_journal_destroy(lmdb->journal);
+    lmdb->journal = NULL;
+    if (lmdb->env)
+        mdb_env_close(lmdb->env);
+    lmdb->env = NULL;
+}
+
+static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
+{
+    enum fc_err err = lmdb->dir_unsynced ? fc_lmdb_sync_dir(lmdb->dir) : FC_OK;
+    lmdb->dir_unsynced = err != FC_OK;
+    if (!err)
+        err = recover(lmdb, damage);
+    if (!err)
+        err = fc_lmdb_pages_check(lmdb->data, FC_LMDB_PAGES_HEAD);
+    if (!err)
+        err = open_env(lmdb, lmdb->data, 0);
+    if (!err)
+        err = enter(lmdb, false);
+    if (!err && lmdb->journaled)
+        err = start_journal(lmdb);
+    if (err)
+        return err;
+    MDB_envinfo info;
+    int rc = mdb_env_info(lmdb->env, &info);
+    assert(!rc);
+    lmdb->map_bytes = info.me_mapsize; /* at least what is used */
+    lmdb->must_grow = lmdb->must_reopen = false;
+    fc_lmdb_advise(lmdb);
+    return FC_OK;
+}
+
+void fc_lmdb_suspend(struct lmdb *lmdb)
+{
+    shut(lmdb);
+    for (struct lmdb_reader *reader = lmdb->readers; reader; reader = reader->next) {
+        mdb_txn_abort(reader->at.txn);
+        reader->at.txn = NULL;
+    }
+    fc_lmdb_close_env(lmdb);
+}
+
+enum fc_err fc_lmdb_resume(struct lmdb *lmdb)
+{
+    enum fc_err err = open_data(lmdb, NULL);
+    if (err)
+        fc_lmdb_close_env(lmdb);
+    else /* the journal was replayed */
+        fc_lmdb_deferred_flushed(&lmdb->deferred);
+    lmdb->flush_error = 0;
+    lmdb->must_reopen = err != FC_OK;
+    open_again(lmdb);
+    return err;
+}
+
+enum fc_err fc_lmdb_reopen(struct lmdb *lmdb)
+{
+    int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0;
+    if (rc && !fc_journal_failed(lmdb->journal))
+        return fc_lmdb_translate(rc);
+    fc_lmdb_suspend(lmdb);
+    return fc_lmdb_resume(lmdb);
+}
+
+bool fc_lmdb_is_unusable(const struct lmdb *lmdb)
+{
+    return lmdb->must_reopen || (lmdb->journal && fc_journal_failed(lmdb->journal));
+}
+
+/* deferred commits */
+
+enum fc_err fc_lmdb_write_error(struct lmdb *lmdb, int rc)
+{
+    if (rc == MDB_MAP_FULL)
+        return note_map_full(lmdb);
+    if (rc == EIO && fc_lmdb_is_full(lmdb->dir)) /* the library's name for a short write */
+        return FC_E_FULL;
+    return fc_lmdb_translate(rc);
+}
+
+int fc_lmdb_put_row(MDB_txn *txn, MDB_dbi table, const struct fc_overlay_row *row)
+{
+    MDB_val key = val(row->key), value = val(row->value);
+    int rc = row->appended ? mdb_put(txn, table, &key, &value, MDB_APPEND) : MDB_KEYEXIST;
+    return rc == MDB_KEYEXIST ? mdb_put(txn, table, &key, &value, 0) : rc;
+}
+
+static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)
+{
+    struct fc_overlay_view view = lmdb->deferred.view;
+    int rc = put_format(txn); /* the journal counts on a commit, even if the rows cancel out */
+    for (enum fc_table table = 0; table < FC_TABLE_COUNT; table++) {
+        struct fc_overlay_row row = fc_overlay_seek(view, table, fc_span("", 0));
+        for (; row.node && !rc; row = fc_overlay_next(view, &row)) {
+            MDB_val key = val(row.key);
+            rc = row.deleted ? mdb_del(txn, lmdb->tables[table], &key, NULL)
+                             : fc_lmdb_put_row(txn, lmdb->tables[table], &row);
+            rc = rc == MDB_NOTFOUND ? 0 : rc;
+        }
+    }
+    return rc;
+}
+
+static int commit_deferred(const struct lmdb *lmdb)
+{
+    MDB_txn *txn = NULL;
+    bool noted = false;
+    int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
+    if (!rc)
+        rc = write_deferred(lmdb, txn);
+    if (!rc)
+        rc = fc_journal_begin(lmdb->journal, &(struct fc_buf){0}, &noted);
+    if (rc) {
+        mdb_txn_abort(txn);
+        return rc;
+    }
+    rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, noted);
+    assert(!rc && noted);
+    rc = mdb_txn_commit(txn);
+    fc_journal_end(lmdb->journal, !rc);
+    return rc;
+}
+
+int fc_lmdb_flush(struct lmdb *lmdb)
+{
+    int rc = lmdb->deferred.view.commit > 0 ? commit_deferred(lmdb) : 0;
+    if (!rc && lmdb->deferred.view.overlay)
+        fc_lmdb_deferred_flushed(&lmdb->deferred);
+    lmdb->flush_error = rc;
+    return rc;
+}
+
+enum fc_err fc_lmdb_flush_or_replay(struct lmdb *lmdb)
+{
+    int rc = fc_lmdb_flush(lmdb);
+    if ((rc == MDB_PANIC || rc == MDB_MAP_FULL) && !lmdb->open)
+        return fc_lmdb_reopen(lmdb);
+    return fc_lmdb_write_error(lmdb, rc);
+}
+
+bool fc_lmdb_can_defer(const struct lmdb *lmdb)
+{
+    const struct fc_overlay *overlay = lmdb->deferred.view.overlay;
+    return lmdb->defers && lmdb->direct_left == 0 && !lmdb->written &&
+           (!overlay || fc_overlay_bytes(overlay) < OVERLAY_BYTES) &&
+           fc_lmdb_has_room(lmdb, FLUSH_ROOM_BYTES);
+}
+
+enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damage *damage)
+{
+    enum fc_err err = FC_OK;
+    if (create) {
+        err = fc_lmdb_make_dir(lmdb->dir);
+        err = err == FC_E_KNOWN ? FC_OK : err;
+    } else if (access(lmdb->data, F_OK)) {
+        err = fc_lmdb_errno(errno);
+    }
+    if (!err)
+        err = fc_lmdb_lock(lmdb->dir, &lmdb->owner);
+    bool interrupted = false; /* a rewrite was, perhaps during its switch */
+    if (!err)
+        err = fc_lmdb_flag_get(lmdb->dir, FC_LMDB_SPARE, &interrupted);
+    if (interrupted) /* if it stays, the next rewrite reports why */
+        (void)!fc_lmdb_spare_remove(lmdb->dir);
+    if (!err && access(lmdb->data, F_OK))
+        err = errno == ENOENT && create ? create_data(lmdb) : fc_lmdb_errno(errno);
+    lmdb->dir_unsynced = interrupted;
+    return err ? err : open_data(lmdb, damage);
+}
+
+uint64_t fc_lmdb_first_map_bytes(const struct fc_kv_lmdb_config *config)
+{
+    uint64_t bytes = config->map_bytes ? config->map_bytes : map_bytes_default;
+    if (config->map_bytes_max && bytes > config->map_bytes_max)
+        bytes = config->map_bytes_max;
+    return bytes < map_bytes_least ? map_bytes_least : bytes;
+}

@@ -1,0 +1,350 @@
+/* Transactions, and reading and writing single rows. */
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "store/kv/journal/records.h"
+#include "store/kv/lmdb/internal.h"
+#include "store/kv/lmdb/prefetch.h"
+#include "store/kv/lmdb/writeback.h"
+
+enum fc_err fc_lmdb_prepare(struct lmdb *lmdb, bool write)
+{
+    enum fc_err err = FC_OK;
+    if (write && lmdb->writer)
+        return FC_E_LOCKED;
+    if (fc_lmdb_is_unusable(lmdb))
+        err = lmdb->open ? FC_E_IO : fc_lmdb_reopen(lmdb);
+    if (!err && write && !fc_lmdb_can_defer(lmdb))
+        err = fc_lmdb_flush_or_replay(lmdb);
+    if (err || !write)
+        return err;
+    if (lmdb->must_grow && lmdb->open)
+        return FC_E_MAP_FULL;
+    err = fc_lmdb_grow_when_idle(lmdb);
+    if (!err && !lmdb->open)
+        err = fc_lmdb_grow_for(lmdb, 0);
+    if (!err && !lmdb->open)
+        fc_lmdb_advise(lmdb);
+    return err;
+}
+
+/* The library gives an environment up when a meta page could not be written. */
+static enum fc_err begin_txn(struct lmdb *lmdb, bool write, MDB_txn **txn)
+{
+    unsigned flags = write ? 0 : MDB_RDONLY;
+    int rc = mdb_txn_begin(lmdb->env, NULL, flags, txn);
+    if (rc != MDB_PANIC || lmdb->open)
+        return fc_lmdb_translate(rc);
+    enum fc_err err = fc_lmdb_reopen(lmdb);
+    return err ? err : fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, flags, txn));
+}
+
+enum fc_err fc_lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
+{
+    struct lmdb *lmdb = (struct lmdb *)kv;
+    enum fc_err err = fc_lmdb_prepare(lmdb, write);
+    if (err)
+        return err;
+    struct lmdb_txn *made = calloc(1, sizeof *made);
+    if (!made)
+        return FC_E_NOMEM;
+    made->defers = write && fc_lmdb_can_defer(lmdb);
+    err = begin_txn(lmdb, write && !made->defers, &made->txn);
+    if (err) {
+        free(made);
+        return err;
+    }
+    uint64_t last = mdb_txn_id(made->txn) - (write && !made->defers);
+    bool current = fc_lmdb_deferred_view(&lmdb->deferred, last, &made->view, &made->number);
+    assert(current); /* only this thread flushes */
+    made->number += write;
+    made->view.commit += made->defers;
+    made->base.ops = lmdb->base.ops;
+    made->lmdb = lmdb;
+    made->write = write;
+    lmdb->open++;
+    if (write) {
+        lmdb->writer = made;
+        fc_buf_clear(&lmdb->changes);
+    }
+    *txn = &made->base;
+    return FC_OK;
+}
+
+/* After the library's transaction has ended. */
+static void forget(struct lmdb_txn *txn)
+{
+    struct lmdb *lmdb = txn->lmdb;
+    if (txn->changes >= PASS_CHANGES)
+        fc_lmdb_advice_pass(&lmdb->advice, false);
+    lmdb->open--;
+    if (txn->defers && txn->view.overlay)
+        fc_overlay_abort(txn->view.overlay);
+    fc_overlay_release(txn->view.overlay);
+    fc_overlay_release(txn->flushed);
+    if (txn->write)
+        lmdb->writer = NULL;
+    free(txn);
+    if (fc_lmdb_grow_when_idle(lmdb))
+        lmdb->must_grow = true; /* the next begin tries again, and reports */
+}
+
+void fc_lmdb_abort(struct fc_txn *base)
+{
+    struct lmdb_txn *txn = (struct lmdb_txn *)base;
+    fc_lmdb_close_cursors(txn);
+    mdb_txn_abort(txn->txn);
+    forget(txn);
+}
+
+static enum fc_err fail(struct lmdb_txn *txn, int rc)
+{
+    enum fc_err err = fc_lmdb_write_error(txn->lmdb, rc);
+    if (!txn->failed)
+        txn->failed = err;
+    return txn->failed;
+}
+
+/* Turns a deferring writer into a direct one: flushes the commits before it and repeats its writes.
+ * Its cursors find their places again by key. */
+static enum fc_err stop_deferring(struct lmdb_txn *txn)
+{
+    struct lmdb *lmdb = txn->lmdb;
+    MDB_txn *direct = NULL;
+    int rc = fc_lmdb_flush(lmdb);
+    if (!rc)
+        rc = mdb_txn_begin(lmdb->env, NULL, 0, &direct);
+    if (rc)
+        return fail(txn, rc);
+    rc = fc_lmdb_apply(lmdb, direct, fc_buf_span(&lmdb->changes));
+    for (struct lmdb_cursor *cursor = txn->cursors; cursor; cursor = cursor->next) {
+        mdb_cursor_close(cursor->cursor);
+        cursor->cursor = NULL; /* which the library refuses to work on */
+        cursor->on_row = false;
+        if (!rc)
+            rc = mdb_cursor_open(direct, lmdb->tables[cursor->table], &cursor->cursor);
+    }
+    mdb_txn_abort(txn->txn);
+    txn->flushed = txn->view.overlay;
+    txn->txn = direct;
+    txn->view.overlay = NULL;
+    txn->defers = false;
+    return rc ? fail(txn, rc) : FC_OK;
+}
+
+/* Commits to the journal and the overlay, or stops deferring if the journal has no room. */
+static enum fc_err try_deferring(struct lmdb_txn *txn)
+{
+    struct lmdb *lmdb = txn->lmdb;
+    bool noted;
+    int rc = fc_journal_defer(lmdb->journal, &lmdb->changes, &noted);
+    if (rc)
+        return fail(txn, rc);
+    if (!noted)
+        return stop_deferring(txn);
+    fc_lmdb_deferred_commit(&lmdb->deferred, txn->added);
+    return FC_OK;
+}
+
+static int commit_synced(const struct lmdb_txn *txn)
+{
+    struct fc_lmdb_writeback writeback = {0};
+    int fd;
+    if (txn->changes >= LARGE_COMMIT_CHANGES && !(txn->lmdb->flags & MDB_NOSYNC) &&
+        mdb_env_get_fd(txn->lmdb->env, &fd) == 0)
+        fc_lmdb_writeback_begin(&writeback, fd);
+    int rc = mdb_txn_commit(txn->txn);
+    fc_lmdb_writeback_end(&writeback);
+    return rc;
+}
+
+static int commit_journaled(const struct lmdb_txn *txn)
+{
+    struct lmdb *lmdb = txn->lmdb;
+    bool noted;
+    int rc = fc_journal_begin(lmdb->journal, &lmdb->changes, &noted);
+    if (rc) {
+        mdb_txn_abort(txn->txn);
+        return rc;
+    }
+    rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, noted);
+    assert(!rc);
+    lmdb->direct_left -= noted && lmdb->direct_left > 0;
+    rc = noted ? mdb_txn_commit(txn->txn) : commit_synced(txn);
+    fc_journal_end(lmdb->journal, !rc);
+    return rc;
+}
+
+enum fc_err fc_lmdb_commit(struct fc_txn *base)
+{
+    struct lmdb_txn *txn = (struct lmdb_txn *)base;
+    const struct fc_buf *changes = &txn->lmdb->changes;
+    enum fc_err err = txn->failed;
+    if (!err && txn->defers && changes->len > 0)
+        err = try_deferring(txn);
+    if (err || txn->defers) {
+        fc_lmdb_abort(base);
+        return err;
+    }
+    fc_lmdb_close_cursors(txn);
+    bool noticed = txn->write && (changes->len > 0 || changes->failed);
+    int rc = noticed ? commit_journaled(txn) : commit_synced(txn);
+    if (rc)
+        err = fail(txn, rc);
+    forget(txn);
+    return err;
+}
+
+enum fc_err fc_lmdb_get(struct fc_txn *base, enum fc_table table, struct fc_span key,
+                        struct fc_span *value)
+{
+    struct lmdb_txn *txn = (struct lmdb_txn *)base;
+    if (is_cut(txn))
+        return FC_E_CLOSED;
+    if (txn->view.overlay) {
+        struct fc_overlay_row row = fc_overlay_get(txn->view, table, key);
+        if (row.node) {
+            *value = row.value;
+            return row.deleted ? FC_E_MISSING : FC_OK;
+        }
+    }
+    MDB_val k = val(key), v;
+    int rc = mdb_get(txn->txn, txn->lmdb->tables[table], &k, &v);
+    if (rc)
+        return fc_lmdb_translate(rc);
+    *value = span(v);
+    return FC_OK;
+}
+
+void fc_lmdb_prefetch_rows(struct fc_txn *base, enum fc_table table, const struct fc_kv_keys *keys)
+{
+    const struct lmdb_txn *txn = (const struct lmdb_txn *)base;
+    struct fc_lmdb_map map = {.data = fc_lmdb_advice_mapped(&txn->lmdb->advice)};
+    MDB_val row, name = val(fc_span_str(table_names[table]));
+    if (!map.data || mdb_get(txn->txn, txn->lmdb->names, &name, &row))
+        return;
+    map.page_bytes = (uint32_t)sysconf(_SC_PAGESIZE);
+    map.pages = fc_lmdb_used_bytes(txn->lmdb) / map.page_bytes;
+    fc_lmdb_prefetch(&map, span(row), keys);
+}
+
+static void count_change(struct lmdb_txn *txn)
+{
+    if (++txn->changes == PASS_CHANGES)
+        fc_lmdb_advice_pass(&txn->lmdb->advice, true);
+}
+
+static void note_change(const struct lmdb_txn *txn, const struct fc_journal_change *change)
+{
+    if (txn->lmdb->journal)
+        fc_journal_change_add(&txn->lmdb->changes, change);
+    if (txn->lmdb->written)
+        txn->lmdb->written(txn->lmdb->written_ctx, (enum fc_table)change->table, change->key);
+}
+
+static enum fc_err write_direct(struct lmdb_txn *txn, enum fc_table table,
+                                const struct fc_overlay_row *row)
+{
+    MDB_dbi dbi = txn->lmdb->tables[table];
+    MDB_val key = val(row->key);
+    int rc =
+        row->deleted ? mdb_del(txn->txn, dbi, &key, NULL) : fc_lmdb_put_row(txn->txn, dbi, row);
+    if (rc == MDB_NOTFOUND && row->deleted)
+        return FC_E_MISSING;
+    return rc ? fail(txn, rc) : FC_OK;
+}
+
+static enum fc_err write_overlay(struct lmdb_txn *txn, enum fc_table table,
+                                 const struct fc_overlay_row *row)
+{
+    struct fc_span old;
+    enum fc_err err = fc_lmdb_get(&txn->base, table, row->key, &old);
+    if (err == FC_E_MISSING && row->deleted)
+        return err;
+    txn->added[table] += row->deleted ? -1 : err == FC_E_MISSING;
+    if (err && err != FC_E_MISSING)
+        return txn->failed = err;
+    if (!txn->view.overlay)
+        txn->view.overlay = fc_lmdb_deferred_begin(&txn->lmdb->deferred, mdb_txn_id(txn->txn));
+    return txn->failed =
+               txn->view.overlay ? fc_overlay_write(txn->view.overlay, table, row) : FC_E_NOMEM;
+}
+
+static enum fc_err write_row(struct lmdb_txn *txn, enum fc_table table, struct fc_overlay_row row)
+{
+    const struct fc_buf *changes = &txn->lmdb->changes;
+    assert(txn->write);
+    if (txn->defers && !txn->failed && changes->len + row.value.len > DEFERRED_CHANGES_BYTES)
+        txn->failed = stop_deferring(txn);
+    if (txn->failed)
+        return txn->failed;
+    count_change(txn);
+    enum fc_err err =
+        txn->defers ? write_overlay(txn, table, &row) : write_direct(txn, table, &row);
+    if (err)
+        return err;
+    note_change(txn, &(struct fc_journal_change){(uint8_t)table, row.deleted, row.key, row.value});
+    return txn->defers && changes->failed ? fail(txn, ENOMEM) : FC_OK;
+}
+
+enum fc_err fc_lmdb_put(struct fc_txn *base, enum fc_table table, struct fc_span key,
+                        struct fc_span value, bool append)
+{
+    return write_row((struct lmdb_txn *)base, table,
+                     (struct fc_overlay_row){.key = key, .value = value, .appended = append});
+}
+
+enum fc_err fc_lmdb_del(struct fc_txn *base, enum fc_table table, struct fc_span key)
+{
+    return write_row((struct lmdb_txn *)base, table,
+                     (struct fc_overlay_row){.key = key, .deleted = true});
+}
+
+enum fc_err fc_lmdb_clear(struct fc_txn *base, enum fc_table table)
+{
+    struct lmdb_txn *txn = (struct lmdb_txn *)base;
+    assert(txn->write);
+    if (txn->defers && !txn->failed)
+        txn->failed = stop_deferring(txn);
+    if (txn->failed)
+        return txn->failed;
+    do /* it reads the whole table, so it counts as a pass */
+        count_change(txn);
+    while (txn->changes < PASS_CHANGES);
+    if (txn->lmdb->journal) /* as for changes that do not fit: the commit syncs the data file */
+        txn->lmdb->changes.failed = true;
+    if (txn->lmdb->written)
+        txn->lmdb->written(txn->lmdb->written_ctx, table, fc_span("", 0));
+    int rc = mdb_drop(txn->txn, txn->lmdb->tables[table], 0);
+    return rc ? fail(txn, rc) : FC_OK;
+}
+
+bool fc_lmdb_mark(struct fc_txn *base)
+{
+    const struct lmdb_txn *txn = (const struct lmdb_txn *)base;
+    return txn->changes == 0 && !txn->cursors;
+}
+
+enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo)
+{
+    struct lmdb_txn *txn = (struct lmdb_txn *)base;
+    if (!undo || txn->failed || txn->changes == 0)
+        return txn->failed;
+    assert(!txn->cursors);
+    if (txn->changes >= PASS_CHANGES)
+        fc_lmdb_advice_pass(&txn->lmdb->advice, false);
+    txn->changes = 0;
+    fc_buf_clear(&txn->lmdb->changes);
+    if (txn->defers) {
+        if (txn->view.overlay)
+            fc_overlay_abort(txn->view.overlay);
+        memset(txn->added, 0, sizeof txn->added);
+        return FC_OK;
+    }
+    mdb_txn_abort(txn->txn);
+    txn->txn = NULL; /* which the library refuses to work on */
+    int rc = mdb_txn_begin(txn->lmdb->env, NULL, 0, &txn->txn);
+    return rc ? fail(txn, rc) : FC_OK;
+}
