@@ -1,4 +1,4 @@
-#include "net/spread/plumtree_priv.h"
+#include "net/spread/internal.h"
 
 void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint16_t link)
 {

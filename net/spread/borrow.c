@@ -2,7 +2,7 @@
  * feeds publish rarely. A feed without a tree therefore sends its updates along the tree of the
  * nearest source that has one, the lender, in both directions of each branch. Each push names the
  * lender; relays keep no state for the feed and do not change the lender's tree. */
-#include "net/spread/plumtree_priv.h"
+#include "net/spread/internal.h"
 
 enum {
     USUAL_LINKS = 7,

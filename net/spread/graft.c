@@ -1,4 +1,4 @@
-#include "net/spread/plumtree_priv.h"
+#include "net/spread/internal.h"
 
 static uint64_t earlier(uint64_t a, uint64_t b)
 {

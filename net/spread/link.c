@@ -1,4 +1,4 @@
-#include "net/spread/plumtree_priv.h"
+#include "net/spread/internal.h"
 
 static uint32_t hash_of(const struct fc_key *key)
 {

@@ -1,6 +1,6 @@
 #include <stdlib.h>
 
-#include "net/spread/plumtree_priv.h"
+#include "net/spread/internal.h"
 #include "store/util/list.h"
 
 /* Choosing among neighbours by what they say is safe from loops while one is chosen only if it is

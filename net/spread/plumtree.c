@@ -1,6 +1,6 @@
 #include <stdlib.h>
 
-#include "net/spread/plumtree_priv.h"
+#include "net/spread/internal.h"
 
 static enum fc_err make(const struct fc_spread_host *host, bool shared, struct fc_spread **out)
 {

@@ -1,5 +1,5 @@
 /* Trees are pruned and never mended. */
-#include "net/spread/plumtree_priv.h"
+#include "net/spread/internal.h"
 
 void __wrap_fc_tree_ask(struct fc_spread *spread);
 void __wrap_fc_tree_repair(struct fc_spread *spread);

@@ -2,7 +2,7 @@
 #ifndef FC_TESTS_SUPPORT_TREE_PEERS_H
 #define FC_TESTS_SUPPORT_TREE_PEERS_H
 
-#include "net/spread/plumtree_priv.h"
+#include "net/spread/internal.h"
 #include "net/wire/rng.h"
 
 enum { TREE_PEERS = FC_GROUPS_LINKS_MAX + 8, TREE_ROUND_US = 20000 };

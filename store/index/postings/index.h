@@ -38,13 +38,6 @@ void fc_index_destroy(struct fc_index *index); /* NULL is fine */
  * collation is stored, and bitmaps are stored in Roaring's portable format, so neither counts. */
 uint32_t fc_index_version(const struct fc_index *index);
 
-/* Whether an entry with this key has a document in the index. Parts, restricted offers, groups and
- * reading keys have none. */
-static inline bool fc_index_takes(struct fc_span key)
-{
-    return !fc_part_is(key) && !fc_restricted_is(key);
-}
-
 /* The transaction that it writes in from here on; NULL: none is open. */
 void fc_index_enter(struct fc_index *index, struct fc_txn *txn);
 

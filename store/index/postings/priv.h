@@ -2,6 +2,8 @@
 #ifndef FC_STORE_INDEX_POSTINGS_PRIV_H
 #define FC_STORE_INDEX_POSTINGS_PRIV_H
 
+#include "store/core/record/part.h"
+#include "store/core/record/restricted.h"
 #include "store/index/analyser/analyser.h"
 #include "store/index/postings/docs.h"
 #include "store/index/postings/index.h"
@@ -229,5 +231,12 @@ FC_MUST_USE enum fc_err fc_word_places_put(struct fc_index *index, struct fc_spa
 /* The same of words in order, before there are postings. */
 FC_MUST_USE enum fc_err fc_word_places_append(struct fc_index *index, struct fc_span word,
                                               const struct fc_word_places *places);
+
+/* Whether an entry with this key has a document in the index. Parts, restricted offers, groups and
+ * reading keys have none. */
+static inline bool fc_index_takes(struct fc_span key)
+{
+    return !fc_part_is(key) && !fc_restricted_is(key);
+}
 
 #endif

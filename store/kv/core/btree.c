@@ -1,4 +1,4 @@
-#include "store/kv/core/btree_priv.h"
+#include "store/kv/core/internal.h"
 
 #include <assert.h>
 

@@ -1,6 +1,6 @@
 #include <assert.h>
 
-#include "store/kv/core/btree_priv.h"
+#include "store/kv/core/internal.h"
 #include "store/util/reserve.h"
 
 enum { SPARE_NOTES_MAX = 1024, SPARE_SLOTS_MAX = 64 * 1024 };

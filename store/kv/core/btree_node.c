@@ -1,5 +1,5 @@
 /* B+tree rows and nodes: allocation and reference counting. */
-#include "store/kv/core/btree_priv.h"
+#include "store/kv/core/internal.h"
 
 struct fc_row *fc_row_own(enum fc_row_kind kind, struct fc_span key, struct fc_span held)
 {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "store/kv/core/btree.h"
-#include "store/kv/core/btree_priv.h"
+#include "store/kv/core/internal.h"
 
 _Static_assert((int)FC_KV_KEY_BYTES_MAX <= (int)FC_BTREE_KEY_BYTES_MAX, "every key fits a tree");
 

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/kv/core/btree_priv.h"
 #include "store/util/hash_table.h"
 #include "store/util/list.h"
 #include "store/util/quick_hash.h"

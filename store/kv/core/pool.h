@@ -33,4 +33,10 @@ void *fc_pool_borrow(struct fc_pool *pool);
 void fc_pool_give_back(struct fc_pool *pool, void *spare, void (*destroy)(void *spare));
 size_t fc_pool_count(const struct fc_pool *pool); /* of different rows */
 
+static inline void fc_row_copy(uint8_t *to, struct fc_span from)
+{
+    if (from.len)
+        memcpy(to, from.data, from.len);
+}
+
 #endif

@@ -92,16 +92,9 @@ static inline bool fc_desc_has(const struct fc_desc_node *node, enum fc_property
 {
     return node && (node->properties[property / 64] >> (property % 64) & 1);
 }
-struct fc_desc_objects fc_desc_find(struct fc_describer *d, const struct fc_desc_node *node,
-                                    enum fc_property property);
 /* All objects with this meaning, the preferred first. `node` may be NULL. */
-static inline struct fc_desc_objects fc_desc_all(struct fc_describer *d,
-                                                 const struct fc_desc_node *node,
-                                                 enum fc_property property)
-{
-    return fc_desc_has(node, property) ? fc_desc_find(d, node, property)
-                                       : (struct fc_desc_objects){0};
-}
+struct fc_desc_objects fc_desc_all(struct fc_describer *d, const struct fc_desc_node *node,
+                                   enum fc_property property);
 /* Only those of the preferred property. */
 struct fc_desc_objects fc_desc_best(struct fc_describer *d, const struct fc_desc_node *node,
                                     enum fc_property property);

@@ -292,9 +292,11 @@ void fc_desc_merge_sections(struct fc_describer *d, struct fc_desc_node *node)
 
 /* -- access ------------------------------------------------------------------------------------ */
 
-struct fc_desc_objects fc_desc_find(struct fc_describer *d, const struct fc_desc_node *node,
-                                    enum fc_property property)
+struct fc_desc_objects fc_desc_all(struct fc_describer *d, const struct fc_desc_node *node,
+                                   enum fc_property property)
 {
+    if (!fc_desc_has(node, property))
+        return (struct fc_desc_objects){0};
     struct fc_desc_object *items = node->objects.items;
     size_t first = fc_lower_bound(i, node->objects.count, items[i].property < property);
     size_t end = first;

@@ -127,22 +127,9 @@ static inline void *fc_ld_new(struct fc_ld *ld, size_t size)
     void *taken = fc_arena_take(ld->into, size);
     return taken ? memset(taken, 0, size) : NULL;
 }
-FC_MUST_USE static inline enum fc_err fc_ld_no_memory(struct fc_ld *ld)
-{
-    if (ld->into->full)
-        fc_ld_say_bound(ld);
-    return fc_arena_fault(ld->into);
-}
+FC_MUST_USE enum fc_err fc_ld_no_memory(struct fc_ld *ld);
 /* FC_E_BOUND, with the fault, once the steps are used up. */
-FC_MUST_USE static inline enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t steps)
-{
-    if (steps > ld->steps) {
-        fc_ld_say_bound(ld);
-        return FC_E_BOUND;
-    }
-    ld->steps -= steps;
-    return FC_OK;
-}
+FC_MUST_USE enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t steps);
 FC_MUST_USE enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b,
                                    struct fc_span *out);
 /* Reports a warning; FC_OK: continue without the value. */
@@ -251,20 +238,9 @@ FC_MUST_USE enum fc_err fc_ld_expand_new_key(struct fc_ld *ld, struct fc_ld_cont
                                              struct fc_span name, uint32_t hash,
                                              struct fc_ld_word **word);
 /* The word for a member's key, with its expansion. */
-FC_MUST_USE static inline enum fc_err fc_ld_expand_key(struct fc_ld *ld,
-                                                       struct fc_ld_context *context,
-                                                       struct fc_span name, uint32_t hash,
-                                                       struct fc_ld_word **word)
-{
-    struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
-    if (fc_hash_probe_next(&probe)) {
-        const uint64_t steps = (uint64_t)fc_ld_table_skipped(&probe) + 1;
-        *word = context->words.items[probe.value];
-        if ((*word)->expanded && fc_span_eq((*word)->name, name))
-            return fc_ld_spend(ld, steps);
-    }
-    return fc_ld_expand_new_key(ld, context, name, hash, word);
-}
+FC_MUST_USE enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context,
+                                         struct fc_span name, uint32_t hash,
+                                         struct fc_ld_word **word);
 enum { FC_LD_AS_WORD = 1 }; /* with `vocab` */
 /* The same with `document relative`: for an id, a type, or a term used as a value. */
 FC_MUST_USE enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context,

@@ -176,3 +176,16 @@ enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context, str
         relative = !iri->keyword && !iri->text.data && !fc_ld_like_keyword(text);
     return err == FC_OK && relative ? fc_ld_resolve(ld, context->base, text, at, &iri->text) : err;
 }
+
+enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
+                             uint32_t hash, struct fc_ld_word **word)
+{
+    struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
+    if (fc_hash_probe_next(&probe)) {
+        const uint64_t steps = (uint64_t)fc_ld_table_skipped(&probe) + 1;
+        *word = context->words.items[probe.value];
+        if ((*word)->expanded && fc_span_eq((*word)->name, name))
+            return fc_ld_spend(ld, steps);
+    }
+    return fc_ld_expand_new_key(ld, context, name, hash, word);
+}

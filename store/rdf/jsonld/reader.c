@@ -142,3 +142,20 @@ const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value, struct
     one->next = NULL;
     return one;
 }
+
+enum fc_err fc_ld_no_memory(struct fc_ld *ld)
+{
+    if (ld->into->full)
+        fc_ld_say_bound(ld);
+    return fc_arena_fault(ld->into);
+}
+
+enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t steps)
+{
+    if (steps > ld->steps) {
+        fc_ld_say_bound(ld);
+        return FC_E_BOUND;
+    }
+    ld->steps -= steps;
+    return FC_OK;
+}

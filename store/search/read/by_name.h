@@ -4,7 +4,7 @@
 #ifndef FC_STORE_SEARCH_READ_BY_NAME_H
 #define FC_STORE_SEARCH_READ_BY_NAME_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 enum {
     FC_NAMES_READ_MAX = 2048, /* results up to this size are sorted directly */

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "store/index/postings/indexes.h"
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 #include "store/util/list.h"
 
 struct fc_search_counts {

@@ -8,7 +8,7 @@
 #ifndef FC_STORE_SEARCH_READ_DUPLICATES_H
 #define FC_STORE_SEARCH_READ_DUPLICATES_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 /* If more entries share a name, none is treated as a duplicate. */
 enum { FC_DUPLICATES_MAX = FC_QUERY_OTHERS_MAX + 1 };

@@ -5,7 +5,7 @@
 #ifndef FC_STORE_SEARCH_READ_FACET_CACHE_H
 #define FC_STORE_SEARCH_READ_FACET_CACHE_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 /* A search that has loaded so many documents begins no further chunk, so a large catalogue is
  * cached over several searches. */

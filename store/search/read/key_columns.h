@@ -4,7 +4,7 @@
 #ifndef FC_STORE_SEARCH_READ_KEY_COLUMNS_H
 #define FC_STORE_SEARCH_READ_KEY_COLUMNS_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 struct fc_key_chunk { /* 0: not read yet */
     uint32_t hashes[FC_DOCS_CHUNK];

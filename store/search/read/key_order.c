@@ -4,7 +4,7 @@
 
 #include "store/core/replica/news.h"
 #include "store/search/read/name_order.h"
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 #include "store/util/reserve.h"
 
 enum {

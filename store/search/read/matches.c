@@ -1,6 +1,6 @@
 #include "store/search/read/matches.h"
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 enum fc_err fc_query_matches_from(const struct fc_query_matches *matches, uint32_t from,
                                   struct fc_query_document *document)

@@ -4,7 +4,7 @@
 #ifndef FC_STORE_SEARCH_READ_MEMBERS_H
 #define FC_STORE_SEARCH_READ_MEMBERS_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 struct fc_member_word {
     struct fc_span text;

@@ -3,7 +3,7 @@
 #define FC_STORE_SEARCH_READ_NAMES_H
 
 #include "store/model/document/collation.h"
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 /* Borrowed from the store; empty if the document has no name. FC_E_MISSING: it was deleted. */
 FC_MUST_USE enum fc_err fc_run_written_name(struct fc_search_run *run, uint32_t doc,

@@ -8,7 +8,7 @@
 #ifndef FC_STORE_SEARCH_READ_PARTS_H
 #define FC_STORE_SEARCH_READ_PARTS_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 #define FC_PART_PUBLIC_DOCS 0x80000000u /* the views' numbers start here */
 #define FC_PART_VIEW_DOCS   (FC_PART_PUBLIC_DOCS / FC_QUERY_VIEWS_MAX)

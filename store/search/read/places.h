@@ -15,7 +15,7 @@
 #ifndef FC_STORE_SEARCH_READ_PLACES_H
 #define FC_STORE_SEARCH_READ_PLACES_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 enum { FC_PLACE_ID_BYTES = FC_INDEX_EQUAL_BYTES - 1, FC_PLACE_NOWHERE = UINT32_MAX };
 

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 struct block {
     struct block *next;

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_READ_SPELLINGS_H
 #define FC_STORE_SEARCH_READ_SPELLINGS_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 extern const struct fc_cache_kind fc_spelling_cache;
 

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_READ_UNMERGED_H
 #define FC_STORE_SEARCH_READ_UNMERGED_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 struct fc_unmerged_items;
 void fc_unmerged_items_destroy(struct fc_unmerged_items *items); /* NULL is fine */

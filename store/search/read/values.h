@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_READ_VALUES_H
 #define FC_STORE_SEARCH_READ_VALUES_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 enum { FC_VALUES_NUMBERS_MAX = 65536 }; /* of one facet: greater ones are not kept */
 

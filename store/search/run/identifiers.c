@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 /* Has no early exit and swaps no bytes, so that compilers vectorise it. */
 static bool page_has(const uint8_t *page, uint32_t value)

@@ -4,7 +4,7 @@
 
 #include "store/search/parse/fields.h"
 #include "store/search/read/parts.h"
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 #include "store/search/run/query.h"
 #include "store/search/thesaurus/match.h"
 

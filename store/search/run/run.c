@@ -9,7 +9,7 @@
 #include "store/search/read/members.h"
 #include "store/search/read/name_order.h"
 #include "store/search/read/places.h"
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 #include "store/search/read/spellings.h"
 #include "store/search/read/unmerged.h"
 #include "store/search/read/values.h"

@@ -1,7 +1,7 @@
 #include "store/search/run/subset.h"
 
 #include "store/index/analyser/filter_values.h"
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 #include "store/search/read/tally.h"
 
 struct term {

@@ -4,7 +4,7 @@
 #ifndef FC_STORE_SEARCH_VIEWS_COPIES_H
 #define FC_STORE_SEARCH_VIEWS_COPIES_H
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 
 void fc_copies_destroy(struct fc_copies *copies); /* NULL is fine */
 

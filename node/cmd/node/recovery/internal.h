@@ -57,8 +57,6 @@ enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup);
 FC_MUST_USE enum fc_err fc_inventory_restore(const struct fc_home *home, const char *backup);
 /* The inventory of the backup that this home was restored from, or NULL. Free it. */
 struct fc_json_value *fc_inventory_load(const struct fc_home *home);
-/* The name that a feed key had, or NULL. `inventory` may be NULL. */
-const char *fc_inventory_key_name(const struct fc_json_value *inventory, const struct fc_key *key);
 /* Lists what the operator must still replace: tokens, grants, sources and others' keys. */
 void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory,
                          const struct fc_owners *owners, bool stolen);

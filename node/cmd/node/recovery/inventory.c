@@ -176,14 +176,6 @@ struct fc_json_value *fc_inventory_load(const struct fc_home *home)
     return inventory;
 }
 
-const char *fc_inventory_key_name(const struct fc_json_value *inventory, const struct fc_key *key)
-{
-    char hex[65];
-    fc_hex(key->b, sizeof key->b, hex);
-    const char *name = fc_json_get_text(fc_json_get(inventory, "feed_keys"), hex);
-    return name && fc_home_name_fits(name) ? name : NULL;
-}
-
 static bool has_file(const struct fc_home *home, const char *before, const char *name,
                      const char *after)
 {

@@ -211,6 +211,15 @@ static void offer_present(const struct naming *naming)
     fc_home_names_free(names, count);
 }
 
+/* The name that a feed key had, or NULL. `inventory` may be NULL. */
+static const char *key_name_in(const struct fc_json_value *inventory, const struct fc_key *key)
+{
+    char hex[65];
+    fc_hex(key->b, sizeof key->b, hex);
+    const char *name = fc_json_get_text(fc_json_get(inventory, "feed_keys"), hex);
+    return name && fc_home_name_fits(name) ? name : NULL;
+}
+
 static void offer_others(const struct naming *naming, const struct fc_json_value *inventory,
                          const char *reserved, struct fc_owner *owner)
 {
@@ -219,8 +228,7 @@ static void offer_others(const struct naming *naming, const struct fc_json_value
         const struct fc_held *held = fc_ledger_record_at(naming->ledger, i);
         if (held->record.type == FC_RECORD_CERTIFICATE &&
             fc_hash_eq(&held->certificate.participant, &owner->id))
-            offer(naming, owner, fc_inventory_key_name(inventory, &held->certificate.feed_key),
-                  false);
+            offer(naming, owner, key_name_in(inventory, &held->certificate.feed_key), false);
     }
     const char *slash = strrchr(owner->path, '/'), *file = slash ? slash + 1 : owner->path;
     size_t len = strlen(file), prefix = strlen("recovery-"), suffix = strlen(".key");

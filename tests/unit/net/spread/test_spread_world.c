@@ -10,9 +10,9 @@
 #include <cmocka.h>
 
 #include "net/session/session.h"
+#include "net/spread/internal.h"
 #include "net/spread/message.h"
 #include "net/spread/plumtree.h"
-#include "net/spread/plumtree_priv.h"
 #include "net/view/registry.h"
 #include "net/wire/rng.h"
 #include "net/wire/wire.h"

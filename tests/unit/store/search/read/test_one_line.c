@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 #include "store/util/append.h"
 #include "tests/support/rng.h"
 

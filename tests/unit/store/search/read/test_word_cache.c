@@ -6,7 +6,7 @@
 #include "store/core/replica/reader.h"
 #include "store/index/postings/indexes.h"
 #include "store/kv/lmdb/lmdb.h"
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 #include "store/search/run/query.h"
 
 static void it_stays_within_its_bound(void **state)

@@ -8,7 +8,7 @@
 #include "store/derived/views/derived.h"
 #include "store/index/postings/indexes.h"
 #include "store/kv/core/mem.h"
-#include "store/search/read/run.h"
+#include "store/search/read/search_run.h"
 #include "store/search/run/query.h"
 #include "store/search/views/arrival.h"
 #include "tests/support/rng.h"

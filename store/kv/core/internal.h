@@ -1,6 +1,6 @@
 /* What the tree's files share: rows, nodes, and the log of what a transaction changes. */
-#ifndef FC_STORE_KV_CORE_BTREE_PRIV_H
-#define FC_STORE_KV_CORE_BTREE_PRIV_H
+#ifndef FC_STORE_KV_CORE_INTERNAL_H
+#define FC_STORE_KV_CORE_INTERNAL_H
 
 #include <stdlib.h>
 #include <string.h>
@@ -43,11 +43,6 @@ static inline size_t fc_btree_slot_bytes(const struct fc_btree_node *node)
 static inline struct fc_span fc_row_key(const struct fc_row *row)
 {
     return fc_span(row->bytes, row->key_len);
-}
-static inline void fc_row_copy(uint8_t *to, struct fc_span from)
-{
-    if (from.len)
-        memcpy(to, from.data, from.len);
 }
 /* A row apart holds its value in a row of the pool's that has no key. */
 static inline struct fc_row *fc_row_apart(const struct fc_row *row)

@@ -1,6 +1,6 @@
 /* The state of a running search, and its access to the index and documents. */
-#ifndef FC_STORE_SEARCH_READ_RUN_H
-#define FC_STORE_SEARCH_READ_RUN_H
+#ifndef FC_STORE_SEARCH_READ_SEARCH_RUN_H
+#define FC_STORE_SEARCH_READ_SEARCH_RUN_H
 
 #include "store/core/replica/priv.h"
 #include "store/derived/rules/sets.h"

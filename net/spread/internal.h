@@ -1,6 +1,6 @@
 /* The inside of the trees, shared by the files that make them up and by nothing else. */
-#ifndef FC_NET_SPREAD_PLUMTREE_PRIV_H
-#define FC_NET_SPREAD_PLUMTREE_PRIV_H
+#ifndef FC_NET_SPREAD_INTERNAL_H
+#define FC_NET_SPREAD_INTERNAL_H
 
 #include "net/spread/groups.h"
 #include "net/spread/message.h"
