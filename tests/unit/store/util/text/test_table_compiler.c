@@ -7,10 +7,12 @@
 #include <cmocka.h>
 
 int tool_main(int argc, char **argv);
+#pragma push_macro("main") /* the build renames it */
+#undef main
 #define main tool_main
 #undef fail                          /* cmocka's */
 #include "store/util/text/compile.c" // NOLINT(bugprone-suspicious-include): it is in no library
-#undef main
+#pragma pop_macro("main")
 
 /* The rows, or the error message if the table is refused. */
 static const char *compiled(const char *table)
